@@ -4,12 +4,12 @@ import { test } from 'node:test';
 import { excerptOf } from '../../web/src/viewer/printed-numbers.js';
 import type { Run } from '../../web/src/viewer/runs.js';
 
-const WIDTHS: Record<string, number> = { ' ': 3, '→': 10 };
+const WIDTHS: Record<string, number> = { ' ': 3, '→': 10, '⇒': 30 };
 const SCRIPTS: Record<string, Partial<Run>> = { '↑': { size: 7, baseline: -4 }, '↓': { size: 7, baseline: 2 }, '⇑': { baseline: -4 }, '~': { size: 7 } };
 
-/** `«` and `»` enclose the selection, and `|` starts a run. A run may start with a key of SCRIPTS, or `#` for a new tagged cell. `→` is a wide gap. */
+/** `«` and `»` enclose the selection, and `|` starts a run. A run may start with a key of SCRIPTS, or `#` for a new tagged cell. `→` is a wide gap, and `⇒` wider than any space. */
 function selected(page: string) {
-  const plain = (marked: string) => marked.replace(/[|«»↑↓⇑~#]/g, '').replaceAll('→', ' ');
+  const plain = (marked: string) => marked.replace(/[|«»↑↓⇑~#]/g, '').replace(/[→⇒]/g, ' ');
   const runs: Run[] = [];
   let start = 0, left = 0, cell = 0;
   for (const part of page.replace(/[«»]/g, '').split('|')) {
@@ -78,4 +78,25 @@ test('tagged cells and gaps wider than a space separate columns', () => {
 
 test('any other space before three digits has two readings', () => {
   refuses('one number or several', '62 «139» 411', '12| |«867»', '«62 139,5|→|411»', 'of|→|12|→|«867»|→|adults');
+});
+
+test('an unknown sign outside the basic plane belongs to its number, and moves no offset', () => {
+  refuses('cannot be copied', '\u{f002d}|«0.5»', '«\u{f002d}|0.5»', '\u{10002d}| |«.5»', '«7»|\u{f00d7}|5');
+  assert.equal(selected('«\u{f002d}|0.5»').text, '\ufffd0.5');
+  accepts({ '\u{f002d}|0.5 and «12»|↑3': '12' });
+});
+
+test('the dash of an empty cell never becomes the sign of the next cell', () => {
+  refuses('may not be a minus sign', '12|⇒|«−|⇒|15.7»', '12|→|«−|→|15.7»', '#12| |«#–|#15.7»', '«#12| |#–|#15.7»', '12|⇒|«−|\n|15.7»', '12 «– 15.7»');
+  accepts({ '12|⇒|–|⇒|«15.7»': '15.7', '–|⇒|«15.7»': '15.7', '#12| |#−|#«15.7»': '15.7', '12 – «15.7»': '15.7', '–|⇒|«–15.7»': '–15.7' });
+});
+
+test('a dash that may be a minus sign is not left behind', () => {
+  refuses('may be a minus sign', '12|⇒|– «15.7»', '12|⇒|–| |«15.7»', '12|⇒|–|→|«15.7»', '12|⇒|−|⇒|«15.7»', '#12| |#- «15.7»',
+    '#Change|#-«15.7»', '–20 to – «15.7»', '12 (3) –« 15.7»', 'was –|\n|«15.7»');
+});
+
+test('a number is taken without the full stop of its sentence', () => {
+  accepts({ 'was «38.» Then': '38', '«−2·1.»': '−2·1', '«38.»|↑12': '38', '«4.6 (3.9).»': '4.6 (3.9)', '«It was 38.»': 'It was 38.', '«38.» 5': '38.' });
+  refuses('Only a part of “38.5”', '«38.»5');
 });

@@ -1,16 +1,25 @@
 // Where the selected characters of a page are not the numbers that it prints. Pure.
 import { spacedNumberProblem } from '../extraction/numbers';
-import { areColumns, endOf, findScripts, type Run } from './runs';
+import { areColumns, areFarApart, endOf, findScripts, type Run } from './runs';
 
 export type PrintedPage = { text: string; runs: Run[] };
 /** `numberProblem` tells the user why `text` must not go into a number field. */
 export type Excerpt = { text: string; numberProblem?: string };
 
-/** `isMarked` puts a ^ before it. */
-type Character = { text: string; isMarked?: boolean; isScript?: boolean };
+type Character = {
+  text: string;
+  /** Puts a ^ before it. */
+  isMarked?: boolean;
+  isScript?: boolean;
+  /** For a dash beside a gap between columns. A detached one may be an empty cell or an aligned minus sign. */
+  dash?: 'startsCell' | 'detached' | 'emptyCell';
+};
 
+/** Takes the second offset of a replaced surrogate pair. */
+const PADDING = '\uffff';
 /** A glyph that its font gives no character for. Before a digit it is often a minus sign. */
-const UNKNOWN_BEFORE_NUMBER = /(?!\s)[\p{Cc}\ue000-\uf8ff](?= ?[.·]?\d)/gu;
+const UNKNOWN_BEFORE_NUMBER = /(?!\s)[\p{Cc}\p{Co}](?= ?[.·]?\d)/gu;
+const DASH = /[-–—−]/;
 /** A dash after a number or word joins a range or a name. */
 const SIGN = String.raw`(?<![\p{L}\d%)\]])[-–—]|(?<![\p{L}\d%)\]] ?)[-–] |(?<!\d)−\s?|(?<!\d )\ufffd |\ufffd`;
 const WHOLE = String.raw`[1-9]\d{0,2}(?:[ \u00a0\u2009\u202f'’]\d{3})+(?!\d)|\d+`;
@@ -26,7 +35,7 @@ const withUsualSigns = (text: string): string =>
   text
     .replace(/(?<=\d ?)[\u0387\u2022\u2027\u2219\u22c5](?= ?\d)/g, '·')
     .replace(/[\u2010-\u2012\ufe63\uff0d](?= ?[.·]?\d)/g, '-')
-    .replace(UNKNOWN_BEFORE_NUMBER, '\ufffd');
+    .replace(UNKNOWN_BEFORE_NUMBER, (glyph) => '\ufffd'.padEnd(glyph.length, PADDING));
 
 /**
  * Digits in two fonts may not be one number. Some symbol fonts call their minus sign “2” and their ± “6”, and a font of
@@ -35,11 +44,26 @@ const withUsualSigns = (text: string): string =>
 const changesFont = (before: Run, after: Run): boolean =>
   /^\d/.test(after.text) || (before.text === '2' && /^\.\d/.test(after.text));
 
+function markDashes(characters: Character[], { text, runs }: PrintedPage): void {
+  for (const [at, after] of runs.entries()) {
+    const before = runs[at - 1];
+    if (!before) continue;
+    const [last, first] = [characters[endOf(before) - 1]!, characters[after.start]!];
+    if (!DASH.test(last.text + first.text)) continue;
+    const breaksLine = text.slice(endOf(before), after.start).includes('\n');
+    if (!breaksLine && !areColumns(runs, before, after)) continue;
+    if (DASH.test(first.text)) first.dash = 'startsCell';
+    if (!DASH.test(last.text)) continue;
+    const mayBeSign = before.cell === after.cell && (breaksLine || last.text === '−');
+    last.dash = areFarApart(before, after) && !mayBeSign ? 'emptyCell' : 'detached';
+  }
+}
+
 /** One for each offset of the page's text. */
 function charactersOf({ text, runs }: PrintedPage): Character[] {
   const characters = withUsualSigns(text)
     .split('')
-    .map((character): Character => ({ text: character }));
+    .map((character): Character => ({ text: character === PADDING ? '' : character }));
   for (const { start, end, isRaised } of findScripts(runs)) {
     if (!/\d/.test(text.slice(start, end))) continue;
     for (const character of characters.slice(start, end)) character.isScript = true;
@@ -54,6 +78,7 @@ function charactersOf({ text, runs }: PrintedPage): Character[] {
     if (/^[-−–]?\.?\d/.test(after.text) && areColumns(runs, before, after)) first.text = `\t${first.text}`;
     else if (!between && changesFont(before, after)) first.isMarked = true;
   }
+  markDashes(characters, { text, runs });
   return characters;
 }
 
@@ -66,9 +91,15 @@ const textOf = (characters: Character[]): string =>
     .replace(/[\s\p{Cc}]+/gu, (space) => ['\n', '\t'].find((kept) => space.includes(kept)) ?? ' ')
     .trim();
 
+const isApart = ({ dash }: Character): boolean => dash === 'detached' || dash === 'emptyCell';
+
+/** With a ^ in place of each raised or lowered character. */
+const baselineText = (characters: Character[]): string =>
+  characters.map(({ text, isScript }) => (isScript ? '^' : text)).join('');
+
 /** The number of which only a part is selected, as when a double click takes the 0 of −0·5. */
 function cutNumber(characters: Character[], start: number, end: number): Character[] | undefined {
-  const texts = characters.map(({ text, isScript }) => (isScript ? '^' : text));
+  const texts = characters.map((character) => (character.isScript || isApart(character) ? '^' : character.text));
   const offsets = texts.flatMap((text, at) => text.split('').map(() => at));
   for (const { 0: number, index } of texts.join('').matchAll(NUMBER)) {
     const [first, last] = [offsets[index]!, offsets[index + number.length - 1]!];
@@ -86,7 +117,22 @@ function hasOtherDash(characters: Character[], start: number, end: number): bool
       .join('');
   const [before, selected] = [join(0, start), join(start, end)];
   const endsRange = /[\p{L}\d%)\]]$/u.test(before) && /^[-–−][.·]?\d/.test(selected);
-  return endsRange || /(?:^|\t)\s*[-–]\s+[.·]?\d/.test(selected);
+  const joinsCells = characters
+    .slice(start, end)
+    .some((character, at) => isApart(character) && /^\s*[.·]?\d/.test(join(start + at + 1, end)));
+  return endsRange || joinsCells || /(?:^|\t)\s*[-–]\s+[.·]?\d/.test(selected);
+}
+
+/** Whether a dash before the selected number is neither an empty cell nor part of a range or a name. */
+function mayOmitSign(characters: Character[], start: number, end: number): boolean {
+  let at = start - 1;
+  while (characters[at]?.text.trim() === '') at--;
+  const previous = characters[at];
+  if (!previous || previous.isScript || !DASH.test(previous.text)) return false;
+  const after = baselineText(characters.slice(at + 1, end));
+  if (!/^\s*[.·]?\d/.test(after)) return false;
+  if (previous.dash) return previous.dash !== 'emptyCell';
+  return /^\s/.test(after) && !/[\d%] ?$/.test(baselineText(characters.slice(0, at)));
 }
 
 function numberProblem(characters: Character[], start: number, end: number): string | undefined {
@@ -103,6 +149,8 @@ function numberProblem(characters: Character[], start: number, end: number): str
     return spacedNumberProblem(text) ?? `Only a part of “${text}” is selected. Select all of it, or type the number.`;
   if (hasOtherDash(characters, start, end))
     return 'The dash in the selection may not be a minus sign. Type the number as it is meant.';
+  if (mayOmitSign(characters, start, end))
+    return 'The dash before the selection may be a minus sign. Type the number as it is meant.';
   // Unlike a spreadsheet, a PDF may have tabs between only some of its columns.
   return text.includes('\t') ? spacedNumberProblem(text) : undefined;
 }
@@ -110,5 +158,8 @@ function numberProblem(characters: Character[], start: number, end: number): str
 /** Like `slice`, but 1·2 with footnote 3 is “1·2^3”, an unknown sign is “�”, and tabs separate columns of numbers. */
 export function excerptOf(page: PrintedPage, start: number, end: number): Excerpt {
   const characters = charactersOf(page);
-  return { text: textOf(characters.slice(start, end)), numberProblem: numberProblem(characters, start, end) };
+  const text = textOf(characters.slice(start, end));
+  // Words keep their full stop, for a quote. Before more digits, it may be a decimal point.
+  const endsSentence = /^\P{L}*\d[)\]]?\.$/u.test(text) && !/^\s*\d/.test(baselineText(characters.slice(end)));
+  return { text: endsSentence ? text.slice(0, -1) : text, numberProblem: numberProblem(characters, start, end) };
 }

@@ -53,9 +53,13 @@ function scriptsAfterBase(runs: Run[]): Script[] {
 /** A mark may follow or precede its word. One between two words is listed twice. */
 export const findScripts = (runs: Run[]): Script[] => [runs, [...runs].reverse()].flatMap(scriptsAfterBase);
 
+/** In different tagged cells, or further apart than any space. */
+export const areFarApart = (before: Run, after: Run): boolean =>
+  before.cell !== after.cell || gap(before, after) > MAX_JUSTIFIED_SPACE;
+
 /** Whether two consecutive runs of the page's `runs` are in different columns of a table. */
 export function areColumns(runs: Run[], before: Run, after: Run): boolean {
-  if (before.cell !== after.cell) return true;
+  if (areFarApart(before, after)) return true;
   const width = gap(before, after);
   // Justified text stretches all spaces of a line alike, including one that separates thousands.
   const followsSameSpace = (word: Run, at: number) =>
@@ -63,5 +67,5 @@ export function areColumns(runs: Run[], before: Run, after: Run): boolean {
     shareLine(before, word) &&
     /^\p{Ll}/u.test(word.text) &&
     Math.abs(gap(runs[at - 1]!, word) - width) < TOLERANCE;
-  return width > MAX_JUSTIFIED_SPACE || (width > MAX_SPACE && !runs.some(followsSameSpace));
+  return width > MAX_SPACE && !runs.some(followsSameSpace);
 }
