@@ -103,3 +103,24 @@ story('columns one space apart fill a row where the PDF tags them as cells', asy
   await sees(page, '“73 155 390” can be one number or several');
   assert.equal(await numbers(page, 'Pain'), '58|127|402');
 });
+
+story('a page is measured once for all selections', async () => {
+  const { page, select } = await beside('<p>It fell from 41 to 38. Then it rose.<p>Elsewhere');
+  await select('41');
+  const measured = await page.locator('.textLayer span[role]', { hasText: 'Elsewhere' }).evaluateHandle(span => {
+    const calls = { count: 0 }, measure = span.getBoundingClientRect.bind(span);
+    span.getBoundingClientRect = () => (calls.count++, measure());
+    return calls;
+  });
+  await select('38');
+  assert.deepEqual(await measured.jsonValue(), { count: 0 });
+});
+
+story('a number fills a cell without its full stop, or the dash of the empty cell before it', async () => {
+  const { page, select } = await beside('<p>It fell to 38. Then it rose.<table cellpadding=20><tr><td>12<td>–<td>15.7<td>– 4.2</table>');
+  for (const [text, shown, result] of [['38.', '38', 'Filled in: Mean 38.'], ['15.7', '15.7', 'Filled in: Mean 15.7.'], ['4.2', '4.2', 'may be a minus sign']] as const) {
+    await select(text, text, shown);
+    await page.keyboard.press('Enter');
+    await sees(page, result);
+  }
+});

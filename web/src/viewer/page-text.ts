@@ -1,5 +1,6 @@
 // The text of a rendered page, and where its parts are.
 import type { Rectangle } from './passage';
+import type { PrintedPage } from './printed-numbers';
 import { joinLines, rotated, withinPage } from './rectangles';
 import type { Run } from './runs';
 
@@ -7,6 +8,8 @@ type Piece = { node: Text; start: number };
 
 /** How far below the top of its span pdf.js puts the baseline, in font sizes. */
 const ASCENT = 0.8;
+
+const measured = new WeakMap<HTMLElement, { layout: string; printed: PrintedPage }>();
 
 /** Valid until the page's text layer changes. Offsets are into `text`, as for `slice`. */
 export class PageText {
@@ -32,8 +35,17 @@ export class PageText {
     }
   }
 
-  get runs(): Run[] {
+  /** The same object until the text or its layout changes. The tags of a table arrive after its text. */
+  get printed(): PrintedPage {
+    const { page, rotation, text } = this;
     const cells = this.#cellsByContentId();
+    const layout = [page.querySelector('.textLayer')?.clientWidth, rotation, cells.size, text].join();
+    if (measured.get(page)?.layout !== layout)
+      measured.set(page, { layout, printed: { text, runs: this.#measureRuns(cells) } });
+    return measured.get(page)!.printed;
+  }
+
+  #measureRuns(cells: Map<string | undefined, number>): Run[] {
     return this.#spans.flatMap(({ span, start }) => {
       const content = span.textContent;
       const text = content.trim();

@@ -184,7 +184,7 @@ export class PdfView {
 
   /** Returns whether there was anything to write. */
   #writeSelection(data: DataTransfer | null): boolean {
-    const parts = [...this.#selectedPages()].map(({ pageText, start, end }) => excerptOf(pageText, start, end));
+    const parts = [...this.#selectedPages()].map(({ pageText, start, end }) => excerptOf(pageText.printed, start, end));
     if (!data || parts.length === 0) return false;
     writeExcerpt(data, {
       text: parts.map(({ text }) => text).join('\n'),
@@ -196,7 +196,7 @@ export class PdfView {
   #readSelection(): Passage | undefined {
     const { sha256 } = this.#options;
     for (const { page, pageText, start, end } of this.#selectedPages()) {
-      const { text, numberProblem } = excerptOf(pageText, start, end);
+      const { text, numberProblem } = excerptOf(pageText.printed, start, end);
       if (!text) continue;
       const rectangles = pageText.rectangles(start, end);
       return { sha256, page, text: text.replaceAll('\n', ' '), rectangles, numberProblem };

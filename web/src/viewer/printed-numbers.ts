@@ -155,9 +155,12 @@ function numberProblem(characters: Character[], start: number, end: number): str
   return text.includes('\t') ? spacedNumberProblem(text) : undefined;
 }
 
+const analysed = new WeakMap<PrintedPage, Character[]>();
+
 /** Like `slice`, but 1·2 with footnote 3 is “1·2^3”, an unknown sign is “�”, and tabs separate columns of numbers. */
 export function excerptOf(page: PrintedPage, start: number, end: number): Excerpt {
-  const characters = charactersOf(page);
+  const characters = analysed.get(page) ?? charactersOf(page);
+  analysed.set(page, characters);
   const text = textOf(characters.slice(start, end));
   // Words keep their full stop, for a quote. Before more digits, it may be a decimal point.
   const endsSentence = /^\P{L}*\d[)\]]?\.$/u.test(text) && !/^\s*\d/.test(baselineText(characters.slice(end)));
