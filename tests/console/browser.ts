@@ -52,11 +52,17 @@ export async function closeTab(page: Page): Promise<void> {
   await page.close();
 }
 
-/** Until the page is reloaded or closed. Chromium would then send the requests that a route was about to abort. */
-export const failRequests = (page: Page, urlPart: string) => page.evaluate(part => {
-  const send = window.fetch;
-  window.fetch = (url, options) => String(url).includes(part) ? Promise.reject(new TypeError('Failed to fetch')) : send(url, options);
-}, urlPart);
+/** Until the result is called, or the page is reloaded or closed. Chromium would then send the requests that a route was about to abort. */
+export async function failRequests(page: Page, urlPart: string): Promise<() => Promise<void>> {
+  const original = await page.evaluateHandle(part => {
+    const send = window.fetch;
+    window.fetch = (url, options) => String(url).includes(part) ? Promise.reject(new TypeError('Failed to fetch')) : send(url, options);
+    return send;
+  }, urlPart);
+  return () => original.evaluate(send => void (window.fetch = send));
+}
+
+export const asksBeforeClosing = (page: Page) => page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })));
 
 type Scope = Page | Locator;
 

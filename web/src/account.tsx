@@ -5,6 +5,7 @@ import { AddressCard } from './sign-in/address-card';
 import { PasswordCard } from './sign-in/password-card';
 import { SessionsCard } from './sign-in/sessions-card';
 import { useAccount } from './sign-in/use-account';
+import { isWorkAtRisk } from './storage';
 import { Button, Field, Form, textOf } from './ui/controls';
 import { useLoad, useNavigate } from './ui/hooks';
 import { Card, Loaded, Page } from './ui/layout';
@@ -48,14 +49,15 @@ export function AccountPage(user: User) {
       .erase(user.me.id)
       .then(bodyOf)
       .then(() => location.reload());
+  const warnings = [
+    isWorkAtRisk() && 'Changes that only this tab has will be lost.',
+    isLastWayIn && `This is your only signed-in browser. ${LOCK_OUT}`,
+  ].filter(Boolean);
   return (
     <Page
       title="Account"
       actions={
-        <Button
-          confirm={isLastWayIn ? `This is your only signed-in browser. ${LOCK_OUT} Sign out?` : undefined}
-          onClick={signOut}
-        >
+        <Button confirm={warnings.length > 0 ? `${warnings.join(' ')} Sign out?` : undefined} onClick={signOut}>
           Sign out
         </Button>
       }

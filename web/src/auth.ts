@@ -2,6 +2,7 @@
 import { Client, SignIn, SignInRefused } from '@evidenced/client';
 import { ErrorResponse, UserManager, type User } from 'oidc-client-ts';
 import { bodyOf } from './api';
+import { tabStore } from './storage';
 
 type Settings = {
   issuer: string;
@@ -13,8 +14,8 @@ type Settings = {
   passwords: boolean;
 };
 
-const TOKEN_KEY = 'evidenced:token';
-const RENEWING_KEY = 'evidenced:renewing';
+const TOKEN_KEY = 'token';
+const RENEWING_KEY = 'renewing';
 const LOOPBACK = ['127.0.0.1', 'localhost', '[::1]'];
 export const consoleUrl = location.origin + location.pathname;
 export const baseUrl = new URL('..', consoleUrl).href;
@@ -35,7 +36,8 @@ export const hasPasswords = (): boolean => hasLinks() && (settings?.passwords ??
 export const isSignedInByLink = (): boolean => links.sessionId !== null;
 
 /** For the calls that store nothing in the browser, and so need no person. */
-export const plainClient = (token = accessToken): Client => new Client({ baseUrl, token, person: '', channel: null });
+export const plainClient = (token = accessToken): Client =>
+  new Client({ baseUrl, token, person: '', own: tabStore, channel: null });
 
 /** Finishes a sign-in that the URL carries, and removes it from the address bar. Returns whether somebody is signed in. */
 export async function resumeSession(): Promise<boolean> {
@@ -45,9 +47,9 @@ export async function resumeSession(): Promise<boolean> {
   if (linkedToken) {
     history.replaceState(null, '', route);
     // Elsewhere, a link could sign somebody in to the sender's account unnoticed.
-    if (LOOPBACK.includes(location.hostname) && !settings.clientId) sessionStorage.setItem(TOKEN_KEY, linkedToken);
+    if (LOOPBACK.includes(location.hostname) && !settings.clientId) tabStore.set(TOKEN_KEY, linkedToken);
   }
-  if (settings.clientId ? await resumeAtProvider(settings) : sessionStorage.getItem(TOKEN_KEY) !== null) return true;
+  if (settings.clientId ? await resumeAtProvider(settings) : tabStore.get(TOKEN_KEY) !== null) return true;
   if (!settings.links) return false;
   return links.token(false).then(
     () => true,
@@ -68,8 +70,8 @@ async function resumeAtProvider({ issuer, clientId, scope, parameters }: Setting
     automaticSilentRenew: false,
     extraQueryParams: Object.fromEntries(new URLSearchParams(parameters)),
   });
-  const wasRenewing = sessionStorage.getItem(RENEWING_KEY) !== null;
-  sessionStorage.removeItem(RENEWING_KEY);
+  const wasRenewing = tabStore.get(RENEWING_KEY) !== null;
+  tabStore.remove(RENEWING_KEY);
   if (new URLSearchParams(location.search).has('state')) {
     const callback = location.href;
     history.replaceState(null, '', consoleUrl);
@@ -83,13 +85,13 @@ async function resumeAtProvider({ issuer, clientId, scope, parameters }: Setting
 }
 
 async function renewAt(manager: UserManager): Promise<User | null> {
-  sessionStorage.setItem(RENEWING_KEY, '');
+  tabStore.set(RENEWING_KEY, '');
   try {
     const user = await manager.signinSilent();
-    sessionStorage.removeItem(RENEWING_KEY);
+    tabStore.remove(RENEWING_KEY);
     return user;
   } catch (error) {
-    if (error instanceof ErrorResponse) sessionStorage.removeItem(RENEWING_KEY); // any other failure is a lost response
+    if (error instanceof ErrorResponse) tabStore.remove(RENEWING_KEY); // any other failure is a lost response
     throw error;
   } finally {
     renewal = null;
@@ -101,7 +103,7 @@ export async function accessToken(renew: boolean): Promise<string> {
   let user = await provider?.getUser();
   // A refresh token may be single-use, so concurrent requests share one renewal.
   if (provider && user?.refresh_token && (renew || user.expired)) user = await (renewal ??= renewAt(provider));
-  const token = provider ? user?.access_token : sessionStorage.getItem(TOKEN_KEY);
+  const token = provider ? user?.access_token : tabStore.get(TOKEN_KEY);
   if (!token) throw new Error('You are signed out.');
   return token;
 }
@@ -110,14 +112,14 @@ export async function accessToken(renew: boolean): Promise<string> {
 export const providerName = async (): Promise<string | undefined> => (await provider?.getUser())?.profile.name;
 
 export function signInWithToken(token: string): void {
-  sessionStorage.setItem(TOKEN_KEY, token.trim());
+  tabStore.set(TOKEN_KEY, token.trim());
   location.reload();
 }
 
 /** Opens `route` with the cookie that a link has just set, and takes the link out of the history. */
 export async function continueWithCookie(route: string): Promise<void> {
   cookieChanges.postMessage(null);
-  sessionStorage.removeItem(TOKEN_KEY);
+  tabStore.remove(TOKEN_KEY);
   await provider?.removeUser();
   history.replaceState(null, '', route);
   location.reload();
@@ -142,7 +144,7 @@ async function endLinkSession(): Promise<void> {
 }
 
 export async function signOut(): Promise<void> {
-  sessionStorage.removeItem(TOKEN_KEY);
+  tabStore.remove(TOKEN_KEY);
   if (hasLinks()) await endLinkSession();
   if (!isSignedInByLink() && (await provider?.metadataService.getEndSessionEndpoint().catch(() => undefined)))
     return provider?.signoutRedirect();

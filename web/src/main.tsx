@@ -15,6 +15,7 @@ import { ConfirmAddressPage } from './sign-in/confirm-address-page';
 import { LinkPage } from './sign-in/link-page';
 import { PasswordPrompt } from './sign-in/password-prompt';
 import { SignInPage } from './sign-in/sign-in-page';
+import { isWorkAtRisk, tabStore, workStore } from './storage';
 import { TokensCard } from './tokens/tokens-card';
 import { useLoad, useWindowEvent } from './ui/hooks';
 import { ErrorNote, Loaded } from './ui/layout';
@@ -26,7 +27,7 @@ async function connect() {
   if (!(await resumeSession())) return null;
   // The client's storage is keyed by person, and only the server knows the id.
   const me = await loadMe(plainClient());
-  return { me, client: new Client({ baseUrl, token: accessToken, person: me.id }) };
+  return { me, client: new Client({ baseUrl, token: accessToken, person: me.id, local: workStore, own: tabStore }) };
 }
 
 function App() {
@@ -101,6 +102,7 @@ function App() {
 }
 
 ignoreRepeats();
+addEventListener('beforeunload', (event) => isWorkAtRisk() && event.preventDefault());
 render(
   <QueryClientProvider client={queryClient}>
     <Router hook={useFragmentPath} searchHook={useFragmentSearch}>

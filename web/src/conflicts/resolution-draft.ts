@@ -63,7 +63,6 @@ export class ResolutionDraft {
   readonly #autosave: Autosave;
   #stored: Resolution;
   #unconfirmed: Resolution | null = null;
-  #isKeptHere = true;
   /** The server refused it, so only an edit or a flush sends again. */
   #refused: Resolution | null = null;
 
@@ -89,7 +88,7 @@ export class ResolutionDraft {
   }
 
   get state(): { status: DraftStatus; unsent: number; isKeptHere: boolean } {
-    return { status: this.#status(), unsent: Number(this.#isDirty), isKeptHere: this.#isKeptHere };
+    return { status: this.#status(), unsent: Number(this.#isDirty), isKeptHere: true };
   }
 
   /** Continues with what a closed tab left. Resolves to whether that has changed the server's draft. */
@@ -105,7 +104,8 @@ export class ResolutionDraft {
       return !this.error;
     } else {
       this.setAside = left.resolution;
-      if (this.#setAside.write(left.resolution)) this.#unsent.remove();
+      this.#setAside.write(left.resolution);
+      this.#unsent.remove();
     }
     return false;
   }
@@ -167,10 +167,9 @@ export class ResolutionDraft {
   }
 
   #storeInBrowser(): void {
-    if (!this.#isDirty) this.#unsent.remove();
+    if (!this.#isDirty) return this.#unsent.remove();
     const bases = [this.#stored, this.#unconfirmed ?? this.#stored].map(fingerprint);
-    this.#isKeptHere =
-      !this.#isDirty || this.#unsent.write({ resolution: this.resolution, inputEtag: this.#inputEtag, bases });
+    this.#unsent.write({ resolution: this.resolution, inputEtag: this.#inputEtag, bases });
   }
 
   async #write(): Promise<void> {

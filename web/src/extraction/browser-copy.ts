@@ -15,14 +15,8 @@ export class BrowserCopy<T> {
     }
   }
 
-  /** Returns false if the storage is full. */
-  write(value: T): boolean {
-    try {
-      this.store.set(this.name, JSON.stringify(value));
-      return true;
-    } catch {
-      return false;
-    }
+  write(value: T): void {
+    this.store.set(this.name, JSON.stringify(value));
   }
 
   remove(): void {

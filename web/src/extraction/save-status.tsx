@@ -1,5 +1,6 @@
 // Where the user's input is, in the same words for extraction and reconciliation.
 import type { DraftState, DraftStatus } from '@evidenced/client';
+import { isWorkAtRisk, KEEP_TAB_OPEN } from '../storage';
 import { Badge, type Tone } from '../ui/layout';
 
 const STATUS: Record<Exclude<DraftStatus, 'idle'>, [string, Tone]> = {
@@ -15,14 +16,13 @@ const STATUS: Record<Exclude<DraftStatus, 'idle'>, [string, Tone]> = {
 };
 
 type Props = {
-  state: Pick<DraftState, 'status' | 'isKeptHere'>;
+  state: Pick<DraftState, 'status' | 'unsent'>;
   /** What to show when nothing was typed since the last Save. */
   idle?: string;
 };
 
-export function SaveStatus({ state: { status, isKeptHere }, idle }: Props) {
-  if (!isKeptHere)
-    return <Badge tone="bad">This browser’s storage is full. Keep this tab open until the draft is saved.</Badge>;
+export function SaveStatus({ state: { status, unsent }, idle }: Props) {
+  if (unsent > 0 && isWorkAtRisk()) return <Badge tone="bad">Not saved yet. {KEEP_TAB_OPEN}</Badge>;
   if (status === 'idle') return <Badge tone={idle ? 'good' : undefined}>{idle ?? 'No changes'}</Badge>;
   const [text, tone] = STATUS[status];
   return <Badge tone={tone}>{text}</Badge>;

@@ -1,6 +1,7 @@
 // On every page of a project: the input that stays in this browser until its form or comparison is opened again.
 import { useLocation } from 'wouter-preact';
 import { useProject } from '../context';
+import { isWorkAtRisk, KEEP_TAB_OPEN } from '../storage';
 import { Button } from '../ui/controls';
 import { Note } from '../ui/layout';
 import { StudyTitle } from '../ui/study-link';
@@ -28,7 +29,8 @@ export function UnsentDrafts() {
               <b>Your changes to a {noun} are only in this browser.</b>{' '}
               {input.isInOtherTab
                 ? 'Send them from the tab where you typed them, or close that tab and reload this one.'
-                : 'Open it while you are online to send them.'}
+                : 'Open it while you are online to send them.'}{' '}
+              {isWorkAtRisk() && KEEP_TAB_OPEN}
             </p>
             <p>
               <StudyTitle study={input.study} /> ({stage.name})

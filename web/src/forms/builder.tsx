@@ -2,8 +2,9 @@
 import { useRef, useState } from 'preact/hooks';
 import { useProject } from '../context';
 import { FormTree, type Question } from '../extraction/tree';
+import { isWorkAtRisk, KEEP_TAB_OPEN } from '../storage';
 import { Button, Download } from '../ui/controls';
-import { useAction, useRedraw, useWindowEvent } from '../ui/hooks';
+import { useAction, useRedraw } from '../ui/hooks';
 import { Badge, ErrorNote, Note, type Tone } from '../ui/layout';
 import { inOrder } from './edit';
 import type { FormDraft } from './form-draft';
@@ -15,7 +16,7 @@ import { describeProblem, fileError, problemsOf, readQuestions } from './problem
 import { PublishDialog } from './publish-dialog';
 
 function statusOf(draft: FormDraft): [string, Tone] {
-  if (!draft.isKeptHere) return ['This browser’s storage is full. Save the draft before you leave.', 'bad'];
+  if (draft.hasUnsent && isWorkAtRisk()) return [`Not saved. ${KEEP_TAB_OPEN}`, 'bad'];
   if (draft.hasUnsent) return ['Changes stored in this browser', 'info'];
   return draft.isPublished ? ['Published', 'good'] : ['Draft saved, not published', 'warn'];
 }
@@ -28,7 +29,6 @@ export function Builder({ draft, reopen }: { draft: FormDraft; reopen: () => Pro
   const picker = useRef<HTMLInputElement>(null);
   const checked = useRef<Question[]>([]);
   draft.onChange = useRedraw();
-  useWindowEvent('beforeunload', (event) => !draft.isKeptHere && draft.hasUnsent && event.preventDefault());
 
   const found = problemsOf(action.error).map((problem) => ({ ...problem, question: checked.current[problem.index]! }));
   // Editing a question clears its problem.

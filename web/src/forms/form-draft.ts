@@ -27,7 +27,6 @@ export class FormDraft {
   published: Question[];
   questions: Question[];
   hasUnsent: boolean;
-  isKeptHere = true;
   onChange = (): void => undefined;
   readonly #copy: BrowserCopy<Unsent>;
   #stored: Question[];
@@ -128,7 +127,7 @@ export class FormDraft {
   #set(questions: Question[]): void {
     this.questions = questions;
     this.hasUnsent = true;
-    this.isKeptHere = this.#copy.write({ base: this.#base, questions });
+    this.#copy.write({ base: this.#base, questions });
     this.onChange();
   }
 }

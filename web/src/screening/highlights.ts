@@ -2,6 +2,7 @@
 import type { Schemas } from '@evidenced/client';
 import { useMemo, useState } from 'preact/hooks';
 import { useProject } from '../context';
+import { preferenceStore } from '../storage';
 import { useRead } from '../ui/query';
 import type { Matcher } from '../ui/highlighted';
 import { termMatcher } from '../ui/terms';
@@ -17,19 +18,19 @@ export type Highlights = {
 
 /** How soon an open page follows a change of the terms or the criteria. */
 export const REFRESH_MS = 30_000;
-const HIDDEN = 'evidenced:highlightsHidden';
+const HIDDEN = 'highlightsHidden';
 
 export function useHighlights(): Highlights {
   const { api } = useProject();
-  const [shown, setShown] = useState(() => localStorage.getItem(HIDDEN) === null);
+  const [shown, setShown] = useState(() => preferenceStore.get(HIDDEN) === null);
   const { value: terms, reload } = useRead(['highlights'], () => api.get('/highlights', {}), {
     refetchInterval: REFRESH_MS,
   });
   const matcher = useMemo(() => (terms && shown ? termMatcher(terms) : undefined), [terms, shown]);
   function toggle() {
     setShown(!shown);
-    if (shown) localStorage.setItem(HIDDEN, 'true');
-    else localStorage.removeItem(HIDDEN);
+    if (shown) preferenceStore.set(HIDDEN, 'true');
+    else preferenceStore.remove(HIDDEN);
   }
   return { terms, matcher, shown, toggle, reload };
 }

@@ -3,9 +3,10 @@ import type { QueuedVote } from '@evidenced/client';
 import { useLayoutEffect } from 'preact/hooks';
 import { signIn } from '../auth';
 import { useProject } from '../context';
+import { isWorkAtRisk, KEEP_TAB_OPEN } from '../storage';
 import { Button } from '../ui/controls';
 import { count, titleOf, words } from '../ui/format';
-import { useRedraw, useWindowEvent } from '../ui/hooks';
+import { useRedraw } from '../ui/hooks';
 import { Note } from '../ui/layout';
 import { choiceOf } from './vote';
 
@@ -55,8 +56,6 @@ export function UnsentVotes() {
   }, [client]);
   const votes = client.votes.list(project);
   const waiting = votes.filter(({ refusal }) => !refusal);
-  const isAtRisk = votes.some(({ isInMemoryOnly }) => isInMemoryOnly);
-  useWindowEvent('beforeunload', (event) => isAtRisk && event.preventDefault());
   if (!votes.some(({ refusal, isDelayed }) => refusal || isDelayed)) return null;
   return (
     <div class="stack tight unsent-votes">
@@ -64,7 +63,7 @@ export function UnsentVotes() {
       {waiting.some(({ isDelayed }) => isDelayed) && (
         <Note tone="warn">
           {count(waiting.length, 'vote is', 'votes are')} waiting for the server.{' '}
-          {isAtRisk ? 'Keep this tab open: this browser’s storage is full.' : 'Nothing is lost if you close this tab.'}
+          {isWorkAtRisk() ? KEEP_TAB_OPEN : 'Nothing is lost if you close this tab.'}
         </Note>
       )}
     </div>

@@ -2,8 +2,8 @@
 import type { Schemas } from '@evidenced/client';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { useProject } from '../context';
 import { BrowserCopy } from '../extraction/browser-copy';
+import { preferenceStore } from '../storage';
 import { StudySource } from './study-source';
 
 const MIN_PERCENT = 20;
@@ -12,7 +12,7 @@ const DEFAULT_PERCENT = 48;
 const KEY_STEPS: Record<string, number> = { ArrowLeft: -2, ArrowRight: 2 };
 
 export function BesideSource({ study, children }: { study: Schemas['StudyView']; children: ComponentChildren }) {
-  const stored = new BrowserCopy<number>(useProject().api.client.personalStore, 'source width');
+  const stored = new BrowserCopy<number>(preferenceStore, 'source width');
   const [percent, setPercent] = useState(() => stored.read() ?? DEFAULT_PERCENT);
 
   function resize(wanted: number) {
