@@ -7,7 +7,7 @@ import { approve } from '../http/support/gold.js';
 import { flatten, outcomeTables } from '../http/support/results.js';
 import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
-import { audit, click, failRequests, sees, textbox, visit } from './browser.js';
+import { asksBeforeClosing, audit, click, failRequests, sees, textbox, visit } from './browser.js';
 import { daemon, open, story } from './stories.js';
 
 const UNSENT = 'are only in this browser';
@@ -24,6 +24,14 @@ async function typeOfflineAndLeave(page: Page, value: string) {
   await leaveFor(page, 'Studies');
   await sees(page, UNSENT);
   await page.reload();
+}
+
+/** Delays the requests about a form until the result is called. */
+async function holdRequests(page: Page): Promise<() => void> {
+  let release!: () => void;
+  const released = new Promise<void>(resolve => { release = resolve; });
+  await page.route('**/studies/*/forms/**', route => released.then(() => route.continue()));
+  return release;
 }
 
 for (const [route, noun] of [['extract', 'form'], ['reconcile', 'comparison']]) {
@@ -46,7 +54,36 @@ for (const [route, noun] of [['extract', 'form'], ['reconcile', 'comparison']]) 
     await page.goto(editor);
     assert.equal(await textbox(page, 'Participants').inputValue(), '44');
   });
+
+  story(`a ${noun} asks before a reload until its draft is discarded`, async () => {
+    const { review, pair } = await Extraction.done(daemon, 1);
+    const page = await open(noun === 'form' ? pair[0] : review.admin, `/projects/${review.project}/${route}/${review.stage}/${review.studies[0]}`);
+    await textbox(page, 'Participants').fill('44');
+    await sees(page, 'Draft saved');
+    const release = await holdRequests(page);
+    await click(page, 'Discard');
+    await sees(page, 'Discarding…');
+    assert.equal(await asksBeforeClosing(page), true);
+    release();
+    await page.getByText('Discarding…').waitFor({ state: 'detached' });
+    assert.equal(await asksBeforeClosing(page), false);
+    await page.reload();
+    assert.equal(await textbox(page, 'Participants').inputValue(), '100');
+  });
 }
+
+story('changes that reach the server while they are being discarded are not passed off as discarded', async () => {
+  const { review, pair } = await Extraction.done(daemon, 1);
+  const page = await open(pair[0], `/projects/${review.project}/extract/${review.stage}/${review.studies[0]}`);
+  await textbox(page, 'Participants').waitFor();
+  const release = await holdRequests(page);
+  await textbox(page, 'Participants').fill('44');
+  await leaveFor(page, 'Studies');
+  await click(page, 'Discard them');
+  await page.locator('.note [aria-disabled]').waitFor();
+  release();
+  await sees(page, 'These changes have been sent meanwhile');
+});
 
 story('discarding a comparison brings back the final answers and clears the finding', async () => {
   const { review } = await Extraction.done(daemon, 1);

@@ -2,6 +2,7 @@
 import { Reconciliation, type Schemas } from '@evidenced/client';
 import { ok, problemOf, type ProjectApi } from '../api';
 import { useProject } from '../context';
+import { DiscardButton } from '../extraction/discard-button';
 import { FormToolbar } from '../extraction/form-toolbar';
 import { draftsClosed, holdDraft } from '../extraction/hold-draft';
 import { Questions, SubmitError } from '../extraction/questions';
@@ -155,14 +156,14 @@ function Editor({ stage, opened, reopen }: EditorProps) {
         )}
         <div class="row tight">
           {autosave.hasChanges && (
-            <Button
+            <DiscardButton
               action={action}
               kind="quiet"
               confirm="Discard the choices that you have not published?"
               onClick={discard}
             >
               Discard
-            </Button>
+            </DiscardButton>
           )}
           <Button action={action} onClick={release}>
             Leave for later

@@ -3,6 +3,7 @@ import type { Draft, Schemas } from '@evidenced/client';
 import { useLayoutEffect } from 'preact/hooks';
 import { nullIfMissing, ok, type ProjectApi } from '../api';
 import { useProject } from '../context';
+import { DiscardButton } from './discard-button';
 import { FormToolbar } from './form-toolbar';
 import { draftsClosed, holdDraft } from './hold-draft';
 import { Questions, SubmitError } from './questions';
@@ -107,14 +108,14 @@ function Editor({
           </Button>
         )}
         {changed > 0 && canEdit && (
-          <Button
+          <DiscardButton
             action={action}
             kind="quiet"
             confirm="Discard everything you entered since the last Save?"
             onClick={() => draft.discard().then(ok)}
           >
             Discard
-          </Button>
+          </DiscardButton>
         )}
         <Button
           action={action}

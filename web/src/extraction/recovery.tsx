@@ -2,6 +2,7 @@
 import type { Draft, Shown } from '@evidenced/client';
 import { useMemo } from 'preact/hooks';
 import { Failure, ok, problemOf } from '../api';
+import { DiscardButton } from './discard-button';
 import { RemovalText } from './removal-text';
 import { contentOf, type Answer, type FormTree } from './tree';
 import { Button } from '../ui/controls';
@@ -87,9 +88,13 @@ export function ConflictCopies({ draft, tree, action }: Props) {
           <Button action={action} disabled={!draft.state.canEdit} onClick={() => draft.copies.adopt(copy).then(ok)}>
             Restore
           </Button>
-          <Button action={action} confirm="Discard this copy?" onClick={() => draft.copies.discard(copy).then(ok)}>
+          <DiscardButton
+            action={action}
+            confirm="Discard this copy?"
+            onClick={() => draft.copies.discard(copy).then(ok)}
+          >
             Discard copy
-          </Button>
+          </DiscardButton>
         </Note>
       ))}
     </>

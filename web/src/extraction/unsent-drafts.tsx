@@ -2,9 +2,10 @@
 import { useLocation } from 'wouter-preact';
 import { useProject } from '../context';
 import { isWorkAtRisk, KEEP_TAB_OPEN } from '../storage';
-import { Button } from '../ui/controls';
-import { Note } from '../ui/layout';
+import { useAction } from '../ui/hooks';
+import { ErrorNote, Note } from '../ui/layout';
 import { StudyTitle } from '../ui/study-link';
+import { DiscardButton } from './discard-button';
 import { useUnsent } from './use-unsent';
 
 const NOUNS = { extract: 'form', reconcile: 'comparison' };
@@ -13,6 +14,7 @@ export function UnsentDrafts() {
   const { api, stages, link } = useProject();
   const [path] = useLocation();
   const { unsent, discard } = useUnsent(api);
+  const action = useAction();
   const notes = unsent.flatMap((input) => {
     const ofForm = stages.filter(({ formId }) => formId === input.form);
     const stage = ofForm.find(({ status }) => status !== 'Completed') ?? ofForm[0];
@@ -22,6 +24,7 @@ export function UnsentDrafts() {
   });
   return (
     <>
+      <ErrorNote error={action.error} />
       {notes.map(({ input, stage, noun, href }) => (
         <Note key={href} tone="warn">
           <div class="grow">
@@ -41,9 +44,13 @@ export function UnsentDrafts() {
               <a class="button" href={href}>
                 Open the {noun}
               </a>
-              <Button confirm="Discard the changes that were not sent?" onClick={() => discard(input)}>
+              <DiscardButton
+                action={action}
+                confirm="Discard the changes that were not sent?"
+                onClick={() => discard(input)}
+              >
                 Discard them
-              </Button>
+              </DiscardButton>
             </>
           )}
         </Note>

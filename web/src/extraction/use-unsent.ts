@@ -9,6 +9,9 @@ export type Unsent = { page: 'extract' | 'reconcile'; study: string; form: strin
 /** Longer than a working autosave takes, so that ordinary typing raises no warning. */
 const GRACE_MS = 2000;
 
+const includes = (all: Unsent[], { page, study, form }: Unsent): boolean =>
+  all.some((other) => other.page === page && other.study === study && other.form === form);
+
 async function list({ client, project }: ProjectApi): Promise<Unsent[]> {
   return [
     ...(await client.unsentDrafts.list(project)).map((ids): Unsent => ({ ...ids, page: 'extract' })),
@@ -36,12 +39,15 @@ export function useUnsent(api: ProjectApi) {
     };
   }, [api]);
 
-  async function discard({ page, study, form }: Unsent) {
+  async function discard(input: Unsent) {
+    const { page, study, form } = input;
     // A write that is still under way would store the input again.
     await draftsClosed();
+    const wasSent = !includes(await list(api), input);
     if (page === 'extract') api.client.unsentDrafts.discard({ project: api.project, study, form });
     else discardUnsentResolution(api.client.personalStore, { study, form });
     await refresh();
+    if (wasSent) throw new Error('These changes have been sent meanwhile. Open the draft again to discard it.');
   }
   return { unsent, discard };
 }

@@ -5,7 +5,7 @@ import { useAction, type Action } from './hooks';
 import { ErrorNote } from './layout';
 
 type Children = { children?: ComponentChildren };
-type ButtonProps = Children & {
+export type ButtonProps = Children & {
   onClick: () => unknown;
   kind?: 'primary' | 'danger' | 'quiet';
   disabled?: boolean;
