@@ -142,3 +142,28 @@ story('a stage that was completed in another tab can be reopened without a reloa
   await visit(page, 'Stages');
   await page.getByRole('button', { name: 'Reopen' }).waitFor();
 });
+
+for (const route of ['extract', 'reconcile']) {
+  story(`a second tab gives the first time to save before it warns (${route})`, async () => {
+    const { review } = await Extraction.done(daemon, 2), ada = await review.member('reviewer', 'reconciler');
+    const first = await open(ada, `/projects/${review.project}/${route}/${review.stage}/${review.studies[0]}`), second = await first.context().newPage();
+    await second.goto(`${daemon.api}/app/#/projects/${review.project}/extract/${review.stage}/${review.studies[1]}?token=${ada.token}`);
+    for (const page of [first, second]) await textbox(page, 'Participants').waitFor();
+    // Playwright's clock would stop the rendering too.
+    const grace = await second.evaluateHandle(() => {
+      const now = Date.now(), schedule = window.setTimeout, held: (() => void)[] = [];
+      Date.now = () => now;
+      Object.assign(window, { setTimeout: (run: () => void, ms: number) => ms === 2000 ? void held.push(run) : schedule(run, ms) });
+      return held;
+    });
+    for (const page of [first, second]) {
+      await failRequests(page, '/v1/');
+      await textbox(page, 'Participants').fill('44');
+    }
+    await leaveFor(second, 'Studies');
+    await sees(second, UNSENT);
+    assert.equal(await second.getByText(UNSENT).count(), 1);
+    await grace.evaluate(held => held.forEach(run => run()));
+    await second.getByText(UNSENT).nth(1).waitFor();
+  });
+}

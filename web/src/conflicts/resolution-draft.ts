@@ -14,7 +14,7 @@ import { fingerprint, type Resolution } from './resolution';
 const RETRY_MS = 5000;
 
 /** `bases` are the fingerprints of what the server may have: the last confirmed write, and one that was under way. */
-type Unsent = { resolution: Resolution; inputEtag: string; bases: string[] };
+type Unsent = { resolution: Resolution; inputEtag: string; bases: string[]; editedAt?: number };
 
 type Options = {
   task: Reconciliation;
@@ -33,13 +33,13 @@ export const storedName = ({ study, form }: TaskIds): string => `reconciliation 
 const setAsideName = (name: string) => `${name} set aside`;
 
 /** The comparisons, of any project, with choices that only this browser has. */
-export function unsentResolutions(store: TextStore): TaskIds[] {
+export function unsentResolutions(store: TextStore): (TaskIds & Pick<Unsent, 'editedAt'>)[] {
   const found = new Map<string, TaskIds>();
   for (const name of store.names().sort()) {
     const match = /^reconciliation (\S+) (\S+)/.exec(name);
     if (match) found.set(match[0], { study: match[1]!, form: match[2]! });
   }
-  return [...found.values()];
+  return [...found].map(([name, ids]) => ({ ...ids, editedAt: new BrowserCopy<Unsent>(store, name).read()?.editedAt }));
 }
 
 export function discardUnsentResolution(store: TextStore, ids: TaskIds): void {
@@ -61,6 +61,8 @@ export class ResolutionDraft {
   readonly #unsent: BrowserCopy<Unsent>;
   readonly #setAside: BrowserCopy<Resolution>;
   readonly #autosave: Autosave;
+  readonly #timers: Timers;
+  #editedAt?: number;
   #stored: Resolution;
   #unconfirmed: Resolution | null = null;
   /** The server refused it, so only an edit or a flush sends again. */
@@ -68,6 +70,7 @@ export class ResolutionDraft {
 
   constructor({ task, stored, isDraft = false, inputEtag, store, name, timers }: Options) {
     this.task = task;
+    this.#timers = timers;
     this.hasChanges = isDraft;
     this.resolution = this.#stored = { ...stored, inputEtag };
     this.#inputEtag = inputEtag;
@@ -118,6 +121,7 @@ export class ResolutionDraft {
   set(resolution: Resolution): void {
     this.resolution = resolution;
     this.hasChanges = true;
+    this.#editedAt = this.#timers.wall();
     this.#storeInBrowser();
     this.#autosave.schedule();
     this.onChange();
@@ -169,7 +173,7 @@ export class ResolutionDraft {
   #storeInBrowser(): void {
     if (!this.#isDirty) return this.#unsent.remove();
     const bases = [this.#stored, this.#unconfirmed ?? this.#stored].map(fingerprint);
-    this.#unsent.write({ resolution: this.resolution, inputEtag: this.#inputEtag, bases });
+    this.#unsent.write({ resolution: this.resolution, inputEtag: this.#inputEtag, bases, editedAt: this.#editedAt });
   }
 
   async #write(): Promise<void> {

@@ -6,14 +6,14 @@ import { useAction } from '../ui/hooks';
 import { ErrorNote, Note } from '../ui/layout';
 import { StudyTitle } from '../ui/study-link';
 import { DiscardButton } from './discard-button';
-import { useUnsent } from './use-unsent';
+import { useUnsentDrafts } from './use-unsent-drafts';
 
 const NOUNS = { extract: 'form', reconcile: 'comparison' };
 
 export function UnsentDrafts() {
   const { api, stages, link } = useProject();
   const [path] = useLocation();
-  const { unsent, discard } = useUnsent(api);
+  const { unsent, discard } = useUnsentDrafts(api);
   const action = useAction();
   const notes = unsent.flatMap((input) => {
     const ofForm = stages.filter(({ formId }) => formId === input.form);

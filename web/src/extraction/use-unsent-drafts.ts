@@ -4,10 +4,19 @@ import type { ProjectApi } from '../api';
 import { discardUnsentResolution, unsentResolutions } from '../conflicts/resolution-draft';
 import { draftsClosed } from './hold-draft';
 
-export type Unsent = { page: 'extract' | 'reconcile'; study: string; form: string; isInOtherTab?: boolean };
+export type Unsent = {
+  page: 'extract' | 'reconcile';
+  study: string;
+  form: string;
+  isInOtherTab?: boolean;
+  editedAt?: number;
+};
 
 /** Longer than a working autosave takes, so that ordinary typing raises no warning. */
 const GRACE_MS = 2000;
+
+const mayBeSaving = ({ isInOtherTab, editedAt = 0 }: Unsent): boolean =>
+  isInOtherTab || Date.now() - editedAt < GRACE_MS;
 
 const includes = (all: Unsent[], { page, study, form }: Unsent): boolean =>
   all.some((other) => other.page === page && other.study === study && other.form === form);
@@ -19,23 +28,30 @@ async function list({ client, project }: ProjectApi): Promise<Unsent[]> {
   ];
 }
 
-/** Looks on mount, and when another tab changes the storage. */
-export function useUnsent(api: ProjectApi) {
+/** Input that another tab may be saving is listed only once that tab has left the storage alone for a while. */
+export function useUnsentDrafts(api: ProjectApi) {
   const [unsent, setUnsent] = useState<Unsent[]>([]);
-  const refresh = () => list(api).then(setUnsent);
+  async function refresh() {
+    const found = await list(api);
+    setUnsent((shown) => found.filter((input) => includes(shown, input) || !mayBeSaving(input)));
+  }
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
     function refreshLater() {
       clearTimeout(timer);
-      timer = setTimeout(() => void refresh(), GRACE_MS);
+      timer = setTimeout(() => void list(api).then(setUnsent), GRACE_MS);
+    }
+    function onStorage({ newValue }: StorageEvent) {
+      if (newValue === null) void refresh();
+      refreshLater();
     }
     void draftsClosed().then(refresh);
     // The last write of the page that was left may hang.
     refreshLater();
-    addEventListener('storage', refreshLater);
+    addEventListener('storage', onStorage);
     return () => {
       clearTimeout(timer);
-      removeEventListener('storage', refreshLater);
+      removeEventListener('storage', onStorage);
     };
   }, [api]);
 
