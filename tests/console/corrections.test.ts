@@ -9,6 +9,7 @@ import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
 import { asksBeforeClosing, audit, click, failRequests, sees, textbox, visit } from './browser.js';
 import { daemon, open, story } from './stories.js';
+import { submit } from './tables.js';
 
 const UNSENT = 'are only in this browser';
 
@@ -167,3 +168,16 @@ for (const route of ['extract', 'reconcile']) {
     await second.getByText(UNSENT).nth(1).waitFor();
   });
 }
+
+story('no difference is left when the reviewers correct their answers to the final one', async () => {
+  const made = await Extraction.done(daemon, 1), { review } = made;
+  const page = await open(review.admin, `/projects/${review.project}/reconcile/${review.stage}/${review.studies[0]}`);
+  await textbox(page, 'Participants').fill('1198');
+  await submit(page, 'Publish');
+  await made.change(0, { n: 1198 });
+  await page.goBack();
+  assert.equal(await page.getByText(/differences? left/).innerText(), 'No differences left');
+  await submit(page, 'Publish');
+  const { answers } = await body(review.admin.get(`${made.task(0)}/gold`));
+  assert.equal(answers.find(({ question }: { question: string }) => question === 'n').value, 1198);
+});
