@@ -9,11 +9,14 @@ import { Badge, ErrorNote, Note, type Tone } from '../ui/layout';
 import { inOrder } from './edit';
 import type { FormDraft } from './form-draft';
 import { OutcomeList } from './outcome-list';
-import { outcomeListOf, withOutcomeTables } from './outcomes';
+import { outcomeListOf, replacedByTables, withOutcomeTables } from './outcomes';
 import { Outline } from './outline';
 import { Preview } from './preview';
 import { describeProblem, fileError, problemsOf, readQuestions } from './problems';
 import { PublishDialog } from './publish-dialog';
+
+const REPLACES_OUTCOMES =
+  'The tables replace the group “Outcomes”. Any results entered there must be entered again. Continue?';
 
 function statusOf(draft: FormDraft): [string, Tone] {
   if (draft.hasUnsent && isWorkAtRisk()) return [`Not saved. ${KEEP_TAB_OPEN}`, 'bad'];
@@ -84,7 +87,11 @@ export function Builder({ draft, reopen }: { draft: FormDraft; reopen: () => Pro
           }}
         />
         {!outcomeList && (
-          <Button disabled={archived || action.busy} onClick={() => draft.edit(withOutcomeTables(draft.questions))}>
+          <Button
+            disabled={archived || action.busy}
+            confirm={replacedByTables(draft.questions) && REPLACES_OUTCOMES}
+            onClick={() => draft.edit(withOutcomeTables(draft.questions))}
+          >
             Add outcome tables
           </Button>
         )}

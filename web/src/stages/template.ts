@@ -13,7 +13,7 @@ const REASONS = options({
   design: 'Wrong study design',
 });
 
-const QUESTIONS: Schemas['QuestionInput'][] = [
+export const SAMPLE_QUESTIONS: Schemas['QuestionInput'][] = [
   {
     id: 'design',
     section: 'Methods and participants',
@@ -98,7 +98,7 @@ export async function applyTemplate(api: ProjectApi, size: TeamSize, criteria: s
   const name = 'Data extraction';
   const form: Definition =
     forms.find(named(name)) ??
-    (await api.post('/forms', {}, { name, capacity: { target: reviewers }, consensus, questions: QUESTIONS }));
+    (await api.post('/forms', {}, { name, capacity: { target: reviewers }, consensus, questions: SAMPLE_QUESTIONS }));
   await addStage({ name, formId: form.id, requiresInclude });
   const { version, publishedVersion } = await api.get('/forms/{form}', { form: form.id });
   if (!publishedVersion) await api.post('/forms/{form}/publications', { form: form.id }, { baseVersion: version });

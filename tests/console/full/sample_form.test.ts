@@ -1,0 +1,48 @@
+// Outcome tables in the form that a new project comes with.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Question } from '../../../web/src/extraction/tree.js';
+import { withOutcomeTables } from '../../../web/src/forms/outcomes.js';
+import { SAMPLE_QUESTIONS } from '../../../web/src/stages/template.js';
+import { body } from '../../http/support/screening.js';
+import { audit, click, question, textbox } from '../browser.js';
+import { open, story } from '../stories.js';
+import { cell, nameArms, submit, trial } from '../tables.js';
+
+story('with outcome tables, the sample form asks for design, arms and outcomes once', async () => {
+  const { review, ada, ben, show, effects } = await trial(SAMPLE_QUESTIONS);
+  const lead = await open(review.admin, `/projects/${review.project}/forms/${review.form}`);
+  await click(lead, 'Add outcome tables');
+  await click(lead, 'Add an outcome');
+  await question(lead, 'Outcome 1').getByLabel('Outcome').fill('Death');
+  await question(lead, 'Outcome 1').getByLabel('Usual time points').fill('1 year');
+  await click(lead, 'Review and publish');
+  await lead.getByRole('dialog').getByRole('button', { name: /^Publish/ }).click();
+  await lead.getByRole('dialog').waitFor({ state: 'detached' });
+  const form = `${review.path}/forms/${review.form}`, { versionIds } = await body(ada.get(form));
+  const questions: Question[] = (await body(ada.get(`${form}/versions/${versionIds[1]}`))).questions;
+  assert.deepEqual(questions.map(({ label }) => label).filter(label => /design|arms|outcomes/i.test(label)),
+    ['Study design', 'Arrangement of the arms', 'Study arms', 'Reported outcomes']);
+
+  for (const person of [ada, ben]) {
+    const page = await show(person, 'extract');
+    await page.getByLabel('Randomised trial', { exact: true }).check();
+    await cell(page, 'Number of participants').fill('181');
+    await page.getByLabel('Parallel groups').check();
+    await textbox(page, 'Add an arm').pressSequentially('Aspirin\n95');
+    assert.equal(await cell(page, 'Aspirin: Participants in this arm').inputValue(), '95');
+    await nameArms(page, 'Placebo');
+    await page.getByRole('checkbox', { name: 'Death' }).check();
+    await cell(page, 'Death, 1 year, Aspirin: Events').pressSequentially('16\n90\n20\n91');
+    if (person === ada) await audit(page, 'sample-form-tables');
+    await submit(page, 'Complete');
+  }
+  await submit(await show(ada, 'reconcile'), 'Publish');
+  assert.deepEqual(await effects('ai', 'n1i', 'ci', 'n2i'), ['16|90|20|91']);
+});
+
+test('outcome tables replace no question that the lead has added', () => {
+  const own = [...SAMPLE_QUESTIONS, { id: 'tool', label: 'Instrument', kind: 'text', unit: 'outcome' }] as Question[];
+  const kept = withOutcomeTables(own).map(({ id }) => id);
+  assert.deepEqual(own.filter(({ id }) => !kept.includes(id)), []);
+});
