@@ -51,6 +51,7 @@ story('a pair sets up a review, moves in from Rayyan and Covidence, maps columns
   await audit(page, 'leading-agreement');
 
   await moveIn('Full text');
+  await sees(card(page, 'History'), 'Decisions from another tool (Title and abstract)');
   await page.getByLabel('The work was done in').selectOption('Covidence');
   await click(page, 'set its team size to one person');
   await page.getByLabel('One person').check();

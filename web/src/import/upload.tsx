@@ -6,6 +6,7 @@ import { ok } from '../api';
 import { useProject } from '../context';
 import { FIELD_NAMES, readingOptions } from './file-options';
 import { ImportSource } from './import-source';
+import { LoadedStage } from './loaded-stage';
 import { ReadingOptions, useReading } from './reading-options';
 import { SourceFields, sourceOf } from './source-fields';
 import { useDuplicateSearch } from '../duplicates/duplicate-search';
@@ -175,7 +176,12 @@ export function Upload({
           {(item) => (
             <>
               <div class="grow">
-                <p>{nameOf(item)}</p>
+                <p>
+                  {nameOf(item)}
+                  {kind === 'bulkUpdate' && item.status === 'succeeded' && (
+                    <LoadedStage key={item.id} operation={item.id} />
+                  )}
+                </p>
                 <small>{dateTime(item.requestedAt)}</small>
               </div>
               <Button action={action} kind="quiet" onClick={() => api.follow(item.id, setOperation)}>
