@@ -1,6 +1,6 @@
 // Shorthand over the client: paths relative to one project, and failures as exceptions.
 import type { AnswerOf, AnyProblem, Client, OperationOf, PathOf, paths, RequestOf, Schemas } from '@evidenced/client';
-import { wholeBlob } from '@evidenced/client';
+import { wholeBlob, type Patience } from '@evidenced/client';
 import { sentenceOf } from './refusals';
 
 type Outcome = { outcome: string; detail?: string; problem?: AnyProblem | null };
@@ -57,6 +57,7 @@ type Ids<P> = P extends `${string}{${infer Name}}${infer Rest}` ? Record<Name, s
 type Query<P extends string> = RequestOf<Operation<P, 'get'>>['query'];
 type Item<T> = T extends { items: (infer I)[] } ? I : never;
 type Readable = Relative<PathOf<'get'>>;
+type FileProgress = Pick<Patience, 'onWait'> & { onStart?: () => void };
 
 export class ProjectApi {
   constructor(
@@ -98,8 +99,17 @@ export class ProjectApi {
   }
 
   /** Rejects if the download is cut off. */
-  async file<P extends Readable>(path: P, ids: Ids<P>, query?: Query<P>): Promise<Blob> {
-    return wholeBlob(ok(await this.client.exports.open(this.#template(path), this.#request(ids, { query }))).body);
+  async file<P extends Readable>(
+    path: P,
+    ids: Ids<P>,
+    query?: Query<P>,
+    { onWait, onStart }: FileProgress = {},
+  ): Promise<Blob> {
+    const { body } = ok(
+      await this.client.exports.open(this.#template(path), this.#request(ids, { query }), { onWait }),
+    );
+    onStart?.();
+    return wholeBlob(body);
   }
 
   async questions(form: string, formVersion: number): Promise<Schemas['Question'][]> {

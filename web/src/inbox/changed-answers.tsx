@@ -2,6 +2,7 @@
 import type { Schemas } from '@evidenced/client';
 import { nullIfMissing } from '../api';
 import { useProject } from '../context';
+import { AnswerText } from '../extraction/answer-text';
 import { RemovalText } from '../extraction/removal-text';
 import { FormTree, type Answer } from '../extraction/tree';
 import { Loaded } from '../ui/layout';
@@ -33,10 +34,9 @@ export function ChangedAnswers({ form, session, change }: Props) {
         return (
           <>
             {answers.map((answer) => (
-              <p>
-                {after.fullLabel(answer)}: <b>{after.describe(answer)}</b>
+              <AnswerText answer={answer} tree={after}>
                 {previously(answer, before)}
-              </p>
+              </AnswerText>
             ))}
             {withdrawn?.map((place) => (
               <RemovalText place={place} tree={before} />

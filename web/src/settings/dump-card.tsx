@@ -1,6 +1,4 @@
-import { wholeBlob } from '@evidenced/client';
 import { useState } from 'preact/hooks';
-import { ok } from '../api';
 import { useProject } from '../context';
 import { savedName } from '../exports/downloads';
 import { Download } from '../ui/controls';
@@ -13,13 +11,15 @@ export function DumpCard({ title }: { title: string }) {
   async function load() {
     setProgress('Preparing the copy…');
     const { commandId } = await api.post('/dump-requests', {});
-    const opened = await api.client.exports.open(
-      '/v1/projects/{project}/dump',
-      { path: { project: api.project }, query: { request: commandId } },
-      { onWait: (_, problem) => setProgress(`${problem?.detail ?? 'The server did not respond.'} Trying again…`) },
+    return api.file(
+      '/dump',
+      {},
+      { request: commandId },
+      {
+        onWait: (_, problem) => setProgress(`${problem?.detail ?? 'The server did not respond.'} Trying again…`),
+        onStart: () => setProgress('Downloading…'),
+      },
     );
-    setProgress('Downloading…');
-    return wholeBlob(ok(opened).body);
   }
 
   return (
