@@ -7,8 +7,9 @@ import { approve } from '../http/support/gold.js';
 import { flatten, outcomeTables } from '../http/support/results.js';
 import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
-import { audit, click, failRequests, sees, textbox, visit } from './browser.js';
+import { asksBeforeClosing, audit, click, failRequests, sees, textbox, visit } from './browser.js';
 import { daemon, open, story } from './stories.js';
+import { submit } from './tables.js';
 
 const UNSENT = 'are only in this browser';
 
@@ -24,6 +25,14 @@ async function typeOfflineAndLeave(page: Page, value: string) {
   await leaveFor(page, 'Studies');
   await sees(page, UNSENT);
   await page.reload();
+}
+
+/** Delays the requests about a form until the result is called. */
+async function holdRequests(page: Page): Promise<() => void> {
+  let release!: () => void;
+  const released = new Promise<void>(resolve => { release = resolve; });
+  await page.route('**/studies/*/forms/**', route => released.then(() => route.continue()));
+  return release;
 }
 
 for (const [route, noun] of [['extract', 'form'], ['reconcile', 'comparison']]) {
@@ -46,7 +55,36 @@ for (const [route, noun] of [['extract', 'form'], ['reconcile', 'comparison']]) 
     await page.goto(editor);
     assert.equal(await textbox(page, 'Participants').inputValue(), '44');
   });
+
+  story(`a ${noun} asks before a reload until its draft is discarded`, async () => {
+    const { review, pair } = await Extraction.done(daemon, 1);
+    const page = await open(noun === 'form' ? pair[0] : review.admin, `/projects/${review.project}/${route}/${review.stage}/${review.studies[0]}`);
+    await textbox(page, 'Participants').fill('44');
+    await sees(page, 'Draft saved');
+    const release = await holdRequests(page);
+    await click(page, 'Discard');
+    await sees(page, 'Discarding…');
+    assert.equal(await asksBeforeClosing(page), true);
+    release();
+    await page.getByText('Discarding…').waitFor({ state: 'detached' });
+    assert.equal(await asksBeforeClosing(page), false);
+    await page.reload();
+    assert.equal(await textbox(page, 'Participants').inputValue(), '100');
+  });
 }
+
+story('changes that reach the server while they are being discarded are not passed off as discarded', async () => {
+  const { review, pair } = await Extraction.done(daemon, 1);
+  const page = await open(pair[0], `/projects/${review.project}/extract/${review.stage}/${review.studies[0]}`);
+  await textbox(page, 'Participants').waitFor();
+  const release = await holdRequests(page);
+  await textbox(page, 'Participants').fill('44');
+  await leaveFor(page, 'Studies');
+  await click(page, 'Discard them');
+  await page.locator('.note [aria-disabled]').waitFor();
+  release();
+  await sees(page, 'These changes have been sent meanwhile');
+});
 
 story('discarding a comparison brings back the final answers and clears the finding', async () => {
   const { review } = await Extraction.done(daemon, 1);
@@ -104,4 +142,42 @@ story('a stage that was completed in another tab can be reopened without a reloa
   await body(review.admin.finish(`${review.path}/stages/${review.stage}/complete`, { body: {} }));
   await visit(page, 'Stages');
   await page.getByRole('button', { name: 'Reopen' }).waitFor();
+});
+
+for (const route of ['extract', 'reconcile']) {
+  story(`a second tab gives the first time to save before it warns (${route})`, async () => {
+    const { review } = await Extraction.done(daemon, 2), ada = await review.member('reviewer', 'reconciler');
+    const first = await open(ada, `/projects/${review.project}/${route}/${review.stage}/${review.studies[0]}`), second = await first.context().newPage();
+    await second.goto(`${daemon.api}/app/#/projects/${review.project}/extract/${review.stage}/${review.studies[1]}?token=${ada.token}`);
+    for (const page of [first, second]) await textbox(page, 'Participants').waitFor();
+    // Playwright's clock would stop the rendering too.
+    const grace = await second.evaluateHandle(() => {
+      const now = Date.now(), schedule = window.setTimeout, held: (() => void)[] = [];
+      Date.now = () => now;
+      Object.assign(window, { setTimeout: (run: () => void, ms: number) => ms === 2000 ? void held.push(run) : schedule(run, ms) });
+      return held;
+    });
+    for (const page of [first, second]) {
+      await failRequests(page, '/v1/');
+      await textbox(page, 'Participants').fill('44');
+    }
+    await leaveFor(second, 'Studies');
+    await sees(second, UNSENT);
+    assert.equal(await second.getByText(UNSENT).count(), 1);
+    await grace.evaluate(held => held.forEach(run => run()));
+    await second.getByText(UNSENT).nth(1).waitFor();
+  });
+}
+
+story('no difference is left when the reviewers correct their answers to the final one', async () => {
+  const made = await Extraction.done(daemon, 1), { review } = made;
+  const page = await open(review.admin, `/projects/${review.project}/reconcile/${review.stage}/${review.studies[0]}`);
+  await textbox(page, 'Participants').fill('1198');
+  await submit(page, 'Publish');
+  await made.change(0, { n: 1198 });
+  await page.goBack();
+  assert.equal(await page.getByText(/differences? left/).innerText(), 'No differences left');
+  await submit(page, 'Publish');
+  const { answers } = await body(review.admin.get(`${made.task(0)}/gold`));
+  assert.equal(answers.find(({ question }: { question: string }) => question === 'n').value, 1198);
 });

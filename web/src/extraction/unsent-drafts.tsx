@@ -1,17 +1,20 @@
 // On every page of a project: the input that stays in this browser until its form or comparison is opened again.
 import { useLocation } from 'wouter-preact';
 import { useProject } from '../context';
-import { Button } from '../ui/controls';
-import { Note } from '../ui/layout';
+import { isWorkAtRisk, KEEP_TAB_OPEN } from '../storage';
+import { useAction } from '../ui/hooks';
+import { ErrorNote, Note } from '../ui/layout';
 import { StudyTitle } from '../ui/study-link';
-import { useUnsent } from './use-unsent';
+import { DiscardButton } from './discard-button';
+import { useUnsentDrafts } from './use-unsent-drafts';
 
 const NOUNS = { extract: 'form', reconcile: 'comparison' };
 
 export function UnsentDrafts() {
   const { api, stages, link } = useProject();
   const [path] = useLocation();
-  const { unsent, discard } = useUnsent(api);
+  const { unsent, discard } = useUnsentDrafts(api);
+  const action = useAction();
   const notes = unsent.flatMap((input) => {
     const ofForm = stages.filter(({ formId }) => formId === input.form);
     const stage = ofForm.find(({ status }) => status !== 'Completed') ?? ofForm[0];
@@ -21,6 +24,7 @@ export function UnsentDrafts() {
   });
   return (
     <>
+      <ErrorNote error={action.error} />
       {notes.map(({ input, stage, noun, href }) => (
         <Note key={href} tone="warn">
           <div class="grow">
@@ -28,7 +32,8 @@ export function UnsentDrafts() {
               <b>Your changes to a {noun} are only in this browser.</b>{' '}
               {input.isInOtherTab
                 ? 'Send them from the tab where you typed them, or close that tab and reload this one.'
-                : 'Open it while you are online to send them.'}
+                : 'Open it while you are online to send them.'}{' '}
+              {isWorkAtRisk() && KEEP_TAB_OPEN}
             </p>
             <p>
               <StudyTitle study={input.study} /> ({stage.name})
@@ -39,9 +44,13 @@ export function UnsentDrafts() {
               <a class="button" href={href}>
                 Open the {noun}
               </a>
-              <Button confirm="Discard the changes that were not sent?" onClick={() => discard(input)}>
+              <DiscardButton
+                action={action}
+                confirm="Discard the changes that were not sent?"
+                onClick={() => discard(input)}
+              >
                 Discard them
-              </Button>
+              </DiscardButton>
             </>
           )}
         </Note>
