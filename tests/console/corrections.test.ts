@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
 import { OUTCOMES } from '../../web/src/templates/outcome-table.js';
 import { Extraction } from '../http/support/extraction.js';
-import { approve } from '../http/support/gold.js';
+import { approve, choose, reconcile } from '../http/support/gold.js';
 import { flatten, outcomeTables } from '../http/support/results.js';
 import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
@@ -103,6 +103,25 @@ story('discarding a comparison brings back the final answers and clears the find
   }
 });
 
+story('choices that a colleague’s Publish set aside are a finding until they are discarded', async () => {
+  const made = await Extraction.done(daemon, 1), { review } = made;
+  const page = await open(review.admin, `/projects/${review.project}/reconcile/${review.stage}/${review.studies[0]}`);
+  await textbox(page, 'Participants').fill('44');
+  const editor = page.url();
+  await click(page, 'Leave for later');
+  await page.waitForURL(/conflicts$/);
+  await reconcile(await review.member('reconciler'), made.task(0), choose({}));
+  await visit(page, 'Checks');
+  await sees(page, 'has other choices set aside in the comparison');
+  await page.goto(editor);
+  await sees(page, 'An earlier draft of yours');
+  await audit(page, 'overtaken');
+  await click(page, 'Discard it');
+  await page.getByText('An earlier draft of yours').waitFor({ state: 'detached' });
+  assert.equal(await textbox(page, 'Participants').inputValue(), '100');
+  assert.deepEqual((await body(review.admin.get(`${review.path}/checks`))).findings, []);
+});
+
 story('a finding, a query and a change request name the outcome and the arm', async () => {
   const review = await Review.create(daemon), ben = await review.member('reviewer'), project = `/projects/${review.project}`;
   await review.addForm({ target: 1 }, OUTCOMES.definition.questions);
@@ -127,8 +146,10 @@ story('a finding, a query and a change request name the outcome and the arm', as
   await page.getByLabel('Why is it needed?').fill('Swapped digits');
   await click(page, 'Send the request');
   await sees(page, '“Swapped digits”');
-  await visit(lead, 'Inbox');
-  await click(lead, 'Change requests');
+  await lead.reload();
+  await sees(lead, '1 request is open.');
+  await audit(lead, 'checks-request');
+  await click(lead, 'Open the requests');
   await sees(lead, 'Events (Death, 1 year, Drug): 16 (was 61)');
   await sees(lead, 'n (Death, 1 year, Placebo): 91 is removed');
   await audit(lead, 'change-request');

@@ -19,6 +19,8 @@ export function remedyOf({ kind, studies, studyCount }: Finding, stage?: string)
       return study && stage ? { label: 'Open the comparison', path: ['reconcile', stage, study] } : ofStudy;
     case 'goldQueried':
       return { label: 'Open the queries', path: ['queries'] };
+    case 'changeRequests':
+      return { label: 'Open the requests', path: ['changes'], needsAdmin: true };
     case 'noGold':
       return { label: 'Compare or approve them', path: ['conflicts'] };
     case 'conflict':

@@ -23,7 +23,7 @@ const TASK = '/studies/{study}/forms/{form}/task';
 
 async function read(api: ProjectApi, ids: { study: string; form: string }) {
   const comparison = await api.get(TASK, ids);
-  const { draft, saved, draftBaseVersion = null, task, refusedAutosave, inputEtag } = comparison;
+  const { draft, saved, draftBaseVersion = null, task, inputEtag } = comparison;
   const draftIsCurrent = draftBaseVersion === task.versionId;
   const autosave = new ResolutionDraft({
     task: new Reconciliation(api.client, api.project, comparison),
@@ -34,7 +34,7 @@ async function read(api: ProjectApi, ids: { study: string; form: string }) {
     name: storedName(ids),
     timers: api.client.wire.timers,
   });
-  return { comparison, autosave, refused: (!draftIsCurrent && draft) || refusedAutosave };
+  return { comparison, autosave, overtaken: draftIsCurrent ? undefined : draft };
 }
 
 async function open(api: ProjectApi, ids: { study: string; form: string }, signal: AbortSignal) {
@@ -55,12 +55,12 @@ function Editor({ stage, opened, reopen }: EditorProps) {
     action = useAction();
   const {
       autosave,
-      refused,
-      comparison: { rows, candidates, task },
+      overtaken,
+      comparison: { rows, candidates, task, refusedAutosave },
     } = opened,
     { resolution } = autosave;
   autosave.onChange = useRedraw();
-  const unsaved = autosave.setAside ?? refused;
+  const unsaved = autosave.setAside ?? overtaken ?? refusedAutosave;
 
   const { form, comparison, remaining } = useComparison(opened, {
     action,
@@ -118,10 +118,14 @@ function Editor({ stage, opened, reopen }: EditorProps) {
           <Button action={action} confirm="Replace the choices below with that draft?" onClick={() => restore(unsaved)}>
             Restore it
           </Button>
-          {autosave.setAside && (
-            <Button action={action} confirm="Discard that draft?" onClick={() => autosave.discardSetAside()}>
+          {(autosave.setAside || (overtaken && !autosave.hasChanges)) && (
+            <DiscardButton
+              action={action}
+              confirm="Discard that draft?"
+              onClick={() => (autosave.setAside ? autosave.discardSetAside() : discard())}
+            >
               Discard it
-            </Button>
+            </DiscardButton>
           )}
         </Note>
       )}
