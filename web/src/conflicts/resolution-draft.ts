@@ -90,6 +90,7 @@ export class ResolutionDraft {
     });
   }
 
+  /** `isKeptHere` turns off the client's own question before closing: the console asks once for all its storage. */
   get state(): { status: DraftStatus; unsent: number; isKeptHere: boolean } {
     return { status: this.#status(), unsent: Number(this.#isDirty), isKeptHere: true };
   }
