@@ -1,11 +1,13 @@
 // Outcome tables in the form that a new project comes with.
 import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
 import { test } from 'node:test';
 import type { Question } from '../../../web/src/extraction/tree.js';
 import { withOutcomeTables } from '../../../web/src/forms/outcomes.js';
 import { SAMPLE_QUESTIONS } from '../../../web/src/stages/template.js';
+import { complete } from '../../http/support/results.js';
 import { body } from '../../http/support/screening.js';
-import { audit, click, question, textbox } from '../browser.js';
+import { audit, click, question, sees, textbox } from '../browser.js';
 import { open, story } from '../stories.js';
 import { cell, nameArms, submit, trial } from '../tables.js';
 
@@ -39,6 +41,22 @@ story('with outcome tables, the sample form asks for design, arms and outcomes o
   }
   await submit(await show(ada, 'reconcile'), 'Publish');
   assert.deepEqual(await effects('ai', 'n1i', 'ci', 'n2i'), ['16|90|20|91']);
+});
+
+story('a form that was completed before the tables returns to its reviewer, with its results named', async () => {
+  const { review, ada, show } = await trial(SAMPLE_QUESTIONS), arm = randomUUID();
+  await complete(review, ada, review.studies[0]!, { design: 'cohort', participants: 9, arm: { instances: [{ $id: arm, arm: 'Aspirin' }] },
+    outcome: { instances: [{ outcome: 'Weight', outcomeArm: [arm] }] } });
+  const lead = await open(review.admin, `/projects/${review.project}/forms/${review.form}`), dialog = lead.getByRole('dialog', { name: /^Publish/ });
+  await click(lead, 'Add outcome tables');
+  await click(lead, 'Review and publish');
+  assert.match(await dialog.getByRole('row').nth(1).innerText(), /Removed/);
+  await dialog.getByRole('button', { name: /^Publish/ }).click();
+  await dialog.waitFor({ state: 'detached' });
+  assert.match((await ada.get(`${review.path}/work`)).text, /"needsUpdating"/);
+  const page = await show(ada, 'extract');
+  await click(page, 'Use version 2');
+  await sees(page, 'Measured in (Weight): Aspirin');
 });
 
 test('outcome tables replace no question that the lead has added', () => {

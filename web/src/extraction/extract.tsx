@@ -7,6 +7,7 @@ import { DiscardButton } from './discard-button';
 import { FormToolbar } from './form-toolbar';
 import { draftsClosed, holdDraft } from './hold-draft';
 import { Questions, SubmitError } from './questions';
+import { removedQuestions } from './removed-questions';
 import { SaveStatus } from './save-status';
 import { CellTools } from './table/cell-tools';
 import { useForm } from './use-form';
@@ -35,6 +36,7 @@ async function open(api: ProjectApi, { stage, study }: Props, signal: AbortSigna
   if (!publishedVersion) throw new Error('This form has not been published yet.');
   const formVersion = (session?.versionId && session.formVersion) || publishedVersion;
   const questions = await api.questions(ids.form, formVersion);
+  const removed = await removedQuestions(api, { form: ids.form, formVersion, questions }, session?.answers ?? []);
   // Somebody who lost their slot can still read what they typed.
   let claimError: unknown;
   const endClaim = session?.versionId
@@ -43,7 +45,7 @@ async function open(api: ProjectApi, { stage, study }: Props, signal: AbortSigna
   const { draft } = ok(await api.client.openDraft({ ...ids, project: api.project, stage: stage.id, formVersion }));
   holdDraft(draft, signal);
   const mainReport = reports.items.find(({ id }) => id === study)?.mainReportId;
-  return { record, mainReport, questions, draft, endClaim, claimError, formVersion, publishedVersion };
+  return { record, mainReport, questions, removed, draft, endClaim, claimError, formVersion, publishedVersion };
 }
 
 function Editor({
@@ -79,7 +81,8 @@ function Editor({
       {opened.formVersion < publishedVersion && (
         <Note>
           <span class="grow">
-            There is a newer version of this form. Your answers carry over, and you then need to complete it.
+            There is a newer version of this form. Your answers to the questions that remain carry over, and you then
+            need to complete it.
           </span>
           <Button action={action} onClick={() => draft.upgrade(publishedVersion, INDEPENDENT).then(ok).then(reopen)}>
             Use version {publishedVersion}
@@ -88,7 +91,7 @@ function Editor({
       )}
       <ConflictCopies {...shared} />
       <Questions form={form} error={action.error} disabled={!canEdit} hasToolbar />
-      <LeftoverAnswers {...shared} />
+      <LeftoverAnswers {...shared} removed={opened.removed} />
       <FormToolbar>
         {canEdit && <CellTools form={form} />}
         <DraftWarnings {...shared} />

@@ -4,7 +4,7 @@ import { useMemo } from 'preact/hooks';
 import { Failure, ok, problemOf } from '../api';
 import { DiscardButton } from './discard-button';
 import { RemovalText } from './removal-text';
-import { contentOf, type Answer, type FormTree } from './tree';
+import { contentOf, FormTree, type Answer, type Question } from './tree';
 import { Button } from '../ui/controls';
 import { dateTime } from '../ui/format';
 import { useLoad, type Action } from '../ui/hooks';
@@ -102,13 +102,18 @@ export function ConflictCopies({ draft, tree, action }: Props) {
 }
 
 /** Answers to hidden questions are kept, so a wrong click on their parent costs nothing. */
-export function LeftoverAnswers({ draft, tree, action }: Props) {
+/** `removed` are the questions of earlier versions, which give the answers their wording. */
+export function LeftoverAnswers({ draft, tree, action, removed }: Props & { removed: Question[] }) {
   const leftover = tree.leftovers;
+  const named = useMemo(
+    () => (removed.length > 0 ? new FormTree([...tree.questions.values(), ...removed], tree.answers) : tree),
+    [tree, removed],
+  );
   return leftover.length === 0 ? null : (
     <Note tone="warn">
       <div class="grow">
         These answers no longer apply. Remove them before you complete the form.
-        <AnswerList tree={tree} answers={leftover} />
+        <AnswerList tree={named} answers={leftover} />
       </div>
       <Button
         action={action}

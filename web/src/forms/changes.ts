@@ -57,6 +57,15 @@ function describeMember(member: string, before: Question, after: Question): stri
   return sentences[member] ?? 'Another setting has changed.';
 }
 
+export const removalsFirst = (changes: Change[]): Change[] => [
+  ...changes.filter(({ after }) => !after),
+  ...changes.filter(({ after }) => after),
+];
+
+/** No completed form has an answer to a new question. */
+export const suggestedPolicy = (changes: Change[]): Schemas['CompletedPolicy'] =>
+  changes.some(({ before, after }) => !before && after?.required) ? 'needsUpdating' : 'keepCounted';
+
 export function describeChange({ before, after, members = [] }: Change): string {
   if (!before) return after?.required ? 'Added, and required.' : 'Added.';
   if (!after) return 'Removed. Earlier answers stay stored.';

@@ -17,13 +17,13 @@ const CHOICES: Record<'forms' | 'votes', Partial<Record<Policy, string>>> = {
 
 export const policyOf = (data: FormData) => ({ completed: (data.get('policy') ?? 'keepCounted') as Policy });
 
-export function PolicyField({ work }: { work: keyof typeof CHOICES }) {
+export function PolicyField({ work, suggested = 'keepCounted' }: { work: keyof typeof CHOICES; suggested?: Policy }) {
   return (
     <fieldset class="stack tight">
       <legend>What happens to the {work === 'forms' ? 'forms that are completed' : 'votes that were cast'}?</legend>
       {Object.entries(CHOICES[work]).map(([policy, text]) => (
         <label class="choice">
-          <input type="radio" name="policy" value={policy} defaultChecked={policy === 'keepCounted'} />
+          <input type="radio" name="policy" value={policy} defaultChecked={policy === suggested} />
           <span>{text}</span>
         </label>
       ))}

@@ -9,7 +9,7 @@ import { Dialog } from '../ui/dialog';
 import { count } from '../ui/format';
 import { useLoad } from '../ui/hooks';
 import { Loaded, Note, Table, Totals } from '../ui/layout';
-import { describeChange, mappableOptions } from './changes';
+import { describeChange, mappableOptions, removalsFirst, suggestedPolicy } from './changes';
 import { nameOf } from './edit';
 import type { FormDraft } from './form-draft';
 import { PolicyField, policyOf } from './policy-field';
@@ -76,7 +76,7 @@ export function PublishDialog({ draft, onClose, onPublished }: Props) {
       {items.length > 0 && (
         <Table
           columns={['Question', 'Change']}
-          rows={items.map((change) => [nameOf(change.after ?? change.before), describeChange(change)])}
+          rows={removalsFirst(items).map((change) => [nameOf(change.after ?? change.before), describeChange(change)])}
         />
       )}
       {reordered && <p>The order of the questions has changed.</p>}
@@ -130,7 +130,7 @@ export function PublishDialog({ draft, onClose, onPublished }: Props) {
       {preview.mappable.length > 0 && (
         <small>Each reviewer confirms a changed answer when they update their form.</small>
       )}
-      {Boolean(preview.impact?.completed) && <PolicyField work="forms" />}
+      {Boolean(preview.impact?.completed) && <PolicyField work="forms" suggested={suggestedPolicy(preview.items)} />}
     </Form>
   );
 
