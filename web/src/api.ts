@@ -1,6 +1,7 @@
 // Shorthand over the client: paths relative to one project, and failures as exceptions.
 import type { AnswerOf, AnyProblem, Client, OperationOf, PathOf, paths, RequestOf, Schemas } from '@evidenced/client';
 import { wholeBlob, type Patience } from '@evidenced/client';
+import { delayedCommands } from './delayed-commands';
 import { sentenceOf } from './refusals';
 
 type Outcome = { outcome: string; detail?: string; problem?: AnyProblem | null };
@@ -89,13 +90,18 @@ export class ProjectApi {
     body?: RequestOf<Operation<P, 'post'>>['body'],
   ): Promise<AnswerOf<Operation<P, 'post'>>> {
     const intent = `${this.project} ${path} ${JSON.stringify(ids)}`;
-    return ok(await this.client.commands.send('post', this.#template(path), this.#request(ids, { body }), { intent }))
-      .receipt;
+    const sent = delayedCommands.track((patience) =>
+      this.client.commands.send('post', this.#template(path), this.#request(ids, { body }), { ...patience, intent }),
+    );
+    return ok(await sent).receipt;
   }
 
   async delete<P extends Relative<PathOf<'delete'>>>(path: P, ids: Ids<P>): Promise<AnswerOf<Operation<P, 'delete'>>> {
     const intent = `${this.project} delete ${path} ${JSON.stringify(ids)}`;
-    return ok(await this.client.commands.send('delete', this.#template(path), this.#request(ids), { intent })).receipt;
+    const sent = delayedCommands.track((patience) =>
+      this.client.commands.send('delete', this.#template(path), this.#request(ids), { ...patience, intent }),
+    );
+    return ok(await sent).receipt;
   }
 
   /** Rejects if the download is cut off. */

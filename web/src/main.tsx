@@ -6,6 +6,7 @@ import { useErrorBoundary } from 'preact/hooks';
 import { Route, Router, Switch, useLocation, useRoute } from 'wouter-preact';
 import { AccountPage, loadMe } from './account';
 import { accessToken, baseUrl, plainClient, resumeSession } from './auth';
+import { delayedCommands } from './delayed-commands';
 import { ProjectShell } from './project';
 import { JoinPage, NewProjectPage, ProjectsPage } from './projects';
 import { RecoveryNote } from './server/recovery-note';
@@ -102,7 +103,7 @@ function App() {
 }
 
 ignoreRepeats();
-addEventListener('beforeunload', (event) => isWorkAtRisk() && event.preventDefault());
+addEventListener('beforeunload', (event) => (isWorkAtRisk() || delayedCommands.isWaiting) && event.preventDefault());
 render(
   <QueryClientProvider client={queryClient}>
     <Router hook={useFragmentPath} searchHook={useFragmentSearch}>

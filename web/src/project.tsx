@@ -4,6 +4,7 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import { matchRoute, useLocation, useRouter } from 'wouter-preact';
 import { nullIfMissing, ProjectApi } from './api';
 import { inWorkflowOrder, ProjectContext, projectLink, useProject } from './context';
+import { DelayedCommandsNote } from './delayed-commands-note';
 import { UnsentDrafts } from './extraction/unsent-drafts';
 import { useInbox } from './inbox/inbox';
 import { MENU, type PageProps, type PageRoute } from './routes';
@@ -88,6 +89,7 @@ function Workspace({ name }: { name: string }) {
             ))}
           </div>
         )}
+        <DelayedCommandsNote />
         <UnsentVotes />
         <UnsentDrafts />
         {match ? <match.route.page {...match.props} /> : <NotFound />}

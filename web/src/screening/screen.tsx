@@ -1,5 +1,6 @@
 // Voting on one particular study, or changing that vote.
 import type { Schemas } from '@evidenced/client';
+import { ok } from '../api';
 import { useProject } from '../context';
 import { Desk } from './desk';
 import { choiceOf, type Decision } from './vote';
@@ -24,9 +25,11 @@ export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; stud
     let skipNotes: string | undefined;
     const keepNotes = (claim: Schemas['ClaimView']) => (skipNotes = claim.skipNotes);
     const endClaim = screening.state.own ? null : await holdClaim(api, stage.id, study, signal, keepNotes);
-    return { ...screening, endClaim, skipNotes };
+    return { ...screening, endClaim, skipNotes, signal };
   });
-  const refused = votes.list(api.project).find((vote) => vote.stage === stage.id && vote.study === study);
+  const refused = votes
+    .list(api.project)
+    .find((vote) => vote.refusal && vote.stage === stage.id && vote.study === study);
 
   function advance() {
     page.value?.endClaim?.();
@@ -35,7 +38,12 @@ export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; stud
   }
 
   async function vote(body: Decision) {
-    await api.post('/stages/{stage}/studies/{study}/decision', ids, body);
+    const { record, signal } = page.value!;
+    const { id, sent } = votes.add({ ...ids, project: api.project, title: record.title, kind: 'decision', body });
+    const result = await sent;
+    // This page shows a refusal itself. Once it is left, the vote stays listed.
+    if (!signal.aborted) votes.discard(id);
+    ok(result);
     lastVotes.set(stage.id, { study, choice: choiceOf(body) });
     advance();
   }
