@@ -98,5 +98,7 @@ test('a dash that may be a minus sign is not left behind', () => {
 
 test('a number is taken without the full stop of its sentence', () => {
   accepts({ 'was «38.» Then': '38', '«−2·1.»': '−2·1', '«38.»|↑12': '38', '«4.6 (3.9).»': '4.6 (3.9)', '«It was 38.»': 'It was 38.', '«38.» 5': '38.' });
+  accepts({ '«452,» and': '452', '«452;» or': '452' });
+  refuses('Only a part of “1,204”', '«1,»204');
   refuses('Only a part of “38.5”', '«38.»5');
 });

@@ -136,3 +136,29 @@ story("a paper's table is pasted beside its PDF", async () => {
   await sees(page, 'Draft saved');
   await picture(page, 'outcomes', 1000, LAPTOP.width);
 });
+
+story('a pasted number replaces the number in its cell, but continues a typed sign', async () => {
+  const { ada, show } = await trial(PAIN), page = await show(ada, 'extract');
+  await nameArms(page, 'Drug', 'Placebo');
+  await page.getByRole('checkbox', { name: 'Pain' }).check();
+  const mean = cell(page, 'Pain, 4 weeks, Drug: Mean');
+  for (const [before, key, expected] of [['12', 'End', '451'], ['-1.5', 'Home', '451'], ['1,204', 'End', '451'], ['-', 'End', '-451']]) {
+    await mean.fill(before!);
+    await mean.press(key!);
+    await paste(mean, '451');
+    assert.equal(await mean.inputValue(), expected);
+  }
+});
+
+story('an outcome stays under the pointer while it is pressed', async () => {
+  const { ada, show } = await trial(PAIN), page = await show(ada, 'extract'), pain = page.getByRole('checkbox', { name: 'Pain' });
+  await page.setViewportSize({ ...LAPTOP, height: 500 });
+  await nameArms(page, 'Drug', 'Placebo');
+  await question(page, 'Current cell').waitFor();
+  await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
+  await pain.hover();
+  await page.mouse.down();
+  await page.evaluate(() => new Promise(resolve => requestAnimationFrame(() => requestAnimationFrame(resolve))));
+  await page.mouse.up();
+  assert.equal(await pain.isChecked(), true);
+});

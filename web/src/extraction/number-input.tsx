@@ -16,6 +16,11 @@ type Props = {
   onChange: (value: string) => void;
 };
 
+function isNumber(text: string): boolean {
+  const { number, choices } = readNumber('decimal', text);
+  return Boolean(number ?? choices);
+}
+
 export function NumberInput({ label, kind, value, min, max, invalid, isExempt, onChange }: Props) {
   const id = useId();
   const input = useRef<HTMLInputElement>(null);
@@ -38,8 +43,11 @@ export function NumberInput({ label, kind, value, min, max, invalid, isExempt, o
     const excerpt = readExcerpt(event);
     if (event.defaultPrevented || !excerpt) return;
     const parts = excerpt.text.trim().split(/[\t\r\n]+/);
-    // The browser would join lines with a space, which can separate thousands, and drop digits among the old ones.
-    if (!excerpt.numberProblem && parts.length === 1 && event.type === 'paste') return;
+    const { selectionStart, selectionEnd } = input.current!;
+    const kept = text.slice(0, selectionStart!) + text.slice(selectionEnd!);
+    const joinsNumbers = isNumber(kept) && isNumber(excerpt.text);
+    // The browser would join lines with a space, which can separate thousands, and put digits among the old ones.
+    if (!excerpt.numberProblem && parts.length === 1 && event.type === 'paste' && !joinsNumbers) return;
     event.preventDefault();
     setIsTyping(false);
     if (excerpt.numberProblem) setRefusal(excerpt.numberProblem);

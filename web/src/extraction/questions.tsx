@@ -10,6 +10,8 @@ import { groupBy, nodeKeyOf, type FormTree } from './tree';
 import type { LiveForm } from './use-form';
 import { useWarnings } from './use-warnings';
 
+const PRESSED_CONTROL = ':is(button, summary, [type=checkbox], [type=radio]):active';
+
 /** The browser skips the layout of a chunk that is off screen. */
 const CHUNK_SIZE = 50;
 
@@ -89,14 +91,16 @@ export function Questions({ form, error, disabled, readOnly, hasToolbar, compari
     };
     return <Chunks editor={editor} />;
   }, [form.tree, errors, disabled]);
+  const leaveCellFor = (target: EventTarget | null) =>
+    (target as Element).closest('.cell, .cell-tools') ?? form.cursor.moveTo(undefined);
   return (
     <fieldset
       ref={root}
       class={readOnly ? 'questions' : 'card questions'}
       disabled={disabled}
-      onFocusCapture={({ target }) =>
-        (target as Element).closest('.cell, .cell-tools') ?? form.cursor.moveTo(undefined)
-      }
+      // The bar shrinks without a cell, which can move a pressed control from under the pointer. That waits for the click.
+      onFocusCapture={({ target }) => (target as Element).matches(PRESSED_CONTROL) || leaveCellFor(target)}
+      onClickCapture={({ target }) => target === document.activeElement && leaveCellFor(target)}
     >
       {chunks}
       {!hasToolbar && <CellTools form={form} />}

@@ -162,7 +162,7 @@ export function excerptOf(page: PrintedPage, start: number, end: number): Excerp
   const characters = analysed.get(page) ?? charactersOf(page);
   analysed.set(page, characters);
   const text = textOf(characters.slice(start, end));
-  // Words keep their full stop, for a quote. Before more digits, it may be a decimal point.
-  const endsSentence = /^\P{L}*\d[)\]]?\.$/u.test(text) && !/^\s*\d/.test(baselineText(characters.slice(end)));
-  return { text: endsSentence ? text.slice(0, -1) : text, numberProblem: numberProblem(characters, start, end) };
+  // Words keep their punctuation, for a quote. Before more digits, it may be a decimal point.
+  const endsClause = /^\P{L}*\d[)\]]?[.,;]$/u.test(text) && !/^\s*\d/.test(baselineText(characters.slice(end)));
+  return { text: endsClause ? text.slice(0, -1) : text, numberProblem: numberProblem(characters, start, end) };
 }
