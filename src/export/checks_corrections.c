@@ -128,7 +128,7 @@ static const char *draft_action(struct evd_call *call, const struct evd_gold_tas
                                "publish them again";
     const struct evd_draft_content content = evd_resolution_content(draft->resolution);
     if (!is_reconciler || !changes_values(call, &content, task->gold)) return NULL;
-    return "has other choices set aside in the comparison, and has not chosen Restore it or Discard it";
+    return "has other choices set aside in the comparison, and can restore or discard them under Compare again";
 }
 
 static void note_reconcilers(struct evd_call *call, struct evd_checks *checks, const struct evd_study *study,

@@ -51,6 +51,8 @@ function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
         <Note tone="good">
           Accepted {count(approval.approved, 'study', 'studies')}; {approval.differing} with differences,{' '}
           {approval.skipped} skipped.
+          {approval.skipped > 0 &&
+            ' A study is skipped if it was compared before, is reserved or queried, or is in a completed stage.'}
         </Note>
       )}
       <PagedList

@@ -2,6 +2,7 @@
 import type { Draft, Shown } from '@evidenced/client';
 import { useMemo } from 'preact/hooks';
 import { Failure, ok, problemOf } from '../api';
+import { isWorkAtRisk, KEEP_TAB_OPEN } from '../storage';
 import { DiscardButton } from './discard-button';
 import { RemovalText } from './removal-text';
 import { contentOf, FormTree, type Answer, type Question } from './tree';
@@ -79,7 +80,10 @@ export function ConflictCopies({ draft, tree, action }: Props) {
         <Note key={copy.id} tone="warn">
           <div class="grow">
             A copy of your input was set aside on {dateTime(copy.keptAt)}. Restoring it keeps a copy of what it
-            replaces.
+            replaces.{' '}
+            {copy.where === 'browser' && (
+              <b>It stays only in this browser until you restore it. {isWorkAtRisk() && KEEP_TAB_OPEN}</b>
+            )}
             <AnswerList tree={named[at]!} answers={content?.answers.filter(differs) ?? []} />
             {content?.withdrawn?.map((place) => (
               <RemovalText place={place} tree={tree} />

@@ -32,7 +32,7 @@ export function UnsentDrafts() {
               <b>Your changes to a {noun} are only in this browser.</b>{' '}
               {input.isInOtherTab
                 ? 'Send them from the tab where you typed them, or close that tab and reload this one.'
-                : 'Open it while you are online to send them.'}{' '}
+                : 'Open it while you are online to send them. If they were set aside, restore them there.'}{' '}
               {isWorkAtRisk() && KEEP_TAB_OPEN}
             </p>
             <p>

@@ -7,7 +7,7 @@ const CHOICES: Record<'forms' | 'votes', Partial<Record<Policy, string>>> = {
   forms: {
     keepCounted: 'They still count. Reviewers may update them if they wish.',
     needsUpdating: 'Their reviewers must update them. They do not count until then.',
-    notCounted: 'They no longer count, and nobody is asked to update them.',
+    notCounted: 'They no longer count. Their reviewers may update them.',
   },
   votes: {
     keepCounted: 'They still count.',
@@ -27,6 +27,9 @@ export function PolicyField({ work, suggested = 'keepCounted' }: { work: keyof t
           <span>{text}</span>
         </label>
       ))}
+      {work === 'forms' && (
+        <small>If a study’s forms stop counting, it leaves the effect table until it is compared again.</small>
+      )}
     </fieldset>
   );
 }
