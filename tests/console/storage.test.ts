@@ -84,6 +84,25 @@ for (const fault of ['full', 'blocked'] as const) {
   });
 }
 
+story('a copy that only the tab has says so, and is sent once it is restored', async () => {
+  const made = await Extraction.done(daemon, 1), { review, pair: [ada] } = made;
+  const page = await openWith('full', ada, `/projects/${review.project}/extract/${review.stage}/${review.studies[0]}`);
+  await textbox(page, 'Participants').waitFor();
+  const reconnect = await failRequests(page, '/v1/');
+  await textbox(page, 'Participants').fill('44');
+  await page.getByRole('button', { name: 'Menu' }).click();
+  await visit(page, 'Studies');
+  await sees(page, 'If they were set aside, restore them there');
+  await made.change(0, { n: 45 });
+  await reconnect();
+  await page.goBack();
+  await sees(page, /only in this browser until you restore it.*Keep this tab open/);
+  await click(page, 'Restore');
+  await sees(page, 'Draft saved');
+  const { content } = await body(ada.get(`${made.task(0)}/session/draft`));
+  assert.deepEqual([content.answers[0].value, await asksBeforeClosing(page)], [44, false]);
+});
+
 test('input that moves to another name in a full storage takes the space of its old name', () => {
   const disk = memoryStore();
   const store = new FallbackStore(() => ({ ...disk, set: (name, text) => disk.names().length > 0 ? assert.fail('full') : disk.set(name, text) }));

@@ -6,7 +6,7 @@ export function DelayedCommandsNote() {
   delayedCommands.onChange = useRedraw();
   if (!delayedCommands.isWaiting && delayedCommands.failedAt.size === 0) return null;
   return (
-    <div class="stack tight unsent-votes">
+    <div class="stack tight unsent-notes">
       {delayedCommands.isWaiting && (
         <Note tone="warn">Your last step is waiting for the server. Keep this tab open.</Note>
       )}

@@ -20,6 +20,7 @@ function LoadReport({ operation }: { operation: OperationView }) {
         <Note>
           These studies are not in the project yet. They are imported first, and PRISMA counts each once as a search
           result. If you expected none, check their titles in the file.
+          {operation.counts.refused > 0 && ' If a row resembles a study, the next step shows which.'}
         </Note>
         <ImportReport operation={operation} />
         {operation.counts.added > 0 && <NewStudies operation={operation.id} />}
@@ -86,6 +87,7 @@ export function MoveInStagePage({ stage }: { stage: Schemas['StageView'] }) {
           send={send}
           applyLabel={applyLabel}
           Report={LoadReport}
+          undoQuestion="Undo the work that this file loaded? Studies that it added stay in PRISMA until you undo their import under Search results."
           onChanged={() => setChanges((n) => n + 1)}
           beforeHistory={<Cutover key={changes} stage={stage.id} />}
         >

@@ -28,6 +28,7 @@ export type UploadProps = {
   onApplied?: () => void;
   /** Several files are sent one after another, and one that fails does not stop the others. */
   fileCount?: number;
+  undoQuestion?: string;
   beforeHistory?: ComponentChildren;
   children: ComponentChildren;
 };
@@ -56,6 +57,7 @@ export function Upload({
   onChanged,
   onApplied,
   fileCount = 1,
+  undoQuestion = 'Undo the changes that this file made?',
   beforeHistory,
   children,
 }: UploadProps) {
@@ -188,12 +190,7 @@ export function Upload({
                 Report
               </Button>
               {item.status === 'succeeded' && !item.undoneBy && !item.undoes && (
-                <Button
-                  action={action}
-                  kind="quiet"
-                  confirm="Undo the changes that this file made?"
-                  onClick={() => undo(item.id)}
-                >
+                <Button action={action} kind="quiet" confirm={undoQuestion} onClick={() => undo(item.id)}>
                   Undo
                 </Button>
               )}

@@ -58,7 +58,7 @@ export function UnsentVotes() {
   const waiting = votes.filter(({ refusal }) => !refusal);
   if (!votes.some(({ refusal, isDelayed }) => refusal || isDelayed)) return null;
   return (
-    <div class="stack tight unsent-votes">
+    <div class="stack tight unsent-notes">
       {votes.map((vote) => vote.refusal && <RefusedVote key={vote.id} vote={vote} />)}
       {waiting.some(({ isDelayed }) => isDelayed) && (
         <Note tone="warn">
