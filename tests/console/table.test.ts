@@ -137,17 +137,20 @@ story("a paper's table is pasted beside its PDF", async () => {
   await picture(page, 'outcomes', 1000, LAPTOP.width);
 });
 
-story('a pasted number replaces the number in its cell, but continues a typed sign', async () => {
+story('a pasted number replaces the number in its cell, or only its selected part, and continues a typed sign', async () => {
   const { ada, show } = await trial(PAIN), page = await show(ada, 'extract');
   await nameArms(page, 'Drug', 'Placebo');
   await page.getByRole('checkbox', { name: 'Pain' }).check();
   const mean = cell(page, 'Pain, 4 weeks, Drug: Mean');
-  for (const [before, key, expected] of [['12', 'End', '451'], ['-1.5', 'Home', '451'], ['1,204', 'End', '451'], ['-', 'End', '-451']]) {
-    await mean.fill(before!);
-    await mean.press(key!);
-    await paste(mean, '451');
-    assert.equal(await mean.inputValue(), expected);
+  for (const [before, start, end, pasted, expected] of [['-1.5', 0, 0, '451', '451'], ['1,204', 5, 5, '451', '451'], ['-', 1, 1, '451', '-451'],
+    ['12', 0, 0, '451.', '451.'], ['-12.5', 1, 3, '13', '-13.5'], ['1234', 1, 3, '9', '194'], ['12', 2, 2, '451\n', '451']] as const) {
+    await mean.fill(before);
+    await mean.evaluate((box: HTMLInputElement, range) => box.setSelectionRange(...range), [start, end] as const);
+    await paste(mean, pasted);
+    assert.equal((await mean.inputValue()).trim(), expected);
   }
+  await mean.press('Control+z');
+  assert.equal(await mean.inputValue(), '12');
 });
 
 story('an outcome stays under the pointer while it is pressed', async () => {

@@ -16,10 +16,7 @@ type Props = {
   onChange: (value: string) => void;
 };
 
-function isNumber(text: string): boolean {
-  const { number, choices } = readNumber('decimal', text);
-  return Boolean(number ?? choices);
-}
+const STARTS_WITH_NUMBER = /^\s*[-−–+]?[.,·]?\d/;
 
 export function NumberInput({ label, kind, value, min, max, invalid, isExempt, onChange }: Props) {
   const id = useId();
@@ -43,11 +40,12 @@ export function NumberInput({ label, kind, value, min, max, invalid, isExempt, o
     const excerpt = readExcerpt(event);
     if (event.defaultPrevented || !excerpt) return;
     const parts = excerpt.text.trim().split(/[\t\r\n]+/);
-    const { selectionStart, selectionEnd } = input.current!;
-    const kept = text.slice(0, selectionStart!) + text.slice(selectionEnd!);
-    const joinsNumbers = isNumber(kept) && isNumber(excerpt.text);
-    // The browser would join lines with a space, which can separate thousands, and put digits among the old ones.
-    if (!excerpt.numberProblem && parts.length === 1 && event.type === 'paste' && !joinsNumbers) return;
+    const box = input.current!;
+    // A number that is pasted beside another replaces it.
+    if (box.selectionStart === box.selectionEnd && (number || choices) && STARTS_WITH_NUMBER.test(excerpt.text))
+      box.select();
+    // The browser would join lines with a space, which can separate thousands, and drop digits among the old ones.
+    if (!excerpt.numberProblem && parts.length === 1 && event.type === 'paste') return;
     event.preventDefault();
     setIsTyping(false);
     if (excerpt.numberProblem) setRefusal(excerpt.numberProblem);
