@@ -49,8 +49,9 @@ export class Reconciliation {
     return result;
   }
 
-  complete(resolution: Resolution, { completeAnyway = false } = {}): Receipt {
-    return this.#client.commands.send('post', `${TASK}/complete`, { path: this.#path, body: { ...this.#bases, resolution, completeAnyway } }, this.#intent);
+  complete(resolution: Resolution, { completeAnyway = false, ...patience }: Patience & { completeAnyway?: boolean } = {}): Receipt {
+    return this.#client.commands.send('post', `${TASK}/complete`, { path: this.#path, body: { ...this.#bases, resolution, completeAnyway } },
+      { ...patience, ...this.#intent });
   }
 
   get #intent(): { intent: string } {

@@ -2,6 +2,7 @@
 import { Reconciliation, type Schemas } from '@evidenced/client';
 import { ok, problemOf, type ProjectApi } from '../api';
 import { useProject } from '../context';
+import { delayedCommands } from '../delayed-commands';
 import { DiscardButton } from '../extraction/discard-button';
 import { FormToolbar } from '../extraction/form-toolbar';
 import { draftsClosed, holdDraft } from '../extraction/hold-draft';
@@ -92,7 +93,8 @@ function Editor({ stage, opened, reopen }: EditorProps) {
 
   async function publish() {
     await autosave.send();
-    ok(await autosave.task.complete(withoutHidden(rows, autosave.resolution, tree)));
+    const shown = withoutHidden(rows, autosave.resolution, tree);
+    ok(await delayedCommands.track((patience) => autosave.task.complete(shown, patience)));
     const next = await Reconciliation.next(api.client, { project: api.project, form: opened.ids.form });
     const study = next.outcome === 'Done' && next.receipt.task?.studyId;
     navigate(study && study !== opened.ids.study ? link('reconcile', stage, study) : link('conflicts'));

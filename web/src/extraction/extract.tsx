@@ -3,6 +3,7 @@ import type { Draft, Schemas } from '@evidenced/client';
 import { useLayoutEffect } from 'preact/hooks';
 import { nullIfMissing, ok, type ProjectApi } from '../api';
 import { useProject } from '../context';
+import { delayedCommands } from '../delayed-commands';
 import { DiscardButton } from './discard-button';
 import { FormToolbar } from './form-toolbar';
 import { draftsClosed, holdDraft } from './hold-draft';
@@ -70,6 +71,9 @@ function Editor({
   const shared = { draft, tree, action };
   useLayoutEffect(() => draft.subscribe(redraw), [draft]);
 
+  const submit = (how: 'save' | 'complete') =>
+    delayedCommands.track((patience) => draft[how]({ ...INDEPENDENT, ...patience })).then(ok);
+
   function advance() {
     opened.endClaim?.();
     navigate(link('next', stage.id));
@@ -123,7 +127,7 @@ function Editor({
         <Button
           action={action}
           disabled={!canEdit || changed === 0}
-          onClick={() => draft.save(INDEPENDENT).then(ok).then(opened.endClaim)}
+          onClick={() => submit('save').then(opened.endClaim)}
           confirm={
             sessionState === 'completed'
               ? 'Saving marks this form as unfinished until you complete it again. Continue?'
@@ -132,12 +136,7 @@ function Editor({
         >
           Save
         </Button>
-        <Button
-          action={action}
-          disabled={!canEdit}
-          kind="primary"
-          onClick={() => draft.complete(INDEPENDENT).then(ok).then(advance)}
-        >
+        <Button action={action} disabled={!canEdit} kind="primary" onClick={() => submit('complete').then(advance)}>
           Complete
         </Button>
       </FormToolbar>

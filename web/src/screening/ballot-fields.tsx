@@ -5,13 +5,13 @@ import { toggled } from '../ui/format';
 import type { Ballot } from './ballot';
 
 /** The reason and the quotes for an exclusion, and the note. */
-export function BallotFields({ ballot: { profile, subject, entered, enter, fields } }: { ballot: Ballot }) {
+export function BallotFields({ ballot: { profile, subject, isSending, entered, enter, fields } }: { ballot: Ballot }) {
   const { exclusionReasons = [], reasonRequired } = profile.definition ?? {};
   const { reason, notes } = entered;
   const subReasons = entered.subReasons ?? [];
   const details = exclusionReasons.find(({ id }) => id === reason)?.subReasons;
   return (
-    <div class="stack ballot-fields" ref={fields} tabIndex={-1}>
+    <fieldset class="stack ballot-fields" disabled={isSending} ref={fields} tabIndex={-1}>
       {exclusionReasons.length > 0 && (
         <fieldset class="stack tight">
           <legend>
@@ -50,6 +50,6 @@ export function BallotFields({ ballot: { profile, subject, entered, enter, field
           onKeyDown={(event) => event.key === 'Escape' && fields.current?.focus({ preventScroll: true })}
         />
       </label>
-    </div>
+    </fieldset>
   );
 }

@@ -1,7 +1,7 @@
 // What a person has entered for one study before deciding, and the commands that decide.
 import type { Schemas } from '@evidenced/client';
 import type { RefObject } from 'preact';
-import { useRef } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import { useActionOn, type Action } from '../ui/hooks';
 import { useUnsent } from '../ui/unsent';
 import { useShortcuts } from './shortcuts';
@@ -26,12 +26,14 @@ export type Ballot = {
   profile: Schemas['ProfileView'];
   subject: string;
   action: Action;
+  /** The decision is on its way, and a later edit would not be part of it. */
+  isSending: boolean;
   entered: Entered;
   enter: (changes: Entered) => void;
   /** Only those that are offered. */
   commands: Partial<Record<VoteChoice | 'skip' | 'undo', () => unknown>>;
   /** The element around the reasons and the note. */
-  fields: RefObject<HTMLDivElement>;
+  fields: RefObject<HTMLFieldSetElement>;
 };
 
 const SKIP_NOTE_BYTES = 4000;
@@ -41,18 +43,22 @@ export function useBallot(options: BallotOptions): Ballot {
   const { exclusionReasons = [], reasonRequired } = profile.definition ?? {};
   const [edits, setEdits] = useUnsent<Entered>(`ballot ${profile.id} ${subject} ${baseDecision ?? ''}`);
   const entered = edits ?? initial ?? {};
-  const enter = (changes: Entered) => setEdits({ ...entered, ...changes });
+  const [sentSubject, setSentSubject] = useState<string>();
+  const isSending = sentSubject === subject;
+  function enter(changes: Entered) {
+    if (!isSending) setEdits({ ...entered, ...changes });
+  }
   const chosen = exclusionReasons.find(({ id }) => id === entered.reason);
   const notes = entered.notes || undefined;
   const action = useActionOn(subject);
-  const fields = useRef<HTMLDivElement>(null);
+  const fields = useRef<HTMLFieldSetElement>(null);
 
   async function decide(choice: VoteChoice) {
     if (choice === 'exclude' && reasonRequired && !chosen) {
       fields.current?.querySelector('input')?.focus();
       throw new Error('Choose a reason for the exclusion first.');
     }
-    await onDecide({
+    const sent = onDecide({
       decision: choice === 'exclude' ? 'exclude' : 'include',
       unsure: choice === 'maybe' || undefined,
       profileVersion: profile.publishedVersion!,
@@ -61,6 +67,10 @@ export function useBallot(options: BallotOptions): Ballot {
       ...(choice === 'exclude' && chosen && { reason: chosen.id, subReasons: entered.subReasons }),
       ...(choice === 'exclude' && { quotes: entered.quotes }),
     });
+    if (sent instanceof Promise) {
+      setSentSubject(subject);
+      await sent.finally(() => setSentSubject(undefined));
+    }
     setEdits(undefined);
   }
 
@@ -91,5 +101,5 @@ export function useBallot(options: BallotOptions): Ballot {
     n: () => fields.current?.querySelector('textarea')?.focus(),
     q: () => fields.current?.querySelector<HTMLElement>('.add-quote')?.click(),
   });
-  return { profile, subject, action, entered, enter, commands, fields };
+  return { profile, subject, action, isSending, entered, enter, commands, fields };
 }

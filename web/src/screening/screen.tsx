@@ -1,5 +1,6 @@
 // Voting on one particular study, or changing that vote.
 import type { Schemas } from '@evidenced/client';
+import { useState } from 'preact/hooks';
 import { ok } from '../api';
 import { useProject } from '../context';
 import { Desk } from './desk';
@@ -19,6 +20,7 @@ export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; stud
     navigate = useNavigate(),
     [{ from }] = useQueryState(),
     ids = { stage: stage.id, study };
+  const [isSending, setIsSending] = useState(false);
   const page = useLoad(async (signal) => {
     await votes.settled();
     const screening = await loadScreening(api, stage, study);
@@ -40,7 +42,8 @@ export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; stud
   async function vote(body: Decision) {
     const { record, signal } = page.value!;
     const { id, sent } = votes.add({ ...ids, project: api.project, title: record.title, kind: 'decision', body });
-    const result = await sent;
+    setIsSending(true);
+    const result = await sent.finally(() => setIsSending(false));
     // This page shows a refusal itself. Once it is left, the vote stays listed.
     if (!signal.aborted) votes.discard(id);
     ok(result);
@@ -78,7 +81,11 @@ export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; stud
                 <span class="grow">
                   You voted <VoteBadge vote={own} />. A new vote replaces it.
                 </span>
-                <Button confirm="Withdraw your vote? The study will need another." onClick={() => withdraw(own.id)}>
+                <Button
+                  disabled={isSending}
+                  confirm="Withdraw your vote? The study will need another."
+                  onClick={() => withdraw(own.id)}
+                >
                   Withdraw my vote
                 </Button>
               </Note>
