@@ -5,7 +5,7 @@ import { AddressCard } from './sign-in/address-card';
 import { PasswordCard } from './sign-in/password-card';
 import { SessionsCard } from './sign-in/sessions-card';
 import { useAccount } from './sign-in/use-account';
-import { isWorkAtRisk } from './storage';
+import { isWorkAtRisk } from './ui/storage';
 import { Button, Field, Form, textOf } from './ui/controls';
 import { useLoad, useNavigate } from './ui/hooks';
 import { Card, Loaded, Page } from './ui/layout';

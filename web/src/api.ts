@@ -1,7 +1,7 @@
 // Shorthand over the client: paths relative to one project, and failures as exceptions.
 import type { AnswerOf, AnyProblem, Client, OperationOf, PathOf, paths, RequestOf, Schemas } from '@evidenced/client';
 import { wholeBlob, type Patience } from '@evidenced/client';
-import { delayedCommands } from './delayed-commands';
+import { delayedCommands } from './ui/delayed-commands';
 import { sentenceOf } from './refusals';
 
 type Outcome = { outcome: string; detail?: string; problem?: AnyProblem | null };

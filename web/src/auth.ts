@@ -2,7 +2,7 @@
 import { Client, SignIn, SignInRefused } from '@evidenced/client';
 import { ErrorResponse, UserManager, type User } from 'oidc-client-ts';
 import { bodyOf } from './api';
-import { tabStore } from './storage';
+import { tabStore } from './ui/storage';
 
 type Settings = {
   issuer: string;

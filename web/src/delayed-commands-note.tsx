@@ -1,4 +1,4 @@
-import { delayedCommands } from './delayed-commands';
+import { delayedCommands } from './ui/delayed-commands';
 import { useRedraw } from './ui/hooks';
 import { Note } from './ui/layout';
 

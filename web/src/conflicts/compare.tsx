@@ -2,7 +2,7 @@
 import { Reconciliation, type Schemas } from '@evidenced/client';
 import { ok, problemOf, type ProjectApi } from '../api';
 import { useProject } from '../context';
-import { delayedCommands } from '../delayed-commands';
+import { delayedCommands } from '../ui/delayed-commands';
 import { DiscardButton } from '../extraction/discard-button';
 import { FormToolbar } from '../extraction/form-toolbar';
 import { draftsClosed, holdDraft } from '../extraction/hold-draft';

@@ -8,7 +8,7 @@ import {
   type Timers,
 } from '@evidenced/client';
 import { bodyOf } from '../api';
-import { BrowserCopy } from '../extraction/browser-copy';
+import { BrowserCopy } from '../ui/browser-copy';
 import { fingerprint, type Resolution } from './resolution';
 
 const RETRY_MS = 5000;

@@ -3,7 +3,7 @@ import type { Draft, Schemas } from '@evidenced/client';
 import { useLayoutEffect } from 'preact/hooks';
 import { nullIfMissing, ok, type ProjectApi } from '../api';
 import { useProject } from '../context';
-import { delayedCommands } from '../delayed-commands';
+import { delayedCommands } from '../ui/delayed-commands';
 import { DiscardButton } from './discard-button';
 import { FormToolbar } from './form-toolbar';
 import { draftsClosed, holdDraft } from './hold-draft';

@@ -2,7 +2,7 @@
 import type { Draft, Shown } from '@evidenced/client';
 import { useMemo } from 'preact/hooks';
 import { Failure, ok, problemOf } from '../api';
-import { isWorkAtRisk, KEEP_TAB_OPEN } from '../storage';
+import { isWorkAtRisk, KEEP_TAB_OPEN } from '../ui/storage';
 import { DiscardButton } from './discard-button';
 import { RemovalText } from './removal-text';
 import { contentOf, FormTree, type Answer, type Question } from './tree';

@@ -1,6 +1,6 @@
 // Where the user's input is, in the same words for extraction and reconciliation.
 import type { DraftState, DraftStatus } from '@evidenced/client';
-import { isWorkAtRisk, KEEP_TAB_OPEN } from '../storage';
+import { isWorkAtRisk, KEEP_TAB_OPEN } from '../ui/storage';
 import { Badge, type Tone } from '../ui/layout';
 
 const STATUS: Record<Exclude<DraftStatus, 'idle'>, [string, Tone]> = {

@@ -1,7 +1,7 @@
 // On every page of a project: the input that stays in this browser until its form or comparison is opened again.
 import { useLocation } from 'wouter-preact';
 import { useProject } from '../context';
-import { isWorkAtRisk, KEEP_TAB_OPEN } from '../storage';
+import { isWorkAtRisk, KEEP_TAB_OPEN } from '../ui/storage';
 import { useAction } from '../ui/hooks';
 import { ErrorNote, Note } from '../ui/layout';
 import { StudyTitle } from '../ui/study-link';

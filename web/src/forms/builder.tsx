@@ -2,7 +2,7 @@
 import { useRef, useState } from 'preact/hooks';
 import { useProject } from '../context';
 import { FormTree, type Question } from '../extraction/tree';
-import { isWorkAtRisk, KEEP_TAB_OPEN } from '../storage';
+import { isWorkAtRisk, KEEP_TAB_OPEN } from '../ui/storage';
 import { Button, Download } from '../ui/controls';
 import { useAction, useRedraw } from '../ui/hooks';
 import { Badge, ErrorNote, Note, type Tone } from '../ui/layout';

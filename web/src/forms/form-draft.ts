@@ -1,7 +1,7 @@
 // A form under construction. The server stores only valid definitions, so the browser stores each edit until then.
 import type { Schemas } from '@evidenced/client';
 import type { ProjectApi } from '../api';
-import { BrowserCopy } from '../extraction/browser-copy';
+import { BrowserCopy } from '../ui/browser-copy';
 import { FormTree, type Question } from '../extraction/tree';
 import { inOrder, withFinalIds } from './edit';
 

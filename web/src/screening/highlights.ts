@@ -2,7 +2,7 @@
 import type { Schemas } from '@evidenced/client';
 import { useMemo, useState } from 'preact/hooks';
 import { useProject } from '../context';
-import { preferenceStore } from '../storage';
+import { preferenceStore } from '../ui/storage';
 import { useRead } from '../ui/query';
 import type { Matcher } from '../ui/highlighted';
 import { termMatcher } from '../ui/terms';

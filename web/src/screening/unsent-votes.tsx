@@ -3,7 +3,7 @@ import type { QueuedVote } from '@evidenced/client';
 import { useLayoutEffect } from 'preact/hooks';
 import { signIn } from '../auth';
 import { useProject } from '../context';
-import { isWorkAtRisk, KEEP_TAB_OPEN } from '../storage';
+import { isWorkAtRisk, KEEP_TAB_OPEN } from '../ui/storage';
 import { Button } from '../ui/controls';
 import { count, titleOf, words } from '../ui/format';
 import { useRedraw } from '../ui/hooks';

@@ -1,6 +1,6 @@
 // Repeating a request that uses up a link or an invitation, also after a reload.
 import { SignInRefused } from '@evidenced/client';
-import { tabStore } from '../storage';
+import { tabStore } from '../ui/storage';
 
 const keyOf = (secret: string) => `retry:${secret}`;
 

@@ -2,8 +2,8 @@
 import type { Schemas } from '@evidenced/client';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { BrowserCopy } from '../extraction/browser-copy';
-import { preferenceStore } from '../storage';
+import { BrowserCopy } from '../ui/browser-copy';
+import { preferenceStore } from '../ui/storage';
 import { StudySource } from './study-source';
 
 const MIN_PERCENT = 20;

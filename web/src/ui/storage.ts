@@ -1,6 +1,6 @@
 // Everything that the console keeps in the browser.
 import { webStore } from '@evidenced/client';
-import { FallbackStore } from './ui/fallback-store';
+import { FallbackStore } from './fallback-store';
 
 /** Input that the server does not have yet. */
 export const workStore = new FallbackStore(() => webStore(localStorage));
