@@ -22,7 +22,7 @@ export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; stud
     ids = { stage: stage.id, study };
   const [isSending, setIsSending] = useState(false);
   const page = useLoad(async (signal) => {
-    await votes.settled();
+    if (votes.list(api.project).some((vote) => vote.study === study)) await votes.settled();
     const screening = await loadScreening(api, stage, study);
     let skipNotes: string | undefined;
     const keepNotes = (claim: Schemas['ClaimView']) => (skipNotes = claim.skipNotes);
