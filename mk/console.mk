@@ -2,7 +2,7 @@
 
 CONSOLE       = web/dist
 CONSOLE_CHECK = $(BUILD)/console
-CONSOLE_SRCS  = $(wildcard web/public/* web/src/*.* web/src/*/*.* web/src/*/*/*.* api/client/src/*.ts api/client/src/*/*.ts)
+CONSOLE_SRCS  = $(wildcard web/public/* web/src/*/*.* web/src/*/*/*.* web/src/*/*/*/*.* api/client/src/*.ts api/client/src/*/*.ts)
 CONSOLE_TESTS = $(wildcard tests/console/*.test.ts)
 MAIN_STORY    = tests/console/review.test.ts
 ESBUILD       = node_modules/.bin/esbuild --bundle --format=esm --log-level=warning --alias:@evidenced/client=./api/client/src/index.ts
@@ -21,9 +21,9 @@ console-if-possible: $(if $(CONSOLE_PREBUILT),,$(if $(shell command -v $(NPM)),c
 
 $(CONSOLE)/index.html: $(CONSOLE_SRCS) web/tsconfig.json $(NPM_PACKAGES)
 	@echo '  ESBUILD web'
-	@$(ESBUILD) --minify --target=es2022 --outdir=$(@D) console=web/src/main.tsx console=web/src/style.css
+	@$(ESBUILD) --minify --target=es2022 --outdir=$(@D) console=web/src/app/main.tsx console=web/src/app/style.css
 	@$(ESBUILD) --minify --target=es2022 --outdir=$(@D) --loader:.bcmap=binary --loader:.pfb=binary \
-	    web/src/viewer/pdf.ts web/src/viewer/pdf-data.ts
+	    web/src/components/viewer/pdf.ts web/src/components/viewer/pdf-data.ts
 	@cp $(PDFJS)/legacy/build/pdf.worker.min.mjs $(@D)/pdf-worker.js
 	@cp $(PDFJS)/wasm/*_nowasm_fallback.js $(@D)
 	@cd node_modules && tail -n +1 $$($(NPM) ls --omit=dev --omit=optional --all --parseable | sed -n '/esbuild/d; /@napi-rs/d; s|.*/node_modules/||p' | \

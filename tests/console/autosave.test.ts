@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { memoryStore, type Reconciliation } from '../../api/client/src/index.js';
-import { ResolutionDraft } from '../../web/src/conflicts/resolution-draft.js';
+import { ResolutionDraft } from '../../web/src/pages/conflicts/resolution-draft.js';
 
 const FATES = {
   success: { kind: 'success', answer: { json: { claimHeld: true } } },

@@ -1,8 +1,8 @@
 // Which instances one choice in a comparison settles.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Differences } from '../../web/src/conflicts/differences.js';
-import { suggestPairs } from '../../web/src/conflicts/resolution-pairs.js';
+import { Differences } from '../../web/src/pages/conflicts/differences.js';
+import { suggestPairs } from '../../web/src/pages/conflicts/resolution-pairs.js';
 
 const QUESTIONS: any[] = [
   { id: 'outcome', label: 'Outcomes', kind: 'unit', measures: 'outcome' }, { id: 'time', label: 'Time', kind: 'text', unit: 'outcome', measures: 'time' },

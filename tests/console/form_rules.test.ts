@@ -1,8 +1,8 @@
 // The pure rules of the form builder and of filling a form in.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { add, move, nest, possibleContainers, possibleParents, remove, setKind, withFinalIds } from '../../web/src/forms/edit.js';
-import { FormTree } from '../../web/src/extraction/tree.js';
+import { add, move, nest, possibleContainers, possibleParents, remove, setKind, withFinalIds } from '../../web/src/pages/forms/edit.js';
+import { FormTree } from '../../web/src/rules/tree.js';
 
 const plain = (value: unknown) => JSON.parse(JSON.stringify(value));
 const ids = (questions: any[]) => questions.map(({ id, section }) => (section ? `[${section}] ${id}` : id)).join(' ');

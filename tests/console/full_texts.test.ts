@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
-import { cluesOf, weigh } from '../../web/src/full-texts/clues.js';
+import { cluesOf, weigh } from '../../web/src/components/full-texts/clues.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
 import { audit, card, click, download, sees } from './browser.js';

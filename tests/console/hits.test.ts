@@ -1,9 +1,9 @@
 // Where a search's hits are marked.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Study } from '../../web/src/studies/filters.js';
-import { excerptOf, hitMatcher } from '../../web/src/studies/hits.js';
-import { titleOf } from '../../web/src/ui/format.js';
+import type { Study } from '../../web/src/components/study/filters.js';
+import { excerptOf, hitMatcher } from '../../web/src/components/study/hits.js';
+import { titleOf } from '../../web/src/rules/format.js';
 import type { Matcher } from '../../web/src/ui/highlighted.js';
 
 const marked = (text: string, matcher: Matcher) => matcher(text).map(({ start, end }) => text.slice(start, end));

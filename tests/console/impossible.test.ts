@@ -1,9 +1,9 @@
 // One table of cases for the console's warnings and the daemon's omissions.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Answer, Question } from '../../web/src/extraction/tree.js';
+import type { Answer, Question } from '../../web/src/rules/tree.js';
 import { OUTCOMES } from '../../web/src/templates/outcome-table.js';
-import { numberWarnings } from '../../web/src/templates/warnings.js';
+import { numberWarnings } from '../../web/src/rules/warnings.js';
 import { Daemon } from '../http/support/daemon.js';
 import { approve } from '../http/support/gold.js';
 import { cells, complete, exported, flatten, outcomeTables, type OutcomeTable, type Tree } from '../http/support/results.js';

@@ -1,11 +1,11 @@
 // The rules behind a review lead's pages. Their stories are in full/.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { whyNotFinal } from '../../web/src/prisma/not-final.js';
-import { failureOf } from '../../web/src/api.js';
-import { actionOf } from '../../web/src/settings/entries.js';
-import { rayyanNames } from '../../web/src/import/file-options.js';
-import { remedyOf } from '../../web/src/refusals.js';
+import { whyNotFinal } from '../../web/src/pages/prisma/not-final.js';
+import { failureOf } from '../../web/src/api/project-api.js';
+import { actionOf } from '../../web/src/rules/audit-entries.js';
+import { rayyanNames } from '../../web/src/rules/file-options.js';
+import { remedyOf } from '../../web/src/api/refusals.js';
 
 test('a refusal leads to the first page that the user may open', () => {
   const pathFor = (refusal: Parameters<typeof remedyOf>[0], role: string) => remedyOf(refusal, (...roles) => roles.some(one => one === role))?.path;

@@ -1,8 +1,8 @@
 // Selections in a PDF that would read as another number than the page prints.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { excerptOf } from '../../web/src/viewer/printed-numbers.js';
-import type { Run } from '../../web/src/viewer/runs.js';
+import { excerptOf } from '../../web/src/components/viewer/printed-numbers.js';
+import type { Run } from '../../web/src/components/viewer/runs.js';
 
 const WIDTHS: Record<string, number> = { ' ': 3, '→': 10, '⇒': 30 };
 const SCRIPTS: Record<string, Partial<Run>> = { '↑': { size: 7, baseline: -4 }, '↓': { size: 7, baseline: 2 }, '⇑': { baseline: -4 }, '~': { size: 7 } };

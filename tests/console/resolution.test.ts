@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { after, before, test } from 'node:test';
-import { suggestPairs } from '../../web/src/conflicts/resolution-pairs.js';
-import { amend, choose, finalAnswers, openKeys, pair, withoutHidden, type Resolution, type Row } from '../../web/src/conflicts/resolution.js';
-import { FormTree, keyOf, type Question } from '../../web/src/extraction/tree.js';
+import { suggestPairs } from '../../web/src/pages/conflicts/resolution-pairs.js';
+import { amend, choose, finalAnswers, openKeys, pair, withoutHidden, type Resolution, type Row } from '../../web/src/rules/resolution.js';
+import { FormTree, keyOf, type Question } from '../../web/src/rules/tree.js';
 import { QUESTIONS, Trial, type Changes } from '../http/support/corrections.js';
 import { Daemon } from '../http/support/daemon.js';
 import { verified } from '../http/support/upgrade.js';

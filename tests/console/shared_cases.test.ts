@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { readNumber } from '../../web/src/extraction/numbers.js';
-import { FormTree, type Value } from '../../web/src/extraction/tree.js';
+import { readNumber } from '../../web/src/rules/numbers.js';
+import { FormTree, type Value } from '../../web/src/rules/tree.js';
 import { placeOf } from '../http/support/corrections.js';
 
 const table = (name: string) => JSON.parse(readFileSync(`tests/fixtures/${name}.json`, 'utf8'));

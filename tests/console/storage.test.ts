@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { memoryStore } from '../../api/client/src/index.js';
-import { FallbackStore } from '../../web/src/ui/fallback-store.js';
+import { FallbackStore } from '../../web/src/api/fallback-store.js';
 import { until } from '../http/locks/cluster.js';
 import type { Caller } from '../http/support/caller.js';
 import { Extraction } from '../http/support/extraction.js';

@@ -1,8 +1,8 @@
 // The pure rules of outcome tables.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { compareTimes } from '../../web/src/extraction/outcomes/outcome.js';
-import { distribute } from '../../web/src/extraction/table/paste.js';
+import { compareTimes } from '../../web/src/components/answers/outcomes/outcome.js';
+import { distribute } from '../../web/src/components/answers/table/paste.js';
 
 /** What two rows of these columns hold after `text` is pasted into the first cell. `?` is a column that measures nothing. */
 function pasted(measures: string, text: string): string {

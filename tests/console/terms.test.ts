@@ -1,7 +1,7 @@
 // Which words are highlighted.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parseTerms, termMatcher } from '../../web/src/ui/terms.js';
+import { parseTerms, termMatcher } from '../../web/src/rules/terms.js';
 
 const CASES: [include: string, exclude: string, text: string, marked: string[]][] = [
   ['rat', '', 'Rat, ratio and (rat)', ['+Rat', '+rat']],

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { FormTree } from '../../web/src/extraction/tree.js';
-import { choose, finalAnswers, withoutHidden } from '../../web/src/conflicts/resolution.js';
+import { FormTree } from '../../web/src/rules/tree.js';
+import { choose, finalAnswers, withoutHidden } from '../../web/src/rules/resolution.js';
 
 const questions: any = [
   { id: 'trial', kind: 'boolean' },

@@ -1,7 +1,7 @@
 // Several search files at once, and how their records are shown.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { titleOf } from '../../../web/src/ui/format.js';
+import { titleOf } from '../../../web/src/rules/format.js';
 import { Review } from '../../http/support/review.js';
 import { body } from '../../http/support/screening.js';
 import { audit, click, sees } from '../browser.js';

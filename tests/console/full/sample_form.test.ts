@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { test } from 'node:test';
-import type { Question } from '../../../web/src/extraction/tree.js';
-import { withOutcomeTables } from '../../../web/src/forms/outcomes.js';
-import { SAMPLE_QUESTIONS } from '../../../web/src/stages/template.js';
+import type { Question } from '../../../web/src/rules/tree.js';
+import { withOutcomeTables } from '../../../web/src/pages/forms/outcomes.js';
+import { SAMPLE_QUESTIONS } from '../../../web/src/components/stages/template.js';
 import { complete } from '../../http/support/results.js';
 import { body } from '../../http/support/screening.js';
 import { audit, click, question, sees, textbox } from '../browser.js';

@@ -4,6 +4,5 @@ import { BIAS_ANIMAL, BIAS_NON_RANDOMISED, BIAS_RANDOMISED } from './risk-of-bia
 import type { Template } from './template';
 
 export type { Template };
-export { numberWarnings, type NumberWarning } from './warnings';
 
 export const TEMPLATES: Template[] = [OUTCOMES, ANIMAL, BIAS_RANDOMISED, BIAS_NON_RANDOMISED, BIAS_ANIMAL];

@@ -1,4 +1,4 @@
-import type { TermMatch } from './terms';
+import type { TermMatch } from '../rules/terms';
 
 /** One of the project's terms, or a hit of a search. */
 export type Mark = Omit<TermMatch, 'kind'> & { kind: TermMatch['kind'] | 'hit' };

@@ -1,6 +1,7 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { Loading } from '../api/query';
 
-export type Loading<T> = { value?: T; error?: unknown; reload: () => Promise<void> };
+export type { Loading };
 
 /**
  * For what a page holds, such as a claim or a draft; plain reads use `useRead`. Loads on mount and when `keys` change.

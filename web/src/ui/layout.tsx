@@ -1,12 +1,12 @@
 // Page structure, and the loading, empty and error states.
 import type { ComponentChildren } from 'preact';
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { problemOf } from '../api';
-import { signIn } from '../auth';
-import { sentenceOf } from '../refusals';
+import { problemOf } from '../api/project-api';
+import { signIn } from '../api/auth';
+import { sentenceOf } from '../api/refusals';
 import { RemedyLink } from './remedy-link';
 import type { Loading } from './hooks';
-import { useRead } from './query';
+import { useRead } from '../api/query';
 
 type Children = { children?: ComponentChildren };
 export type Tone = 'good' | 'bad' | 'warn' | 'info';

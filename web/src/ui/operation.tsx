@@ -1,5 +1,5 @@
 import type { OperationView } from '@evidenced/client';
-import { words } from './format';
+import { words } from '../rules/format';
 
 /** Shows nothing unless the operation is running. */
 export function OperationProgress({ operation }: { operation?: OperationView }) {

@@ -1,7 +1,7 @@
 import { useContext } from 'preact/hooks';
-import { Failure } from '../api';
-import { ProjectContext } from '../context';
-import { remedyOf } from '../refusals';
+import { Failure } from '../api/project-api';
+import { ProjectContext } from '../api/context';
+import { remedyOf } from '../api/refusals';
 
 const OPEN_STUDY = /\/(?:screen|extract)\/([\w-]+\/[\w-]+)/;
 

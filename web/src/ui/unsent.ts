@@ -1,7 +1,7 @@
 // Input that has not been sent yet. It is kept in this browser, for this person, so that a reload does not lose it.
 import { useMemo } from 'preact/hooks';
-import { useProject } from '../context';
-import { BrowserCopy } from './browser-copy';
+import { useProject } from '../api/context';
+import { BrowserCopy } from '../api/browser-copy';
 import { useRedraw } from './hooks';
 
 /** Like `useState`, with one value for each `name` in the project. Setting `undefined` forgets it. */

@@ -1,0 +1,42 @@
+// What every page of a project shares.
+import type { Schemas } from '@evidenced/client';
+import { createContext } from 'preact';
+import { useContext, useEffect } from 'preact/hooks';
+import type { ProjectApi } from './project-api';
+
+export type Project = {
+  api: ProjectApi;
+  /** The user's id. */
+  me: string;
+  stages: Schemas['StageView'][];
+  archived: boolean;
+  /** Whether the user has any of these roles. The server enforces them; this only hides what would be refused. */
+  hasRole: (...roles: Schemas['Role'][]) => boolean;
+  link: (...segments: string[]) => string;
+  /** Reads the roles and stages again. */
+  refresh: () => Promise<void>;
+};
+
+export const ProjectContext = createContext<Project | null>(null);
+export const useProject = (): Project => useContext(ProjectContext)!;
+
+/** For a page that shows every stage, since a colleague may have added, replaced or completed one. */
+export function useFreshProject(): Project {
+  const project = useProject();
+  useEffect(() => void project.refresh(), []);
+  return project;
+}
+
+export const projectLink = (project: string, ...segments: string[]): string =>
+  ['#/projects', project, ...segments].join('/');
+
+/** Each stage after the one it depends on. */
+export function inWorkflowOrder(stages: Schemas['StageView'][]): Schemas['StageView'][] {
+  function depth(stage: Schemas['StageView'], reached = 0): number {
+    const earlier = stage.requiresInclude && stages.find((other) => other.profileId === stage.requiresInclude);
+    return earlier && reached < stages.length ? depth(earlier, reached + 1) : reached;
+  }
+  return [...stages].sort(
+    (a, b) => depth(a) - depth(b) || Number(!a.profileId) - Number(!b.profileId) || a.name.localeCompare(b.name),
+  );
+}

@@ -1,0 +1,115 @@
+// The entry point: signs in, then shows the page that the URL's fragment names.
+import { Client } from '@evidenced/client';
+import { QueryClientProvider } from '@tanstack/preact-query';
+import { render } from 'preact';
+import { useErrorBoundary } from 'preact/hooks';
+import { Route, Router, Switch, useLocation, useRoute } from 'wouter-preact';
+import { AccountPage } from '../pages/account/account';
+import { loadMe } from '../components/account/user';
+import { accessToken, baseUrl, plainClient, resumeSession } from '../api/auth';
+import { delayedCommands } from '../api/delayed-commands';
+import { ProjectShell } from './project';
+import { JoinPage, NewProjectPage, ProjectsPage } from '../pages/projects/projects';
+import { RecoveryNote } from '../pages/server/recovery-note';
+import { ServerLink } from '../pages/server/server-link';
+import { ServerPage } from '../pages/server/server-page';
+import { ConfirmAddressPage } from '../pages/sign-in/confirm-address-page';
+import { LinkPage } from '../pages/sign-in/link-page';
+import { PasswordPrompt } from '../pages/sign-in/password-prompt';
+import { SignInPage } from '../pages/sign-in/sign-in-page';
+import { isWorkAtRisk, tabStore, workStore } from '../api/storage';
+import { TokensCard } from '../pages/account/tokens-card';
+import { useLoad, useWindowEvent } from '../ui/hooks';
+import { ErrorNote, Loaded } from '../ui/layout';
+import { useFragmentPath, useFragmentSearch } from '../ui/location';
+import { queryClient } from '../api/query';
+import { ignoreRepeats } from '../ui/repeats';
+
+async function connect() {
+  if (!(await resumeSession())) return null;
+  // The client's storage is keyed by person, and only the server knows the id.
+  const me = await loadMe(plainClient());
+  return { me, client: new Client({ baseUrl, token: accessToken, person: me.id, local: workStore, own: tabStore }) };
+}
+
+function App() {
+  const session = useLoad(connect),
+    [path] = useLocation(),
+    [, signInLink] = useRoute('/sign-in/:secret'),
+    [crash] = useErrorBoundary();
+  useWindowEvent('hashchange', () => (crash || location.hash.includes('?token=')) && location.reload());
+  if (signInLink && (session.error || session.value !== undefined))
+    return <LinkPage secret={signInLink.secret} signedInAs={session.value?.me} />;
+  if (session.error || session.value === null) return <SignInPage error={session.error} />;
+
+  return (
+    <Loaded from={session}>
+      {(user) =>
+        user && (
+          <>
+            <header>
+              <a class="brand" href="#/">
+                <img src="icon.svg" alt="" width={28} height={28} />
+                evidenced
+              </a>
+              <ServerLink client={user.client} />
+              <PasswordPrompt client={user.client} />
+              <a href="#/account">{user.me.name ?? 'Account'}</a>
+            </header>
+            {crash ? (
+              <main>
+                <ErrorNote error={crash}>
+                  <button onClick={() => location.reload()}>Reload</button>
+                </ErrorNote>
+              </main>
+            ) : (
+              <Switch>
+                <Route path="/projects/:id/*?">
+                  {({ id }) => <ProjectShell key={id} client={user.client} me={user.me.id} id={id} />}
+                </Route>
+                <Route>
+                  <main class="narrow" key={path}>
+                    <Switch>
+                      <Route path="/account">
+                        <RecoveryNote client={user.client} />
+                        <AccountPage {...user} />
+                        <TokensCard client={user.client} />
+                      </Route>
+                      <Route path="/server">
+                        <ServerPage {...user} />
+                      </Route>
+                      <Route path="/confirm-address/:secret">
+                        {({ secret }) => <ConfirmAddressPage client={user.client} secret={secret} />}
+                      </Route>
+                      <Route path="/new">
+                        <NewProjectPage {...user} />
+                      </Route>
+                      <Route path="/join/:project/:secret">
+                        {(link) => <JoinPage {...user} project={link.project} secret={link.secret} />}
+                      </Route>
+                      <Route>
+                        <RecoveryNote client={user.client} onlyRecent />
+                        <ProjectsPage {...user} />
+                      </Route>
+                    </Switch>
+                  </main>
+                </Route>
+              </Switch>
+            )}
+          </>
+        )
+      }
+    </Loaded>
+  );
+}
+
+ignoreRepeats();
+addEventListener('beforeunload', (event) => (isWorkAtRisk() || delayedCommands.isWaiting) && event.preventDefault());
+render(
+  <QueryClientProvider client={queryClient}>
+    <Router hook={useFragmentPath} searchHook={useFragmentSearch}>
+      <App />
+    </Router>
+  </QueryClientProvider>,
+  document.getElementById('root')!,
+);

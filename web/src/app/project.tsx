@@ -1,0 +1,129 @@
+// One project: its navigation and the page that the URL names.
+import type { Client } from '@evidenced/client';
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { matchRoute, useLocation, useRouter } from 'wouter-preact';
+import { nullIfMissing, ProjectApi } from '../api/project-api';
+import { inWorkflowOrder, ProjectContext, projectLink, useProject } from '../api/context';
+import { DelayedCommandsNote } from './delayed-commands-note';
+import { UnsentDrafts } from './unsent-drafts';
+import { useInbox } from '../pages/inbox/inbox';
+import { MENU, type PageProps, type PageRoute } from './routes';
+import { UnsentVotes } from './unsent-votes';
+import { Badge, Card, Empty, Loaded, Note, Page } from '../ui/layout';
+import { useRead } from '../api/query';
+
+/** A paper and a form need the menu's room. */
+const WIDE_PAGES = /^(extract|reconcile)\//;
+
+const NotFound = () => (
+  <Page title="Not found">
+    <Card>
+      <Empty>
+        This page does not exist, or you have no access to it. <a href="#/">Go to your projects</a>
+      </Empty>
+    </Card>
+  </Page>
+);
+
+/** The first of `routes` that the location matches. */
+function useMatch(routes: PageRoute[]): { route: PageRoute; props: PageProps } | null {
+  const { stages, link } = useProject();
+  const { parser } = useRouter();
+  const [path] = useLocation();
+  const base = link().slice(1);
+  for (const route of routes) {
+    const pattern = `${base}/${route.path}`;
+    const [matches, ids] = matchRoute<Record<string, string>>(parser, pattern, path === base ? `${base}/work` : path);
+    if (!matches) continue;
+    const stage = stages.find(({ id }) => id === ids['stage']);
+    return ids['stage'] && !stage ? null : { route, props: { ...ids, stage } as PageProps };
+  }
+  return null;
+}
+
+function Workspace({ name }: { name: string }) {
+  const { archived, hasRole, link } = useProject();
+  const [menuOpen, setMenuOpen] = useState(false);
+  const [path] = useLocation();
+  const menu = MENU.filter(({ roles }) => !roles || hasRole(...roles));
+  const allowed = menu.flatMap(({ routes }) => routes).filter(({ roles }) => !roles || hasRole(...roles));
+  const match = useMatch(allowed);
+  const current = match?.route.parent ?? match?.route.path;
+  const tabs = match?.route.tab ? allowed.filter((route) => route.tab && (route.parent ?? route.path) === current) : [];
+  const inbox = useInbox();
+  useEffect(() => void inbox.reload(), [current]);
+  return (
+    <div class={`project ${match && WIDE_PAGES.test(match.route.path) ? 'wide' : ''}`}>
+      <nav class={menuOpen ? 'open' : ''} aria-label="Project">
+        <div class="row">
+          <strong class="grow">{name}</strong>
+          <button aria-expanded={menuOpen} onClick={() => setMenuOpen(!menuOpen)}>
+            Menu
+          </button>
+        </div>
+        {menu.map(({ group, routes }) => (
+          <div class="links">
+            <small>{group}</small>
+            {routes.map(
+              ({ path: target, label }) =>
+                label && (
+                  <a href={link(target)} aria-current={target === current && 'page'} onClick={() => setMenuOpen(false)}>
+                    {label}
+                    {target === 'inbox' && Boolean(inbox.value?.unread) && (
+                      <Badge tone="info">{inbox.value?.unread}</Badge>
+                    )}
+                  </a>
+                ),
+            )}
+          </div>
+        ))}
+      </nav>
+      <main key={path}>
+        {archived && <Note tone="warn">This project is archived. You can read and export it, but not change it.</Note>}
+        {tabs.length > 1 && (
+          <div class="tabs" role="group" aria-label="Related pages">
+            {tabs.map((route) => (
+              <a href={link(route.path)} aria-current={route === match?.route && 'page'}>
+                {route.tab}
+              </a>
+            ))}
+          </div>
+        )}
+        <DelayedCommandsNote />
+        <UnsentVotes />
+        <UnsentDrafts />
+        {match ? <match.route.page {...match.props} /> : <NotFound />}
+      </main>
+    </div>
+  );
+}
+
+export function ProjectShell({ client, me, id }: { client: Client; me: string; id: string }) {
+  const api = useMemo(() => new ProjectApi(client, id), [client, id]);
+  const loading = useRead(['project', id], async () => {
+    const view = await api.get('', {}).catch(nullIfMissing);
+    return view && { ...view, stages: inWorkflowOrder(await api.all('/stages', {})) };
+  });
+  if (!loading.value)
+    return (
+      <main class="narrow">
+        <Loaded from={loading}>{NotFound}</Loaded>
+      </main>
+    );
+  const { name, roles, stages, archived = false } = loading.value;
+  return (
+    <ProjectContext.Provider
+      value={{
+        api,
+        me,
+        stages,
+        archived,
+        refresh: loading.reload,
+        hasRole: (...wanted) => wanted.some((role) => roles.includes(role)),
+        link: (...segments) => projectLink(id, ...segments),
+      }}
+    >
+      <Workspace name={name} />
+    </ProjectContext.Provider>
+  );
+}

@@ -1,0 +1,113 @@
+// A project's pages: their paths, their place in the menu, and who may open them.
+import type { Schemas } from '@evidenced/client';
+import type { ComponentType } from 'preact';
+import { DefinitionsPage } from '../pages/forms/definitions';
+import { DuplicatesPage } from '../pages/duplicates/duplicates';
+import { ExportsPage } from '../pages/exports/exports';
+import { ChecksPage } from '../pages/checks/checks-page';
+import { PrismaPage } from '../pages/prisma/reports';
+import { StagesPage } from '../pages/stages/stages';
+import { TeamPage } from '../pages/team/team';
+import { BulkUpdatePage, ImportPage } from '../pages/import/upload';
+import { AuditPage } from '../pages/settings/audit-page';
+import { BuilderPage } from '../pages/forms/builder-page';
+import { FullTextsPage } from '../pages/full-texts/full-texts-page';
+import { AgreementPage } from '../pages/conflicts/agreement';
+import { ChangeRequestsPage } from '../pages/inbox/change-requests';
+import { MoveInPage } from '../pages/import/move-in';
+import { MoveInStagePage } from '../pages/import/move-in-stage';
+import { NewStagePage } from '../pages/stages/new-stage';
+import { PrismaStepsPage } from '../pages/prisma/prisma-steps';
+import { SettingsPage } from '../pages/settings/project-settings';
+import { QueriesPage } from '../pages/inbox/queries';
+import { RaiseQueryPage } from '../pages/inbox/raise-query';
+import { RequestChangePage } from '../pages/inbox/request-change';
+import { RetrievalPage } from '../pages/prisma/retrieval';
+import { LinkSuggestionsPage } from '../pages/prisma/suggestions-page';
+import { StagePage } from '../pages/stages/stage-page';
+import { StoppingPage } from '../pages/stages/stopping-page';
+import { ComparePage } from '../pages/conflicts/compare';
+import { AdjudicatePage, ConflictsPage } from '../pages/conflicts/conflicts';
+import { ExtractPage } from '../pages/extraction/extract';
+import { InboxPage } from '../pages/inbox/inbox';
+import { NextPage } from '../pages/screening/next';
+import { ScreenPage } from '../pages/screening/screen';
+import { WorkPage } from '../pages/work/work';
+import { ScreenListPage } from '../pages/screening/list-page';
+import { MyVotesPage } from '../pages/screening/my-votes';
+import { IncludedPage, StudiesPage } from '../pages/studies/studies-page';
+import { StudyPage } from '../pages/studies/study-page';
+
+export type PageProps = { stage: Schemas['StageView']; study: string; id: string };
+
+export type PageRoute = {
+  /** Below the project. `:stage` must name one of its stages. */
+  path: string;
+  page: ComponentType<PageProps>;
+  /** Its entry in the menu, or else the path of the entry that it belongs to. */
+  label?: string;
+  parent?: string;
+  /** Its tab above the pages of its menu entry. */
+  tab?: string;
+  /** Narrows the roles of its group. */
+  roles?: Schemas['Role'][];
+};
+
+export const MENU: { group: string; roles?: Schemas['Role'][]; routes: PageRoute[] }[] = [
+  {
+    group: 'Review',
+    routes: [
+      { path: 'work', page: WorkPage, label: 'My work' },
+      { path: 'next/:stage', page: NextPage, parent: 'work' },
+      { path: 'screen/:stage/:study', page: ScreenPage, parent: 'work' },
+      { path: 'screen-list/:stage', page: ScreenListPage, parent: 'studies' },
+      { path: 'votes/:stage', page: MyVotesPage, parent: 'work' },
+      { path: 'extract/:stage/:study', page: ExtractPage, parent: 'work' },
+      { path: 'studies', page: StudiesPage, label: 'Studies' },
+      { path: 'studies/:study', page: StudyPage, parent: 'studies' },
+      { path: 'full-texts', page: FullTextsPage, label: 'Full texts' },
+      { path: 'inbox', page: InboxPage, label: 'Inbox', tab: 'Notices' },
+      { path: 'queries', page: QueriesPage, parent: 'inbox', tab: 'Queries' },
+      { path: 'queries/:stage/:study', page: RaiseQueryPage, parent: 'inbox' },
+      { path: 'changes', page: ChangeRequestsPage, parent: 'inbox', tab: 'Change requests' },
+      { path: 'changes/:stage/:study', page: RequestChangePage, parent: 'inbox' },
+    ],
+  },
+  {
+    group: 'Results',
+    roles: ['admin', 'reconciler'],
+    routes: [
+      { path: 'conflicts', page: ConflictsPage, label: 'Conflicts', tab: 'To resolve' },
+      { path: 'agreement', page: AgreementPage, parent: 'conflicts', tab: 'Agreement' },
+      { path: 'adjudicate/:stage/:study', page: AdjudicatePage, parent: 'conflicts' },
+      { path: 'reconcile/:stage/:study', page: ComparePage, parent: 'conflicts' },
+      { path: 'prisma', page: PrismaPage, label: 'PRISMA', tab: 'Diagram' },
+      { path: 'retrieval', page: RetrievalPage, parent: 'prisma', tab: 'Retrieval', roles: ['admin', 'reviewer'] },
+      { path: 'links', page: LinkSuggestionsPage, parent: 'prisma', tab: 'Reports of one study', roles: ['admin'] },
+      { path: 'steps', page: PrismaStepsPage, parent: 'prisma', tab: 'Steps done elsewhere', roles: ['admin'] },
+      { path: 'included', page: IncludedPage, label: 'Included' },
+      { path: 'checks', page: ChecksPage, label: 'Checks' },
+      { path: 'exports', page: ExportsPage, label: 'Exports' },
+    ],
+  },
+  {
+    group: 'Manage',
+    roles: ['admin'],
+    routes: [
+      { path: 'import', page: ImportPage, label: 'Import', tab: 'Search results' },
+      { path: 'move-in', page: MoveInPage, parent: 'import', tab: 'Move in' },
+      { path: 'move-in/:stage', page: MoveInStagePage, parent: 'import' },
+      { path: 'update', page: BulkUpdatePage, parent: 'import', tab: 'Bulk update' },
+      { path: 'duplicates', page: DuplicatesPage, label: 'Duplicates' },
+      { path: 'forms', page: DefinitionsPage, label: 'Forms and criteria' },
+      { path: 'forms/:id', page: BuilderPage, parent: 'forms' },
+      { path: 'stages', page: StagesPage, label: 'Stages' },
+      { path: 'stages/:stage', page: StagePage, parent: 'stages' },
+      { path: 'new-stage', page: NewStagePage, parent: 'stages' },
+      { path: 'stopping/:stage', page: StoppingPage, parent: 'stages' },
+      { path: 'team', page: TeamPage, label: 'Team' },
+      { path: 'settings', page: SettingsPage, label: 'Settings', tab: 'Project' },
+      { path: 'audit', page: AuditPage, parent: 'settings', tab: 'Audit log' },
+    ],
+  },
+];

@@ -1,0 +1,12 @@
+import { nullIfMissing, type ProjectApi } from '../../api/project-api';
+import { FormTree, keyOf, type Answer } from '../../rules/tree';
+
+/** A study's final answers, with what is needed to put them into words. Null if it has none. */
+export async function readFinalAnswers(api: ProjectApi, study: string, form: string) {
+  const gold = await api.get('/studies/{study}/forms/{form}/gold', { study, form }).catch(nullIfMissing);
+  if (!gold) return null;
+  const tree = new FormTree(await api.questions(form, gold.formVersion), gold.answers);
+  const ranks = new Map(tree.inOrder().map((answer, rank) => [keyOf(answer), rank]));
+  const rankOf = (answer: Answer) => ranks.get(keyOf(answer)) ?? ranks.size;
+  return { answers: [...gold.answers].sort((a, b) => rankOf(a) - rankOf(b)), tree };
+}

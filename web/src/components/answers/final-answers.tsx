@@ -1,0 +1,54 @@
+// The state of a study's final answers, and the ways to correct them.
+import type { Schemas } from '@evidenced/client';
+import { problemOf } from '../../api/project-api';
+import { useProject } from '../../api/context';
+import { Field, Form, textOf } from '../../ui/controls';
+import { ErrorNote, Note } from '../../ui/layout';
+import { useRead } from '../../api/query';
+
+const STATES: Record<Schemas['GoldState'], string> = {
+  current: 'The final answers are published.',
+  outdated: 'The final answers are out of date: the extractions or the form’s options have changed.',
+  queried: 'A query questions the final answers.',
+};
+
+type Props = { stage: string; study: string; form: string; isInStage: boolean };
+
+export function FinalAnswers({ stage, study, form, isInStage }: Props) {
+  const { api, link } = useProject();
+  const read = useRead(['gold', study, form], () =>
+    api.get('/studies/{study}/forms/{form}/gold', { study, form }).catch((error: unknown) => {
+      if (problemOf(error, 'NotFound')) return null;
+      throw error;
+    }),
+  );
+  if (!read.value) return <ErrorNote error={read.error} />;
+  const { goldId: baseGold, state = 'current' } = read.value;
+
+  async function retract(data: FormData) {
+    const reason = textOf(data, 'reason');
+    await api.post('/studies/{study}/forms/{form}/gold/retract', { study, form }, { baseGold, reason });
+    await read.reload();
+  }
+
+  return (
+    <>
+      {isInStage ? (
+        <Note tone={state === 'current' ? 'good' : 'warn'}>
+          <span class="grow">{STATES[state]}</span>
+          <a href={link('reconcile', stage, study)}>Compare again</a>
+        </Note>
+      ) : (
+        <Note tone="warn">The exports leave these answers out, because the study is not in this stage now.</Note>
+      )}
+      <details>
+        <summary>Retract the final answers</summary>
+        <Form inline submit="Retract" onSubmit={retract}>
+          <Field label="Reason" hint="They leave the exports until somebody publishes them again.">
+            <input name="reason" required maxLength={2000} />
+          </Field>
+        </Form>
+      </details>
+    </>
+  );
+}

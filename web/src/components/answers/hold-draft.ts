@@ -1,0 +1,22 @@
+// Ties a draft, of an extraction or a reconciliation, to the page that shows it.
+import { watchPage } from '@evidenced/client';
+import { onAbort } from '../../ui/hooks';
+
+type Held = Parameters<typeof watchPage>[0] & { close: () => void };
+
+let closing: Promise<void> = Promise.resolve();
+
+/** Await this before reading a draft: the last write of a page that was left must arrive first. */
+export const draftsClosed = (): Promise<void> => closing;
+
+/** When `signal` aborts, the draft is sent once more and closed. */
+export function holdDraft(draft: Held, signal: AbortSignal): void {
+  const unwatch = watchPage(draft);
+  onAbort(signal, () => {
+    unwatch();
+    closing = draft
+      .flush()
+      .catch(() => undefined)
+      .then(() => draft.close());
+  });
+}

@@ -1,0 +1,195 @@
+// The control for each kind of question. Invalid input is passed on as typed, so the draft keeps it and Save explains it.
+import type { Schemas } from '@evidenced/client';
+import { useId } from 'preact/hooks';
+import { Choice } from '../../ui/controls';
+import { toggled } from '../../rules/format';
+import { NumberInput } from './number-input';
+import { NOT_REPORTED, numericValue } from './table/cells';
+import type { Option, Question, Value } from '../../rules/tree';
+
+type Props = {
+  question: Question;
+  options: Option[];
+  value?: Value;
+  invalid: boolean;
+  /** In or above a table. */
+  compact?: boolean;
+  canBeUnreported?: boolean;
+  onChange: (value: Value | undefined) => void;
+};
+type Point = Schemas['AnswerPoint'];
+
+export const YES_NO = [
+  { id: true, label: 'Yes' },
+  { id: false, label: 'No' },
+];
+const MAX_POINT_LENGTH = 40;
+const POINT_FIELDS = [
+  ['time', 'Time'],
+  ['average', 'Average'],
+  ['error', 'Error'],
+] as const;
+
+function Typed({ question, value, invalid, onChange }: Props) {
+  const shared = {
+    'aria-label': question.label,
+    'aria-invalid': invalid,
+    value: String(value ?? ''),
+    onInput: ({ currentTarget }: { currentTarget: { value: string } }) => onChange(currentTarget.value || undefined),
+  };
+  return question.kind === 'date' ? <input class="short" type="date" {...shared} /> : <textarea rows={1} {...shared} />;
+}
+
+function Numeric({ question, value, invalid, canBeUnreported, onChange }: Props) {
+  const { label, kind, min, max } = question;
+  return (
+    <NumberInput
+      {...{ label, min, max, invalid }}
+      isExempt={canBeUnreported && value === NOT_REPORTED}
+      kind={kind === 'integer' ? kind : 'decimal'}
+      value={String(value ?? '')}
+      onChange={(text) => onChange(numericValue(question, text))}
+    />
+  );
+}
+
+function Dropdown({ question, options, value, invalid, onChange }: Props) {
+  const all: { id: Value; label: string }[] = question.kind === 'boolean' ? YES_NO : options;
+  return (
+    <select
+      aria-label={question.label}
+      aria-invalid={invalid}
+      value={String(value ?? '')}
+      onChange={(event) => onChange(all.find(({ id }) => String(id) === event.currentTarget.value)?.id)}
+    >
+      <option value="" />
+      {all.map(({ id, label }) => (
+        <option value={String(id)}>{label}</option>
+      ))}
+    </select>
+  );
+}
+
+function Tick({ question, value, onChange }: Props) {
+  return (
+    <input type="checkbox" aria-label={question.label} checked={value === true} onChange={() => onChange(!value)} />
+  );
+}
+
+function One({ question, options, value, onChange }: Props) {
+  const name = useId();
+  return (
+    <div class="row tight">
+      {(question.kind === 'boolean' ? YES_NO : options).map(({ id, label }) => (
+        <Choice type="radio" name={name} checked={value === id} onChange={() => onChange(id)}>
+          {label}
+        </Choice>
+      ))}
+      {value !== undefined && (
+        <button type="button" class="quiet" onClick={() => onChange(undefined)}>
+          Clear
+        </button>
+      )}
+    </div>
+  );
+}
+
+/** A chosen option that no longer exists stays visible, so it can be unchecked. */
+export function Checkboxes({
+  options,
+  chosen,
+  onToggle,
+}: {
+  options: Option[];
+  chosen: string[];
+  onToggle: (id: string) => void;
+}) {
+  const all = [
+    ...options,
+    ...chosen
+      .filter((id) => !options.some((option) => option.id === id))
+      .map((id) => ({ id, label: 'Removed option' })),
+  ];
+  if (all.length === 0) return <small>There is nothing to choose from yet.</small>;
+  return (
+    <div class="row tight">
+      {all.map(({ id, label }) => (
+        <Choice key={id} checked={chosen.includes(id)} onChange={() => onToggle(id)}>
+          {label}
+        </Choice>
+      ))}
+    </div>
+  );
+}
+
+function Series({ points, onChange }: { points: Point[]; onChange: (points: Point[]) => void }) {
+  const replace = (index: number, { error, ...point }: Point) =>
+    onChange(points.map((old, i) => (i === index ? { ...point, ...(error && { error }) } : old)));
+  return (
+    <>
+      {points.map((point, index) => (
+        <div class="point">
+          {POINT_FIELDS.map(([field, label]) => (
+            <div>
+              <small aria-hidden>{label}</small>
+              <NumberInput
+                label={label}
+                kind="decimal"
+                min={field === 'error' ? '0' : undefined}
+                value={point[field] ?? ''}
+                onChange={(text) => replace(index, { ...point, [field]: text.slice(0, MAX_POINT_LENGTH) })}
+              />
+            </div>
+          ))}
+          <button
+            type="button"
+            class="quiet"
+            aria-label={`Remove time point ${index + 1}`}
+            onClick={() => onChange(toggled(points, point))}
+          >
+            ×
+          </button>
+        </div>
+      ))}
+      <div>
+        <button type="button" onClick={() => onChange([...points, { time: '', average: '' }])}>
+          Add a time point
+        </button>
+      </div>
+    </>
+  );
+}
+
+export function Input(props: Props) {
+  const items = [props.value ?? []].flat(),
+    chosen = items.filter((item) => typeof item === 'string');
+  const setList = (list: string[] | Point[]) => props.onChange(list.length > 0 ? list : undefined);
+  switch (props.question.kind) {
+    case 'boolean':
+    case 'choice':
+      if (props.compact && props.question.measures === 'control' && typeof props.value === 'boolean')
+        return <Tick {...props} />;
+      return props.compact ? <Dropdown {...props} /> : <One {...props} />;
+    case 'integer':
+    case 'decimal':
+      return <Numeric {...props} />;
+    case 'multichoice':
+    case 'reference': {
+      const list = (
+        <Checkboxes options={props.options} chosen={chosen} onToggle={(id) => setList(toggled(chosen, id))} />
+      );
+      if (!props.compact) return list;
+      const labels = chosen.map((id) => props.options.find((option) => option.id === id)?.label ?? 'Removed option');
+      return (
+        <details>
+          <summary>{labels.join(', ') || 'Choose'}</summary>
+          {list}
+        </details>
+      );
+    }
+    case 'series':
+      return <Series points={items.filter((item) => typeof item === 'object')} onChange={setList} />;
+    default:
+      return <Typed {...props} />;
+  }
+}

@@ -1,0 +1,97 @@
+// One outcome: its name, how it is reported, and a row for each time point and arm.
+import { DIRECTIONS } from '../../../templates/outcome-table';
+import type { Editor } from '../editor';
+import { removeInstances } from '../remove';
+import { AnswerTable } from '../table/answer-table';
+import { RemoveButton } from '../table/remove-button';
+import { ListStatus } from './list-status';
+import { NameInput } from './name-input';
+import { joined, type Outcome, type TimePoint } from './outcome';
+import { OutcomeSettings } from './outcome-settings';
+
+type Props = {
+  outcome: Outcome;
+  /** The names of all outcomes. */
+  taken: string[];
+  editor: Editor;
+  onPerRow?: () => void;
+};
+
+function TimeHead({
+  time,
+  outcome,
+  editor: { form, readOnly },
+}: {
+  time: TimePoint;
+  outcome: Outcome;
+  editor: Editor;
+}) {
+  const { name, addRow } = time;
+  const label = joined(outcome.name, name);
+  if (readOnly) return <span>{name || 'Not specified'}</span>;
+  return (
+    <>
+      <div class="time">
+        <NameInput
+          label="Time point"
+          value={name}
+          taken={outcome.times.map((other) => other.name)}
+          tabIndex={name ? -1 : 0}
+          onCommit={(next) => form.apply(time.rename(next))}
+        />
+        <RemoveButton name={label} isInTable onClick={() => removeInstances(form, label, time.instances)} />
+      </div>
+      {addRow && (
+        <button type="button" class="quiet" onClick={() => form.apply(addRow())}>
+          Add a row
+        </button>
+      )}
+    </>
+  );
+}
+
+export function OutcomeTable({ outcome, taken, editor, onPerRow }: Props) {
+  const { form, readOnly } = editor;
+  const { name, listed, instances, columns, times, addTime } = outcome;
+  const label = name || 'Unnamed';
+  const { unit, direction } = listed?.outcome ?? {};
+  const groups = times
+    .filter(({ rows }) => !readOnly || rows.some(({ instance }) => instance))
+    .map((time) => ({ ...time, head: <TimeHead time={time} outcome={outcome} editor={editor} /> }));
+  const rows = groups.flatMap((group) => group.rows);
+  const rename = (value: string) => value && form.apply(instances.map((instance) => ({ ...instance, value })));
+  return (
+    <div class="outcome" role="group" aria-label={label}>
+      <div class="outcome-name">
+        {listed || readOnly ? (
+          <strong>{label}</strong>
+        ) : (
+          <NameInput label="Outcome" value={name} taken={taken} onCommit={rename} />
+        )}
+        <small>{joined(unit, direction && DIRECTIONS[direction].toLowerCase())}</small>
+        {!readOnly && <RemoveButton name={label} onClick={() => removeInstances(form, label, instances)} />}
+      </div>
+      <OutcomeSettings outcome={outcome} editor={editor} onPerRow={onPerRow} />
+      <ListStatus lists={outcome.lists} editor={editor} compact />
+      {groups.length > 0 && rows.length === 0 && <small>Each arm above gets a row here.</small>}
+      {rows.length > 0 && columns.length > 0 && (
+        <AnswerTable
+          label={label}
+          headings={{ group: addTime && 'Time', row: rows.some(({ arm }) => arm) ? 'Arm' : undefined }}
+          columns={columns}
+          groups={groups}
+          headOf={({ arm }) => <span>{arm ?? 'No arm'}</span>}
+          editor={editor}
+        />
+      )}
+      {addTime && !readOnly && (
+        <NameInput
+          label="Add a time point"
+          placeholder="+ Add a time point"
+          taken={times.map((time) => time.name)}
+          onCommit={(time) => form.apply(addTime(time))}
+        />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,83 @@
+// An outcome as its table shows it, however the form nests its questions. Pure.
+import type { Row } from '../table/cells';
+import {
+  compareNames,
+  newInstanceId,
+  type Answer,
+  type Edit,
+  type Node,
+  type Path,
+  type Question,
+} from '../../../rules/tree';
+
+export type ResultRow = Row & { arm?: string };
+
+export type TimePoint = {
+  key: string;
+  name: string;
+  rows: ResultRow[];
+  /** What removing it removes. */
+  instances: Answer[];
+  rename: (name: string) => Edit[];
+  addRow?: () => Edit[];
+};
+
+export type Outcome = {
+  key: string;
+  name: string;
+  /** Its entry in the review's list of outcomes. */
+  listed?: NonNullable<Question['options']>[number];
+  instances: Answer[];
+  /** Questions about the whole outcome. */
+  fields: Node[];
+  /** Questions that each row stores, and that are asked once because all rows have the same answer. */
+  shared: Node[][];
+  /** The lists of time points and rows, for their errors and differences. */
+  lists: Node[];
+  columns: Question[];
+  times: TimePoint[];
+  addTime?: (name: string) => Edit[];
+};
+
+/** Whether a question that the layout implies must be shown after all, for an error or a difference. */
+export type NeedsAttention = (node: Node) => boolean;
+
+export const measuring = (nodes: Node[], measure: Question['measures']): Node | undefined =>
+  nodes.find(({ question }) => question.measures === measure);
+
+export const nameOf = ({ value }: Answer): string => String(value) || 'Unnamed';
+
+export const folded = (name: string): string => name.trim().normalize().toLowerCase();
+
+export const joined = (...names: (string | undefined)[]): string => names.filter(Boolean).join(', ');
+
+export const newInstance = (
+  unit: Question,
+  above: Path,
+  value: string,
+  element = newInstanceId(),
+): Answer & { path: Path } => ({
+  question: unit.id,
+  path: [...above, { question: unit.id, element }],
+  value,
+});
+
+const DAYS: [RegExp, number][] = [
+  [/^min/, 1 / 1440],
+  [/^h(ours?|rs?)?$/, 1 / 24],
+  [/^d(ays?)?$/, 1],
+  [/^w(eeks?|ks?)?$/, 7],
+  [/^mo(nths?|s)?$/, 30.4],
+  [/^y(ears?|rs?)?$/, 365],
+];
+
+function daysOf(name: string): number {
+  const words: string[] = folded(name).match(/\p{L}+/gu) ?? [];
+  const amount = /\d+(\.\d+)?/.exec(name);
+  const unit = DAYS.find(([pattern]) => words.some((word) => pattern.test(word)));
+  if (amount && unit) return Number(amount[0]) * unit[1];
+  return words.includes('baseline') ? -1 : Number.MAX_VALUE;
+}
+
+/** Chronological where the names say a duration. Only the display depends on it. */
+export const compareTimes = (a: string, b: string): number => daysOf(a) - daysOf(b) || compareNames(a, b);

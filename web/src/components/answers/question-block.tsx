@@ -1,0 +1,68 @@
+// One question at one path: its label, hints and errors, and its answer or its repeated questions.
+import { useId } from 'preact/hooks';
+import { AnswerField } from './answer-field';
+import type { NodeProps } from './editor';
+import { Elements } from './elements';
+import { Messages } from './messages';
+import { Arms, isArmList } from './outcomes/arms';
+import { nestsByOutcome } from './outcomes/by-outcome';
+import { Outcomes } from './outcomes/outcomes';
+import { hasElements, keyOf, placeOf, type Question } from '../../rules/tree';
+import { useTopic } from './use-form';
+
+function hintOf({ help, min, max }: Question): string {
+  const range = min && max ? `From ${min} to ${max}.` : min ? `At least ${min}.` : max && `At most ${max}.`;
+  return [help, range].filter(Boolean).join(' ');
+}
+
+/** `compact` is for a setting above a table. */
+export function QuestionBlock({ node, editor, compact }: NodeProps & { compact?: boolean }) {
+  const id = useId();
+  const { question, path, heading, answer } = node;
+  const { form, readOnly } = editor;
+  const key = keyOf(placeOf(node));
+  useTopic(form, key);
+  const invalid = editor.errorsAt(key).length > 0;
+  const Heading = path.length === 0 && !readOnly ? 'h2' : 'p';
+  const section = heading && <Heading class="section">{heading}</Heading>;
+  const List = isArmList(form.tree, question) ? Arms : nestsByOutcome(form.tree, question) ? Outcomes : Elements;
+  if (readOnly && node.elements.length === 0)
+    return (
+      <>
+        {section}
+        {answer && (
+          <p class="final-answer">
+            {question.label}: <b>{form.tree.describe(answer)}</b> <small>{answer.notes}</small>
+          </p>
+        )}
+      </>
+    );
+  return (
+    <>
+      {section}
+      <div
+        class={`question ${invalid ? 'invalid' : ''} ${compact ? 'compact' : ''}`}
+        role="group"
+        aria-label={question.label}
+        aria-describedby={id}
+        data-question={question.id}
+        tabIndex={-1}
+      >
+        <div class="label">
+          <strong>{question.label}</strong>{' '}
+          {question.required && !readOnly && !(compact && answer) && <small>required</small>}
+        </div>
+        <div id={id} class="about">
+          {!readOnly && !compact && hintOf(question) && <small>{hintOf(question)}</small>}
+          <Messages nodes={[node]} editor={editor} />
+        </div>
+        {editor.comparison?.show([node], compact)}
+        {hasElements(question) ? (
+          <List node={node} editor={editor} />
+        ) : (
+          <AnswerField node={node} editor={editor} invalid={invalid} compact={compact} />
+        )}
+      </div>
+    </>
+  );
+}

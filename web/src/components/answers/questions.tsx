@@ -1,0 +1,120 @@
+// A form's questions with their errors, for extraction, reconciliation and the builder's preview alike.
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { problemOf } from '../../api/project-api';
+import { ErrorNote } from '../../ui/layout';
+import type { Editor } from './editor';
+import { readNumber } from '../../rules/numbers';
+import { QuestionBlock } from './question-block';
+import { CellTools } from './table/cell-tools';
+import { groupBy, nodeKeyOf, type FormTree } from '../../rules/tree';
+import type { LiveForm } from './use-form';
+import { useWarnings } from './use-warnings';
+
+const PRESSED_CONTROL = ':is(button, summary, [type=checkbox], [type=radio]):active';
+
+/** The browser skips the layout of a chunk that is off screen. */
+const CHUNK_SIZE = 50;
+
+const answerErrors = (error: unknown) =>
+  problemOf(error, 'ValidationFailed')?.errors.map((found) => ({ ...found, question: found.question ?? '' })) ?? [];
+
+/** Empty where the number's control gives the reason. */
+function explain(tree: FormTree, found: ReturnType<typeof answerErrors>[number]): string {
+  const { code, message } = found;
+  const { kind } = tree.questions.get(found.question) ?? {};
+  if ((kind === 'integer' || kind === 'decimal') && ['wrongType', 'notADecimal', 'integerTooLarge'].includes(code))
+    return readNumber(kind, String(tree.answerAt(found)?.value)).problem ? '' : 'Type this number again.';
+  if (code === 'wrongType') return 'This question has changed. Answer it again.';
+  if (code === 'notADecimal') return 'Each time point needs a time and an average, as numbers.';
+  if (code === 'emptyAnswer') return kind === 'unit' ? 'Give each one a name.' : 'Enter an answer, or clear the box.';
+  if (code === 'brokenReference') return 'Something chosen here was removed. Untick it.';
+  if (code === 'choiceOutdated') return 'Choose again.';
+  return code === 'unresolved' ? 'The reviewers differ. Choose the final answer.' : message;
+}
+
+function Chunks({ editor }: { editor: Editor }) {
+  const { roots, questions } = editor.form.tree;
+  // By the position in the definition, so that a question stays in its chunk when others appear.
+  const positions = new Map([...questions.keys()].map((id, position) => [id, position]));
+  const chunks = [...groupBy(roots, ({ question }) => String(Math.floor(positions.get(question.id)! / CHUNK_SIZE)))];
+  return (
+    <div class={chunks.length > 1 ? 'long-form' : undefined}>
+      {chunks.map(([key, nodes]) => (
+        <div key={key}>
+          {nodes.map((node) => (
+            <QuestionBlock key={node.question.id} node={node} editor={editor} />
+          ))}
+        </div>
+      ))}
+    </div>
+  );
+}
+
+type Props = {
+  form: LiveForm;
+  /** The failure of the last Save or Complete. Editing a question clears its part of it. */
+  error?: unknown;
+  disabled?: boolean;
+  readOnly?: boolean;
+  /** The page shows the cell tools in its own toolbar. */
+  hasToolbar?: boolean;
+  comparison?: Editor['comparison'];
+};
+
+export function Questions({ form, error, disabled, readOnly, hasToolbar, comparison }: Props) {
+  const root = useRef<HTMLFieldSetElement>(null);
+  const latest = useRef(comparison);
+  latest.current = comparison;
+  const warningAt = useWarnings(form);
+  const errors = useMemo(() => {
+    form.edited.clear();
+    return groupBy(answerErrors(error), nodeKeyOf);
+  }, [error]);
+  useLayoutEffect(() => {
+    const first = root.current?.querySelector<HTMLElement>('.invalid');
+    (
+      first?.querySelector<HTMLElement>(':scope > .number > input, :scope > textarea, :scope > .value input') ?? first
+    )?.focus();
+  }, [error]);
+  // The same element is not rendered again. Each question redraws itself when its answer is patched.
+  const chunks = useMemo(() => {
+    const editor: Editor = {
+      form,
+      warningAt,
+      readOnly,
+      comparison: comparison && {
+        show: (nodes, compact) => latest.current!.show(nodes, compact),
+        isOpen: (node) => latest.current!.isOpen(node),
+      },
+      errorsAt: (key) =>
+        form.edited.has(key) ? [] : [...new Set(errors.get(key)?.map((found) => explain(form.tree, found)))],
+    };
+    return <Chunks editor={editor} />;
+  }, [form.tree, errors, disabled]);
+  const leaveCellFor = (target: EventTarget | null) =>
+    (target as Element).closest('.cell, .cell-tools') ?? form.cursor.moveTo(undefined);
+  return (
+    <fieldset
+      ref={root}
+      class={readOnly ? 'questions' : 'card questions'}
+      disabled={disabled}
+      // The bar shrinks without a cell, which can move a pressed control from under the pointer. That waits for the click.
+      onFocusCapture={({ target }) => (target as Element).matches(PRESSED_CONTROL) || leaveCellFor(target)}
+      onClickCapture={({ target }) => target === document.activeElement && leaveCellFor(target)}
+    >
+      {chunks}
+      {!hasToolbar && <CellTools form={form} />}
+    </fieldset>
+  );
+}
+
+/** The failure of a Save or Complete, without repeating what is shown beside the questions. */
+export function SubmitError({ error, tree }: { error: unknown; tree: FormTree }) {
+  const errors = answerErrors(error);
+  const elsewhere = errors.filter((found) => found.code !== 'required' && !tree.asks(found));
+  const texts = elsewhere.map((found) => (found.question ? `${tree.fullLabel(found)}: ` : '') + found.message);
+  if (errors.length === 0) return <ErrorNote error={error} />;
+  return (
+    <ErrorNote error={[...new Set(texts)].slice(0, 5).join(' ') || 'Check the marked questions, then try again.'} />
+  );
+}

@@ -1,0 +1,22 @@
+import { useProject } from '../../api/context';
+import { count } from '../../rules/format';
+import { Note } from '../../ui/layout';
+import { useChecks } from './use-checks';
+
+/** The number of open findings. It has its size while loading, so that no button moves under the pointer. */
+export function ChecksNote() {
+  const { link } = useProject();
+  const { value, error, previous } = useChecks();
+  let text = error ? 'The review could not be checked.' : 'Checking the review…';
+  if (value)
+    text =
+      value.open > 0
+        ? `${count(value.open, 'finding')} to settle before you publish.`
+        : 'The checks found nothing to settle.';
+  return (
+    <Note tone={error || value?.open ? 'warn' : value && 'good'}>
+      <span class="grow">{text}</span>
+      <a href={link(previous ? `checks?previous=${previous}` : 'checks')}>See the checks</a>
+    </Note>
+  );
+}

@@ -1,0 +1,39 @@
+// Where records come from, as the PRISMA flow counts them.
+import type { Schemas } from '@evidenced/client';
+import { Field } from '../../ui/controls';
+
+type Source = { source?: string | null; sourceType?: Schemas['SourceType'] };
+
+const TYPES: Record<Schemas['SourceType'], string> = {
+  database: 'Database',
+  register: 'Register',
+  website: 'Website',
+  organisation: 'Organisation',
+  citationSearch: 'Citation search',
+  update: 'Only fills in details; not counted in PRISMA',
+};
+
+/** `index` selects among several SourceFields of one form. */
+export const sourceOf = (data: FormData, index = 0) => ({
+  source: String(data.getAll('source')[index] ?? '').trim() || undefined,
+  sourceType: data.getAll('sourceType')[index] as Schemas['SourceType'],
+});
+
+export function SourceFields({ source, sourceType }: Source) {
+  return (
+    <div class="columns">
+      <Field label="Source name">
+        <input name="source" placeholder="For example, Embase" defaultValue={source ?? ''} />
+      </Field>
+      <Field label="Source type">
+        <select name="sourceType">
+          {Object.entries(TYPES).map(([type, label]) => (
+            <option value={type} selected={type === sourceType || undefined}>
+              {label}
+            </option>
+          ))}
+        </select>
+      </Field>
+    </div>
+  );
+}

@@ -1,0 +1,33 @@
+// The project's members, for those who may list them.
+import type { Schemas } from '@evidenced/client';
+import { useProject } from '../../api/context';
+import { useRead } from '../../api/query';
+
+type Member = Schemas['MemberView'];
+
+/** Empty while loading, and for roles that may not list the members. */
+export function useMembers(): Member[] {
+  const { api, hasRole } = useProject();
+  return useRead(['members'], () => api.all('/members', {}), { enabled: hasRole('admin', 'reconciler') }).value ?? [];
+}
+
+export function nameOf(id: string, members: Member[]): string {
+  const at = members.findIndex((member) => member.investigatorId === id);
+  return at < 0 ? 'A member' : (members[at]?.name ?? `Unnamed member ${at + 1}`);
+}
+
+/** The options of a `select`: the members who have one of `roles`, or else any role. */
+export function MemberOptions({ roles }: { roles?: Schemas['Role'][] }) {
+  const members = useMembers();
+  return (
+    <>
+      {members
+        .filter((member) => member.roles.some((role) => !roles || roles.includes(role)))
+        .map(({ investigatorId }) => (
+          <option key={investigatorId} value={investigatorId}>
+            {nameOf(investigatorId, members)}
+          </option>
+        ))}
+    </>
+  );
+}

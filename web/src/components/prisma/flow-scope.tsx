@@ -1,0 +1,46 @@
+// Chooses what the PRISMA flow and the exports count: an update of an earlier version, or an earlier day.
+import { useProject } from '../../api/context';
+import { Field } from '../../ui/controls';
+import { Note } from '../../ui/layout';
+import { useQueryState } from '../../ui/location';
+import { useRead } from '../../api/query';
+
+/** Whether `day`, such as 2026-01-31, is over in UTC. */
+const hasEnded = (day: string): boolean => Date.parse(`${day}T23:59:59.999Z`) < Date.now();
+
+function PreviousVersion() {
+  const { api } = useProject();
+  const [{ previous }, change] = useQueryState();
+  const reports = useRead(['frozen reports'], () => api.get('/prisma/reports', {}, { limit: 200 }));
+  return (
+    <Field label="Previous version of the review" hint="Only later searches are counted as new.">
+      <select value={previous ?? ''} onChange={(event) => change({ previous: event.currentTarget.value })}>
+        <option value="">None: count all searches</option>
+        {reports.value?.items.map(({ id, name }) => (
+          <option key={id} value={id}>
+            {name}
+          </option>
+        ))}
+      </select>
+    </Field>
+  );
+}
+
+/** The chosen day, once it has ended. */
+export function useAsOf(): string | undefined {
+  const day = useQueryState()[0].asOf;
+  return day && hasEnded(day) ? day : undefined;
+}
+
+export function FlowScope() {
+  const [{ asOf }, change] = useQueryState();
+  return (
+    <div class="row">
+      <PreviousVersion />
+      <Field label="As of an earlier day" hint="The end of that day, in UTC.">
+        <input type="date" value={asOf ?? ''} onChange={(event) => change({ asOf: event.currentTarget.value })} />
+      </Field>
+      {asOf && !hasEnded(asOf) && <Note>That day has not ended yet, so these are the current numbers.</Note>}
+    </div>
+  );
+}

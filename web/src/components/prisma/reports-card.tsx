@@ -1,0 +1,71 @@
+// The main report of a study, and its protocols, abstracts and follow-ups.
+import { useState } from 'preact/hooks';
+import { useProject } from '../../api/context';
+import { Button } from '../../ui/controls';
+import { titleOf } from '../../rules/format';
+import { Badge, Card, Loaded, Note } from '../../ui/layout';
+import { useRead } from '../../api/query';
+import { LinkDialog } from './link-dialog';
+
+const CHANGE_MAIN =
+  'Extract the study on this report? Answers on the present main report are kept, but no longer count.';
+
+export function ReportsCard({ study, onChanged }: { study: string; onChanged: () => Promise<void> }) {
+  const { api, link, hasRole, archived } = useProject();
+  const reports = useRead(['study reports', study], () => api.get('/studies/{study}/reports', { study }));
+  const [isLinking, setLinking] = useState(false);
+  const mayChange = hasRole('admin') && !archived;
+  const main = reports.value?.items[0]?.id ?? study;
+  async function change(action: 'link' | 'unlink', report: string, mainReportId: string) {
+    await api.post(`/studies/{study}/${action}`, { study: report }, { mainReportId });
+    setLinking(false);
+    await Promise.all([reports.reload(), onChanged()]);
+  }
+  return (
+    <Card
+      title="Reports of this study"
+      actions={mayChange && <Button onClick={() => setLinking(true)}>Link a report</Button>}
+    >
+      <Loaded from={reports}>
+        {({ items }) =>
+          items.length === 1 ? (
+            <small>No protocol, abstract or follow-up is linked.</small>
+          ) : (
+            <>
+              {items.some((report) => report.shouldBeMain) && (
+                <Note tone="warn">
+                  The main report is not included, so nobody extracts this study. Make an included report the main one.
+                </Note>
+              )}
+              {items.map((report) => (
+                <div key={report.id} class="row">
+                  <span class="grow">
+                    {report.id === study ? titleOf(report) : <a href={link('studies', report.id)}>{titleOf(report)}</a>}
+                  </span>
+                  {report.shouldBeMain && <Badge tone="good">Included</Badge>}
+                  {report.id === main && <Badge tone="info">Main report</Badge>}
+                  {report.id !== main && mayChange && (
+                    <div class="row tight">
+                      <Button confirm={CHANGE_MAIN} onClick={() => change('link', main, report.id)}>
+                        Make main
+                      </Button>
+                      <Button onClick={() => change('unlink', report.id, main)}>Unlink</Button>
+                    </div>
+                  )}
+                </div>
+              ))}
+              <small>Each report is screened. The study is extracted once, on its main report.</small>
+            </>
+          )
+        }
+      </Loaded>
+      {isLinking && (
+        <LinkDialog
+          linked={reports.value?.items.map(({ id }) => id) ?? [study]}
+          onLink={(report) => change('link', report, main)}
+          onClose={() => setLinking(false)}
+        />
+      )}
+    </Card>
+  );
+}

@@ -1,0 +1,37 @@
+import { showPassage } from '../viewer/passage';
+import { passageOf, type Quote } from '../../rules/quote';
+
+type Props = {
+  quotes?: Quote[];
+  /** Whose quotes they are, if the surroundings do not say. */
+  author?: string;
+  onRemove?: (quote: Quote) => void;
+};
+
+/** Pressing a quote shows it in the page's viewer. */
+export function QuoteList({ quotes, author, onRemove }: Props) {
+  if (!quotes?.length) return null;
+  return (
+    <ul class="quotes" aria-label={author ? `Quotes: ${author}` : 'Quotes'}>
+      {quotes.map((quote) => (
+        <li>
+          <button type="button" class="quote" title={quote.text} onClick={() => showPassage(passageOf(quote))}>
+            <span>
+              <b>{author ? `${author}, page ${quote.page}` : `Page ${quote.page}`}</b> “{quote.text}”
+            </span>
+          </button>
+          {onRemove && (
+            <button
+              type="button"
+              class="quiet"
+              aria-label={`Remove the quote from page ${quote.page}`}
+              onClick={() => onRemove(quote)}
+            >
+              Remove
+            </button>
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,38 @@
+import type { Schemas } from '@evidenced/client';
+import { useProject } from '../../api/context';
+import { Button } from '../../ui/controls';
+import { Note } from '../../ui/layout';
+import { brokenChains } from '../../rules/chain';
+
+type Stage = Schemas['StageView'];
+
+/** Offers administrators to put each form behind the last screening stage. */
+export function ChainRepair({ onRepaired }: { onRepaired?: () => unknown }) {
+  const { api, stages, hasRole, refresh } = useProject();
+  if (!hasRole('admin')) return null;
+
+  async function repair(stage: Stage, last: Stage) {
+    const settings = { baseVersion: stage.settingsVersion, requiresInclude: last.profileId! };
+    const { id } = await api.post('/stages/{stage}/settings', { stage: stage.id }, settings);
+    await api.succeeded(id).finally(refresh);
+    await onRepaired?.();
+  }
+
+  return (
+    <>
+      {brokenChains(stages).map(({ stage, last }) => (
+        <Note tone="warn" key={stage.id}>
+          <span class="grow">
+            “{stage.name}” also takes studies that “{last.name}” excludes, so they can reach your results.
+          </span>
+          <Button
+            confirm={`Limit “${stage.name}” to the studies included at “${last.name}”? Work on the others is kept, but no longer counts.`}
+            onClick={() => repair(stage, last)}
+          >
+            Take only included studies
+          </Button>
+        </Note>
+      ))}
+    </>
+  );
+}

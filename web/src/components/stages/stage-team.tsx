@@ -1,0 +1,76 @@
+// The team size of a stage. It is stored with the stage's criteria or form.
+import type { Schemas } from '@evidenced/client';
+import { useState } from 'preact/hooks';
+import type { ProjectApi } from '../../api/project-api';
+import { useProject } from '../../api/context';
+import { Button } from '../../ui/controls';
+import { Card, Loaded, Note } from '../../ui/layout';
+import { useRead } from '../../api/query';
+import { agreementOf, TEAM_SIZES, teamSizeOf, votesOf, type TeamSize } from '../../rules/team-size';
+import { TeamSizePicker } from './team-size-picker';
+
+type Stage = Schemas['StageView'];
+
+export async function readTeamSize(api: ProjectApi, { profileId, formId }: Stage): Promise<TeamSize | null> {
+  if (profileId) {
+    const agreement = (await api.get('/profiles/{profile}', { profile: profileId })).definition?.agreement;
+    return (agreement && teamSizeOf(votesOf(agreement), agreement.consensus)) ?? null;
+  }
+  const form = formId ? await api.get('/forms/{form}', { form: formId }) : undefined;
+  return teamSizeOf(form?.capacity.target, form?.consensus) ?? null;
+}
+
+async function resizeScreening(api: ProjectApi, profile: string, size: TeamSize) {
+  const { definition, draft, version } = await api.get('/profiles/{profile}', { profile });
+  if (draft || !definition)
+    throw new Error('The criteria have unpublished changes. Publish them under “Forms and criteria” first.');
+  const agreement = { ...definition.agreement, reviewers: undefined, ...agreementOf(size) };
+  const edit = { baseVersion: version, definition: { ...definition, agreement } };
+  const edited = await api.post('/profiles/{profile}/draft', { profile }, edit);
+  await api.post('/profiles/{profile}/publications', { profile }, { baseVersion: edited.version });
+}
+
+async function resizeExtraction(api: ProjectApi, stage: Stage, form: string, size: TeamSize) {
+  const { reviewers, consensus } = TEAM_SIZES[size];
+  await api.post('/forms/{form}/consensus', { form }, { consensus });
+  const { settingsVersion } = await api.get('/stages/{stage}', { stage: stage.id });
+  const settings = { baseVersion: settingsVersion, capacity: { target: reviewers }, force: true };
+  await api.succeeded((await api.post('/stages/{stage}/settings', { stage: stage.id }, settings)).id);
+}
+
+export function StageTeam({ stage }: { stage: Stage }) {
+  const { api, refresh } = useProject();
+  const current = useRead(['team size', stage.id], () => readTeamSize(api, stage));
+  const [chosen, setChosen] = useState<TeamSize>();
+
+  async function save(size: TeamSize) {
+    if (stage.profileId) await resizeScreening(api, stage.profileId, size);
+    if (stage.formId) await resizeExtraction(api, stage, stage.formId, size);
+    await Promise.all([current.reload(), refresh()]);
+  }
+
+  return (
+    <Card title="Team size">
+      <Loaded from={current}>
+        {(size) => (
+          <>
+            <TeamSizePicker legend="Who reviews this stage?" size={chosen ?? size ?? undefined} onChange={setChosen} />
+            {size === null && <small>This stage follows another rule now.</small>}
+            {chosen === size && <Note tone="good">This is the team size now.</Note>}
+            {chosen && chosen !== size && (
+              <div class="row">
+                <Button
+                  kind="primary"
+                  confirm="All work is kept, but it is counted again by the new rule, so results can change. Continue?"
+                  onClick={() => save(chosen)}
+                >
+                  Change the team size
+                </Button>
+              </div>
+            )}
+          </>
+        )}
+      </Loaded>
+    </Card>
+  );
+}

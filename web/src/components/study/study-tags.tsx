@@ -1,0 +1,86 @@
+// A study's tags, with the means to add and remove one's own.
+import { useId } from 'preact/hooks';
+import { useProject } from '../../api/context';
+import { textOf } from '../../ui/controls';
+import { useAction } from '../../ui/hooks';
+import { ErrorNote } from '../../ui/layout';
+import { useRead } from '../../api/query';
+
+export function StudyTags({ study }: { study: string }) {
+  const { api, link, archived, hasRole } = useProject();
+  const read = useRead(['study tags', study], async () => ({
+    study,
+    ...(await api.get('/studies/{study}/tags', { study })),
+  }));
+  const known = useRead(['tags'], () => api.get('/tags', {}), { gcTime: 60_000 });
+  const action = useAction();
+  const suggestions = useId();
+  const tags = read.value?.study === study ? read.value.tags : [];
+  const send = (change: () => Promise<unknown>) =>
+    action.run(() => change().then(() => Promise.all([read.reload(), known.reload()])));
+
+  function add(form: HTMLFormElement) {
+    const data = new FormData(form);
+    const field = form.elements.namedItem('name') as HTMLInputElement;
+    return send(async () => {
+      await api.post('/studies/{study}/tags', { study }, { name: textOf(data, 'name'), shared: data.has('shared') });
+      field.value = '';
+      field.blur(); // so that the keys for voting work again
+    });
+  }
+
+  return (
+    <div class="stack tight" role="group" aria-label="Tags">
+      <div class="row tight">
+        {tags.map(({ name, own, shared }) => (
+          <span key={name} class="tag">
+            <a href={`${link('studies')}?${new URLSearchParams({ tag: name })}`}>{name}</a>
+            <small>{shared ? 'shared' : 'private'}</small>
+            {own && !archived && (
+              <button
+                type="button"
+                class="quiet"
+                aria-label={`Remove the tag ${name}`}
+                onClick={() => send(() => api.post('/studies/{study}/tags/remove', { study }, { name }))}
+              >
+                ×
+              </button>
+            )}
+          </span>
+        ))}
+      </div>
+      {!archived && (
+        <form
+          class="row tight"
+          onSubmit={(event) => {
+            event.preventDefault();
+            void add(event.currentTarget);
+          }}
+        >
+          <input
+            class="grow tag-name"
+            name="name"
+            aria-label="New tag"
+            placeholder="New tag"
+            list={suggestions}
+            autocomplete="off"
+            required
+            maxLength={33}
+          />
+          <datalist id={suggestions}>
+            {known.value?.tags.map(({ name }) => (
+              <option key={name} value={name} />
+            ))}
+          </datalist>
+          {hasRole('admin', 'reviewer', 'reconciler', 'queryReviewer') && (
+            <label class="row tight">
+              <input type="checkbox" name="shared" /> Share
+            </label>
+          )}
+          <button aria-disabled={action.busy || undefined}>Add tag</button>
+        </form>
+      )}
+      <ErrorNote error={action.error ?? read.error} />
+    </div>
+  );
+}

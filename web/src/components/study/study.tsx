@@ -1,0 +1,66 @@
+import type { Schemas } from '@evidenced/client';
+import type { ComponentChildren } from 'preact';
+import { Highlighted, type Matcher } from '../../ui/highlighted';
+import { titleOf } from '../../rules/format';
+import { Note } from '../../ui/layout';
+import { withoutMarkup } from '../../rules/markup';
+
+type Study = Schemas['StudyRow'] & { retracted?: boolean };
+
+export const citation = (study: Pick<Study, 'authors' | 'journal' | 'year' | 'publisher'>): string =>
+  [study.authors, study.journal ?? study.publisher, study.year].filter(Boolean).join(' · ');
+
+type Props = {
+  study: Study;
+  /** Finds the terms to highlight. */
+  matcher?: Matcher;
+  /** Shown under the title, such as tags. */
+  children?: ComponentChildren;
+};
+
+export function StudyText({ study, matcher, children }: Props) {
+  const links = [
+    [`DOI ${study.doi}`, study.doi && `https://doi.org/${study.doi.split('/').map(encodeURIComponent).join('/')}`],
+    [`PubMed ${study.pmid}`, study.pmid && `https://pubmed.ncbi.nlm.nih.gov/${encodeURIComponent(study.pmid)}/`],
+    ['Full text', /^https?:\/\//i.test(study.url ?? '') ? study.url : null],
+  ];
+  return (
+    <article class="card stack study" tabIndex={0}>
+      <h2 dir="auto" aria-live="polite" aria-atomic>
+        <Highlighted text={titleOf({ title: study.title })} matcher={matcher} />
+      </h2>
+      {(study.retracted || study.retraction) && (
+        <Note tone="bad">
+          <span>
+            <b>Retracted.</b> Check the publisher’s notice before you use this study.{' '}
+            {study.retraction && `(${study.retraction})`}
+          </span>
+        </Note>
+      )}
+      {children}
+      <p class="muted">{citation(study)}</p>
+      {study.abstract ? (
+        <p class="abstract" dir="auto">
+          <Highlighted text={withoutMarkup(study.abstract)} matcher={matcher} />
+        </p>
+      ) : (
+        <p class="muted">This record has no abstract.</p>
+      )}
+      {study.keywords && (
+        <small>
+          Keywords: <Highlighted text={study.keywords} matcher={matcher} />
+        </small>
+      )}
+      <div class="row">
+        {links.map(
+          ([label, href]) =>
+            href && (
+              <a href={href} target="_blank" rel="noreferrer">
+                {label}
+              </a>
+            ),
+        )}
+      </div>
+    </article>
+  );
+}

@@ -1,0 +1,97 @@
+import type { Schemas } from '@evidenced/client';
+import { useLayoutEffect, useState } from 'preact/hooks';
+import { DownloadFile } from '../full-texts/download-file';
+import type { Matcher } from '../../ui/highlighted';
+import { Loaded, Note } from '../../ui/layout';
+import { NoFullText } from './no-full-text';
+import { onShowPassage, type Passage } from './passage';
+import { PdfPane } from './pdf-pane';
+import { useReadableFiles, type ReadableFile } from './use-readable-files';
+
+export type FullTextProps = {
+  study: string;
+  matcher?: Matcher;
+  /** Also offer the files of the study's other reports. */
+  withLinked?: boolean;
+  /** Called when the user has recorded that the full text cannot be retrieved. */
+  onNotRetrieved?: () => void;
+};
+
+const isPdf = (file: Schemas['FileView']) => file.mediaType === 'application/pdf';
+
+function labelOf({ name, kind, linkedTitle }: ReadableFile): string {
+  const label = kind === 'report' ? name : `${name} (supplement)`;
+  return linkedTitle === undefined ? label : `${linkedTitle}: ${label}`;
+}
+
+/** A study's files, one at a time. A page has one of these, keyed by the study. */
+export function FullText({ study, matcher, withLinked = false, onNotRetrieved }: FullTextProps) {
+  const files = useReadableFiles(study, withLinked);
+  const [chosen, setChosen] = useState<{ sha256: string; passage?: Passage }>();
+  useLayoutEffect(
+    () =>
+      onShowPassage((passage) => {
+        // A copy, so that showing the same passage again scrolls again.
+        setChosen({ sha256: passage.sha256, passage: { ...passage } });
+      }),
+    [],
+  );
+  const items = files.value ?? [];
+  const reports = items.filter(({ kind, linkedTitle }) => kind === 'report' && linkedTitle === undefined);
+  const wanted = items.find(({ sha256 }) => sha256 === chosen?.sha256);
+  const file = wanted ?? items.find(isPdf) ?? items[0];
+  const subject = items.some(({ linkedTitle }) => linkedTitle !== undefined) ? 'report' : 'study';
+  const remedies = (reason: string) => (
+    <NoFullText
+      study={study}
+      reason={reason}
+      onAttached={(sha256) => files.reload().then(() => setChosen({ sha256 }))}
+      onNotRetrieved={onNotRetrieved}
+    />
+  );
+
+  return (
+    <section class="card stack tight full-text" aria-label="Files of the study">
+      <Loaded from={files}>
+        {() => (
+          <>
+            {reports.length === 0 && remedies(`No full text is attached to this ${subject}.`)}
+            {chosen?.passage && !wanted && (
+              <Note tone="warn">The quoted file is no longer attached to this study.</Note>
+            )}
+          </>
+        )}
+      </Loaded>
+      {file && (
+        <>
+          <div class="row tight">
+            <select
+              class="grow"
+              aria-label="File"
+              value={file.sha256}
+              onChange={(event) => setChosen({ sha256: event.currentTarget.value })}
+            >
+              {items.map((item) => (
+                <option value={item.sha256}>{labelOf(item)}</option>
+              ))}
+            </select>
+            <DownloadFile file={file} />
+          </div>
+          {isPdf(file) ? (
+            <PdfPane
+              key={file.sha256}
+              file={file}
+              matcher={matcher}
+              passage={wanted && chosen?.passage}
+              whenUnreadable={
+                reports.length === 1 && reports[0] === file && remedies(`The ${subject} has no other full text.`)
+              }
+            />
+          ) : (
+            <Note>This file is not a PDF. Download it to read it.</Note>
+          )}
+        </>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,10 @@
+// A bundle of its own, for the few PDFs that need it: East Asian character maps and two symbol fonts.
+
+export async function readData(filename: string): Promise<Uint8Array> {
+  const name = filename.replace(/\.\w+$/, '');
+  // esbuild includes every file that fits these patterns.
+  const file = filename.endsWith('.bcmap')
+    ? import(`../../../../node_modules/pdfjs-dist/cmaps/${name}.bcmap`)
+    : import(`../../../../node_modules/pdfjs-dist/standard_fonts/${name}.pfb`);
+  return ((await file) as { default: Uint8Array }).default;
+}

@@ -1,0 +1,46 @@
+import type { Schemas } from '@evidenced/client';
+import type { ComponentChildren } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
+import { useProject } from '../../api/context';
+import { readFile } from '../full-texts/transfer';
+import type { Matcher } from '../../ui/highlighted';
+import { useLoad, useRedraw } from '../../ui/hooks';
+import { Loaded, Note } from '../../ui/layout';
+import { loadPdfBundle } from './load';
+import { setSelectedPassage, type Passage } from './passage';
+import { PdfToolbar } from './pdf-toolbar';
+import { isUnreadablePdf } from './unreadable';
+
+type Props = { file: Schemas['FileView']; matcher?: Matcher; passage?: Passage; whenUnreadable?: ComponentChildren };
+
+/** Shows one PDF for as long as it is mounted, and scrolls to `passage` whenever that changes. */
+export function PdfPane({ file, matcher, passage, whenUnreadable }: Props) {
+  const { api } = useProject();
+  const container = useRef<HTMLDivElement>(null);
+  const onChange = useRedraw();
+  const loading = useLoad(async (signal) => {
+    const [{ openPdf, PdfView }, bytes] = await Promise.all([loadPdfBundle(), readFile(api, file, signal)]);
+    const pdf = await openPdf(bytes, signal);
+    signal.throwIfAborted();
+    const { sha256 } = file;
+    return PdfView.open({ container: container.current!, pdf, sha256, signal, onChange, onSelect: setSelectedPassage });
+  });
+  const view = loading.value;
+  useEffect(() => view?.highlight(matcher), [view, matcher]);
+  useEffect(() => void (passage && view?.show(passage)), [view, passage]);
+
+  return (
+    <>
+      <Loaded from={loading}>{(opened) => <PdfToolbar view={opened} />}</Loaded>
+      {isUnreadablePdf(loading.error) && whenUnreadable}
+      {view?.failedPages.has(view.page) && (
+        <Note tone="warn">Page {view.page} is damaged, and parts of it may be missing.</Note>
+      )}
+      <div class="pdf-pane" hidden={Boolean(loading.error)}>
+        <div ref={container} role="region" aria-label={file.name} tabIndex={0}>
+          <div class="pdfViewer" />
+        </div>
+      </div>
+    </>
+  );
+}

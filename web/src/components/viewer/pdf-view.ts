@@ -1,0 +1,264 @@
+// The pages of one PDF, with search and zoom by pdf.js and our marks above them.
+import { AnnotationEditorType, AnnotationMode, type PDFDocumentProxy } from 'pdfjs-dist/legacy/build/pdf.mjs';
+import {
+  EventBus,
+  FindState,
+  PDFFindController,
+  PDFLinkService,
+  PDFViewer,
+  type PDFPageView,
+} from 'pdfjs-dist/legacy/web/pdf_viewer.mjs';
+import type { Matcher } from '../../ui/highlighted';
+import { PageText } from './page-text';
+import type { Passage, Rectangle } from './passage';
+import { excerptOf } from './printed-numbers';
+import { rotated } from './rectangles';
+import { writeExcerpt } from './transfer';
+import { unreadablePdf } from './unreadable';
+
+type Matches = { current: number; total: number };
+type Layer = 'terms' | 'selected' | 'shown';
+type Options = {
+  container: HTMLDivElement;
+  pdf: PDFDocumentProxy;
+  sha256: string;
+  signal: AbortSignal;
+  /** Called when a public member has changed. */
+  onChange: () => void;
+  onSelect: (passage: Passage | undefined) => void;
+};
+
+type PageSelection = { page: number; pageText: PageText; start: number; end: number };
+
+const FIT = 'page-width';
+
+export class PdfView {
+  page = 1;
+  readonly pageCount: number;
+  /** Missing without a search, and until its first result. */
+  matches?: Matches;
+  readonly failedPages = new Set<number>();
+  readonly #options: Options;
+  readonly #events = new EventBus();
+  readonly #viewer: PDFViewer;
+  readonly #passages: { selected?: Passage; shown?: Passage } = {};
+  #matcher?: Matcher;
+  #query = '';
+
+  /** Rejects if the first page cannot be read. */
+  static async open(options: Options): Promise<PdfView> {
+    const refuse = (cause: unknown): never => {
+      throw unreadablePdf('This PDF is damaged: its pages cannot be read.', cause);
+    };
+    // If the viewer is closed while it waits for the first page, pdf.js rejects a promise that nobody can catch.
+    await options.pdf.getPage(1).catch(refuse);
+    options.signal.throwIfAborted();
+    const view = new PdfView(options);
+    await new Promise((resolve, reject) => {
+      view.#events.on('pagesinit', resolve);
+      view.#viewer.pagesPromise.catch(reject);
+    }).catch(refuse);
+    view.fitWidth();
+    return view;
+  }
+
+  private constructor(options: Options) {
+    const { container, pdf, signal } = (this.#options = options);
+    const eventBus = this.#events;
+    const linkService = new PDFLinkService({ eventBus });
+    const settings = {
+      container,
+      eventBus,
+      linkService,
+      findController: new PDFFindController({ eventBus, linkService }),
+      annotationMode: AnnotationMode.ENABLE,
+      annotationEditorMode: AnnotationEditorType.DISABLE,
+      enableAutoLinking: false,
+      enableSelectionRendering: false,
+      removePageBorders: true,
+      abortSignal: signal,
+    };
+    this.#viewer = new PDFViewer(settings);
+    this.pageCount = pdf.numPages;
+    this.#followViewer();
+    this.#followUser();
+    linkService.setViewer(this.#viewer);
+    linkService.setDocument(pdf);
+    this.#viewer.setDocument(pdf);
+    signal.addEventListener('abort', () => this.#viewer.setDocument(null));
+  }
+
+  zoom(steps: number): void {
+    this.#viewer.updateScale({ steps });
+  }
+
+  fitWidth(): void {
+    this.#viewer.currentScaleValue = FIT;
+  }
+
+  rotate(): void {
+    this.#viewer.pagesRotation = (this.#viewer.pagesRotation + 90) % 360;
+  }
+
+  /** The same query again goes to the next or the previous match. */
+  find(query: string, findPrevious = false): void {
+    const type = query === this.#query ? 'again' : '';
+    this.#query = query;
+    this.#events.dispatch('find', { type, query, findPrevious, highlightAll: true, matchDiacritics: false });
+  }
+
+  highlight(matcher: Matcher | undefined): void {
+    this.#matcher = matcher;
+    for (let page = 1; page <= this.pageCount; page++) this.#markTerms(page);
+  }
+
+  async show(passage: Passage): Promise<void> {
+    const { container, signal } = this.#options;
+    // A page has the size and rotation of the first until it is loaded.
+    await this.#viewer.pagesPromise;
+    if (signal.aborted || !this.#pageView(passage.page)) return;
+    this.#viewer.currentPageNumber = passage.page;
+    this.#setPassage('shown', passage);
+    const mark = container.querySelector('.shown > *')?.getBoundingClientRect();
+    const frame = container.getBoundingClientRect();
+    if (mark) container.scrollBy(mark.x - frame.x - frame.width / 8, mark.y - frame.y - frame.height / 3);
+    container.scrollIntoView({ block: 'nearest' });
+  }
+
+  #followViewer(): void {
+    const on = <T>(name: string, listener: (event: T) => void) =>
+      this.#events.on(name, (event: T) => {
+        listener(event);
+        this.#options.onChange();
+      });
+    on<{ pageNumber: number }>('pagechanging', ({ pageNumber }) => (this.page = pageNumber));
+    on<{ matchesCount: Matches }>('updatefindmatchescount', ({ matchesCount }) => {
+      if (matchesCount.total > 0) this.matches = matchesCount;
+    });
+    on<{ state: number; matchesCount: Matches }>('updatefindcontrolstate', ({ state, matchesCount }) => {
+      const isKnown = this.#query && (state === FindState.NOT_FOUND || matchesCount.total > 0);
+      this.matches = isKnown && state !== FindState.PENDING ? matchesCount : undefined;
+    });
+    on<{ pageNumber: number; error?: unknown }>('pagerendered', ({ pageNumber, error }) => {
+      if (error) this.failedPages.add(pageNumber);
+    });
+    // pdf.js empties a page whenever it draws it again.
+    on<{ pageNumber: number }>('textlayerrendered', ({ pageNumber }) => {
+      this.#markTerms(pageNumber);
+      this.#markPassage('selected', pageNumber);
+      this.#markPassage('shown', pageNumber);
+    });
+  }
+
+  #followUser(): void {
+    const { container, signal, onSelect } = this.#options;
+    const select = (passage: Passage | undefined) => {
+      this.#setPassage('selected', passage);
+      onSelect(passage);
+    };
+    const keepSelection = () => {
+      const passage = this.#readSelection();
+      if (passage) select(passage);
+      return passage;
+    };
+    document.addEventListener('selectionchange', keepSelection, { signal });
+    container.firstElementChild!.addEventListener('click', () => keepSelection() ?? select(undefined), { signal });
+    const copy = (event: ClipboardEvent) => {
+      if (!this.#writeSelection(event.clipboardData)) return;
+      // Otherwise pdf.js copies the characters as they are.
+      event.preventDefault();
+      event.stopPropagation();
+    };
+    container.addEventListener('copy', copy, { signal, capture: true });
+    container.addEventListener('dragstart', (event) => this.#writeSelection(event.dataTransfer), { signal });
+    const resizing = new ResizeObserver(() => {
+      if (container.clientWidth > 0 && this.#viewer.currentScaleValue === FIT) this.fitWidth();
+      this.#viewer.update();
+    });
+    resizing.observe(container);
+    signal.addEventListener('abort', () => {
+      resizing.disconnect();
+      onSelect(undefined);
+    });
+  }
+
+  /** Returns whether there was anything to write. */
+  #writeSelection(data: DataTransfer | null): boolean {
+    const parts = [...this.#selectedPages()].map(({ pageText, start, end }) => excerptOf(pageText.printed, start, end));
+    if (!data || parts.length === 0) return false;
+    writeExcerpt(data, {
+      text: parts.map(({ text }) => text).join('\n'),
+      numberProblem: parts.map(({ numberProblem }) => numberProblem).find(Boolean),
+    });
+    return true;
+  }
+
+  #readSelection(): Passage | undefined {
+    const { sha256 } = this.#options;
+    for (const { page, pageText, start, end } of this.#selectedPages()) {
+      const { text, numberProblem } = excerptOf(pageText.printed, start, end);
+      if (!text) continue;
+      const rectangles = pageText.rectangles(start, end);
+      return { sha256, page, text: text.replaceAll('\n', ' '), rectangles, numberProblem };
+    }
+    return undefined;
+  }
+
+  *#selectedPages(): Generator<PageSelection> {
+    const { container } = this.#options;
+    const selection = getSelection();
+    if (!selection || selection.isCollapsed || !container.contains(selection.anchorNode)) return;
+    const range = selection.getRangeAt(0).cloneRange();
+    // Firefox splits a selection into several ranges.
+    const last = selection.getRangeAt(selection.rangeCount - 1);
+    range.setEnd(last.endContainer, last.endOffset);
+    for (let page = 1; page <= this.pageCount; page++) {
+      if (!range.intersectsNode(this.#pageView(page)!.div)) continue;
+      const pageText = this.#textOf(page);
+      const [start, end] = pageText.offsetsOf(range);
+      yield { page, pageText, start, end };
+    }
+  }
+
+  #pageView(page: number): PDFPageView | undefined {
+    return this.#viewer.getPageView(page - 1) as PDFPageView | undefined;
+  }
+
+  #textOf(page: number): PageText {
+    const { div, viewport } = this.#pageView(page)!;
+    return new PageText(div, viewport.rotation);
+  }
+
+  #setPassage(layer: 'selected' | 'shown', passage: Passage | undefined): void {
+    const previous = this.#passages[layer];
+    this.#passages[layer] = passage;
+    for (const changed of [previous, passage]) if (changed) this.#markPassage(layer, changed.page);
+  }
+
+  #markPassage(layer: 'selected' | 'shown', page: number): void {
+    const passage = this.#passages[layer];
+    this.#mark(layer, page, passage?.page === page ? passage.rectangles.map((rectangle) => ['', rectangle]) : []);
+  }
+
+  #markTerms(page: number): void {
+    if (!this.#pageView(page)) return;
+    const pageText = this.#textOf(page);
+    const marks = (this.#matcher?.(pageText.text) ?? []).flatMap(({ start, end, kind }) =>
+      pageText.rectangles(start, end).map((rectangle): [string, Rectangle] => [kind, rectangle]),
+    );
+    this.#mark('terms', page, marks);
+  }
+
+  #mark(name: Layer, page: number, marks: [className: string, Rectangle][]): void {
+    const { div, viewport } = this.#pageView(page)!;
+    div.querySelector(`.pdf-marks.${name}`)?.remove();
+    if (marks.length === 0) return;
+    const layer = Object.assign(document.createElement('div'), { className: `pdf-marks ${name}` });
+    for (const [className, rectangle] of marks) {
+      const [left, top, width, height] = rotated(rectangle, viewport.rotation).map((part) => `${100 * part}%`);
+      const mark = layer.appendChild(Object.assign(document.createElement('div'), { className }));
+      Object.assign(mark.style, { left, top, width, height });
+    }
+    div.append(layer);
+  }
+}

@@ -1,0 +1,28 @@
+import type { Schemas } from '@evidenced/client';
+import type { ProjectApi } from '../../api/project-api';
+import { useProject } from '../../api/context';
+import { useRead } from '../../api/query';
+
+/** `linkedTitle` is set if the file belongs to another report of the study. */
+export type ReadableFile = Schemas['FileView'] & { linkedTitle?: string };
+
+async function readFiles(api: ProjectApi, study: string, withLinked: boolean): Promise<ReadableFile[]> {
+  const [own, reports] = await Promise.all([
+    api.get('/studies/{study}/files', { study }),
+    withLinked ? api.get('/studies/{study}/reports', { study }) : { items: [] },
+  ]);
+  if (reports.items.length <= 1) return own.items;
+  const all = await api.get('/studies/{study}/files', { study }, { linked: true });
+  const titleOf = (report: string) => reports.items.find(({ id }) => id === report)?.title ?? 'Linked report';
+  return [...own.items, ...all.items.map((file) => ({ ...file, linkedTitle: titleOf(file.studyId) }))];
+}
+
+/** Merged duplicates often have the same paper. */
+const distinct = (files: ReadableFile[]) =>
+  files.filter((file, at) => files.findIndex(({ sha256 }) => sha256 === file.sha256) === at);
+
+/** The study's own files first, and the same bytes once. */
+export function useReadableFiles(study: string, withLinked: boolean) {
+  const { api } = useProject();
+  return useRead(['readable files', study, withLinked], () => readFiles(api, study, withLinked).then(distinct));
+}

@@ -1,0 +1,31 @@
+import type { Client, Schemas } from '@evidenced/client';
+import { bodyOf } from '../../api/project-api';
+import { Button, Field, Form, textOf } from '../../ui/controls';
+import { Card, Note } from '../../ui/layout';
+
+type Props = { client: Client; account: Schemas['AccountView']; reload: () => Promise<void> };
+
+export function AddressCard({ client, account: { address, pendingAddress }, reload }: Props) {
+  const set = (data: FormData) => client.account.setAddress(textOf(data, 'address')).then(bodyOf).then(reload);
+  const remove = () => client.account.removeAddress().then(bodyOf).then(reload);
+  return (
+    <Card title="Signing in by email">
+      {address ? (
+        <div class="row">
+          <p class="grow">Sign-in links go to {address}.</p>
+          <Button onClick={remove}>Remove</Button>
+        </div>
+      ) : (
+        <p>Confirm an address, and you can get back in after signing out or losing this device.</p>
+      )}
+      <Form inline submit="Send a confirmation link" onSubmit={set}>
+        <Field label={address ? 'New email address' : 'Email address'}>
+          <input name="address" type="email" required autocomplete="email" />
+        </Field>
+      </Form>
+      {pendingAddress && (
+        <Note>A link was sent to {pendingAddress}. Open it in a browser where you are signed in.</Note>
+      )}
+    </Card>
+  );
+}

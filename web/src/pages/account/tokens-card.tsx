@@ -1,0 +1,70 @@
+import type { Client, Schemas } from '@evidenced/client';
+import { useState } from 'preact/hooks';
+import { bodyOf } from '../../api/project-api';
+import { useAccess } from '../../components/account/access';
+import { SecretNote } from '../../components/account/secret-note';
+import { Button } from '../../ui/controls';
+import { dateTime } from '../../rules/format';
+import { Badge, Card, ErrorNote } from '../../ui/layout';
+import { useRead } from '../../api/query';
+import { TokenForm } from './token-form';
+
+async function loadProjectNames(client: Client): Promise<Map<string, string>> {
+  const names = new Map<string, string>();
+  for await (const { id, name } of client.reads.each('/v1/projects', {})) names.set(id, name);
+  return names;
+}
+
+export function TokensCard({ client }: { client: Client }) {
+  const { value: access, error, reload } = useAccess(client);
+  const { value: projects, error: projectsError } = useRead(['project-names'], () => loadProjectNames(client));
+  const [isAdding, setAdding] = useState(false);
+  const [created, setCreated] = useState<Schemas['PersonalTokenReceipt'] | null>(null);
+  async function create(request: Schemas['PersonalTokenRequest']) {
+    const fate = await client.personalTokens.create(request);
+    await reload(); // also after a refusal: a lost response may have left a token to revoke
+    setCreated(bodyOf(fate));
+    setAdding(false);
+  }
+  async function revoke(id: string) {
+    bodyOf(await client.personalTokens.revoke(id).finally(reload));
+    if (created?.id === id) setCreated(null);
+  }
+  if (!access || !projects) return <ErrorNote error={error ?? projectsError} />;
+  return (
+    <Card
+      title="Personal tokens"
+      actions={
+        projects.size > 0 && <Button onClick={() => setAdding(!isAdding)}>{isAdding ? 'Cancel' : 'New token'}</Button>
+      }
+    >
+      <p>A token lets R or a script work in one project as you.</p>
+      {isAdding && <TokenForm projects={projects} onCreate={create} />}
+      {created && (
+        <SecretNote
+          label="Your new token"
+          hint="Copy it now, and keep it secret. It is not shown again."
+          secret={created.token}
+        />
+      )}
+      <ul class="list">
+        {access.tokens.map((token) => (
+          <li class="row" key={token.id}>
+            <div class="grow">
+              <p>{token.name}</p>
+              <small>
+                {projects.get(token.projectId) ?? 'A former project'}, until {dateTime(token.expiresAt)}
+                <br />
+                Project id: {token.projectId}
+              </small>
+            </div>
+            <Badge tone={token.readOnly ? undefined : 'warn'}>{token.readOnly ? 'Read-only' : 'Can write'}</Badge>
+            <Button confirm={`Revoke “${token.name}”? Scripts that use it will stop.`} onClick={() => revoke(token.id)}>
+              Revoke
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </Card>
+  );
+}

@@ -1,0 +1,45 @@
+import { Button } from '../../ui/controls';
+import { count } from '../../rules/format';
+import { Card, Loaded, Note, Page } from '../../ui/layout';
+import { FindingRow } from './finding-row';
+import { byKind, type Finding } from '../../rules/findings';
+import { useChecks } from '../../components/checks/use-checks';
+
+export function ChecksPage() {
+  const checks = useChecks();
+  const rows = (findings: Finding[]) => (
+    <ul class="list">
+      {findings.map((finding) => (
+        <FindingRow key={finding.id} finding={finding} onChanged={checks.reload} />
+      ))}
+    </ul>
+  );
+  return (
+    <Page
+      title="Checks"
+      lead="What is unfinished, doubtful or inconsistent in the review."
+      actions={<Button onClick={checks.reload}>Check again</Button>}
+    >
+      <Loaded from={checks}>
+        {({ open, findings }) => (
+          <>
+            <Note tone={open > 0 ? 'warn' : 'good'}>
+              {open > 0
+                ? `${count(open, 'open finding')}. Settle each, or accept it if it is intended.`
+                : 'The checks found nothing to settle.'}
+            </Note>
+            {byKind(findings.filter(({ accepted }) => !accepted)).map((group) => (
+              <Card key={group[0]!.kind} title={group[0]!.title}>
+                <p class="muted">{group[0]!.effect}</p>
+                {rows(group)}
+              </Card>
+            ))}
+            {findings.length > open && (
+              <Card title="Accepted">{rows(findings.filter(({ accepted }) => accepted))}</Card>
+            )}
+          </>
+        )}
+      </Loaded>
+    </Page>
+  );
+}

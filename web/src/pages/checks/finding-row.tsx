@@ -1,0 +1,58 @@
+import { useState } from 'preact/hooks';
+import { useProject } from '../../api/context';
+import { ReasonDialog } from '../../ui/reason-dialog';
+import { Button } from '../../ui/controls';
+import { dateTime } from '../../rules/format';
+import { nameOf, useMembers } from '../../components/members/members';
+import { FindingStudies } from './finding-studies';
+import { remedyOf, type Finding } from '../../rules/findings';
+
+export function FindingRow({ finding, onChanged }: { finding: Finding; onChanged: () => Promise<void> }) {
+  const { api, link, stages, hasRole, archived } = useProject();
+  const members = useMembers();
+  const [isAsking, setAsking] = useState(false);
+  const { id: findingId, accepted } = finding;
+  const stage = stages.find(({ id, formId }) => (finding.formId ? formId === finding.formId : id === finding.stageId));
+  const remedy = accepted ? undefined : remedyOf(finding, stage?.id);
+  const mayDecide = hasRole('admin') && !archived;
+  return (
+    <li class="row">
+      <div class="grow">
+        {accepted && <strong>{finding.title}</strong>}
+        <FindingStudies finding={finding} />
+        <p>{finding.detail}</p>
+        {stage && <small>{stage.name}</small>}
+        {accepted && (
+          <p>
+            “{accepted.reason}”{' '}
+            <small>
+              {nameOf(accepted.actorId, members)}, {dateTime(accepted.at)}
+            </small>
+          </p>
+        )}
+      </div>
+      {remedy && (!remedy.needsAdmin || hasRole('admin')) && (
+        <a class="button" href={link(...remedy.path)}>
+          {remedy.label}
+        </a>
+      )}
+      {mayDecide && (
+        <Button
+          kind="quiet"
+          onClick={() => (accepted ? api.post('/checks/reopen', {}, { findingId }).then(onChanged) : setAsking(true))}
+        >
+          {accepted ? 'Reopen' : 'Accept…'}
+        </Button>
+      )}
+      {isAsking && (
+        <ReasonDialog
+          title="Accept this finding"
+          about="Accepting changes no result. The finding opens again if its facts change."
+          submit="Accept it"
+          onSubmit={(reason) => api.post('/checks/accept', {}, { findingId, reason }).then(onChanged)}
+          onClose={() => setAsking(false)}
+        />
+      )}
+    </li>
+  );
+}

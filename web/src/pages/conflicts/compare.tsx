@@ -1,0 +1,200 @@
+// Reconciling an extraction: the form itself, with the reviewers' answers side by side above each control.
+import { Reconciliation, type Schemas } from '@evidenced/client';
+import { ok, problemOf, type ProjectApi } from '../../api/project-api';
+import { useProject } from '../../api/context';
+import { delayedCommands } from '../../api/delayed-commands';
+import { DiscardButton } from '../../components/answers/discard-button';
+import { FormToolbar } from '../../components/answers/form-toolbar';
+import { draftsClosed, holdDraft } from '../../components/answers/hold-draft';
+import { Questions, SubmitError } from '../../components/answers/questions';
+import { SaveStatus } from '../../components/answers/save-status';
+import { CellTools } from '../../components/answers/table/cell-tools';
+import { Button } from '../../ui/controls';
+import { useAction, useLoad, useNavigate, useRedraw } from '../../ui/hooks';
+import { ErrorNote, Loaded, Note, Page } from '../../ui/layout';
+import { BesideSource } from '../../components/viewer/beside-source';
+import { AcceptedQueries } from './accepted-queries';
+import { NextDifference } from './next-difference';
+import { RequestReview, type ReviewRequest } from './request-review';
+import { restored, withoutHidden, type Resolution } from '../../rules/resolution';
+import { ResolutionDraft, storedName } from './resolution-draft';
+import { useComparison } from './use-comparison';
+
+const TASK = '/studies/{study}/forms/{form}/task';
+
+async function read(api: ProjectApi, ids: { study: string; form: string }) {
+  const comparison = await api.get(TASK, ids);
+  const { draft, saved, draftBaseVersion = null, task, inputEtag } = comparison;
+  const draftIsCurrent = draftBaseVersion === task.versionId;
+  const autosave = new ResolutionDraft({
+    task: new Reconciliation(api.client, api.project, comparison),
+    stored: (draftIsCurrent && draft) || saved || { answers: [] },
+    isDraft: draftIsCurrent && Boolean(draft),
+    inputEtag,
+    store: api.client.personalStore,
+    name: storedName(ids),
+    timers: api.client.wire.timers,
+  });
+  return { comparison, autosave, overtaken: draftIsCurrent ? undefined : draft };
+}
+
+async function open(api: ProjectApi, ids: { study: string; form: string }, signal: AbortSignal) {
+  await draftsClosed();
+  await api.post(`${TASK}/start`, ids, {});
+  const [record, first] = await Promise.all([api.get('/studies/{study}', ids), read(api, ids)]);
+  // Choices from a closed tab may pair instances, which changes the comparison.
+  const current = (await first.autosave.resume()) ? await read(api, ids) : first;
+  holdDraft(current.autosave, signal);
+  return { ids, record, questions: await api.questions(ids.form, current.comparison.formVersion), ...current };
+}
+
+type EditorProps = { stage: string; opened: Awaited<ReturnType<typeof open>>; reopen: () => Promise<void> };
+
+function Editor({ stage, opened, reopen }: EditorProps) {
+  const { api, link } = useProject(),
+    navigate = useNavigate(),
+    action = useAction();
+  const {
+      autosave,
+      overtaken,
+      comparison: { rows, candidates, task, refusedAutosave },
+    } = opened,
+    { resolution } = autosave;
+  autosave.onChange = useRedraw();
+  const unsaved = autosave.setAside ?? overtaken ?? refusedAutosave;
+
+  const { form, comparison, remaining } = useComparison(opened, {
+    action,
+    realign: (change) => replace(change(autosave.resolution)),
+  });
+  const { tree } = form;
+  const outdated =
+    !autosave.claimHeld ||
+    [action.error, autosave.error].some((error) => problemOf(error, 'StaleBase') || problemOf(error, 'TaskHeld'));
+
+  /** The server lines the instances up again, since the pairs may have changed. */
+  async function replace(next: Resolution) {
+    form.cursor.forgetFill();
+    autosave.set(next);
+    await autosave.send();
+    await reopen();
+  }
+
+  function restore(earlier: Resolution) {
+    autosave.discardSetAside();
+    return replace(restored(earlier));
+  }
+
+  async function discard() {
+    form.cursor.forgetFill();
+    await autosave.discard();
+    await reopen();
+  }
+
+  async function publish() {
+    await autosave.send();
+    const shown = withoutHidden(rows, autosave.resolution, tree);
+    ok(await delayedCommands.track((patience) => autosave.task.complete(shown, patience)));
+    const next = await Reconciliation.next(api.client, { project: api.project, form: opened.ids.form });
+    const study = next.outcome === 'Done' && next.receipt.task?.studyId;
+    navigate(study && study !== opened.ids.study ? link('reconcile', stage, study) : link('conflicts'));
+  }
+
+  async function release() {
+    await autosave.send();
+    await api.post(`${TASK}/release`, opened.ids, { generation: task.generation });
+    navigate(link('conflicts'));
+  }
+
+  async function requestReview(request: ReviewRequest) {
+    await api.post(`${TASK}/request-review`, opened.ids, { ...request, generation: task.generation });
+    await release();
+  }
+
+  return (
+    <div class="stack">
+      <AcceptedQueries {...opened.ids} />
+      {unsaved && (
+        <Note>
+          <span class="grow">An earlier draft of yours was set aside because the task changed elsewhere.</span>
+          <Button action={action} confirm="Replace the choices below with that draft?" onClick={() => restore(unsaved)}>
+            Restore it
+          </Button>
+          {(autosave.setAside || (overtaken && !autosave.hasChanges)) && (
+            <DiscardButton
+              action={action}
+              confirm="Discard that draft?"
+              onClick={() => (autosave.setAside ? autosave.discardSetAside() : discard())}
+            >
+              Discard it
+            </DiscardButton>
+          )}
+        </Note>
+      )}
+      <Questions form={form} error={action.error} disabled={action.busy} comparison={comparison} hasToolbar />
+      <RequestReview candidates={candidates} onRequest={requestReview} />
+      <FormToolbar>
+        {!action.busy && <CellTools form={form} />}
+        {problemOf(action.error ?? autosave.error, 'StaleBase') ? null : action.error ? (
+          <SubmitError error={action.error} tree={tree} />
+        ) : (
+          <ErrorNote error={autosave.state.status === 'refused' && autosave.error} />
+        )}
+        {outdated && (
+          <Note tone="warn">
+            <span class="grow">This task has changed since you opened it.</span>
+            <Button action={action} onClick={reopen}>
+              Open it again
+            </Button>
+          </Note>
+        )}
+        <span class="status" role="status">
+          <NextDifference remaining={remaining} /> <SaveStatus state={autosave.state} />
+        </span>
+        {resolution.unpaired?.[0] && (
+          <Button
+            action={action}
+            kind="quiet"
+            onClick={() => replace({ ...resolution, unpaired: resolution.unpaired?.slice(0, -1) })}
+          >
+            Undo separating
+          </Button>
+        )}
+        <div class="row tight">
+          {autosave.hasChanges && (
+            <DiscardButton
+              action={action}
+              kind="quiet"
+              confirm="Discard the choices that you have not published?"
+              onClick={discard}
+            >
+              Discard
+            </DiscardButton>
+          )}
+          <Button action={action} onClick={release}>
+            Leave for later
+          </Button>
+          <Button action={action} kind="primary" onClick={publish}>
+            Publish
+          </Button>
+        </div>
+      </FormToolbar>
+    </div>
+  );
+}
+
+export function ComparePage({ stage, study }: { stage: Schemas['StageView']; study: string }) {
+  const { api } = useProject(),
+    page = useLoad((signal) => open(api, { study, form: stage.formId! }, signal));
+  return (
+    <Page title="Compare extractions" lead="Where the reviewers differ, pick one answer or enter your own.">
+      <Loaded from={page}>
+        {(opened) => (
+          <BesideSource study={opened.record}>
+            <Editor stage={stage.id} opened={opened} reopen={page.reload} />
+          </BesideSource>
+        )}
+      </Loaded>
+    </Page>
+  );
+}

@@ -1,0 +1,219 @@
+// The rows of a comparison as the form shows them, and what choosing a reviewer's answer changes. Pure.
+import { resultsOf } from '../../components/answers/outcomes/by-outcome';
+import { compareTimes, joined } from '../../components/answers/outcomes/outcome';
+import { isNumeric, NOT_REPORTED } from '../../components/answers/table/cells';
+import {
+  contentOf,
+  elementOf,
+  FormTree,
+  groupBy,
+  isBelow,
+  keyOf,
+  nodeKeyOf,
+  placeOf,
+  type Answer,
+  type Edit,
+  type Node,
+  type Question,
+  type Value,
+} from '../../rules/tree';
+import { candidateLabel, pair, type Resolution, type Row } from '../../rules/resolution';
+
+export const givenBy = (row: Row, candidate: string) => row.values.find((given) => given.candidate === candidate);
+
+const signatureOf = ({ question, values }: Row) =>
+  JSON.stringify([question, values.map(({ candidate, value }) => [candidate, value])]);
+
+function editOf(row: Row, candidate: string): Edit {
+  const { value, notes, quotes } = givenBy(row, candidate) ?? {};
+  return { question: row.question, path: row.path, value, notes, quotes };
+}
+
+export class Differences {
+  readonly candidates: string[];
+  /** Has every reviewer's instances, to put any answer into words. */
+  readonly #all: FormTree;
+  readonly #byNode: Map<string, Row[]>;
+  readonly #byKey: Map<string, Row>;
+  readonly #numbers: Answer[];
+
+  constructor(
+    questions: Question[],
+    readonly rows: Row[],
+    count: number,
+    readonly own?: string,
+  ) {
+    this.candidates = Array.from({ length: count }, (_, index) => candidateLabel(index));
+    this.#all = new FormTree(
+      questions,
+      rows.flatMap(({ question, path, values: [first] }) => (first ? { question, path, value: first.value } : [])),
+    );
+    this.#byNode = groupBy(rows, nodeKeyOf);
+    this.#byKey = new Map(rows.map((row) => [keyOf(row), row]));
+    this.#numbers = [...this.#all.inOrder(), ...this.#all.leftovers].filter(({ question }) => {
+      const asked = this.#all.questions.get(question);
+      return asked && isNumeric(asked);
+    });
+  }
+
+  at(node: Node): Row[] {
+    return this.#byNode.get(keyOf(placeOf(node))) ?? [];
+  }
+
+  who(candidate: string): string {
+    return candidate === this.own ? 'You' : `Reviewer ${candidate}`;
+  }
+
+  describe(row: Row, value: Value): string {
+    return this.#all.describe({ ...row, value });
+  }
+
+  /** A reviewer's answer in words. Undefined if they gave none. */
+  textOf(row: Row, candidate: string): string | undefined {
+    const given = givenBy(row, candidate);
+    if (given) return this.describe(row, given.value);
+    return this.#unreported(row, candidate).includes(this.#measureOf(row.question) ?? '') ? NOT_REPORTED : undefined;
+  }
+
+  /** An instance's name, with what tells it from its namesakes. */
+  titleOf({ path }: Row): string {
+    const isInTime = this.#measureOf(path!.at(-2)?.question) === 'time';
+    return joined(...this.#all.namesOn(path!).slice(isInTime ? -2 : -1));
+  }
+
+  /** The row of the instance that this row is directly inside. */
+  parentOf(row: Row): Row | undefined {
+    const path = elementOf(row) ? row.path!.slice(0, -1) : row.path;
+    return path?.[0] && this.#byKey.get(keyOf({ question: path.at(-1)!.question, path }));
+  }
+
+  /** The row of the arm that this instance is a result of. */
+  armOf(row: Row): Row | undefined {
+    const link = elementOf(row) && this.#sibling(row, 'arm');
+    if (!link) return undefined;
+    const arms = this.#all.instances(this.#all.questions.get(link.question)?.target ?? '');
+    const arm = arms.find((answer) => elementOf(answer) === String(link.values[0]?.value));
+    return arm && this.#byKey.get(keyOf(arm));
+  }
+
+  /** Instances that are settled together: the same result in each arm. */
+  groups(instances: Row[]): Row[][] {
+    const identity = (row: Row) => signatureOf(row) + this.titleOf(row);
+    const twins = groupBy(instances, (row) => nodeKeyOf(row) + identity(row));
+    const groups = groupBy(instances, (row) => {
+      const isInArm = this.#measureOf(row.path!.at(-2)?.question) === 'arm';
+      return isInArm && twins.get(nodeKeyOf(row) + identity(row))!.length === 1 ? identity(row) : keyOf(row);
+    });
+    const label = ([row]: Row[]) => `${row!.values[0]?.candidate} ${this.titleOf(row!)}`;
+    return [...groups.values()].sort((a, b) => label(a).localeCompare(label(b)));
+  }
+
+  /** The pairs that make two groups one. Empty if a reviewer has both. */
+  pairsOf(group: Row[], others: Row[]): [Row, Row][] {
+    return group.flatMap((row): [Row, Row][] => {
+      const other = others.find((each) => nodeKeyOf(each) === nodeKeyOf(row));
+      const isFree = other && !row.values.some(({ candidate }) => givenBy(other, candidate));
+      return isFree && !this.armOf(row) ? [[row, other]] : [];
+    });
+  }
+
+  /**
+   * Some forms store an outcome once for each time point. If `row` and `other` are at the same one, these are the
+   * pairs among `groups` of the same two outcomes at each other time point that the reviewers agree on.
+   */
+  pairsAtOtherTimes(row: Row, other: Row, groups: Row[][]): [Row, Row][] {
+    const timeOf = (instance: Row) => this.#sibling(instance, 'time')?.values[0]?.value;
+    if (timeOf(row) !== timeOf(other)) return [];
+    const namesakesOf = (instance: Row) => groups.filter(([first]) => signatureOf(first!) === signatureOf(instance));
+    const times = new Set(namesakesOf(row).map(([first]) => timeOf(first!)));
+    times.delete(timeOf(row));
+    return [...times].flatMap((time) => {
+      const atTime = (instance: Row) => namesakesOf(instance).filter(([first]) => timeOf(first!) === time);
+      const [own, theirs] = [atTime(row), atTime(other)];
+      return own.length === 1 && theirs.length === 1 ? this.pairsOf(own[0]!, theirs[0]!) : [];
+    });
+  }
+
+  /** A reviewer's numbers for these instances, one line for each result. */
+  numbersOf(instances: Row[], candidate: string): { label: string; numbers: string }[] {
+    const owners = instances.flatMap((row) => [row, ...this.#resultsOf(row)]);
+    const known = instances.map((row) => this.#all.namesOn(row.path!).at(-1));
+    const below = this.#numbers.filter((answer) => owners.some((owner) => isBelow(answer, owner)));
+    return [...groupBy(below, ({ path }) => JSON.stringify(path)).values()]
+      .map((answers) => ({
+        names: this.#all.namesOn(answers[0]!.path!).filter((name) => !known.includes(name)),
+        numbers: answers.flatMap((answer) => this.textOf(this.#byKey.get(keyOf(answer))!, candidate) ?? []).join(' | '),
+      }))
+      .filter(({ numbers }) => numbers)
+      .sort((a, b) => a.names.map((name, at) => compareTimes(name, b.names[at] ?? '')).find(Boolean) ?? 0)
+      .map(({ names, numbers }) => ({ label: joined(...names), numbers }));
+  }
+
+  /** The edits that take a reviewer's answer in `row`, and in the rows that follow from it. */
+  pick(row: Row, candidate: string, open: Set<string>): Edit[] {
+    return [row, ...this.#followers(row, candidate, open)].map((each) => editOf(each, candidate));
+  }
+
+  /** The list of unreported numbers beside a number, if the reviewers' lists differ in that number alone. */
+  listSettledBy(row: Row): Row | undefined {
+    const list = this.#sibling(row, 'notReported');
+    if (!list || list === row || list.agreed) return undefined;
+    const isOther = (item: string) => item !== this.#measureOf(row.question);
+    const rests = this.candidates.map((candidate) => this.#unreported(row, candidate).filter(isOther).join());
+    return new Set(rests).size === 1 ? list : undefined;
+  }
+
+  /** Pairs two instances. What was kept or left out with either is compared afresh, or it would hide differences. */
+  pair(resolution: Resolution, row: Row, other: Row): Resolution {
+    const scopeOf = (instance: Row) => {
+      const owners = [instance, ...this.#resultsOf(instance)];
+      return (place: Edit) => owners.some((owner) => isBelow(place, owner) || keyOf(place) === keyOf(owner));
+    };
+    const [isInRow, isInOther] = [scopeOf(row), scopeOf(other)];
+    const isOwnEntry = (edit: Edit) =>
+      edit.value !== undefined &&
+      !this.#byKey
+        .get(keyOf(edit))
+        ?.values.some((given) => contentOf({ question: edit.question, ...given }) === contentOf(edit));
+    const stays = (edit: Edit) => !isInRow(edit) && (!isInOther(edit) || isOwnEntry(edit));
+    const { answers, withdrawn } = resolution;
+    return pair({ ...resolution, answers: answers.filter(stays), withdrawn: withdrawn?.filter(stays) }, row, other);
+  }
+
+  #followers(row: Row, candidate: string, open: Set<string>): Row[] {
+    const measure = this.#measureOf(row.question);
+    const pending = this.rows.filter((other) => other !== row && !other.changed && open.has(keyOf(other)));
+    if (elementOf(row)) {
+      const results = this.#resultsOf(row);
+      if (!givenBy(row, candidate)) return results;
+      if (row.values.length > 1) return [];
+      // An instance that only one reviewer has comes with their answers.
+      return [...results, ...pending.filter((other) => [row, ...results].some((owner) => isBelow(other, owner)))];
+    }
+    if (measure === 'time' && row.values.length > 1) {
+      // The same time point of this outcome in the other arms.
+      const identity = (time: Row) => signatureOf(time) + signatureOf(this.parentOf(time) ?? time);
+      return pending.filter((other) => identity(other) === identity(row));
+    }
+    return [this.listSettledBy(row) ?? []].flat();
+  }
+
+  #resultsOf(row: Row): Row[] {
+    const arm = this.#measureOf(row.question) === 'arm' && this.#all.answerAt(row);
+    return arm ? resultsOf(this.#all, arm).map((result) => this.#byKey.get(keyOf(result))!) : [];
+  }
+
+  #measureOf(question = ''): Question['measures'] {
+    return this.#all.questions.get(question)?.measures;
+  }
+
+  #sibling({ path }: Row, measure: Question['measures']): Row | undefined {
+    const question = this.#all.inside(path?.at(-1)?.question ?? '').find(({ measures }) => measures === measure);
+    return question && this.#byKey.get(keyOf({ question: question.id, path }));
+  }
+
+  #unreported(row: Row, candidate: string): string[] {
+    const list = this.#sibling(row, 'notReported');
+    return [(list && givenBy(list, candidate)?.value) ?? []].flat().map(String);
+  }
+}

@@ -1,0 +1,52 @@
+// Asks a reviewer to look at their form again, or one more reviewer to extract the study.
+import type { Schemas } from '@evidenced/client';
+import { useState } from 'preact/hooks';
+import { MemberOptions } from '../../components/members/members';
+import { Field, Form, textOf } from '../../ui/controls';
+import { Dialog } from '../../ui/dialog';
+import { candidateLabel } from '../../rules/resolution';
+
+export type ReviewRequest = Omit<Schemas['RequestReviewRequest'], 'generation'>;
+
+type Props = { candidates: number; onRequest: (request: ReviewRequest) => Promise<void> };
+
+export function RequestReview({ candidates, onRequest }: Props) {
+  const [isOpen, setOpen] = useState(false);
+  const labels = Array.from({ length: candidates }, (_, index) => candidateLabel(index));
+  function send(data: FormData) {
+    const person = textOf(data, 'person');
+    const message = textOf(data, 'message') || undefined;
+    return onRequest(labels.includes(person) ? { candidate: person, message } : { reviewerId: person, message });
+  }
+  return (
+    <div>
+      <button type="button" class="quiet" onClick={() => setOpen(true)}>
+        Ask for another review
+      </button>
+      {isOpen && (
+        <Dialog title="Ask for another review" onClose={() => setOpen(false)}>
+          <Form submit="Send the request" onSubmit={send}>
+            <Field label="Who" hint="They find it under “My work”. Your choices are kept.">
+              <select name="person">
+                <optgroup label="To look again">
+                  {labels.map((label) => (
+                    <option value={label}>Reviewer {label}</option>
+                  ))}
+                </optgroup>
+                <optgroup label="As one more reviewer">
+                  <MemberOptions roles={['reviewer']} />
+                </optgroup>
+              </select>
+            </Field>
+            <Field label="Message">
+              <textarea name="message" rows={2} />
+            </Field>
+          </Form>
+          <form method="dialog">
+            <button class="quiet">Cancel</button>
+          </form>
+        </Dialog>
+      )}
+    </div>
+  );
+}

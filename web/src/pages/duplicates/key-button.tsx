@@ -1,0 +1,22 @@
+import type { ComponentChildren } from 'preact';
+import { useShortcuts } from '../../ui/shortcuts';
+import { Button } from '../../ui/controls';
+import type { Action } from '../../ui/hooks';
+
+type Props = {
+  letter: string;
+  action: Action;
+  onPress: () => unknown;
+  kind?: 'primary' | 'quiet';
+  children: ComponentChildren;
+};
+
+/** A button that a letter key presses too. */
+export function KeyButton({ letter, action, onPress, kind, children }: Props) {
+  useShortcuts({ [letter.toLowerCase()]: () => action.run(onPress) });
+  return (
+    <Button kind={kind} action={action} onClick={onPress}>
+      {children} <kbd aria-hidden>{letter}</kbd>
+    </Button>
+  );
+}

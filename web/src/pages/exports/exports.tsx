@@ -1,0 +1,110 @@
+import { useState } from 'preact/hooks';
+import { useProject } from '../../api/context';
+import { Choice, Download } from '../../ui/controls';
+import { Card, Loaded, Page } from '../../ui/layout';
+import { useQueryState } from '../../ui/location';
+import { useRead } from '../../api/query';
+import { BiasFigures } from './bias-figures';
+import {
+  extensionOf,
+  filesAsOf,
+  FORM_DOWNLOADS,
+  MANUSCRIPT_DOWNLOADS,
+  PROJECT_DOWNLOADS,
+  savedName,
+  type DownloadRow,
+  type FormScope,
+} from '../../components/exports/downloads';
+import { FlowScope, useAsOf } from '../../components/prisma/flow-scope';
+import { MethodsDraft } from './methods-draft';
+import { Fold } from './fold';
+import { PaperCard } from './paper-card';
+import { hasJudgements, resultDownloads } from './results-downloads';
+
+function Downloads<Scope>({ rows, scope, formName }: { rows: DownloadRow<Scope>[]; scope: Scope; formName?: string }) {
+  return (
+    <ul class="list">
+      {rows.map(({ title, about, files }) => (
+        <li class="row">
+          <div class="grow">
+            <strong>{title}</strong>
+            <p class="muted">{about}</p>
+          </div>
+          {files.map(({ name, label, load }) => (
+            <Download name={savedName([formName, title, label], name)} load={() => load(scope)}>
+              {label ?? extensionOf(name).toUpperCase()}
+            </Download>
+          ))}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function FormExports({ scope, name, version }: { scope: FormScope; name: string; version: number }) {
+  const { api } = useProject();
+  const { form } = scope;
+  const isCurrent = !useAsOf();
+  const published = useRead(['questions', form, version], () => api.questions(form, version));
+  return (
+    <Loaded from={published}>
+      {(questions) => (
+        <>
+          <Downloads rows={[...FORM_DOWNLOADS, ...resultDownloads(questions)]} scope={scope} formName={name} />
+          {isCurrent && hasJudgements(questions) && <BiasFigures form={form} />}
+        </>
+      )}
+    </Loaded>
+  );
+}
+
+export function ExportsPage() {
+  const { api, hasRole } = useProject();
+  const forms = useRead(['forms'], () => api.all('/forms', {}));
+  const [names, setNames] = useState(false);
+  const [readable, setReadable] = useState(true);
+  const previous = useQueryState()[0].previous || undefined;
+  const asOf = useAsOf();
+  const scope = { api: filesAsOf(api, asOf), names, readable };
+  return (
+    <Page title="Exports">
+      <FlowScope />
+      <PaperCard previous={previous} day={asOf} />
+      <Card
+        title="Single files"
+        actions={
+          <>
+            <Choice checked={names} onChange={() => setNames(!names)}>
+              Include reviewers’ names
+            </Choice>
+            <Choice checked={!readable} onChange={() => setReadable(!readable)}>
+              Column names for scripts
+            </Choice>
+          </>
+        }
+      >
+        <Fold title="For the manuscript" about="lists of studies, and the methods">
+          <Downloads rows={MANUSCRIPT_DOWNLOADS} scope={{ api: scope.api, previous }} />
+          <MethodsDraft key={`${previous} ${asOf}`} api={scope.api} previous={previous} />
+        </Fold>
+        <Loaded from={forms}>
+          {(items) =>
+            items.map(({ id, name, publishedVersion }) => (
+              <Fold key={id} title={name} about="answers, results and quotes">
+                <FormExports scope={{ ...scope, form: id }} name={name} version={publishedVersion ?? 0} />
+              </Fold>
+            ))
+          }
+        </Loaded>
+        <Fold title="Project" about="the whole review, references and screening">
+          {hasRole('reviewer') && (
+            <small>
+              Because you also review, these files leave out others’ votes on studies that are still undecided.
+            </small>
+          )}
+          <Downloads rows={PROJECT_DOWNLOADS} scope={scope} />
+        </Fold>
+      </Card>
+    </Page>
+  );
+}

@@ -1,0 +1,35 @@
+import { useState } from 'preact/hooks';
+import { ChecksNote } from '../../components/checks/checks-note';
+import { useProject } from '../../api/context';
+import { Download } from '../../ui/controls';
+import { Card, Note } from '../../ui/layout';
+import { paperZip } from './paper';
+
+export function PaperCard({ previous, day }: { previous?: string; day?: string }) {
+  const { api } = useProject();
+  const [progress, setProgress] = useState('');
+  const onProgress = (done: number, total: number) => setProgress(`File ${done + 1} of ${total}…`);
+  return (
+    <Card title="Everything for the paper">
+      <p>
+        The PRISMA diagram, the included and excluded studies, a draft of the methods, and each form’s tables and
+        figures. Tables are Excel workbooks, with copies for R. Figures are PNG and SVG.
+      </p>
+      {day ? (
+        <Note>The downloads have the votes and answers of that day. Titles and names are today’s.</Note>
+      ) : (
+        <ChecksNote />
+      )}
+      <div class="row">
+        <Download
+          kind="primary"
+          name="For the paper.zip"
+          load={() => paperZip(api, { previous, day, onProgress }).finally(() => setProgress(''))}
+        >
+          Download everything
+        </Download>
+        <small role="status">{progress}</small>
+      </div>
+    </Card>
+  );
+}

@@ -1,0 +1,92 @@
+// A form's exports for analysis. Which of them it has depends on what its questions measure.
+import type { Question } from '../../rules/tree';
+import type { DownloadFile, DownloadRow, FormScope } from '../../components/exports/downloads';
+
+export const FIGURES = [
+  { name: 'risk-of-bias-traffic-light.svg', label: 'Traffic lights' },
+  { name: 'risk-of-bias-summary.svg', label: 'Summary' },
+] as const;
+
+type Table = `${'results' | 'results-codebook' | 'effects' | 'left-out' | 'risk-of-bias'}.${'csv' | 'xlsx'}`;
+type Name = Table | 'analysis.R' | 'risk-of-bias-robvis.csv' | (typeof FIGURES)[number]['name'];
+
+const file = (name: Name, label?: string): DownloadFile<FormScope> => ({
+  name,
+  label,
+  load: ({ api, form }) => api.file(`/forms/{form}/exports/${name}`, { form }),
+});
+
+const measuresAny = (questions: Question[], ...wanted: Question['measures'][]): boolean =>
+  questions.some(({ measures }) => wanted.includes(measures));
+
+export const hasEffects = (questions: Question[]): boolean =>
+  measuresAny(
+    questions,
+    'events',
+    'mean',
+    'sd',
+    'se',
+    'median',
+    'eventCount',
+    'estimate',
+    'cases',
+    'correlation',
+    'truePositives',
+  );
+export const hasJudgements = (questions: Question[]): boolean => measuresAny(questions, 'biasDomain', 'biasOverall');
+
+const CHARACTERISTICS: DownloadRow<FormScope> = {
+  title: 'Study characteristics',
+  about: 'One row per study, for the table in your paper.',
+  files: [
+    {
+      name: 'characteristics.xlsx',
+      load: ({ api, form }) => api.file('/forms/{form}/exports/characteristics.xlsx', { form }),
+    },
+    {
+      name: 'characteristics.csv',
+      load: ({ api, form }) => api.file('/forms/{form}/exports/characteristics.csv', { form }, { bom: true }),
+    },
+  ],
+};
+const RESULTS: DownloadRow<FormScope> = {
+  title: 'Results table',
+  about: 'All reconciled data as one flat table, for R, Stata or Excel.',
+  files: [
+    file('results.xlsx'),
+    file('results.csv'),
+    file('results-codebook.csv', 'Codebook'),
+    file('results-codebook.xlsx', 'Codebook for Excel'),
+  ],
+};
+const EFFECTS: DownloadRow<FormScope> = {
+  title: 'Effect table',
+  about: 'One row per comparison, outcome and time, ready for metafor. The R script draws its forest plots.',
+  files: [file('effects.xlsx'), file('effects.csv'), file('analysis.R', 'R script')],
+};
+const JUDGEMENTS: DownloadRow<FormScope> = {
+  title: 'Risk of bias',
+  about: 'A table, its variant for robvis 0.3.0, and two figures in SVG.',
+  files: [
+    file('risk-of-bias.xlsx'),
+    file('risk-of-bias.csv'),
+    file('risk-of-bias-robvis.csv', 'For robvis'),
+    ...FIGURES.map(({ name, label }) => file(name, label)),
+  ],
+};
+const LEFT_OUT: DownloadRow<FormScope> = {
+  title: 'Left out',
+  about: 'Each study or result that these files leave out, and why.',
+  files: [file('left-out.xlsx'), file('left-out.csv')],
+};
+
+export const resultDownloads = (questions: Question[]): DownloadRow<FormScope>[] =>
+  questions.length === 0
+    ? []
+    : [
+        CHARACTERISTICS,
+        RESULTS,
+        ...(hasEffects(questions) ? [EFFECTS] : []),
+        ...(hasJudgements(questions) ? [JUDGEMENTS] : []),
+        LEFT_OUT,
+      ];

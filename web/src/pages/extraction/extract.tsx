@@ -1,0 +1,172 @@
+// The extraction form. The client's Draft stores, sends and recovers the input; this page shows its state.
+import type { Draft, Schemas } from '@evidenced/client';
+import { useLayoutEffect } from 'preact/hooks';
+import { nullIfMissing, ok, type ProjectApi } from '../../api/project-api';
+import { useProject } from '../../api/context';
+import { delayedCommands } from '../../api/delayed-commands';
+import { DiscardButton } from '../../components/answers/discard-button';
+import { FormToolbar } from '../../components/answers/form-toolbar';
+import { draftsClosed, holdDraft } from '../../components/answers/hold-draft';
+import { Questions, SubmitError } from '../../components/answers/questions';
+import { removedQuestions } from './removed-questions';
+import { SaveStatus } from '../../components/answers/save-status';
+import { CellTools } from '../../components/answers/table/cell-tools';
+import { useForm } from '../../components/answers/use-form';
+import { StudyLink } from '../../components/study/study-link';
+import { Button } from '../../ui/controls';
+import { useAction, useLoad, useNavigate, useRedraw } from '../../ui/hooks';
+import { Badge, ErrorNote, Loaded, Note, Page } from '../../ui/layout';
+import { BesideSource } from '../../components/viewer/beside-source';
+import { holdClaim } from '../../components/study/claim';
+import { ChangedElsewhere, ConflictCopies, DraftWarnings, INDEPENDENT, LeftoverAnswers } from './recovery';
+
+type Props = { stage: Schemas['StageView']; study: string };
+
+const savedAs = ({ sessionState }: Draft['state']) =>
+  sessionState === 'completed' ? 'Completed' : sessionState === 'savedIncomplete' ? 'Saved' : undefined;
+
+async function open(api: ProjectApi, { stage, study }: Props, signal: AbortSignal) {
+  const ids = { study, form: stage.formId! };
+  await draftsClosed();
+  const [record, reports, { publishedVersion }, session] = await Promise.all([
+    api.get('/studies/{study}', ids),
+    api.get('/studies/{study}/reports', ids),
+    api.get('/forms/{form}', ids),
+    api.get('/studies/{study}/forms/{form}/session', ids).catch(nullIfMissing),
+  ]);
+  if (!publishedVersion) throw new Error('This form has not been published yet.');
+  const formVersion = (session?.versionId && session.formVersion) || publishedVersion;
+  const questions = await api.questions(ids.form, formVersion);
+  const removed = await removedQuestions(api, { form: ids.form, formVersion, questions }, session?.answers ?? []);
+  // Somebody who lost their slot can still read what they typed.
+  let claimError: unknown;
+  const endClaim = session?.versionId
+    ? null
+    : await holdClaim(api, stage.id, study, signal).catch((error: unknown) => void (claimError = error));
+  const { draft } = ok(await api.client.openDraft({ ...ids, project: api.project, stage: stage.id, formVersion }));
+  holdDraft(draft, signal);
+  const mainReport = reports.items.find(({ id }) => id === study)?.mainReportId;
+  return { record, mainReport, questions, removed, draft, endClaim, claimError, formVersion, publishedVersion };
+}
+
+function Editor({
+  stage,
+  study,
+  opened,
+  reopen,
+}: Props & { opened: Awaited<ReturnType<typeof open>>; reopen: () => Promise<void> }) {
+  const { api, link, archived } = useProject(),
+    navigate = useNavigate(),
+    action = useAction(),
+    redraw = useRedraw();
+  const { draft, questions, publishedVersion, mainReport } = opened,
+    { versionId, changed, sessionState } = draft.state,
+    canEdit = draft.state.canEdit && !archived && !mainReport;
+  const form = useForm(questions, {
+    read: () => draft.allShown(),
+    write: (place, value, notes, quotes) =>
+      value === undefined ? draft.withdraw(place) : draft.answer(place, value, notes, quotes ?? []),
+  });
+  const { tree } = form;
+  const shared = { draft, tree, action };
+  useLayoutEffect(() => draft.subscribe(redraw), [draft]);
+
+  const submit = (how: 'save' | 'complete') =>
+    delayedCommands.track((patience) => draft[how]({ ...INDEPENDENT, ...patience })).then(ok);
+
+  function advance() {
+    opened.endClaim?.();
+    navigate(link('next', stage.id));
+  }
+
+  return (
+    <div class="stack">
+      {!versionId && !archived && !mainReport && <ErrorNote error={opened.claimError} />}
+      {opened.formVersion < publishedVersion && (
+        <Note>
+          <span class="grow">
+            There is a newer version of this form. Your answers to the questions that remain carry over, and you then
+            need to complete it.
+          </span>
+          <Button action={action} onClick={() => draft.upgrade(publishedVersion, INDEPENDENT).then(ok).then(reopen)}>
+            Use version {publishedVersion}
+          </Button>
+        </Note>
+      )}
+      <ConflictCopies {...shared} />
+      <Questions form={form} error={action.error} disabled={!canEdit} hasToolbar />
+      <LeftoverAnswers {...shared} removed={opened.removed} />
+      <FormToolbar>
+        {canEdit && <CellTools form={form} />}
+        <DraftWarnings {...shared} />
+        <SubmitError error={action.error} tree={tree} />
+        <ChangedElsewhere {...shared} shown={form.lastRead} />
+        <span class="status" role="status">
+          <SaveStatus state={draft.state} idle={savedAs(draft.state)} />{' '}
+          {sessionState === 'completed' && changed > 0 && <Badge tone="warn">Not handed in</Badge>}
+        </span>
+        {!versionId && changed === 0 && !mainReport && (
+          <Button
+            action={action}
+            kind="quiet"
+            onClick={() => api.post('/stages/{stage}/studies/{study}/skip', { stage: stage.id, study }).then(advance)}
+          >
+            Skip
+          </Button>
+        )}
+        {changed > 0 && canEdit && (
+          <DiscardButton
+            action={action}
+            kind="quiet"
+            confirm="Discard everything you entered since the last Save?"
+            onClick={() => draft.discard().then(ok)}
+          >
+            Discard
+          </DiscardButton>
+        )}
+        <Button
+          action={action}
+          disabled={!canEdit || changed === 0}
+          onClick={() => submit('save').then(opened.endClaim)}
+          confirm={
+            sessionState === 'completed'
+              ? 'Saving marks this form as unfinished until you complete it again. Continue?'
+              : undefined
+          }
+        >
+          Save
+        </Button>
+        <Button action={action} disabled={!canEdit} kind="primary" onClick={() => submit('complete').then(advance)}>
+          Complete
+        </Button>
+      </FormToolbar>
+    </div>
+  );
+}
+
+export function ExtractPage(props: Props) {
+  const { api, link } = useProject(),
+    page = useLoad((signal) => open(api, props, signal));
+  return (
+    <Page title={props.stage.name} lead="Your answers are stored as you type. Complete the form to hand it in.">
+      <Loaded from={page}>
+        {(opened) => (
+          <>
+            {opened.mainReport && (
+              <Note tone="warn">
+                <p>
+                  This study is extracted under its main report:{' '}
+                  <StudyLink study={opened.mainReport} href={link('extract', props.stage.id, opened.mainReport)} />.
+                  Answers on this report do not count while it is linked.
+                </p>
+              </Note>
+            )}
+            <BesideSource study={opened.record}>
+              <Editor {...props} opened={opened} reopen={page.reload} />
+            </BesideSource>
+          </>
+        )}
+      </Loaded>
+    </Page>
+  );
+}

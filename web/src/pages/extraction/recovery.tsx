@@ -1,0 +1,178 @@
+// What the extraction form offers when input and server disagree. Nothing is dropped without the reviewer's choice.
+import type { Draft, Shown } from '@evidenced/client';
+import { useMemo } from 'preact/hooks';
+import { Failure, ok, problemOf } from '../../api/project-api';
+import { isWorkAtRisk, KEEP_TAB_OPEN } from '../../api/storage';
+import { DiscardButton } from '../../components/answers/discard-button';
+import { RemovalText } from '../../components/answers/removal-text';
+import { contentOf, FormTree, type Answer, type Question } from '../../rules/tree';
+import { Button } from '../../ui/controls';
+import { dateTime } from '../../rules/format';
+import { useLoad, type Action } from '../../ui/hooks';
+import { ErrorNote, Note } from '../../ui/layout';
+
+type Props = { draft: Draft; tree: FormTree; action: Action };
+
+/** The form never shows another reviewer's answers. */
+export const INDEPENDENT = { exposures: [] };
+
+const AnswerList = ({ tree, answers }: { tree: FormTree; answers: Answer[] }) => (
+  <ul>
+    {answers.map((answer) => (
+      <li>
+        {tree.fullLabel(answer)}: <b>{tree.describe(answer)}</b> {answer.notes}
+        {answer.quotes?.map(({ page, text }) => ` “${text}” (page ${page})`)}
+      </li>
+    ))}
+  </ul>
+);
+
+export function DraftWarnings({ draft, action }: Props) {
+  const { status, problem } = draft.state;
+  return (
+    <>
+      {status === 'readOnly' && (
+        <Note tone="warn">
+          <span class="grow">You are editing this form in another tab or browser.</span>
+          <Button action={action} onClick={() => draft.takeOver().then(ok)}>
+            Edit here instead
+          </Button>
+        </Note>
+      )}
+      {status === 'stale' && (
+        <Note tone="warn">
+          <span class="grow">This form was changed elsewhere. What you typed here is kept as a copy.</span>
+          <Button action={action} onClick={() => draft.reload().then(ok)}>
+            Load the latest
+          </Button>
+        </Note>
+      )}
+      {status === 'refused' && problem && (
+        <ErrorNote error={new Failure(problem)}>
+          <Button action={action} onClick={() => draft.retry()}>
+            Try again
+          </Button>
+        </ErrorNote>
+      )}
+    </>
+  );
+}
+
+export function ConflictCopies({ draft, tree, action }: Props) {
+  const copies = useLoad(
+    async () =>
+      Promise.all(
+        ok(await draft.copies.list()).value.map(async (copy) => ({
+          copy,
+          content: ok(await draft.copies.read(copy)).value,
+        })),
+      ),
+    [draft, draft.state.canEdit, action.busy],
+  );
+  const named = useMemo(
+    () => copies.value?.map(({ content }) => tree.withAnswers(content?.answers ?? [])) ?? [],
+    [tree, copies.value],
+  );
+  const differs = (answer: Answer) => contentOf(answer) !== contentOf(draft.shown(answer));
+  return (
+    <>
+      {copies.value?.map(({ copy, content }, at) => (
+        <Note key={copy.id} tone="warn">
+          <div class="grow">
+            A copy of your input was set aside on {dateTime(copy.keptAt)}. Restoring it keeps a copy of what it
+            replaces.{' '}
+            {copy.where === 'browser' && (
+              <b>It stays only in this browser until you restore it. {isWorkAtRisk() && KEEP_TAB_OPEN}</b>
+            )}
+            <AnswerList tree={named[at]!} answers={content?.answers.filter(differs) ?? []} />
+            {content?.withdrawn?.map((place) => (
+              <RemovalText place={place} tree={tree} />
+            ))}
+          </div>
+          <Button action={action} disabled={!draft.state.canEdit} onClick={() => draft.copies.adopt(copy).then(ok)}>
+            Restore
+          </Button>
+          <DiscardButton
+            action={action}
+            confirm="Discard this copy?"
+            onClick={() => draft.copies.discard(copy).then(ok)}
+          >
+            Discard copy
+          </DiscardButton>
+        </Note>
+      ))}
+    </>
+  );
+}
+
+/** Answers to hidden questions are kept, so a wrong click on their parent costs nothing. */
+/** `removed` are the questions of earlier versions, which give the answers their wording. */
+export function LeftoverAnswers({ draft, tree, action, removed }: Props & { removed: Question[] }) {
+  const leftover = tree.leftovers;
+  const named = useMemo(
+    () => (removed.length > 0 ? new FormTree([...tree.questions.values(), ...removed], tree.answers) : tree),
+    [tree, removed],
+  );
+  return leftover.length === 0 ? null : (
+    <Note tone="warn">
+      <div class="grow">
+        These answers no longer apply. Remove them before you complete the form.
+        <AnswerList tree={named} answers={leftover} />
+      </div>
+      <Button
+        action={action}
+        disabled={!draft.state.canEdit}
+        onClick={() => leftover.forEach((answer) => draft.withdraw(answer))}
+      >
+        Remove them
+      </Button>
+    </Note>
+  );
+}
+
+/** Answers that another form or an option mapping has changed. */
+export function ChangedElsewhere({ draft, tree, action, shown }: Props & { shown: Shown[] }) {
+  const stale = problemOf(action.error, 'StaleBase')?.answers ?? [];
+  const outdated = useMemo(
+    () => shown.flatMap(({ question, path, saved }) => (saved?.current ? { question, path, ...saved.current } : [])),
+    [shown],
+  ).filter((answer) => draft.shown(answer)?.isChanged === false);
+  const accept = () =>
+    draft
+      .fix(
+        outdated.map(({ question, path, revision }) => ({ question, path, revision })),
+        INDEPENDENT,
+      )
+      .then(ok);
+  const settle = (choice: 'mine' | 'theirs') => stale.forEach((answer) => draft.settle(answer, choice));
+  if (stale.length > 0) {
+    return (
+      <Note tone="warn">
+        <div class="grow">
+          In another form you now have:
+          <AnswerList
+            tree={tree}
+            answers={stale.map((answer) => ({ ...answer, value: 'no answer', ...answer.current }))}
+          />
+        </div>
+        <Button action={action} onClick={() => settle('mine')}>
+          Keep what is here
+        </Button>
+        <Button action={action} onClick={() => settle('theirs')}>
+          Use those
+        </Button>
+      </Note>
+    );
+  }
+  return outdated.length === 0 ? null : (
+    <Note>
+      <div class="grow">
+        These answers have newer values:
+        <AnswerList tree={tree} answers={outdated} />
+      </div>
+      <Button action={action} onClick={accept}>
+        Use the newer values
+      </Button>
+    </Note>
+  );
+}

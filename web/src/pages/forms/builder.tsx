@@ -1,0 +1,174 @@
+// The builder: the questions beside their preview, and the way to publish them.
+import { useRef, useState } from 'preact/hooks';
+import { useProject } from '../../api/context';
+import { FormTree, type Question } from '../../rules/tree';
+import { isWorkAtRisk, KEEP_TAB_OPEN } from '../../api/storage';
+import { Button, Download } from '../../ui/controls';
+import { useAction, useRedraw } from '../../ui/hooks';
+import { Badge, ErrorNote, Note, type Tone } from '../../ui/layout';
+import { inOrder } from './edit';
+import type { FormDraft } from './form-draft';
+import { OutcomeList } from './outcome-list';
+import { outcomeListOf, replacedByTables, withOutcomeTables } from './outcomes';
+import { Outline } from './outline';
+import { Preview } from './preview';
+import { describeProblem, fileError, problemsOf, readQuestions } from './problems';
+import { PublishDialog } from './publish-dialog';
+
+const REPLACES_OUTCOMES =
+  'The tables replace the group “Outcomes”. Any results entered there must be entered again. Continue?';
+
+function statusOf(draft: FormDraft): [string, Tone] {
+  if (draft.hasUnsent && isWorkAtRisk()) return [`Not saved. ${KEEP_TAB_OPEN}`, 'bad'];
+  if (draft.hasUnsent) return ['Changes stored in this browser', 'info'];
+  return draft.isPublished ? ['Published', 'good'] : ['Draft saved, not published', 'warn'];
+}
+
+export function Builder({ draft, reopen }: { draft: FormDraft; reopen: () => Promise<void> }) {
+  const { archived } = useProject();
+  const action = useAction();
+  const [open, setOpen] = useState<string>();
+  const [isPublishing, setIsPublishing] = useState(false);
+  const picker = useRef<HTMLInputElement>(null);
+  const checked = useRef<Question[]>([]);
+  draft.onChange = useRedraw();
+
+  const found = problemsOf(action.error).map((problem) => ({ ...problem, question: checked.current[problem.index]! }));
+  // Editing a question clears its problem.
+  const problems = found.filter(({ question }) => draft.questions.includes(question));
+  const [status, tone] = statusOf(draft);
+  const outcomeList = outcomeListOf(draft.questions);
+
+  async function save() {
+    checked.current = draft.questions;
+    await draft.save();
+  }
+
+  async function review() {
+    await save();
+    setIsPublishing(true);
+  }
+
+  async function upload(file: File) {
+    const questions = await readQuestions(file);
+    await draft.check(questions).catch((error: unknown) => {
+      throw fileError(file.name, error, questions);
+    });
+    draft.edit(inOrder(new FormTree(questions, [])));
+  }
+
+  function show(id: string) {
+    setOpen(id);
+    document.getElementById(`title/${id}`)?.focus();
+  }
+
+  const asFile = async () => {
+    const { name, capacity } = draft.view;
+    return new Blob([JSON.stringify({ name, capacity, questions: await draft.final() }, null, 2)]);
+  };
+
+  return (
+    <>
+      <div class="row">
+        <Download name="form.json" load={asFile}>
+          Download
+        </Download>
+        <Button disabled={archived} onClick={() => picker.current?.click()}>
+          Replace from a file
+        </Button>
+        <input
+          ref={picker}
+          type="file"
+          accept=".json"
+          hidden
+          onChange={({ currentTarget: input }) => {
+            const file = input.files?.[0];
+            if (file) void action.run(() => upload(file).finally(() => (input.value = '')));
+          }}
+        />
+        {!outcomeList && (
+          <Button
+            disabled={archived || action.busy}
+            confirm={replacedByTables(draft.questions) && REPLACES_OUTCOMES}
+            onClick={() => draft.edit(withOutcomeTables(draft.questions))}
+          >
+            Add outcome tables
+          </Button>
+        )}
+        {draft.view.publishedVersion && !draft.isPublished && (
+          <Button
+            action={action}
+            kind="quiet"
+            confirm="Drop every change since the published version?"
+            onClick={() => (draft.edit(draft.published), save())}
+          >
+            Back to the published version
+          </Button>
+        )}
+      </div>
+      {outcomeList && (
+        <fieldset class="card stack" disabled={archived || action.busy}>
+          <OutcomeList draft={draft} list={outcomeList} />
+        </fieldset>
+      )}
+      <div class="columns">
+        <fieldset class="card" disabled={archived || action.busy}>
+          <Outline
+            draft={draft}
+            open={open}
+            onOpen={setOpen}
+            problems={new Map(problems.map(({ question, text }) => [question.id, text]))}
+          />
+        </fieldset>
+        <Preview questions={draft.questions} open={open} />
+      </div>
+      <div class="card row toolbar">
+        {draft.isOvertaken ? (
+          <Note tone="warn">
+            <span class="grow">Somebody else has changed this form since you began.</span>
+            <Button action={action} onClick={() => draft.settle('theirs')}>
+              Continue with theirs
+            </Button>
+            <Button action={action} onClick={() => draft.settle('mine')}>
+              Replace theirs with mine
+            </Button>
+          </Note>
+        ) : (
+          found.length === 0 && <ErrorNote error={action.error} />
+        )}
+        {problems.length > 0 && (
+          <Note tone="bad">
+            <ul>
+              {problems.map((problem) => (
+                <li>
+                  <button class="quiet" onClick={() => show(problem.question.id)}>
+                    {describeProblem(problem, checked.current)}
+                  </button>
+                </li>
+              ))}
+            </ul>
+          </Note>
+        )}
+        <span class="status" role="status">
+          <Badge tone={tone}>{status}</Badge>
+        </span>
+        <Button kind="quiet" disabled={!draft.canUndo || action.busy} onClick={() => draft.undo()}>
+          Undo
+        </Button>
+        <Button action={action} disabled={archived || !draft.hasUnsent} onClick={save}>
+          Save the draft
+        </Button>
+        <Button action={action} kind="primary" disabled={archived || draft.isPublished} onClick={review}>
+          Review and publish
+        </Button>
+      </div>
+      {isPublishing && (
+        <PublishDialog
+          draft={draft}
+          onClose={() => setIsPublishing(false)}
+          onPublished={() => reopen().then(() => setIsPublishing(false))}
+        />
+      )}
+    </>
+  );
+}

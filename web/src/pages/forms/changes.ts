@@ -1,0 +1,88 @@
+// The differences between two versions of a form, in plain words. Pure.
+import type { Schemas } from '@evidenced/client';
+import type { Option, Question } from '../../rules/tree';
+import { hasOptions, KINDS } from './edit';
+
+type Change = Schemas['QuestionChange'];
+
+const quoted = (options: Option[]) => options.map(({ label }) => `“${label}”`).join(', ');
+
+const optionsOnlyIn = (one: Question, other: Question): Option[] =>
+  (one.options ?? []).filter(({ id }) => !other.options?.some((option) => option.id === id));
+
+function describeOutcome({ label, outcome }: Option, before?: Option['outcome']): string[] {
+  if (!outcome || !before || JSON.stringify(outcome) === JSON.stringify(before)) return [];
+  return outcome.unit === before.unit && outcome.direction === before.direction
+    ? [`“${label}” starts with another table or other time points from now on.`]
+    : [`“${label}” has another unit or direction of benefit, also in earlier results. No number is converted.`];
+}
+
+function describeOptions(before: Question, after: Question): string {
+  const added = optionsOnlyIn(after, before);
+  const removed = optionsOnlyIn(before, after);
+  const reworded = (before.options ?? []).flatMap((old) => {
+    const label = after.options?.find(({ id }) => id === old.id)?.label ?? old.label;
+    return label === old.label ? [] : `“${old.label}” now reads “${label}”, also in earlier answers.`;
+  });
+  const outcomes = (after.options ?? []).flatMap((option) =>
+    describeOutcome(option, before.options?.find(({ id }) => id === option.id)?.outcome),
+  );
+  const sentences = [
+    added[0] && `Added ${quoted(added)}.`,
+    removed[0] && `Removed ${quoted(removed)}.`,
+    ...reworded,
+    ...outcomes,
+  ];
+  return sentences.filter(Boolean).join(' ') || 'The options are in a new order.';
+}
+
+function describeMember(member: string, before: Question, after: Question): string {
+  const again = 'Reviewers who update their form answer it again.';
+  const sentences: Record<string, string> = {
+    label: `It was worded “${before.label}”.`,
+    help: 'The guidance has changed.',
+    section: after.section ? `It begins the section “${after.section}”.` : 'It no longer begins a section.',
+    kind: `The type is now “${KINDS[after.kind]}”. ${again}`,
+    required: after.required ? 'It is now required.' : 'It is now optional.',
+    options: describeOptions(before, after),
+    min: 'The allowed range has changed.',
+    max: 'The allowed range has changed.',
+    maxLength: 'The allowed length has changed.',
+    parent: 'It is shown under another condition.',
+    unit: 'Its group has changed.',
+    split: `It ${after.split ? 'now repeats' : 'no longer repeats'} questions for each option. ${again}`,
+    target: `It links to another group. ${again}`,
+    measures: 'What it measures has changed.',
+  };
+  return sentences[member] ?? 'Another setting has changed.';
+}
+
+export const removalsFirst = (changes: Change[]): Change[] => [
+  ...changes.filter(({ after }) => !after),
+  ...changes.filter(({ after }) => after),
+];
+
+/** No completed form has an answer to a new question. */
+export const suggestedPolicy = (changes: Change[]): Schemas['CompletedPolicy'] =>
+  changes.some(({ before, after }) => !before && after?.required) ? 'needsUpdating' : 'keepCounted';
+
+export function describeChange({ before, after, members = [] }: Change): string {
+  if (!before) return after?.required ? 'Added, and required.' : 'Added.';
+  if (!after) return 'Removed. Earlier answers stay stored.';
+  return [...new Set(members.map((member) => describeMember(member, before, after)))].join(' ');
+}
+
+/** The removed options whose answers can be moved to another option. */
+export function mappableOptions(changes: Change[], shared: string[]): { question: Question; option: Option }[] {
+  return changes.flatMap(({ before, after }) =>
+    before &&
+    after &&
+    before.kind === after.kind &&
+    hasOptions(after.kind) &&
+    !before.split &&
+    !after.split &&
+    !shared.includes(after.id)
+      ? optionsOnlyIn(before, after).map((option) => ({ question: after, option }))
+      : [],
+  );
+}

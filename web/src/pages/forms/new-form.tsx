@@ -1,0 +1,91 @@
+// Creates an unpublished form, and opens it in the builder.
+import { useState } from 'preact/hooks';
+import { useProject } from '../../api/context';
+import { readTeamSize } from '../../components/stages/stage-team';
+import { TEAM_SIZES } from '../../rules/team-size';
+import { TEMPLATES } from '../../templates';
+import { Choice, Field, Form, textOf } from '../../ui/controls';
+import { Dialog } from '../../ui/dialog';
+import { useNavigate } from '../../ui/hooks';
+import { Loaded } from '../../ui/layout';
+import { useRead } from '../../api/query';
+import { PLACEHOLDER } from './form-draft';
+import { fileError, readQuestions } from './problems';
+
+const STARTS = [
+  { name: 'An empty form', description: 'Add your own questions.', questions: [PLACEHOLDER] },
+  ...TEMPLATES.map(({ name, description, definition }) => ({ name, description, questions: definition.questions })),
+  { name: 'A file', description: 'A form that was downloaded from this or another review.', questions: undefined },
+];
+
+export function NewForm() {
+  const { api, link, stages } = useProject();
+  const navigate = useNavigate();
+  const [isOpen, setIsOpen] = useState(false);
+  const [start, setStart] = useState(STARTS[0]!);
+  // A new form follows the review's team size, or one or two people could never settle it.
+  const last = stages.at(-1);
+  const team = useRead(
+    ['new form team', last?.id],
+    async () => TEAM_SIZES[(last && (await readTeamSize(api, last))) ?? 'team'],
+  );
+
+  async function create(data: FormData) {
+    const file = data.get('file') as File | null;
+    const questions = start.questions ?? (await readQuestions(file!));
+    const capacity = { target: Number(data.get('reviewers')) };
+    const request = { name: textOf(data, 'name'), capacity, consensus: team.value?.consensus, questions };
+    const { id } = await api.post('/forms', {}, request).catch((error: unknown) => {
+      throw fileError(file?.name ?? start.name, error, questions);
+    });
+    navigate(link('forms', id));
+  }
+
+  return (
+    <>
+      <button class="primary" onClick={() => setIsOpen(true)}>
+        New form
+      </button>
+      {isOpen && (
+        <Dialog title="New form" onClose={() => setIsOpen(false)}>
+          <Form submit="Create the form" onSubmit={create}>
+            <Field label="Name of the form">
+              <input name="name" required maxLength={100} />
+            </Field>
+            <Loaded from={team}>
+              {({ reviewers }) => (
+                <Field label="Reviewers for each study" hint="With two or more, their answers are compared afterwards.">
+                  <input
+                    class="short"
+                    name="reviewers"
+                    type="number"
+                    min={1}
+                    max={100}
+                    defaultValue={reviewers}
+                    required
+                  />
+                </Field>
+              )}
+            </Loaded>
+            <fieldset class="stack tight">
+              <legend>Start from</legend>
+              {STARTS.map((one) => (
+                <Choice type="radio" name="start" checked={one === start} onChange={() => setStart(one)}>
+                  <span>
+                    {one.name}
+                    <br />
+                    <small>{one.description}</small>
+                  </span>
+                </Choice>
+              ))}
+            </fieldset>
+            {!start.questions && <input type="file" name="file" accept=".json" aria-label="Form file" required />}
+          </Form>
+          <form method="dialog">
+            <button>Cancel</button>
+          </form>
+        </Dialog>
+      )}
+    </>
+  );
+}

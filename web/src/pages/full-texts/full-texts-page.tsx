@@ -1,0 +1,61 @@
+import { useState } from 'preact/hooks';
+import { useProject } from '../../api/context';
+import { citation } from '../../components/study/study';
+import { Download } from '../../ui/controls';
+import { titleOf } from '../../rules/format';
+import { Badge, Card, Page, PagedList } from '../../ui/layout';
+import { useRead } from '../../api/query';
+import { AttachButton } from '../../components/full-texts/attach-button';
+import { FolderCard } from './folder-card';
+import { sizeText, useCanAttach } from '../../components/full-texts/transfer';
+
+export function FullTextsPage() {
+  const { api, link } = useProject();
+  const canAttach = useCanAttach();
+  const [version, setVersion] = useState(0);
+  const reload = () => setVersion((previous) => previous + 1);
+  const { value: storage } = useRead(['file storage', version], () => api.get('/file-storage', {}));
+  return (
+    <Page
+      title="Full texts"
+      lead={
+        storage &&
+        `This project uses ${sizeText(storage.usedBytes)} of ${sizeText(storage.maxProjectBytes)}. A file can have up to ${sizeText(storage.maxFileBytes)}.`
+      }
+    >
+      {canAttach && <FolderCard onUploaded={reload} />}
+      <Card
+        title="Studies without a full text"
+        actions={
+          <Download name="missing-full-texts.ris" load={() => api.file('/missing-full-texts.ris', {})}>
+            Export as RIS
+          </Download>
+        }
+      >
+        <PagedList
+          version={version}
+          load={(page) => api.get('/missing-full-texts', {}, page)}
+          empty="No study is waiting for a full text."
+        >
+          {(study) => (
+            <>
+              <div class="grow">
+                <a href={link('studies', study.id)}>{titleOf(study)}</a>
+                <p>
+                  <small>{citation(study)}</small>
+                </p>
+              </div>
+              {study.retrieval === 'notRetrieved' && <Badge tone="warn">Not retrieved</Badge>}
+              {study.retrieval === 'sought' && <Badge>Requested</Badge>}
+              {canAttach && (
+                <AttachButton study={study.id} kind="report" onAttached={reload}>
+                  Attach a PDF
+                </AttachButton>
+              )}
+            </>
+          )}
+        </PagedList>
+      </Card>
+    </Page>
+  );
+}

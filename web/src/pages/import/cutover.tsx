@@ -1,0 +1,73 @@
+// The last step of moving in: the loaded work becomes votes and forms.
+import type { OperationView } from '@evidenced/client';
+import { useState } from 'preact/hooks';
+import { OperationProgress } from '../../ui/operation';
+import { failureOf, ok } from '../../api/project-api';
+import { useProject } from '../../api/context';
+import { Button } from '../../ui/controls';
+import { count } from '../../rules/format';
+import { useAction } from '../../ui/hooks';
+import { Card, ErrorNote, Note, Totals } from '../../ui/layout';
+import { DecisionCounts } from './decision-counts';
+import { StudyLink } from '../../components/study/study-link';
+
+export function Cutover({ stage }: { stage: string }) {
+  const { api, refresh } = useProject();
+  const action = useAction();
+  const [operation, setOperation] = useState<OperationView>();
+  const report = operation?.status === 'running' ? undefined : operation?.result?.adoption;
+
+  async function adopt(dryRun: boolean) {
+    const options = { dryRun, onProgress: setOperation, intent: `adopt ${stage}` };
+    const ended = ok(await api.client.operations.adoptStage(api.project, stage, options)).operation;
+    if (ended.status === 'refused') throw failureOf(ended);
+    if (!dryRun) await refresh();
+  }
+
+  return (
+    <Card title="Finish">
+      <p class="muted">Nothing counts until you finish. Load all your files first, and compare the totals.</p>
+      <OperationProgress operation={operation} />
+      {report && (
+        <>
+          <Totals
+            values={{
+              Studies: report.studies,
+              Decisions: report.decisions,
+              'Completed forms': report.completedSessions,
+              'Unfinished forms': report.incompleteSessions,
+            }}
+          />
+          <DecisionCounts reviewers={report.reviewers} />
+          {report.unmatchedReasons > 0 && (
+            <Note tone="warn">
+              {count(report.unmatchedReasons, 'exclusion has', 'exclusions have')} no reason from this stage’s list. The
+              other tool’s wording is kept as a note. To count it in PRISMA, first add that reason to the criteria.
+            </Note>
+          )}
+          {report.problems?.map(({ studyId, message }) => (
+            <p>
+              <StudyLink study={studyId} />: {message}
+            </p>
+          ))}
+        </>
+      )}
+      <ErrorNote error={action.error} />
+      <div class="row">
+        <Button action={action} onClick={() => adopt(true)}>
+          Show the totals
+        </Button>
+        {operation?.status === 'succeeded' && (
+          <Button
+            action={action}
+            kind="primary"
+            confirm="Open the stage with this work? This cannot be undone."
+            onClick={() => adopt(false)}
+          >
+            Finish moving in
+          </Button>
+        )}
+      </div>
+    </Card>
+  );
+}

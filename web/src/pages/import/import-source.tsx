@@ -1,0 +1,25 @@
+import { useProject } from '../../api/context';
+import { Form } from '../../ui/controls';
+import { Loaded } from '../../ui/layout';
+import { useRead } from '../../api/query';
+import { SourceFields, sourceOf } from '../../components/import/source-fields';
+
+/** Corrects the source of a finished import. */
+export function ImportSource({ operation }: { operation: string }) {
+  const { api } = useProject();
+  const read = useRead(['import source', operation], () => api.get('/imports/{operation}/source', { operation }));
+  const save = (data: FormData, baseVersion: number) =>
+    api.post('/imports/{operation}/source', { operation }, { ...sourceOf(data), baseVersion }).then(read.reload);
+  return (
+    <Loaded from={read}>
+      {({ version, source, sourceType }) => (
+        <details key={version}>
+          <summary>Change the source that PRISMA shows{source && ` (${source})`}</summary>
+          <Form submit="Save the source" onSubmit={(data) => save(data, version)}>
+            <SourceFields source={source} sourceType={sourceType} />
+          </Form>
+        </details>
+      )}
+    </Loaded>
+  );
+}

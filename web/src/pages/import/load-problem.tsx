@@ -1,0 +1,30 @@
+import type { Schemas } from '@evidenced/client';
+import { sentenceOf } from '../../api/refusals';
+import { StudyLink } from '../../components/study/study-link';
+
+type Problem = Schemas['BulkProblem'];
+
+function sentence({ code, message }: Problem): string {
+  if (code === 'notADecision')
+    return 'This decision is not understood. Give the meaning of each code, or choose the other list.';
+  return code === 'unmappedReviewer' || code === 'unmatchedRow' || code === 'notActiveMember'
+    ? (sentenceOf(code) ?? message)
+    : message;
+}
+
+/** Why a row cannot be loaded, with the studies that it may mean. */
+export function LoadProblem({ problem }: { problem: Problem }) {
+  return (
+    <div>
+      <p class="error">
+        Row {problem.row}
+        {problem.column && `, “${problem.column}”`}: {sentence(problem)}
+      </p>
+      {problem.candidateIds?.map((study) => (
+        <p key={study}>
+          <StudyLink study={study} /> <small>studyId {study}</small>
+        </p>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,107 @@
+// Moving in: loading files into an external stage.
+import type { OperationView, Schemas } from '@evidenced/client';
+import { useState } from 'preact/hooks';
+import { ImportReport, Upload, type UploadProps } from './upload';
+import { useProject } from '../../api/context';
+import { textOf } from '../../ui/controls';
+import { count } from '../../rules/format';
+import { Note, Page, Totals } from '../../ui/layout';
+import { Cutover } from './cutover';
+import { DecisionCounts } from './decision-counts';
+import { LoadFields, loadOptions } from './load-fields';
+import { useReading } from './reading-options';
+import { NewStudies } from './new-studies';
+import { LoadProblem } from './load-problem';
+
+function LoadReport({ operation }: { operation: OperationView }) {
+  if (operation.kind === 'import')
+    return (
+      <>
+        <Note>
+          These studies are not in the project yet. They are imported first, and PRISMA counts each once as a search
+          result. If you expected none, check their titles in the file.
+          {operation.counts.refused > 0 && ' If a row resembles a study, the next step shows which.'}
+        </Note>
+        <ImportReport operation={operation} />
+        {operation.counts.added > 0 && <NewStudies operation={operation.id} />}
+      </>
+    );
+  if (!operation.result?.bulkUpdate) return null;
+  const {
+    changed,
+    unchanged,
+    refused,
+    reviewers,
+    refusals = [],
+    ignoredColumns = [],
+    notesWithoutDecision = 0,
+  } = operation.result.bulkUpdate;
+  return (
+    <>
+      <Totals values={{ 'Studies with changes': changed, 'Loaded before': unchanged, 'Rows with problems': refused }} />
+      <DecisionCounts reviewers={reviewers} />
+      {ignoredColumns.length > 0 && <small>Columns that were not read: {ignoredColumns.join(', ')}</small>}
+      {notesWithoutDecision > 0 && (
+        <Note tone="warn">
+          {count(notesWithoutDecision, 'note belongs', 'notes belong')} to no decision and will not be kept.
+        </Note>
+      )}
+      {refusals.map((problem) => (
+        <LoadProblem key={problem.row} problem={problem} />
+      ))}
+      {refused > refusals.length && <small>Only the first {refusals.length} problems are listed.</small>}
+    </>
+  );
+}
+
+function applyLabel({ kind, counts, result }: OperationView): string | null {
+  if (kind === 'import') return `Import ${count(counts.added + counts.matched, 'record')} and continue`;
+  const changed = result?.bulkUpdate?.changed;
+  return changed ? `Load the work on ${count(changed, 'study', 'studies')}` : null;
+}
+
+export function MoveInStagePage({ stage }: { stage: Schemas['StageView'] }) {
+  const { api, link } = useProject();
+  const columns = useReading();
+  const [changes, setChanges] = useState(0);
+  const { operations } = api.client;
+
+  const send: UploadProps['send'] = async (file, data, options, previewed) => {
+    const load = (dryRun: boolean) =>
+      operations.loadExternalData(api.project, stage.id, file, { ...options, ...loadOptions(data), dryRun });
+    if (previewed?.kind === 'bulkUpdate') return load(false);
+    const references = { ...options, ...loadOptions(data), importMissing: true, source: textOf(data, 'source') };
+    const imported = columns.learn(await operations.loadExternalData(api.project, stage.id, file, references));
+    const added = imported.outcome === 'Done' && imported.operation.counts.added > 0;
+    // A file that is no list of references can still name its studies by id, so its load is checked too.
+    const needsUser = previewed ? imported.outcome !== 'Done' : added;
+    if (needsUser) return imported;
+    return columns.learn(await load(true));
+  };
+
+  return (
+    <Page title={`Move in: ${stage.name}`} lead="Each file is checked first, and can be undone until you finish.">
+      {stage.source === 'external' ? (
+        <Upload
+          kind="bulkUpdate"
+          send={send}
+          applyLabel={applyLabel}
+          Report={LoadReport}
+          undoQuestion="Undo the work that this file loaded? Studies that it added stay in PRISMA until you undo their import under Search results."
+          onChanged={() => setChanges((n) => n + 1)}
+          beforeHistory={<Cutover key={changes} stage={stage.id} />}
+        >
+          <LoadFields stage={stage} columns={columns} />
+        </Upload>
+      ) : (
+        <Note tone="good">
+          <span class="grow">
+            This stage is open for work. Where reviewers disagreed, there is a conflict to resolve.
+          </span>
+          <a href={link('conflicts')}>Go to the conflicts</a>
+          <a href={link('move-in')}>Move in the next stage</a>
+        </Note>
+      )}
+    </Page>
+  );
+}

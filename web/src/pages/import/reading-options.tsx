@@ -1,0 +1,94 @@
+// The part of an upload form that says how to read the file.
+import type { OperationResult, Schemas } from '@evidenced/client';
+import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
+import { Field } from '../../ui/controls';
+import { FIELD_NAMES } from '../../rules/file-options';
+import { Mapping } from './mapping';
+
+const ENCODINGS = {
+  'UTF-8': 'Unicode',
+  'WINDOWS-1252': 'Western European',
+  'WINDOWS-1250': 'Central European',
+  'WINDOWS-1251': 'Cyrillic',
+  GB18030: 'Chinese',
+  SHIFT_JIS: 'Japanese',
+};
+
+const SOLVED_HERE: Schemas['ErrorCode'][] = [
+  'noKnownColumn',
+  'noTitleColumn',
+  'sameFieldTwice',
+  'unusableColumn',
+  'ambiguousSheet',
+  'ambiguousDelimiter',
+  'invalidUtf8',
+];
+
+/** `fields` has the field that each column was last read as; `files` counts the files that were chosen. */
+type Reading = { fields: Map<string, string | null>; needsHelp: boolean; files: number };
+
+/** Learns a file's columns from the responses to its checks. */
+export function useReading() {
+  const [reading, setReading] = useState<Reading>({ fields: new Map(), needsHelp: false, files: 0 });
+  function learn(result: OperationResult): OperationResult {
+    const errors = result.outcome === 'ValidationFailed' ? result.errors : [];
+    const columns = [
+      ...errors.flatMap(({ column }) => (column ? [{ column, field: null }] : [])),
+      ...((result.outcome === 'Done' && result.operation.report?.columns) || []),
+    ];
+    setReading((known) => ({
+      files: known.files,
+      fields: new Map([...known.fields, ...columns.map(({ column, field }) => [column, field] as const)]),
+      needsHelp: known.needsHelp || errors.some(({ code }) => SOLVED_HERE.includes(code)),
+    }));
+    return result;
+  }
+  const forget = () => setReading(({ files }) => ({ fields: new Map(), needsHelp: false, files: files + 1 }));
+  return { reading, learn, forget };
+}
+
+/** `children` are further options for every column. */
+export function ReadingOptions({ reading, children }: { reading: Reading; children?: ComponentChildren }) {
+  const automatic = (field?: string | null) => (field ? `Automatic: ${FIELD_NAMES[field] ?? field}` : 'Automatic');
+  return (
+    <details key={reading.files} open={reading.needsHelp || undefined}>
+      <summary>Columns and reading options</summary>
+      <div class="stack">
+        <small>Checking the file lists its columns here. After a change, check it again.</small>
+        <Mapping group="column" keys={[...reading.fields.keys()]} another="Heading of a column that is not listed">
+          {(column) => (
+            <>
+              <option value="">{automatic(reading.fields.get(column))}</option>
+              {Object.entries(FIELD_NAMES).map(([field, name]) => (
+                <option value={field}>{name}</option>
+              ))}
+              {children}
+            </>
+          )}
+        </Mapping>
+        <div class="mapping">
+          <Field label="Sheet of the workbook">
+            <input name="sheet" placeholder="Automatic" />
+          </Field>
+          <Field label="Characters">
+            <select name="encoding">
+              <option value="">Automatic</option>
+              {Object.entries(ENCODINGS).map(([encoding, name]) => (
+                <option value={encoding}>{name}</option>
+              ))}
+            </select>
+          </Field>
+          <Field label="Separator">
+            <select name="delimiter">
+              <option value="">Automatic</option>
+              <option value="comma">Comma</option>
+              <option value="semicolon">Semicolon</option>
+              <option value="tab">Tab</option>
+            </select>
+          </Field>
+        </div>
+      </div>
+    </details>
+  );
+}

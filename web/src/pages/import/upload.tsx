@@ -1,0 +1,386 @@
+// Imports and bulk updates: a dry run first, then the same file for real.
+import type { ImportOptions, OperationResult, OperationView } from '@evidenced/client';
+import type { ComponentChildren, FunctionComponent } from 'preact';
+import { useState } from 'preact/hooks';
+import { ok } from '../../api/project-api';
+import { useProject } from '../../api/context';
+import { FIELD_NAMES, readingOptions } from '../../rules/file-options';
+import { ImportSource } from './import-source';
+import { LoadedStage } from './loaded-stage';
+import { ReadingOptions, useReading } from './reading-options';
+import { SourceFields, sourceOf } from '../../components/import/source-fields';
+import { useDuplicateSearch } from '../../components/duplicates/duplicate-search';
+import { Button, Field, Form } from '../../ui/controls';
+import { count, dateTime, words } from '../../rules/format';
+import { useAction } from '../../ui/hooks';
+import { Badge, Card, ErrorNote, Note, Page, PagedList, Table, Totals } from '../../ui/layout';
+import { UploadResult } from './upload-result';
+
+export type UploadProps = {
+  kind: 'import' | 'bulkUpdate';
+  /** `previewed` is the dry run that the user applies. */
+  send: (file: File, data: FormData, options: ImportOptions, previewed?: OperationView) => Promise<OperationResult>;
+  /** The label of the button that applies a dry run; null when there is nothing to apply. */
+  applyLabel: (dryRun: OperationView) => string | null;
+  Report: FunctionComponent<{ operation: OperationView }>;
+  /** Called after a file was applied or undone. */
+  onChanged?: () => void;
+  onApplied?: () => void;
+  /** Several files are sent one after another, and one that fails does not stop the others. */
+  fileCount?: number;
+  undoQuestion?: string;
+  beforeHistory?: ComponentChildren;
+  children: ComponentChildren;
+};
+
+const statusOf = ({ status, undoneBy }: OperationView) =>
+  undoneBy ? 'Undone' : { running: 'Running', succeeded: 'Finished', refused: 'Not applied' }[status];
+
+function nameOf({ source, undoes, kind, result }: OperationView): string {
+  if (undoes) return 'Undo';
+  return source ?? (result?.bulkUpdate?.reviewers?.length ? 'Decisions from another tool' : words(kind));
+}
+
+/** A chosen file and its latest operation, or an operation from the history. */
+type Entry = { file?: File; operation?: OperationView; error?: unknown };
+
+function headingOf({ file, operation }: Entry, isOneOfSeveral: boolean): string {
+  const status = operation?.dryRun ? 'Preview: nothing has changed yet' : operation ? statusOf(operation) : 'Failed';
+  return isOneOfSeveral ? `${file?.name} · ${status}` : status;
+}
+
+export function Upload({
+  kind,
+  send,
+  applyLabel,
+  Report,
+  onChanged,
+  onApplied,
+  fileCount = 1,
+  undoQuestion = 'Undo the changes that this file made?',
+  beforeHistory,
+  children,
+}: UploadProps) {
+  const { api } = useProject(),
+    action = useAction();
+  const [checked, setChecked] = useState<FormData>(),
+    [entries, setEntries] = useState<Entry[]>([]);
+  const setOperation = (operation: OperationView) => setEntries([{ operation }]);
+  const labelOf = ({ operation }: Entry) =>
+    operation?.dryRun && operation.status === 'succeeded' && applyLabel(operation);
+  const ready = entries.filter(labelOf);
+
+  /** A dry run, unless the entry has been previewed. */
+  async function sendEntry({ file, operation: previewed }: Entry, index: number, data: FormData) {
+    const show = (shown: Entry) =>
+      setEntries((all) => all.map((entry, at) => (at === index ? { file, ...shown } : entry)));
+    const options = {
+      dryRun: !previewed,
+      // Records are skipped only if the dry run has shown that some would be.
+      skipRefused: !previewed || Boolean(previewed.counts.refused),
+      intent: `${kind} ${api.project} ${file!.name}`,
+      onProgress: (operation: OperationView) => show({ operation }),
+    };
+    show({});
+    try {
+      ok(await send(file!, data, options, previewed));
+      return true;
+    } catch (error) {
+      show(fileCount > 1 ? { error } : {});
+      if (fileCount === 1) throw error;
+      return false;
+    }
+  }
+
+  async function check(data: FormData) {
+    const chosen = data.getAll('file').map((file) => ({ file: file as File }));
+    setEntries(chosen);
+    setChecked(data);
+    for (const [index, entry] of chosen.entries()) await sendEntry(entry, index, data);
+  }
+
+  async function apply() {
+    let isApplied = false;
+    for (const entry of ready) isApplied = (await sendEntry(entry, entries.indexOf(entry), checked!)) || isApplied;
+    if (!isApplied) return;
+    onChanged?.();
+    onApplied?.();
+  }
+
+  async function undo(id: string) {
+    const started = await api.post(kind === 'import' ? '/imports/{operation}/undo' : '/bulk-updates/{operation}/undo', {
+      operation: id,
+    });
+    await api.follow(started.id, setOperation);
+    onChanged?.();
+  }
+
+  async function loadHistory(page: { cursor?: string }) {
+    const { items, next } = await api.get('/operations', {}, page);
+    return { next, items: items.filter((item) => item.kind === kind && !item.dryRun) };
+  }
+
+  return (
+    <>
+      <Card>
+        <fieldset disabled={action.busy}>
+          <Form
+            submit={fileCount > 1 ? 'Check the files' : 'Check the file'}
+            onInput={() => setEntries([])}
+            onSubmit={(data) => action.run(() => check(data))}
+          >
+            {children}
+          </Form>
+        </fieldset>
+        {action.busy && !entries.some(({ operation }) => operation?.status === 'running') && (
+          <label>
+            Sending…
+            <progress />
+          </label>
+        )}
+        <ErrorNote error={action.error} />
+      </Card>
+      {entries.map(
+        (entry) =>
+          Boolean(entry.operation ?? entry.error) && (
+            <Card
+              key={entry.operation?.id}
+              title={headingOf(entry, entries.length > 1)}
+              actions={
+                entries.length === 1 &&
+                labelOf(entry) && (
+                  <Button action={action} kind="primary" onClick={apply}>
+                    {labelOf(entry)}
+                  </Button>
+                )
+              }
+            >
+              <ErrorNote error={entry.error} />
+              {Boolean(entry.error) && (
+                <small>Choose this file alone to try again, or to set its columns and reading options.</small>
+              )}
+              {entry.operation && <UploadResult operation={entry.operation} Report={Report} />}
+            </Card>
+          ),
+      )}
+      {entries.length > 1 && ready.length > 0 && (
+        <div class="row">
+          <Button action={action} kind="primary" onClick={apply}>
+            Import {ready.length < entries.length && `${ready.length} of `}
+            {count(entries.length, 'file')}
+          </Button>
+          <small>Each file was checked alone. Records that they share are matched during the import.</small>
+        </div>
+      )}
+      {beforeHistory}
+      <Card title="History">
+        <PagedList load={loadHistory} version={action.busy} empty="Nothing yet.">
+          {(item) => (
+            <>
+              <div class="grow">
+                <p>
+                  {nameOf(item)}
+                  {kind === 'bulkUpdate' && item.status === 'succeeded' && (
+                    <LoadedStage key={item.id} operation={item.id} />
+                  )}
+                </p>
+                <small>{dateTime(item.requestedAt)}</small>
+              </div>
+              <Button action={action} kind="quiet" onClick={() => api.follow(item.id, setOperation)}>
+                Report
+              </Button>
+              {item.status === 'succeeded' && !item.undoneBy && !item.undoes && (
+                <Button action={action} kind="quiet" confirm={undoQuestion} onClick={() => undo(item.id)}>
+                  Undo
+                </Button>
+              )}
+              <Badge>{statusOf(item)}</Badge>
+            </>
+          )}
+        </PagedList>
+      </Card>
+    </>
+  );
+}
+
+export function ImportReport({ operation }: { operation: OperationView }) {
+  const { id, kind, counts, report } = operation;
+  const { api } = useProject();
+  const rows = (filter: { result?: 'refused'; warned?: true }) => (
+    <PagedList
+      load={(page) => api.get('/operations/{operation}/rows', { operation: id }, { ...page, ...filter })}
+      empty={null}
+    >
+      {(row) => (
+        <>
+          <Badge tone={filter.warned ? 'warn' : 'bad'}>Row {row.place}</Badge>
+          <div class="grow">
+            <p>{row.title}</p>
+            <small>
+              {row.sentence} {row.warnings?.map(({ sentence }) => sentence).join(' ')}
+            </small>
+          </div>
+        </>
+      )}
+    </PagedList>
+  );
+  if (kind === 'importUndo')
+    return <Totals values={{ 'Studies removed': counts.removed, 'Kept because they are in use': counts.stayed }} />;
+  return (
+    <>
+      <Totals
+        values={{
+          Records: counts.rows,
+          'New studies': counts.added,
+          'Already present': counts.matched,
+          Unusable: counts.refused,
+        }}
+      />
+      {report?.repeats && <Note tone="warn">{report.repeats.sentence}</Note>}
+      {report && (
+        <details>
+          <summary>
+            How the file was read ({report.format}, {report.encoding})
+          </summary>
+          <Table
+            columns={['Column or tag', 'Field']}
+            rows={report.columns.map(({ column, field }) => [
+              column,
+              field ? (FIELD_NAMES[field] ?? field) : 'Not read',
+            ])}
+          />
+        </details>
+      )}
+      {!operation.dryRun && operation.status === 'succeeded' && !operation.undoneBy && <ImportSource operation={id} />}
+      {counts.refused > 0 && rows({ result: 'refused' })}
+      {Boolean(report?.warned) && rows({ warned: true })}
+    </>
+  );
+}
+
+export function ImportPage() {
+  const { api } = useProject();
+  const { reading, learn, forget } = useReading();
+  const [names, setNames] = useState<string[]>([]);
+  function choose(files: FileList | null) {
+    setNames(Array.from(files ?? [], ({ name }) => name));
+    forget();
+  }
+  const duplicates = useDuplicateSearch({ linksToPairs: true });
+  const send: UploadProps['send'] = (file, data, options) => {
+    const { source = file.name, sourceType } = sourceOf(data, data.getAll('file').indexOf(file));
+    return api.client.operations
+      .importFile(api.project, file, { ...options, ...readingOptions(data), source, sourceType })
+      .then(learn);
+  };
+  const applyLabel = ({ counts: { added, matched, refused } }: OperationView) =>
+    added + matched === 0
+      ? null
+      : `Import ${count(added + matched, 'record')}${refused > 0 ? ` and skip ${refused}` : ''}`;
+  return (
+    <Page
+      title="Import"
+      lead="Add the results of a search. Records that are already in the project are matched, not added again."
+    >
+      <Upload
+        kind="import"
+        send={send}
+        applyLabel={applyLabel}
+        Report={ImportReport}
+        beforeHistory={duplicates.status}
+        fileCount={names.length || 1}
+        onApplied={() => void duplicates.start()}
+      >
+        <Field
+          label="File"
+          hint="One or several: RIS, PubMed, EndNote, Web of Science, Ovid, ICTRP, BibTeX, CSL-JSON, CSV or Excel."
+        >
+          <input type="file" name="file" required multiple onChange={(event) => choose(event.currentTarget.files)} />
+        </Field>
+        {names.length > 1 ? (
+          names.map((name) => (
+            <fieldset key={name}>
+              <legend>{name}</legend>
+              <SourceFields />
+            </fieldset>
+          ))
+        ) : (
+          <>
+            <SourceFields />
+            <ReadingOptions reading={reading} />
+          </>
+        )}
+      </Upload>
+    </Page>
+  );
+}
+
+function BulkReport({ operation: { id, result } }: { operation: OperationView }) {
+  const { api, link } = useProject();
+  if (!result?.bulkUpdate) return null;
+  const { changed, unchanged, refused, busy, ignoredColumns = [], overwrittenCorrections = 0 } = result.bulkUpdate,
+    only = refused > 0 ? 'refused' : busy > 0 ? 'busy' : 'changed';
+  return (
+    <>
+      <Totals values={{ 'With changes': changed, Unchanged: unchanged, Invalid: refused, 'In use': busy }} />
+      {overwrittenCorrections > 0 && (
+        <Note tone="warn">
+          This file overwrites corrections in {count(overwrittenCorrections, 'study', 'studies')}. If you exported it
+          before they were made, it reverts them: export again, or empty the cells that you did not edit.
+        </Note>
+      )}
+      {ignoredColumns.length > 0 && <Note tone="warn">Ignored columns: {ignoredColumns.join(', ')}</Note>}
+      <PagedList
+        load={(page) => api.get('/bulk-updates/{operation}/rows', { operation: id }, { ...page, only })}
+        empty={null}
+      >
+        {(row) => (
+          <>
+            <a href={row.studyId && link('studies', row.studyId)}>Row {row.row}</a>
+            <div class="grow">
+              {row.problem && <p class="error">{row.problem.message}</p>}
+              {row.changes?.map((change) => (
+                <p>
+                  <b>{words(change.field)}:</b> {change.old ? <del class="muted">{change.old}</del> : <em>empty</em>} →{' '}
+                  {change.new ?? <em>cleared</em>}{' '}
+                  {change.overwritesCorrection && <Badge tone="warn">Overwrites a correction</Badge>}
+                </p>
+              ))}
+            </div>
+          </>
+        )}
+      </PagedList>
+    </>
+  );
+}
+
+export function BulkUpdatePage() {
+  const { api, link } = useProject();
+  const applyLabel = ({ result }: OperationView) =>
+    result?.bulkUpdate?.changed ? `Update ${count(result.bulkUpdate.changed, 'study', 'studies')}` : null;
+  return (
+    <Page
+      title="Bulk update"
+      lead={
+        <>
+          <a href={link('exports')}>Export the references</a>, edit them, and upload the file. Either every study
+          changes or none does.
+        </>
+      }
+    >
+      <Upload
+        kind="bulkUpdate"
+        send={(file, _, options) => api.client.operations.bulkUpdate(api.project, file, options)}
+        applyLabel={applyLabel}
+        Report={BulkReport}
+      >
+        <Field
+          label="File"
+          hint="Excel or CSV with a studyId column. An empty cell changes nothing; <clear> empties a field."
+        >
+          <input type="file" name="file" required />
+        </Field>
+      </Upload>
+    </Page>
+  );
+}

@@ -1,0 +1,57 @@
+import type { Schemas } from '@evidenced/client';
+import { useState } from 'preact/hooks';
+import { useProject } from '../../api/context';
+import { Button, Field } from '../../ui/controls';
+import { dateTime, words } from '../../rules/format';
+import { useAction } from '../../ui/hooks';
+import { Badge, ErrorNote } from '../../ui/layout';
+import { useRead } from '../../api/query';
+import { ChangeSummary } from './change-summary';
+import { nameOf, useMembers } from '../../components/members/members';
+import { StudyLink } from '../../components/study/study-link';
+
+const TONES = { open: 'warn', approved: 'good', rejected: undefined } as const;
+
+type Props = { stage: Schemas['StageView']; request: Schemas['ChangeRequestView']; onDecided: () => void };
+
+export function ChangeRequestItem({ stage, request, onDecided }: Props) {
+  const { api, hasRole } = useProject();
+  const ids = { change: request.id };
+  const details = useRead(['change request', request.id], () => api.get('/change-requests/{change}', ids));
+  const members = useMembers();
+  const action = useAction();
+  const [comment, setComment] = useState('');
+  const decide = (verdict: 'approve' | 'reject') =>
+    api.post(`/change-requests/{change}/${verdict}`, ids, { comment: comment.trim() || undefined }).then(onDecided);
+  return (
+    <>
+      <div class="grow stack tight">
+        {request.studyId && <StudyLink study={request.studyId} />}
+        {details.value && (
+          <ChangeSummary stage={stage} session={details.value.sessionId} change={details.value.change} />
+        )}
+        <p class="lines">“{request.reason}”</p>
+        <small>
+          {hasRole('admin') && `${nameOf(request.requestedBy, members)}, `}
+          {dateTime(request.requestedAt)}
+        </small>
+        {request.comment && <p class="muted lines">Reply: {request.comment}</p>}
+        {request.state === 'open' && hasRole('admin') && (
+          <div class="row inline">
+            <Field label="Your reply (optional)">
+              <input value={comment} onInput={(event) => setComment(event.currentTarget.value)} />
+            </Field>
+            <Button action={action} kind="primary" disabled={!details.value} onClick={() => decide('approve')}>
+              Approve
+            </Button>
+            <Button action={action} onClick={() => decide('reject')}>
+              Reject
+            </Button>
+          </div>
+        )}
+        <ErrorNote error={action.error ?? details.error} />
+      </div>
+      <Badge tone={TONES[request.state]}>{words(request.state)}</Badge>
+    </>
+  );
+}

@@ -1,0 +1,36 @@
+import { useFreshProject } from '../../api/context';
+import { Card, Page, PagedList } from '../../ui/layout';
+import { ChangeRequestItem } from './change-request-item';
+import { StudyFinder } from '../../components/study/study-finder';
+
+export function ChangeRequestsPage() {
+  const { api, link, stages, hasRole } = useFreshProject();
+  const completed = stages.filter(({ status }) => status === 'Completed');
+  return (
+    <Page title="Change requests" lead="Work in a completed stage changes only when an administrator approves.">
+      {stages.map((stage) => (
+        <Card key={stage.id} title={stage.name}>
+          <PagedList
+            load={(page) => api.get('/stages/{stage}/change-requests', { stage: stage.id }, page)}
+            empty="There are no requests."
+          >
+            {(request, reload) => <ChangeRequestItem stage={stage} request={request} onDecided={reload} />}
+          </PagedList>
+        </Card>
+      ))}
+      {hasRole('reviewer') && completed.length > 0 && (
+        <Card title="Request a change">
+          <StudyFinder>
+            {(study) =>
+              completed.map(({ id, name }) => (
+                <a class="button" href={link('changes', id, study.id)}>
+                  {name}
+                </a>
+              ))
+            }
+          </StudyFinder>
+        </Card>
+      )}
+    </Page>
+  );
+}

@@ -1,0 +1,77 @@
+import { bodyOf, ok } from '../../api/project-api';
+import { useProject } from '../../api/context';
+import { withoutOwnActions } from './own-actions';
+import { NoticeLine } from './notice-line';
+import { Button } from '../../ui/controls';
+import type { Loading } from '../../ui/hooks';
+import { useRead } from '../../api/query';
+import { Badge, Card, Page, PagedList } from '../../ui/layout';
+
+const POLL_MS = 30_000;
+
+function useNotices() {
+  const { api, hasRole } = useProject();
+  return async (query: { cursor?: string; limit: number; unread?: boolean }) => {
+    const page = await api.get('/inbox', {}, query);
+    return hasRole('admin') ? withoutOwnActions(api, page) : page;
+  };
+}
+
+/** Polled: over HTTP/1.1, an event stream in each of six tabs would use up the browser's connections and block autosaves. */
+export function useInbox(): Loading<{ unread: number }> {
+  const load = useNotices();
+  return useRead(['inbox'], () => load({ unread: true, limit: 25 }), { refetchInterval: POLL_MS });
+}
+
+export function InboxPage() {
+  const inbox = useInbox();
+  const load = useNotices();
+  const { api } = useProject(),
+    { notices, reads } = api.client;
+  const mail = useRead(['mail'], async () => ok(await reads.get('/v1/me/mail', {})).value);
+  const markRead = (ids: string[]) => notices.markRead(api.project, ids).then(bodyOf);
+
+  async function markAllRead() {
+    let cursor: string | undefined;
+    do {
+      const { items, next } = await api.get('/inbox', {}, { unread: true, cursor });
+      if (items.length > 0) await markRead(items.map(({ id }) => id));
+      cursor = next ?? undefined;
+    } while (cursor);
+    await inbox.reload();
+  }
+
+  return (
+    <Page
+      title="Inbox"
+      actions={
+        <>
+          {mail.value?.available && (
+            <Button onClick={() => notices.setMail(!mail.value?.enabled).then(bodyOf).then(mail.reload)}>
+              {mail.value.enabled ? 'Stop emails' : 'Email me these'}
+            </Button>
+          )}
+          <Button disabled={!inbox.value?.unread} onClick={markAllRead}>
+            Mark all as read
+          </Button>
+        </>
+      }
+    >
+      <Card>
+        <PagedList load={load} version={inbox.value} empty="You have no notices.">
+          {(notice) => (
+            <>
+              <NoticeLine notice={notice} />
+              {notice.resolved && <Badge>Resolved</Badge>}
+              {!notice.read && (
+                <Button kind="quiet" onClick={() => markRead([notice.id]).then(inbox.reload)}>
+                  Mark as read
+                </Button>
+              )}
+            </>
+          )}
+        </PagedList>
+      </Card>
+    </Page>
+  );
+}

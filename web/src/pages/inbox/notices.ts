@@ -1,0 +1,88 @@
+// What a notice says, and the page that it leads to.
+import type { OperationView, Schemas } from '@evidenced/client';
+import { count } from '../../rules/format';
+
+type Notice = Schemas['NoticeView'];
+/** `path` is below the project. */
+export type NoticeText = { sentence: string; path?: string };
+
+/** `stage` is the quoted name of the stage concerned. */
+const NOTICES: Partial<Record<Schemas['NoticeKind'], (stage: string) => NoticeText>> = {
+  assigned: () => ({ sentence: 'You were asked to compare the extractions of a study', path: 'conflicts' }),
+  assignmentReleased: () => ({ sentence: 'A comparison is no longer assigned to you' }),
+  assignmentExpiring: () => ({ sentence: 'A comparison that is assigned to you is due soon', path: 'conflicts' }),
+  assignmentExpired: () => ({ sentence: 'A comparison was not begun in time, and is open to others again' }),
+  inputsChanged: () => ({ sentence: 'A reviewer changed an extraction that you are comparing', path: 'conflicts' }),
+  reviewRequested: () => ({ sentence: 'You were asked to extract a study, or to look at it again', path: 'work' }),
+  reviewReturned: () => ({ sentence: 'The extraction that you asked for is complete', path: 'conflicts' }),
+  queryRaised: () => ({ sentence: 'A final answer was queried', path: 'queries' }),
+  queryResolved: () => ({ sentence: 'Your query was answered', path: 'queries' }),
+  queryAddressed: () => ({
+    sentence: 'The final answer that you queried was changed',
+    path: 'queries?state=addressed',
+  }),
+  changeRequested: () => ({ sentence: 'A reviewer asks to change their work in a completed stage', path: 'changes' }),
+  changeDecided: () => ({ sentence: 'Your change request was decided', path: 'changes' }),
+  stageCompleted: (stage) => ({ sentence: `${stage} is completed` }),
+  stageAdopted: (stage) => ({ sentence: `${stage} was moved in from another tool and is open for work`, path: 'work' }),
+  published: (stage) => ({ sentence: `${stage} has a newly published version of its criteria or form`, path: 'work' }),
+  workloadChanged: (stage) => ({ sentence: `${stage} has a new batch or new settings`, path: 'work' }),
+  claimReleased: () => ({ sentence: 'An administrator offered a study that you had open to the other reviewers' }),
+  draftReleased: () => ({ sentence: 'An administrator unlocked your draft, so you can edit it in another tab' }),
+};
+
+export function noticeText(notice: Notice, stages: Schemas['StageView'][]): NoticeText {
+  const name = stages.find(({ id, formId, profileId }) => [id, formId, profileId].includes(notice.subjectId))?.name;
+  const stage = name && notice.subjectId ? `“${name}”` : 'A stage';
+  if (notice.namesake) return { sentence: notice.message, path: 'team' };
+  if (notice.arrivals) return { sentence: `${stage} is completed, but new studies have entered it`, path: 'stages' };
+  if (notice.departure)
+    return {
+      sentence: `${stage} is completed, but a study with finished work has left it`,
+      path: notice.studyId ? `studies/${notice.studyId}` : 'stages',
+    };
+  return NOTICES[notice.kind]?.(stage) ?? { sentence: notice.message };
+}
+
+const OPERATIONS: Partial<Record<Schemas['OperationKind'], [name: string, path: string]>> = {
+  import: ['importing a file', 'import'],
+  importUndo: ['undoing an import', 'import'],
+  bulkUpdate: ['updating studies from a file', 'update'],
+  adoption: ['moving in', 'move-in'],
+  publication: ['publishing a new version', 'forms'],
+  publicationPreview: ['previewing a new version', 'forms'],
+  reevaluation: ['applying new settings', 'stages'],
+  stageCompletion: ['completing a stage', 'stages'],
+  batchOpening: ['opening a batch', 'stages'],
+  definitionDeletion: ['deleting a stage, a form or criteria', 'stages'],
+  goldApproval: ['approving final answers', 'conflicts'],
+  workWithdrawal: ['withdrawing a member’s work', 'team'],
+  merge: ['merging two studies', 'duplicates'],
+  split: ['separating two studies', 'studies'],
+  duplicateSearch: ['searching for duplicates', 'duplicates'],
+};
+
+function resultOf({ kind, source, counts, result }: OperationView): string | undefined {
+  const { duplicates, approval, adoption, bulkUpdate } = result ?? {};
+  const studies = (n: number) => count(n, 'study', 'studies');
+  if (kind === 'import')
+    return (
+      `${source ?? 'A file'} is imported: ${count(counts.added, 'new study', 'new studies')}, ` +
+      count(counts.matched, 'duplicate') +
+      (counts.refused > 0 ? `, ${counts.refused} skipped` : '')
+    );
+  if (kind === 'importUndo') return `An import is undone: ${studies(counts.removed)} removed, ${counts.stayed} kept`;
+  if (duplicates)
+    return `The duplicate search merged ${studies(duplicates.merged)} and left ${count(duplicates.queued, 'pair')} for you`;
+  if (approval)
+    return `The final answers of ${studies(approval.approved)} are approved; ${approval.differing} with differences`;
+  if (adoption) return `The work on ${studies(adoption.studies)} is moved in`;
+  return bulkUpdate && `A file changed ${studies(bulkUpdate.changed)}`;
+}
+
+export function operationText(operation: OperationView): NoticeText {
+  const [name, path] = OPERATIONS[operation.kind] ?? ['updating the project'];
+  if (operation.status === 'running') return { sentence: `Taking longer than expected: ${name}`, path };
+  if (operation.status === 'refused') return { sentence: `Stopped before the end: ${name}`, path };
+  return { sentence: resultOf(operation) ?? `Finished ${name}`, path };
+}

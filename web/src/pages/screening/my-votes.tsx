@@ -1,0 +1,69 @@
+import type { Schemas } from '@evidenced/client';
+import { useProject } from '../../api/context';
+import { Choice } from '../../ui/controls';
+import { dateTime, titleOf, words } from '../../rules/format';
+import { Badge, Card, Page, PagedList } from '../../ui/layout';
+import { useQueryState } from '../../ui/location';
+import { useRead } from '../../api/query';
+import { LiveProgress } from './live-progress';
+import { reasonText, type VoteChoice } from '../../rules/vote';
+import { VoteBadge } from '../../components/votes/vote-badge';
+
+const CHOICES: VoteChoice[] = ['include', 'maybe', 'exclude'];
+
+export function MyVotesPage({ stage }: { stage: Schemas['StageView'] }) {
+  const { api, link, archived } = useProject();
+  const [query, setQuery] = useQueryState();
+  const choice = CHOICES.find((known) => known === query['vote']);
+  const ids = { stage: stage.id, profile: stage.profileId! };
+  const profile = useRead(['profile', ids.profile], () => api.get('/profiles/{profile}', ids)).value;
+  const isOpen = !archived && stage.status === 'Active';
+
+  async function load(page: { cursor?: string; limit: number }) {
+    await api.client.votes.settled();
+    return api.get('/stages/{stage}/votes', ids, { ...page, choice });
+  }
+
+  return (
+    <Page
+      title="My votes"
+      lead={`${stage.name}, newest first.`}
+      actions={
+        <>
+          <LiveProgress stage={stage.id} version={0} />
+          {isOpen && (
+            <a class="button primary" href={link('next', stage.id)}>
+              Screen studies
+            </a>
+          )}
+        </>
+      }
+    >
+      <div class="row tight" role="radiogroup" aria-label="Show">
+        {[undefined, ...CHOICES].map((vote) => (
+          <Choice type="radio" name="vote" checked={vote === choice} onChange={() => setQuery({ vote })}>
+            {words(vote ?? 'all')}
+          </Choice>
+        ))}
+      </div>
+      <Card>
+        <PagedList key={choice} load={load} empty={choice ? 'You have no such votes.' : 'You have not voted yet.'}>
+          {({ studyId, title, vote, outdated }) => (
+            <>
+              <div class="grow">
+                <a href={isOpen ? `${link('screen', stage.id, studyId)}?from=votes` : link('studies', studyId)}>
+                  {titleOf({ title })}
+                </a>
+                <p class="muted lines">
+                  {[dateTime(vote.at), profile && reasonText(vote, profile), vote.notes].filter(Boolean).join(' · ')}
+                </p>
+              </div>
+              {outdated && <Badge tone="info">The criteria changed: vote again</Badge>}
+              <VoteBadge vote={vote} />
+            </>
+          )}
+        </PagedList>
+      </Card>
+    </Page>
+  );
+}

@@ -1,0 +1,36 @@
+// Getting a study.
+import type { Schemas } from '@evidenced/client';
+import { useState } from 'preact/hooks';
+import { ok } from '../../api/project-api';
+import { useProject } from '../../api/context';
+import { QueuePage } from './queue-page';
+import { useLoad, useNavigate } from '../../ui/hooks';
+import { Loaded, Page } from '../../ui/layout';
+import { NothingLeft } from './nothing-left';
+
+function NextFormPage({ stage }: { stage: Schemas['StageView'] }) {
+  const { api, link } = useProject();
+  const navigate = useNavigate();
+  const [includeSkipped, setIncludeSkipped] = useState(false);
+  const next = useLoad(
+    async (signal) => {
+      const { claim, receipt } = ok(
+        await api.client.claims.next({ project: api.project, stage: stage.id }, { includeSkipped, signal }),
+      );
+      claim?.stop();
+      if (claim && !signal.aborted) navigate(link('extract', stage.id, claim.view.studyId), 'replace');
+      return receipt;
+    },
+    [includeSkipped],
+  );
+  return (
+    <Page title={stage.name}>
+      <Loaded from={next}>
+        {(receipt) => <NothingLeft receipt={receipt} onCheck={next.reload} onSkipped={() => setIncludeSkipped(true)} />}
+      </Loaded>
+    </Page>
+  );
+}
+
+export const NextPage = ({ stage }: { stage: Schemas['StageView'] }) =>
+  stage.profileId ? <QueuePage stage={stage} /> : <NextFormPage stage={stage} />;

@@ -1,0 +1,123 @@
+// Screening one study after another.
+import type { QueuedVote, Schemas } from '@evidenced/client';
+import { useLayoutEffect, useMemo } from 'preact/hooks';
+import { useProject } from '../../api/context';
+import { LastVote, lastVotes } from './last-vote';
+import { NothingLeft } from './nothing-left';
+import { Button } from '../../ui/controls';
+import { useNavigate, useRedraw, useWindowEvent, type Loading } from '../../ui/hooks';
+import { Loaded, Note, Page } from '../../ui/layout';
+import { useRead } from '../../api/query';
+import { Desk } from './desk';
+import { REFRESH_MS } from '../../components/study/highlights';
+import { ListEnd } from './list-end';
+import { ListProgress } from './list-progress';
+import { LiveProgress } from './live-progress';
+import type { PickedList } from './picked-list';
+import { StudyQueue } from './study-queue';
+import { UndoButton } from './undo-button';
+
+function useStudyQueue(stage: Schemas['StageView'], list?: PickedList): StudyQueue {
+  const { api } = useProject();
+  const redraw = useRedraw();
+  const queue = useMemo(() => new StudyQueue(api, stage, redraw, list), [api, stage.id, list]);
+  useLayoutEffect(() => {
+    queue.load();
+    return () => queue.close();
+  }, [queue]);
+  useWindowEvent('online', () => queue.load());
+  return queue;
+}
+
+/** Read again at once when a vote is refused as outdated, or all that follow would be refused too. */
+function useProfile(id: string): Loading<Schemas['ProfileView']> {
+  const { api } = useProject();
+  const { votes } = api.client;
+  const profile = useRead(['profile', id], () => api.get('/profiles/{profile}', { profile: id }), {
+    refetchInterval: REFRESH_MS,
+  });
+  const isOutdated = (vote: QueuedVote) =>
+    vote.kind === 'decision' &&
+    vote.refusal?.outcome === 'StaleBase' &&
+    vote.body.profileVersion === profile.value?.publishedVersion;
+  useLayoutEffect(
+    () => votes.subscribe(() => votes.list(api.project).some(isOutdated) && void profile.reload()),
+    [profile.value],
+  );
+  return profile;
+}
+
+export function QueuePage({ stage, list }: { stage: Schemas['StageView']; list?: PickedList }) {
+  const { link } = useProject();
+  const navigate = useNavigate();
+  const queue = useStudyQueue(stage, list);
+  const { current, end, steps } = queue;
+  const profile = useProfile(stage.profileId!);
+  useLayoutEffect(() => {
+    if (end?.claim) navigate(link('extract', stage.id, end.claim.studyId), 'replace');
+  }, [end]);
+
+  const last = steps.at(-1);
+  useMemo(() => last && lastVotes.set(stage.id, { study: last.study.record.id, choice: last.choice }), [last]);
+  async function undo() {
+    await queue.undo();
+    if (steps.length === 0) lastVotes.delete(stage.id);
+    queue.onChange();
+  }
+
+  return (
+    <Page
+      title={stage.name}
+      lead={<LastVote stage={stage.id} otherwise="Other reviewers do not see your vote." />}
+      actions={
+        <>
+          {list ? (
+            <ListProgress list={list} done={steps.length} />
+          ) : (
+            <LiveProgress stage={stage.id} version={steps.length} />
+          )}
+          <a href={link('votes', stage.id)}>My votes</a>
+        </>
+      }
+    >
+      {current && profile.value ? (
+        <Desk
+          study={current.record}
+          profile={profile.value}
+          initial={current.initial}
+          onDecide={(decision) => queue.decide(current, decision)}
+          onSkip={(notes) => queue.skip(current, notes)}
+          onUndo={undo}
+          onNotRetrieved={() => queue.passNotRetrieved(current)}
+        >
+          {current.unavailable && (
+            <Note tone="warn">
+              <span class="grow">{current.unavailable}</span>
+              <Button onClick={() => queue.pass()}>Next study</Button>
+            </Note>
+          )}
+        </Desk>
+      ) : !current && list?.isFinished ? (
+        <ListEnd list={list} skipped={steps.filter(({ choice }) => choice === 'skip').length}>
+          {last && <UndoButton onUndo={undo} />}
+        </ListEnd>
+      ) : (
+        <Loaded<unknown>
+          from={current ? profile : { value: end, error: queue.error, reload: async () => queue.load() }}
+        >
+          {() =>
+            end && (
+              <NothingLeft
+                receipt={end}
+                onCheck={() => queue.load()}
+                onSkipped={() => queue.load({ includeSkipped: true })}
+              >
+                {last && <UndoButton onUndo={undo} />}
+              </NothingLeft>
+            )
+          }
+        </Loaded>
+      )}
+    </Page>
+  );
+}

@@ -1,0 +1,98 @@
+// Voting on one particular study, or changing that vote.
+import type { Schemas } from '@evidenced/client';
+import { useState } from 'preact/hooks';
+import { ok } from '../../api/project-api';
+import { useProject } from '../../api/context';
+import { Desk } from './desk';
+import { choiceOf, type Decision } from '../../rules/vote';
+import { VoteBadge } from '../../components/votes/vote-badge';
+import { Button } from '../../ui/controls';
+import { useLoad, useNavigate } from '../../ui/hooks';
+import { Loaded, Note, Page } from '../../ui/layout';
+import { useQueryState } from '../../ui/location';
+import { loadScreening } from '../../components/votes/decision';
+import { lastVotes } from './last-vote';
+import { holdClaim } from '../../components/study/claim';
+
+export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; study: string }) {
+  const { api, link } = useProject(),
+    { votes } = api.client,
+    navigate = useNavigate(),
+    [{ from }] = useQueryState(),
+    ids = { stage: stage.id, study };
+  const [isSending, setIsSending] = useState(false);
+  const page = useLoad(async (signal) => {
+    if (votes.list(api.project).some((vote) => vote.study === study)) await votes.settled();
+    const screening = await loadScreening(api, stage, study);
+    let skipNotes: string | undefined;
+    const keepNotes = (claim: Schemas['ClaimView']) => (skipNotes = claim.skipNotes);
+    const endClaim = screening.state.own ? null : await holdClaim(api, stage.id, study, signal, keepNotes);
+    return { ...screening, endClaim, skipNotes, signal };
+  });
+  const refused = votes
+    .list(api.project)
+    .find((vote) => vote.refusal && vote.stage === stage.id && vote.study === study);
+
+  function advance() {
+    page.value?.endClaim?.();
+    if (refused) votes.discard(refused.id);
+    navigate(link(from === 'votes' ? 'votes' : 'next', stage.id));
+  }
+
+  async function vote(body: Decision) {
+    const { record, signal } = page.value!;
+    const { id, sent } = votes.add({ ...ids, project: api.project, title: record.title, kind: 'decision', body });
+    setIsSending(true);
+    const result = await sent.finally(() => setIsSending(false));
+    // This page shows a refusal itself. Once it is left, the vote stays listed.
+    if (!signal.aborted) votes.discard(id);
+    ok(result);
+    lastVotes.set(stage.id, { study, choice: choiceOf(body) });
+    advance();
+  }
+
+  function leaveNotRetrieved() {
+    lastVotes.set(stage.id, { study, choice: 'notRetrieved' });
+    advance();
+  }
+
+  async function withdraw(baseDecision: string) {
+    await api.post('/stages/{stage}/studies/{study}/decision/withdraw', ids, { baseDecision });
+    lastVotes.delete(stage.id);
+    navigate(from === 'votes' ? link('votes', stage.id) : link('studies', study));
+  }
+
+  const skip = (notes?: string) => api.post('/stages/{stage}/studies/{study}/skip', ids, { notes }).then(advance);
+  return (
+    <Page title={stage.name} lead="Other reviewers do not see your vote.">
+      <Loaded from={page}>
+        {({ record, profile, state: { own }, skipNotes }) => (
+          <Desk
+            study={record}
+            profile={profile}
+            initial={refused?.body ?? own ?? { notes: skipNotes }}
+            baseDecision={own?.id}
+            onDecide={vote}
+            onNotRetrieved={leaveNotRetrieved}
+            onSkip={own ? undefined : skip}
+          >
+            {own && (
+              <Note>
+                <span class="grow">
+                  You voted <VoteBadge vote={own} />. A new vote replaces it.
+                </span>
+                <Button
+                  disabled={isSending}
+                  confirm="Withdraw your vote? The study will need another."
+                  onClick={() => withdraw(own.id)}
+                >
+                  Withdraw my vote
+                </Button>
+              </Note>
+            )}
+          </Desk>
+        )}
+      </Loaded>
+    </Page>
+  );
+}

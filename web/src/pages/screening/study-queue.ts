@@ -1,0 +1,229 @@
+// The study on screen, the next ones claimed and loaded ahead, and the way back through the votes of this visit.
+import type { Claim, Schemas, VoteInput, Votes } from '@evidenced/client';
+import { Failure, ok, problemOf, type ProjectApi } from '../../api/project-api';
+import type { Entered } from '../../components/votes/ballot';
+import type { PickedList } from './picked-list';
+import { choiceOf, type Decision, type VoteChoice } from '../../rules/vote';
+
+export type QueuedStudy = {
+  record: Schemas['StudyView'];
+  /** The note of an earlier skip, or what was entered for a vote that was undone. */
+  initial?: Entered;
+  /** Why a vote would be refused, if claiming the study for display failed. */
+  unavailable?: string;
+  claim: Claim | null;
+  /** The last request about the claim. The next waits for it, so that they arrive in order. */
+  turn: Promise<unknown>;
+};
+
+/** `revert` undoes it on the server. */
+type Step = {
+  study: QueuedStudy;
+  choice: VoteChoice | 'skip' | 'notRetrieved';
+  entered?: Entered;
+  revert: () => Promise<unknown>;
+};
+
+const AHEAD = 3;
+const MAX_EXCEPTIONS = 100;
+const CLAIM_PATIENCE_MS = 5000;
+const TAKEN = 'Your colleagues have taken this study meanwhile, so it needs no vote from you.';
+
+export class StudyQueue {
+  current?: QueuedStudy;
+  /** Set when there is no study to screen: the reason, or the claim on a form that comes first. */
+  end?: Schemas['NextReceipt'];
+  error?: unknown;
+  readonly steps: Step[] = [];
+  readonly #ahead: QueuedStudy[] = [];
+  /** Set while skipped studies are offered: those that were skipped again. */
+  #skippedAgain?: string[];
+  #isFilling = false;
+  #isExhausted = false;
+  #isClosed = false;
+
+  constructor(
+    readonly api: ProjectApi,
+    readonly stage: Schemas['StageView'],
+    readonly onChange: () => void,
+    /** Supplies the studies in place of the stage's own order. */
+    readonly list?: PickedList,
+  ) {}
+
+  load({ includeSkipped = false } = {}): void {
+    if (includeSkipped) this.#skippedAgain = [];
+    this.end = this.error = undefined;
+    this.#isExhausted = false;
+    this.onChange();
+    void this.#fill();
+  }
+
+  decide(study: QueuedStudy, body: Decision): void {
+    this.#send(study, choiceOf(body), { kind: 'decision', body });
+  }
+
+  skip(study: QueuedStudy, notes?: string): void {
+    this.#skippedAgain?.push(study.record.id);
+    this.#send(study, 'skip', { kind: 'skip', body: { notes } });
+  }
+
+  /** Moves on from a study that has just been recorded as not retrieved. */
+  passNotRetrieved(study: QueuedStudy): void {
+    if (study !== this.current) return;
+    const request = { status: study.record.retrieval ?? 'sought', baseStatus: 'notRetrieved' } as const;
+    const revert = () => this.api.post('/studies/{study}/retrieval', { study: study.record.id }, request);
+    this.steps.push({ study: this.#leave(study), choice: 'notRetrieved', entered: study.initial, revert });
+    this.pass();
+  }
+
+  /** Moves on from a study that is unavailable. */
+  pass(): void {
+    this.current = undefined;
+    this.#advance();
+  }
+
+  /** Reverts the last step, and shows its study again. */
+  async undo(): Promise<void> {
+    const step = this.steps.at(-1);
+    if (!step) throw new Error('There is nothing to undo. Earlier votes can be changed under My votes.');
+    await step.revert();
+    this.steps.pop();
+    if (this.#isClosed) return;
+    if (this.current) this.#ahead.unshift(this.#leave(this.current));
+    this.end = this.error = undefined;
+    this.#show({ ...step.study, initial: step.entered });
+    this.onChange();
+  }
+
+  /** The study on screen stays claimed for the stage's grace period. The others are released. */
+  close(): void {
+    this.#isClosed = true;
+    if (this.current) this.#leave(this.current, true);
+    for (const study of this.#ahead.splice(0)) this.#leave(study);
+    this.current = undefined;
+  }
+
+  #path({ record }: QueuedStudy) {
+    return { project: this.api.project, stage: this.stage.id, study: record.id };
+  }
+
+  #send(study: QueuedStudy, choice: Step['choice'], vote: Pick<VoteInput, 'kind' | 'body'>): void {
+    // A second key press can come before the page has been drawn again.
+    if (study !== this.current) return;
+    const input = { ...this.#path(study), title: study.record.title, ...vote } as VoteInput;
+    const turn = study.turn.then(() => study.claim?.stop());
+    const added = this.api.client.votes.add(input, turn);
+    this.steps.push({ study, choice, entered: vote.body, revert: () => this.#withdraw(study, added) });
+    this.pass();
+  }
+
+  async #withdraw(study: QueuedStudy, vote: ReturnType<Votes['add']>): Promise<void> {
+    const { votes } = this.api.client;
+    if (votes.list(this.api.project).some(({ id, isDelayed }) => id === vote.id && isDelayed))
+      throw new Error('Your last vote has not reached the server yet. You can undo it once it has.');
+    const sent = await vote.sent;
+    if (sent.outcome !== 'Done') votes.discard(vote.id);
+    else if (sent.receipt.decisionId) {
+      const body = { baseDecision: sent.receipt.decisionId };
+      await this.api.post('/stages/{stage}/studies/{study}/decision/withdraw', this.#path(study), body);
+    }
+  }
+
+  #advance(): void {
+    const next = this.#ahead.shift();
+    if (next) this.#show(next);
+    this.onChange();
+    void this.#fill();
+  }
+
+  /** A claim ahead gives way to colleagues, so the study is claimed properly when it appears. */
+  #show(queued: QueuedStudy): void {
+    const study: QueuedStudy = (this.current = { ...queued, unavailable: undefined });
+    study.turn = queued.turn
+      .then(() => this.api.client.claims.open(this.#path(study), { patienceMs: CLAIM_PATIENCE_MS }))
+      .then((result) => {
+        study.claim = result.claim;
+        if (!('status' in result && 'detail' in result) || result.retryAfterMs !== null) return;
+        const isTaken = result.outcome === 'AtCapacity' || result.outcome === 'EnoughReviewers';
+        study.unavailable = isTaken ? TAKEN : new Failure(result).message;
+        this.onChange();
+        return queued.claim?.leave();
+      })
+      .catch(() => null);
+  }
+
+  #leave(study: QueuedStudy, suspend = false): QueuedStudy {
+    return { ...study, turn: study.turn.then(() => study.claim?.leave(suspend)).catch(() => null) };
+  }
+
+  #wantsMore(): boolean {
+    if (this.#isClosed) return false;
+    // A claim by id does not give way to colleagues, so none is taken ahead.
+    if (this.list) return !this.current && !this.error && !this.list.isFinished;
+    if (!this.current) return !this.end && !this.error;
+    // Where the stage has a form too, what comes next depends on the vote.
+    return !this.stage.formId && !this.#isExhausted && this.#ahead.length < AHEAD;
+  }
+
+  async #fill(): Promise<void> {
+    if (this.#isFilling) return;
+    this.#isFilling = true;
+    while (this.#wantsMore()) {
+      try {
+        await this.#fetch(this.current !== undefined);
+      } catch (error) {
+        // Loading ahead is tried again at the next vote. Only a reviewer who is waiting needs to know.
+        if (!this.current) this.error = error;
+        break;
+      }
+    }
+    this.#isFilling = false;
+    this.onChange();
+  }
+
+  #loadedIds(): string[] {
+    return [this.current ?? [], this.#ahead].flat().map(({ record }) => record.id);
+  }
+
+  async #fetch(ahead: boolean): Promise<void> {
+    const { client, project } = this.api;
+    if (!ahead) await client.votes.settled();
+    if (this.list) {
+      const picked = await this.list.claimNext();
+      picked?.claim.stop();
+      return picked && this.#add(picked.record, picked.claim);
+    }
+    const unsent = client.votes.list(project).filter(({ stage }) => stage === this.stage.id);
+    const except = [...this.#loadedIds(), ...unsent.map(({ study }) => study), ...(this.#skippedAgain ?? [])];
+    const { claim, receipt } = ok(
+      await client.claims.next(
+        { project, stage: this.stage.id },
+        { ahead, except: except.slice(0, MAX_EXCEPTIONS), includeSkipped: this.#skippedAgain !== undefined },
+      ),
+    );
+    claim?.stop();
+    if (claim?.view.kind === 'profileSlot') return this.#enqueue(claim);
+    this.#isExhausted = true;
+    if (ahead || this.current) return;
+    // After a round of the skipped studies, ask again without them to learn what is left.
+    if (!claim && this.#skippedAgain) this.#skippedAgain = undefined;
+    else this.end = receipt;
+  }
+
+  async #enqueue(claim: Claim): Promise<void> {
+    const { studyId: study } = claim.view;
+    const record = await this.api.get('/studies/{study}', { study }).catch((error: unknown) => {
+      if (!problemOf(error, 'NotFound')) throw error;
+    });
+    if (record) this.#add(record, claim);
+  }
+
+  #add(record: Schemas['StudyView'], claim: Claim): void {
+    if (this.#loadedIds().includes(record.id)) return;
+    const queued = { record, claim, initial: { notes: claim.view.skipNotes }, turn: Promise.resolve() };
+    if (this.#isClosed) return void this.#leave(queued);
+    this.#isExhausted = false;
+    this.#ahead.push(queued);
+    if (!this.current) this.#advance();
+  }
+}

@@ -1,0 +1,56 @@
+import { useProject } from '../../api/context';
+import { nameOf, useMembers } from '../../components/members/members';
+import { StudyLink } from '../../components/study/study-link';
+import { dateTime } from '../../rules/format';
+import { Card, Page, PagedList } from '../../ui/layout';
+import { actionOf, idIn, requestOf, type AuditEntry } from '../../rules/audit-entries';
+
+export function AuditPage() {
+  const { api, stages } = useProject();
+  const members = useMembers();
+
+  async function load(page: { cursor?: string; limit: number }) {
+    const { items, next } = await api.get('/audit-log', {}, page);
+    return { items: items.filter(actionOf), next };
+  }
+
+  function subjectOf(entry: AuditEntry): string | undefined {
+    const { name, source, investigatorId, roles } = requestOf(entry);
+    if (investigatorId) return nameOf(investigatorId, members) + (roles?.length === 0 ? ', who was removed' : '');
+    const id = idIn(entry, 'stages') ?? idIn(entry, 'forms') ?? idIn(entry, 'profiles');
+    const stage = id ? stages.find((one) => [one.id, one.formId, one.profileId].includes(id)) : undefined;
+    return name ?? source ?? stage?.name;
+  }
+
+  return (
+    <Page
+      title="Audit log"
+      lead="What administrators have done, newest first. Votes and answers are in each study’s history."
+    >
+      <Card>
+        <PagedList load={load} empty="Nothing yet.">
+          {(entry) => {
+            const study = idIn(entry, 'studies');
+            const { reason } = requestOf(entry);
+            return (
+              <div class="grow">
+                <p>
+                  {[actionOf(entry), subjectOf(entry)].filter(Boolean).join(': ')}
+                  {study && (
+                    <>
+                      : <StudyLink study={study} />
+                    </>
+                  )}
+                </p>
+                {reason && <p class="muted lines">“{reason}”</p>}
+                <small>
+                  {entry.byOperator ? 'The server’s operator' : nameOf(entry.actorId, members)} · {dateTime(entry.at)}
+                </small>
+              </div>
+            );
+          }}
+        </PagedList>
+      </Card>
+    </Page>
+  );
+}

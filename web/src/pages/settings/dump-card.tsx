@@ -1,0 +1,42 @@
+import { useState } from 'preact/hooks';
+import { useProject } from '../../api/context';
+import { savedName } from '../../components/exports/downloads';
+import { Download } from '../../ui/controls';
+import { Card } from '../../ui/layout';
+
+export function DumpCard({ title }: { title: string }) {
+  const { api, archived } = useProject();
+  const [progress, setProgress] = useState('');
+
+  async function load() {
+    setProgress('Preparing the copy…');
+    const { commandId } = await api.post('/dump-requests', {});
+    return api.file(
+      '/dump',
+      {},
+      { request: commandId },
+      {
+        onWait: (_, problem) => setProgress(`${problem?.detail ?? 'The server did not respond.'} Trying again…`),
+        onStart: () => setProgress('Downloading…'),
+      },
+    );
+  }
+
+  return (
+    <Card title="Complete copy">
+      <p class="muted">
+        One file with every study, vote, answer, draft and PDF. Whoever runs your server can load it, to move the review
+        or to undo its deletion. It includes blinded and private work, so{' '}
+        {archived ? 'the audit log shows who downloaded it.' : 'you must archive the project first.'}
+      </p>
+      {archived && (
+        <div class="row">
+          <Download name={savedName([title], 'evdump')} load={() => load().finally(() => setProgress(''))}>
+            Download a complete copy
+          </Download>
+          <small role="status">{progress}</small>
+        </div>
+      )}
+    </Card>
+  );
+}

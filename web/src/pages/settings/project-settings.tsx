@@ -1,0 +1,66 @@
+// Renaming, archiving and deleting a project.
+import { useProject } from '../../api/context';
+import { Button, Field, Form, textOf } from '../../ui/controls';
+import { useNavigate } from '../../ui/hooks';
+import { Card, Loaded, Page } from '../../ui/layout';
+import { useRead } from '../../api/query';
+import { RenameForm } from '../../ui/rename-form';
+import { DumpCard } from './dump-card';
+
+export function SettingsPage() {
+  const { api, archived, refresh } = useProject();
+  const navigate = useNavigate();
+  const project = useRead(['project name'], () => api.get('', {}));
+  const setArchived = (archive: boolean) => api.post('/enrolment', {}, { enrolled: !archive }).then(refresh);
+
+  async function remove(data: FormData) {
+    if (textOf(data, 'title') !== project.value?.name.trim()) throw new Error('This is not the title of the review.');
+    await api.delete('', {});
+    navigate('#/', 'replace');
+  }
+
+  return (
+    <Page title="Settings">
+      {!archived && (
+        <Card>
+          <Loaded from={project}>
+            {({ name }) => (
+              <RenameForm
+                label="Title of the review"
+                name={name}
+                onRename={(request) => api.post('/name', {}, request).then(refresh).then(project.reload)}
+              />
+            )}
+          </Loaded>
+        </Card>
+      )}
+      <Card title="Archiving">
+        <p class="muted">An archived project can be read and exported, but not changed. You can undo this.</p>
+        <div class="row">
+          {archived ? (
+            <Button onClick={() => setArchived(false)}>Unarchive</Button>
+          ) : (
+            <Button confirm="Make this project read-only for everybody?" onClick={() => setArchived(true)}>
+              Archive
+            </Button>
+          )}
+        </div>
+      </Card>
+      <DumpCard title={project.value?.name ?? 'Review'} />
+      <Card title="Deleting">
+        <p class="muted">
+          This erases every study, vote, answer and PDF. Download a complete copy first: the exports cannot bring the
+          review back.
+          {!archived && ' Only an archived project can be deleted.'}
+        </p>
+        {archived && (
+          <Form inline danger submit="Delete the project" onSubmit={remove}>
+            <Field label="Type the review’s title to confirm">
+              <input name="title" required autocomplete="off" />
+            </Field>
+          </Form>
+        )}
+      </Card>
+    </Page>
+  );
+}

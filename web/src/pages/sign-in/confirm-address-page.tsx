@@ -1,0 +1,22 @@
+import type { Client } from '@evidenced/client';
+import { bodyOf } from '../../api/project-api';
+import { accessToken } from '../../api/auth';
+import { Form } from '../../ui/controls';
+import { useNavigate } from '../../ui/hooks';
+import { Card, Page } from '../../ui/layout';
+
+export function ConfirmAddressPage({ client, secret }: { client: Client; secret: string }) {
+  const navigate = useNavigate();
+  async function confirm() {
+    bodyOf(await client.account.confirmAddress(secret));
+    await accessToken(true); // the new token has the address, which notices by mail need
+    navigate('#/account', 'replace');
+  }
+  return (
+    <Page title="Confirm your address" lead="Anyone who reads mail to this address will be able to sign in as you.">
+      <Card>
+        <Form submit="Confirm" onSubmit={confirm} />
+      </Card>
+    </Page>
+  );
+}

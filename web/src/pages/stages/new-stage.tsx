@@ -1,0 +1,64 @@
+import { useRef, useState } from 'preact/hooks';
+import { useProject } from '../../api/context';
+import { Field, Form, textOf } from '../../ui/controls';
+import { useNavigate } from '../../ui/hooks';
+import { Card, Page } from '../../ui/layout';
+import { useRead } from '../../api/query';
+import { readTeamSize } from '../../components/stages/stage-team';
+import { StudySourceField } from './study-source-field';
+import { agreementOf, type TeamSize } from '../../rules/team-size';
+import { TeamSizePicker } from '../../components/stages/team-size-picker';
+
+export function NewStagePage() {
+  const { api, link, stages, refresh } = useProject();
+  const navigate = useNavigate();
+  const forms = useRead(['forms'], () => api.all('/forms', {}));
+  const [formId, setFormId] = useState('');
+  const [chosen, setSize] = useState<TeamSize>();
+  const usual = useRead(['team size', stages[0]?.id], () => readTeamSize(api, stages[0]!), {
+    enabled: stages.length > 0,
+  });
+  const size = chosen ?? usual.value ?? 'team';
+  // Kept, so that a second attempt does not leave unused criteria behind.
+  const profileId = useRef<string>();
+
+  async function createProfile(name: string, isFullText: boolean): Promise<string> {
+    const agreement = { ...agreementOf(size), unsureIsConflict: isFullText };
+    const { id, version } = await api.post('/profiles', {}, { name, definition: { agreement } });
+    await api.post('/profiles/{profile}/publications', { profile: id }, { baseVersion: version });
+    return id;
+  }
+
+  async function create(data: FormData) {
+    const name = textOf(data, 'name');
+    const requiresInclude = textOf(data, 'requiresInclude') || undefined;
+    const work = formId
+      ? { formId }
+      : { profileId: (profileId.current ??= await createProfile(name, Boolean(requiresInclude))) };
+    await api.post('/stages', {}, { name, ...work, requiresInclude });
+    await refresh();
+    navigate(link('stages'));
+  }
+
+  return (
+    <Page title="New stage" lead="For example a second screening, or a risk of bias form.">
+      <Card>
+        <Form submit="Add the stage" onSubmit={create}>
+          <Field label="Name of the stage">
+            <input name="name" required />
+          </Field>
+          <Field label="What reviewers do" hint="Write criteria and build forms under “Forms and criteria”.">
+            <select value={formId} onChange={(event) => setFormId(event.currentTarget.value)}>
+              <option value="">Include or exclude studies</option>
+              {forms.value?.map(({ id, name }) => (
+                <option value={id}>Fill in “{name}”</option>
+              ))}
+            </select>
+          </Field>
+          <StudySourceField />
+          {!formId && <TeamSizePicker legend="Who reviews this stage?" size={size} onChange={setSize} />}
+        </Form>
+      </Card>
+    </Page>
+  );
+}

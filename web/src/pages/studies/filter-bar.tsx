@@ -1,0 +1,70 @@
+import { useProject } from '../../api/context';
+import { dateTime } from '../../rules/format';
+import { useRead } from '../../api/query';
+import { FilterSelect } from './filter-select';
+import type { Filters, Stage } from '../../components/study/filters';
+
+const VOTES = { include: 'Include', maybe: 'Maybe', exclude: 'Exclude', none: 'Not voted' };
+const GOLD = { any: 'Published', current: 'Up to date', outdated: 'Out of date', queried: 'Queried', none: 'None yet' };
+const ORDERS = {
+  'title true': 'Title, Z to A',
+  'author ': 'Authors, A to Z',
+  'author true': 'Authors, Z to A',
+  'year true': 'Year, newest first',
+  'year ': 'Year, oldest first',
+  'added true': 'Imported last',
+  'added ': 'Imported first',
+};
+
+type Props = { filters: Filters; stage?: Stage; onChange: (changes: Filters) => void };
+
+export function FilterBar({ filters, stage, onChange }: Props) {
+  const { api, stages, hasRole } = useProject();
+  const tags = useRead(['tags'], () => api.get('/tags', {})).value?.tags.map(({ name }) => name) ?? [];
+  const operations = useRead(['imports'], () => api.all('/operations', {}), { enabled: hasRole('admin') }).value ?? [];
+  const sources = operations
+    .filter(({ kind, status, dryRun, undoneBy }) => kind === 'import' && status === 'succeeded' && !dryRun && !undoneBy)
+    .map(({ id, source, requestedAt }): [string, string] => [id, `${source ?? 'A file'}, ${dateTime(requestedAt)}`]);
+  const { tag, sort = 'title', descending = '' } = filters;
+  const order = `${sort} ${descending}`;
+  const bound = (name: string) => ({ value: filters[name], onChange: (value: string) => onChange({ [name]: value }) });
+  const show = (choice: string) =>
+    onChange({
+      stage: choice === 'removed' ? '' : choice,
+      removed: choice === 'removed' ? 'true' : '',
+      outcome: '',
+      vote: '',
+      gold: '',
+    });
+  return (
+    <div class="study-filters">
+      <FilterSelect
+        label="Stage"
+        any="All studies"
+        value={filters['removed'] ? 'removed' : stage?.id}
+        options={[...stages.map(({ id, name }): [string, string] => [id, name]), ['removed', 'Removed studies']]}
+        onChange={show}
+      />
+      {stage?.profileId && hasRole('reviewer') && (
+        <FilterSelect label="My vote" any="Any" options={Object.entries(VOTES)} {...bound('vote')} />
+      )}
+      {stage?.formId && hasRole('admin', 'reconciler', 'queryReviewer') && (
+        <FilterSelect label="Final answers" any="Any" options={Object.entries(GOLD)} {...bound('gold')} />
+      )}
+      <FilterSelect
+        label="Tag"
+        any="Any"
+        options={[...new Set(tag ? [...tags, tag] : tags)].map((name) => [name, name])}
+        {...bound('tag')}
+      />
+      <FilterSelect label="Source" any="Any" options={sources} {...bound('import')} />
+      <FilterSelect
+        label="Order"
+        any="Title, A to Z"
+        value={order in ORDERS ? order : ''}
+        options={Object.entries(ORDERS)}
+        onChange={(choice) => onChange({ sort: choice.split(' ')[0], descending: choice.split(' ')[1] })}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,47 @@
+import { useProject } from '../../api/context';
+import { nameOf, useMembers } from '../../components/members/members';
+import { dateTime } from '../../rules/format';
+import { Card, ErrorNote, Loaded } from '../../ui/layout';
+import { useRead } from '../../api/query';
+import type { Study } from '../../components/study/filters';
+import { newestFirst, readHistory } from './history';
+import { readRecordChanges } from './record-changes';
+
+export function HistoryCard({ study }: { study: Study }) {
+  const project = useProject();
+  const members = useMembers();
+  const history = useRead(['study history', study.id, study.version, project.stages.map(({ id }) => id)], async () => ({
+    entries: await readHistory(project, study),
+    citations: await project.api.all('/studies/{study}/citations', { study: study.id }),
+  }));
+  // Read apart from the rest, because a long audit log takes a while the first time.
+  const changes = useRead(['record changes', study.id, study.version], () => readRecordChanges(project.api, study.id), {
+    enabled: project.hasRole('admin'),
+  });
+  return (
+    <Card title="History">
+      <Loaded from={history}>
+        {({ entries, citations }) => (
+          <ul class="list">
+            {newestFirst([...entries, ...(changes.value ?? [])]).map(({ at, text, actor, note, otherStudy }) => (
+              <li>
+                <p>{otherStudy ? <a href={project.link('studies', otherStudy)}>{text}</a> : text}</p>
+                {note && <p class="muted lines">“{note}”</p>}
+                <small>
+                  {[actor && members.length > 0 && nameOf(actor, members), dateTime(at)].filter(Boolean).join(' · ')}
+                </small>
+              </li>
+            ))}
+            {[...citations].reverse().map(({ result, source }) => (
+              <li>
+                {result === 'added' ? 'Imported' : 'Found again'}
+                {source && ` from ${source}`}
+              </li>
+            ))}
+          </ul>
+        )}
+      </Loaded>
+      <ErrorNote error={changes.error} />
+    </Card>
+  );
+}

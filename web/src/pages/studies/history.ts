@@ -1,0 +1,94 @@
+// What happened to a study, gathered from the histories that the user may read.
+import type { Schemas } from '@evidenced/client';
+import { problemOf, type ProjectApi } from '../../api/project-api';
+import type { Project } from '../../api/context';
+import { RESULTS, type Stage, type Study } from '../../components/study/filters';
+import { screeningIn } from '../../components/study/status';
+
+export type Entry = { at: string; text: string; actor?: string; note?: string; otherStudy?: string };
+
+const EVENTS: Record<Schemas['StudyEventKind'], string> = {
+  merged: 'Merged into another study',
+  split: 'Split from another study',
+  aliasAdded: 'A duplicate was merged into it',
+  aliasRemoved: 'A duplicate was split from it',
+  removed: 'Removed',
+  restored: 'Restored',
+  sought: 'Full text requested',
+  retrieved: 'Full text retrieved',
+  notRetrieved: 'Full text not retrieved',
+};
+
+const VERSIONS: Record<Schemas['VersionKind'], string> = {
+  Save: 'saved',
+  Complete: 'completed',
+  Fix: 'corrected',
+  Withdraw: 'withdrawn',
+  Upgrade: 'moved to a new version of the form',
+};
+
+/** Blinding refuses a history as a whole. */
+function noneIfHidden(error: unknown): never[] {
+  if (problemOf(error, 'Refused')) return [];
+  throw error;
+}
+
+async function readEvents(api: ProjectApi, study: string): Promise<Entry[]> {
+  const events = await api.all('/studies/{study}/lifecycle', { study });
+  return events.map(({ at, kind, actorId, automatic, reason, otherStudyId }) => ({
+    at,
+    text: EVENTS[kind] + (automatic ? ' by the duplicate search' : ''),
+    actor: automatic ? undefined : actorId,
+    note: reason,
+    otherStudy: otherStudyId,
+  }));
+}
+
+function causeOf(cause: Schemas['DecisionView'] | null): string {
+  if (!cause) return 'the votes were counted again';
+  if (cause.withdrawn) return cause.actorId ? 'vote withdrawn by an administrator' : 'vote withdrawn';
+  if (cause.overruleReason) return `overruled to ${cause.decision}`;
+  return `${cause.inputs?.length ? 'conflict resolved' : 'vote'} to ${cause.decision}`;
+}
+
+async function readVotes(api: ProjectApi, study: string, stage: Stage): Promise<Entry[]> {
+  const ids = { study, profile: stage.profileId! };
+  const outcomes = await api.all('/studies/{study}/profiles/{profile}/history', ids).catch(noneIfHidden);
+  return outcomes.map(({ at, cause, outcome }) => ({
+    at,
+    text: `${stage.name}: ${causeOf(cause)}. Result: ${RESULTS[outcome.finalResult].toLowerCase()}`,
+    actor: cause?.authorId,
+    note: cause?.overruleReason ?? cause?.notes,
+  }));
+}
+
+async function readOwnVote(api: ProjectApi, study: string, stage: Stage): Promise<Entry[]> {
+  const { own } = await api.get('/studies/{study}/profiles/{profile}', { study, profile: stage.profileId! });
+  return own ? [{ at: own.at, text: `${stage.name}: your vote to ${own.decision}`, note: own.notes }] : [];
+}
+
+async function readExtractions(api: ProjectApi, study: string, stages: Stage[]): Promise<Entry[]> {
+  const rows = await api.all('/studies/{study}/history', { study });
+  return rows.flatMap(({ at, kind, formId, actorId }) => {
+    const name = stages.find((stage) => stage.formId === formId)?.name ?? 'Extraction';
+    return kind ? [{ at, text: `${name}: answers ${VERSIONS[kind]}`, actor: actorId }] : [];
+  });
+}
+
+export const newestFirst = (entries: Entry[]): Entry[] => entries.sort((a, b) => b.at.localeCompare(a.at));
+
+export async function readHistory({ api, stages, hasRole }: Project, study: Study): Promise<Entry[]> {
+  // The votes of a removed or merged study cannot be read.
+  const screened = stages.filter(
+    (stage, at) =>
+      !study.removed &&
+      screeningIn(study, stage) &&
+      stages.findIndex(({ profileId }) => profileId === stage.profileId) === at,
+  );
+  const parts = await Promise.all([
+    hasRole('admin') ? readEvents(api, study.id) : [],
+    readExtractions(api, study.id, stages),
+    ...screened.map((stage) => (screeningIn(study, stage)?.outcome ? readVotes : readOwnVote)(api, study.id, stage)),
+  ]);
+  return parts.flat();
+}

@@ -1,0 +1,72 @@
+// What an administrator can do to a study's record.
+import { useState } from 'preact/hooks';
+import { useProject } from '../../api/context';
+import { StudyLink } from '../../components/study/study-link';
+import { Button } from '../../ui/controls';
+import { Card } from '../../ui/layout';
+import { CorrectDialog } from './correct-dialog';
+import type { Study } from '../../components/study/filters';
+import { MergeDialog } from './merge-dialog';
+import { ReasonDialog } from '../../ui/reason-dialog';
+
+type Task = 'correct' | 'merge' | 'remove' | 'restore' | { split: string };
+
+export function ManageCard({ study, onChanged }: { study: Study; onChanged: () => Promise<void> }) {
+  const { api } = useProject();
+  const [task, setTask] = useState<Task>();
+  const ids = { study: study.id };
+  function close() {
+    setTask(undefined);
+    void onChanged();
+  }
+  const offer = (label: string, offered: Task) => <Button onClick={() => setTask(offered)}>{label}</Button>;
+  const split = async (alias: string, reason: string) =>
+    api.succeeded((await api.post('/studies/{study}/split', { study: alias }, { reason })).id);
+  return (
+    <Card title="Record">
+      <div class="row tight">
+        {study.removed?.mergedInto && offer('Split', { split: study.id })}
+        {study.removed && !study.removed.mergedInto && offer('Restore', 'restore')}
+        {!study.removed && [offer('Correct', 'correct'), offer('Merge', 'merge'), offer('Remove', 'remove')]}
+      </div>
+      {!study.removed &&
+        study.aliases?.map((alias) => (
+          <div key={alias} class="row">
+            <small class="grow">
+              Merged duplicate: <StudyLink study={alias} />
+            </small>
+            {offer('Split', { split: alias })}
+          </div>
+        ))}
+      {task === 'correct' && <CorrectDialog study={study} onClose={close} />}
+      {task === 'merge' && <MergeDialog study={study.id} onClose={close} />}
+      {task === 'remove' && (
+        <ReasonDialog
+          title="Remove this study?"
+          about="It leaves the stages and the exports. Its votes and answers are kept, and you can restore it."
+          submit="Remove the study"
+          onSubmit={(reason) => api.post('/studies/{study}/remove', ids, { reason })}
+          onClose={close}
+        />
+      )}
+      {task === 'restore' && (
+        <ReasonDialog
+          title="Restore this study?"
+          about="It returns to the review with its votes and answers."
+          submit="Restore the study"
+          onSubmit={(reason) => api.post('/studies/{study}/restore', ids, { reason })}
+          onClose={close}
+        />
+      )}
+      {typeof task === 'object' && (
+        <ReasonDialog
+          title="Undo this merge?"
+          about="The duplicate becomes a study of its own again, with its votes, answers and tags."
+          submit="Split the studies"
+          onSubmit={(reason) => split(task.split, reason)}
+          onClose={close}
+        />
+      )}
+    </Card>
+  );
+}

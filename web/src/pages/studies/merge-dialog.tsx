@@ -1,0 +1,39 @@
+import { useState } from 'preact/hooks';
+import { useProject } from '../../api/context';
+import { StudyFinder } from '../../components/study/study-finder';
+import { Button } from '../../ui/controls';
+import { Dialog } from '../../ui/dialog';
+import { Comparison } from './comparison';
+
+export function MergeDialog({ study, onClose }: { study: string; onClose: () => void }) {
+  const { api } = useProject();
+  const [other, setOther] = useState<string>();
+  async function merge(duplicate: string, into: string) {
+    await api.succeeded((await api.post('/studies/{study}/merge', { study: duplicate }, { into })).id);
+    onClose();
+  }
+  return (
+    <Dialog title="Merge with a duplicate" onClose={onClose}>
+      {other ? (
+        <Comparison a={study} b={other} />
+      ) : (
+        <StudyFinder>
+          {({ id }) =>
+            id === study ? <small>This study</small> : <Button onClick={() => setOther(id)}>Compare</Button>
+          }
+        </StudyFinder>
+      )}
+      <div class="row">
+        {other && (
+          <>
+            <Button kind="primary" onClick={() => merge(other, study)}>
+              Merge, keep A
+            </Button>
+            <Button onClick={() => merge(study, other)}>Merge, keep B</Button>
+          </>
+        )}
+        <Button onClick={onClose}>Cancel</Button>
+      </div>
+    </Dialog>
+  );
+}

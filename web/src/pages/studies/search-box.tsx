@@ -1,0 +1,66 @@
+import { useEffect, useRef } from 'preact/hooks';
+import { problemOf } from '../../api/project-api';
+import { Button, Field, Form, textOf } from '../../ui/controls';
+import { Note } from '../../ui/layout';
+
+const EXAMPLES = {
+  '(aspirin OR heparin) AND stroke': 'Either drug, with stroke',
+  'stroke NOT rats': 'Leaves out every study that mentions rats',
+  '"heart attack"': 'These words, in this order',
+  'random*': 'Random, randomised, randomly',
+  'title:stroke': 'One field. Also abstract:, author:, journal: and keyword:',
+  'year:2015-2020': 'Published in these years',
+  'Lund et al. 2020': 'A citation. A DOI or PubMed ID works too',
+};
+
+/** The server's sentence about a query that it cannot read. */
+export function syntaxErrorOf(error: unknown): string | undefined {
+  const problem = problemOf(error, 'Malformed');
+  return problem?.parameter === 'query' ? problem.detail : undefined;
+}
+
+function selectCulprit(input: HTMLInputElement, error: string): void {
+  const [, position, culprit = ''] = /At character (\d+): (?:“(.*?)”)?/.exec(error) ?? [];
+  if (!position) return;
+  const start = [...input.value].slice(0, Number(position) - 1).join('').length;
+  input.focus();
+  input.setSelectionRange(start, start + culprit.length);
+}
+
+/** For a pasted title, whose punctuation and small words are no operators. */
+const asPhrase = (text: string): string => `"${text.replace(/[^\p{L}\p{M}\p{N}]+/gu, ' ').trim()}"`;
+
+type Props = { query?: string; error?: string; onSearch: (query: string) => void };
+
+export function SearchBox({ query = '', error, onSearch }: Props) {
+  const input = useRef<HTMLInputElement>(null);
+  useEffect(() => {
+    if (error && input.current?.value === query) selectCulprit(input.current, error);
+  }, [error, query]);
+  return (
+    <div class="stack tight">
+      <Form inline submit="Search" onSubmit={(data) => onSearch(textOf(data, 'query'))}>
+        <Field label="Title, abstract, author or DOI">
+          <input ref={input} key={query} type="search" name="query" defaultValue={query} aria-invalid={!!error} />
+        </Field>
+      </Form>
+      {error && (
+        <Note tone="bad">
+          <span class="grow">{error}</span>
+          <Button onClick={() => onSearch(asPhrase(query))}>Find it as one phrase</Button>
+        </Note>
+      )}
+      <details class="search-tips">
+        <summary>Search tips</summary>
+        <dl>
+          {Object.entries(EXAMPLES).flatMap(([example, meaning]) => [
+            <dt>
+              <code>{example}</code>
+            </dt>,
+            <dd>{meaning}</dd>,
+          ])}
+        </dl>
+      </details>
+    </div>
+  );
+}

@@ -1,0 +1,41 @@
+import { useProject } from '../../api/context';
+import { choiceOf } from '../../rules/vote';
+import { count, words } from '../../rules/format';
+import { Card } from '../../ui/layout';
+import type { Stage, Study } from '../../components/study/filters';
+import { isIn, screeningIn } from '../../components/study/status';
+import { StatusBadge } from '../../components/study/status-badge';
+
+/** The study's state in one stage, and the ways into its work there. */
+export function StageCard({ stage, study }: { stage: Stage; study: Study }) {
+  const { link, hasRole } = useProject();
+  const screening = screeningIn(study, stage);
+  const result = screening?.outcome?.finalResult;
+  const form = study.forms.find(({ formId }) => formId === stage.formId);
+  const isOpen = isIn(study, stage);
+  const linkTo = (page: string, text: string, isAllowed: boolean) =>
+    isOpen && isAllowed && <a href={link(page, stage.id, study.id)}>{text}</a>;
+  return (
+    <Card title={stage.name} actions={<StatusBadge study={study} stage={stage} />}>
+      {stage.profileId && (isOpen || screening) && (
+        <p class="row">
+          <span>
+            {count(screening?.voteCount ?? 0, 'vote')}. {screening?.own && `Yours: ${choiceOf(screening.own)}.`}
+          </span>
+          {linkTo('screen', screening?.own ? 'Change' : 'Vote', hasRole('reviewer'))}
+          {linkTo('adjudicate', 'Overrule', hasRole('admin') && (result === 'Included' || result === 'Excluded'))}
+          {linkTo('adjudicate', 'Resolve', hasRole('admin', 'reconciler') && result === 'Conflict')}
+        </p>
+      )}
+      {stage.formId && (isOpen || form) && (
+        <p class="row">
+          <span>
+            {form?.completed ?? 0} completed. {form?.own && `Yours: ${words(form.own.state).toLowerCase()}.`}
+          </span>
+          {linkTo('extract', 'Open the form', hasRole('reviewer'))}
+        </p>
+      )}
+      {!isOpen && (screening || form) && <small>This work is kept, and counts again if the study returns.</small>}
+    </Card>
+  );
+}

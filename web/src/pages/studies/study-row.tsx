@@ -1,0 +1,57 @@
+import type { Ref } from 'preact';
+import { useProject } from '../../api/context';
+import { titleOf } from '../../rules/format';
+import { Highlighted } from '../../ui/highlighted';
+import { Badge } from '../../ui/layout';
+import type { Stage, Study } from '../../components/study/filters';
+import { excerptOf, hitMatcher } from '../../components/study/hits';
+import { furthestStage, OUTSIDE } from '../../components/study/status';
+import { StatusBadge } from '../../components/study/status-badge';
+
+type Props = { study: Study; index: number; stage?: Stage; measure: Ref<HTMLTableRowElement> };
+
+/** Without `stage`, the status is that of the last stage the study has reached. */
+export function StudyRow({ study, index, stage, measure }: Props) {
+  const { stages, link } = useProject();
+  const shown = stage ?? furthestStage(study, stages);
+  const matcher = hitMatcher(study);
+  const excerpt = excerptOf(study);
+  return (
+    <tr ref={measure} data-index={index} aria-rowindex={index + 2}>
+      <td>
+        <a href={link('studies', study.id)} dir="auto">
+          <Highlighted text={titleOf(study)} matcher={matcher} />
+        </a>
+        {excerpt && (
+          <small class="clamped" dir="auto">
+            <Highlighted {...excerpt} />
+          </small>
+        )}
+        <div class="row tight">
+          {study.journal && (
+            <small>
+              <Highlighted text={study.journal} matcher={matcher} />
+            </small>
+          )}
+          {study.tags?.map(({ name }) => (
+            <span class="tag">{name}</span>
+          ))}
+        </div>
+      </td>
+      <td>
+        <small class="clamped">
+          <Highlighted text={study.authors ?? ''} matcher={matcher} />
+        </small>
+      </td>
+      <td>{study.year}</td>
+      <td>
+        {study.removed && <Badge tone="bad">Removed</Badge>}
+        {shown && <StatusBadge study={study} stage={shown} />}
+        {shown && !stage && <small class="clamped">{shown.name}</small>}
+        {study.stages?.some(({ position }) => position === 'linked') && (
+          <small class="clamped">{OUTSIDE['linked']}</small>
+        )}
+      </td>
+    </tr>
+  );
+}

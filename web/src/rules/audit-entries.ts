@@ -1,0 +1,107 @@
+// The audit log in words. Pure.
+import type { Schemas } from '@evidenced/client';
+import { words } from './format';
+
+export type AuditEntry = Schemas['AuditEntry'];
+
+/** The members of requests that are shown. */
+type Request = {
+  dryRun?: boolean | string;
+  name?: string;
+  source?: string;
+  reason?: string;
+  investigatorId?: string;
+  roles?: string[];
+  enrolled?: boolean;
+  mainReportId?: string;
+  set?: object;
+  clear?: string[];
+};
+
+/** Null for a command that changes nothing. */
+const ACTIONS: Record<string, string | null> = {
+  CreateProject: 'Created the project',
+  RenameProject: 'Renamed the project',
+  RequestProjectDump: 'Requested a complete copy',
+  LoadProject: 'Loaded the project from a complete copy',
+  SetMember: 'Changed a member’s roles',
+  WithdrawMemberWork: 'Began withdrawing a member’s work',
+  CreateInvitation: 'Created an invitation',
+  DeleteFile: 'Deleted a colleague’s file',
+  RevokeInvitation: 'Revoked an invitation',
+  AcceptInvitation: 'Joined the project',
+  SignUp: 'Joined the project',
+  CreateForm: 'Created a form',
+  EditForm: 'Saved a draft of a form',
+  PreviewForm: null,
+  PublishForm: 'Published a form',
+  RenameForm: 'Renamed a form',
+  DeleteForm: 'Deleted a form',
+  ReviseFormPolicy: 'Changed which earlier forms count',
+  SetFormConsensus: 'Changed who may compare extractions',
+  CreateProfile: 'Created screening criteria',
+  EditProfile: 'Saved a draft of screening criteria',
+  PreviewProfile: null,
+  PublishProfile: 'Published screening criteria',
+  DeleteProfile: 'Deleted screening criteria',
+  ReviseProfilePolicy: 'Changed which earlier votes count',
+  SetHighlights: 'Changed the highlighted terms',
+  AcceptFinding: 'Accepted a finding of the checks',
+  ReopenFinding: 'Reopened a finding of the checks',
+  CreateStage: 'Added a stage',
+  RenameStage: 'Renamed a stage',
+  DeleteStage: 'Deleted a stage',
+  PublishStageSettings: 'Changed a stage’s settings',
+  CompleteStage: 'Began completing a stage',
+  ReopenStage: 'Reopened a stage',
+  OpenBatch: 'Opened a batch',
+  CloseScreening: 'Closed screening',
+  ReopenScreening: 'Reopened screening',
+  AddStudies: 'Added studies',
+  CreateImport: 'Began an import',
+  UndoImport: 'Began undoing an import',
+  SetImportSource: 'Changed an import’s source',
+  CreateBulkUpdate: 'Began a bulk update',
+  UndoBulkUpdate: 'Began undoing a bulk update',
+  LoadExternalData: 'Began loading work from another tool',
+  AdoptStage: 'Finished moving in',
+  CorrectStudy: 'Corrected a study',
+  MergeStudy: 'Merged a study',
+  SplitStudy: 'Split a study',
+  RemoveStudy: 'Removed a study',
+  RestoreStudy: 'Restored a study',
+  FindDuplicates: 'Searched for duplicates',
+  ConfirmDuplicate: 'Merged a pair of duplicates',
+  ApproveMerge: 'Checked an automatic merge',
+  ReopenDuplicate: 'Put a pair back among the possible duplicates',
+  DismissLinkSuggestion: 'Dismissed or restored a suggested link',
+  RejectDuplicate: 'Kept both studies of a pair',
+  LinkReport: 'Linked a report',
+  UnlinkReport: 'Unlinked a report',
+  ReleaseClaim: 'Released an open study',
+  ReleasePlace: 'Withdrew a reviewer’s form',
+  ReleaseDraft: 'Unlocked a reviewer’s draft',
+  DiscardAbandonedDraft: 'Discarded a former reviewer’s draft',
+  AssignTask: 'Assigned a comparison',
+  ApproveUnanimous: 'Accepted the extractions that agree',
+  ApproveChange: 'Approved a change request',
+  FreezeFlow: 'Froze a PRISMA report',
+  RecordExternalStep: 'Entered a step done elsewhere',
+};
+
+export const requestOf = ({ request }: AuditEntry): Request => JSON.parse(request) as Request;
+
+/** The id that follows `collection` in the entry's path. */
+export const idIn = (
+  { path }: AuditEntry,
+  collection: 'studies' | 'stages' | 'forms' | 'profiles',
+): string | undefined => new RegExp(`/${collection}/([0-9a-f-]{36})`).exec(path)?.[1];
+
+/** Null for a check or a preview. */
+export function actionOf(entry: AuditEntry): string | null {
+  const { dryRun, enrolled } = requestOf(entry);
+  if (String(dryRun) === 'true') return null;
+  if (entry.command === 'SetEnrolment') return enrolled ? 'Unarchived the project' : 'Archived the project';
+  const action = ACTIONS[entry.command];
+  return action === undefined ? words(entry.command) : action;
+}

@@ -1,0 +1,68 @@
+// Findings by kind, where each is settled, and the list as text. Pure.
+import type { Schemas } from '@evidenced/client';
+import { count } from './format';
+
+export type Finding = Schemas['ReviewFinding'];
+type Remedy = { label: string; path: string[]; needsAdmin?: boolean };
+
+export const byKind = (findings: Finding[]): Finding[][] =>
+  [...new Set(findings.map(({ kind }) => kind))].map((kind) => findings.filter((each) => each.kind === kind));
+
+/** `stage` is the finding's own, or one of its form. */
+export function remedyOf({ kind, studies, studyCount }: Finding, stage?: string): Remedy | undefined {
+  const study = studyCount === 1 ? studies[0]?.id : undefined;
+  const ofStudy = study ? { label: 'Open the study', path: ['studies', study] } : undefined;
+  switch (kind) {
+    case 'goldDiffers':
+    case 'goldOutdated':
+    case 'notInQuote':
+      return study && stage ? { label: 'Open the comparison', path: ['reconcile', stage, study] } : ofStudy;
+    case 'goldQueried':
+      return { label: 'Open the queries', path: ['queries'] };
+    case 'changeRequests':
+      return { label: 'Open the requests', path: ['changes'], needsAdmin: true };
+    case 'noGold':
+      return { label: 'Compare or approve them', path: ['conflicts'] };
+    case 'conflict':
+      return { label: 'Resolve the conflicts', path: ['conflicts'] };
+    case 'undecided':
+      return stage
+        ? { label: 'List the studies', path: [`studies?stage=${stage}&outcome=Pending`] }
+        : { label: 'Open the stages', path: ['stages'], needsAdmin: true };
+    case 'flowMismatch':
+      return { label: 'Open the stages', path: ['stages'], needsAdmin: true };
+    case 'flowWarning':
+      return { label: 'Open the diagram', path: ['prisma'] };
+    case 'stopUnsupported':
+      return { label: 'Open the test', path: stage ? ['stopping', stage] : ['stages'], needsAdmin: true };
+    case 'doubtfulMerge':
+    case 'duplicates':
+      return { label: 'Check the pairs', path: ['duplicates'], needsAdmin: true };
+    case 'sameName':
+      return { label: 'Open the team', path: ['team'], needsAdmin: true };
+    default:
+      return ofStudy;
+  }
+}
+
+type Named = { id: string; name: string };
+
+function linesOf({ title, effect, detail, studies, studyCount, accepted, ...ids }: Finding, named: Named[]): string {
+  const where = named.find(({ id }) => id === (ids.formId ?? ids.stageId));
+  const more = studyCount > studies.length ? ` and ${studyCount - studies.length} more` : '';
+  return [
+    `${accepted ? 'Accepted' : 'OPEN'}: ${title}${where ? ` (${where.name})` : ''}`,
+    effect,
+    studies.map(({ label }) => label).join(', ') + more,
+    detail,
+    accepted && `Reason: ${accepted.reason}`,
+  ]
+    .filter(Boolean)
+    .join('\n  ');
+}
+
+/** `named` has the project's forms and stages. */
+export const checksText = ({ open, findings }: Schemas['ReviewChecks'], named: Named[]): string =>
+  [`Checks before publishing: ${count(open, 'open finding')}.`, ...findings.map((each) => linesOf(each, named))].join(
+    '\n\n',
+  );

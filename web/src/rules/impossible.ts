@@ -1,0 +1,73 @@
+// Numbers that cannot be true. The effect table leaves out the same ones (src/domain/results/result.c), and
+// tests/console/impossible.test.ts runs one table of cases on both.
+import type { Question } from './tree';
+
+export type Measure = NonNullable<Question['measures']>;
+
+/** One result. A missing number is NaN, for which every comparison is false. */
+export type Result = { number: (measure: Measure) => number; isRatio: boolean };
+
+type Rule = (value: number, result: Result) => string | false;
+
+const DIAGNOSTIC: Measure[] = ['truePositives', 'falsePositives', 'falseNegatives', 'trueNegatives'];
+const QUANTILES: Measure[] = ['minimum', 'q1', 'median', 'q3', 'maximum'];
+
+const count: Rule = (value) => value < 0 && 'The number of events cannot be negative.';
+
+const atMostParticipants: Rule = (value, { number }) => {
+  const participants = number('participants');
+  return (
+    participants > 0 && value > participants && `There are more events (${value}) than participants (${participants}).`
+  );
+};
+
+const notNegative =
+  (name: string): Rule =>
+  (value) =>
+    value < 0 && `A ${name} cannot be negative.`;
+
+const needsTwo =
+  (name: string): Rule =>
+  (_, { number }) =>
+    number('participants') === 1 && Number.isNaN(number('estimate')) && `A ${name} needs at least two participants.`;
+
+const positiveRatio: Rule = (value, { isRatio }) => isRatio && value <= 0 && 'A ratio must be above zero.';
+
+const insideInterval: Rule = (value, { number }) =>
+  (value < number('ciLower') || value > number('ciUpper')) && 'This is outside its confidence interval.';
+
+const ordered =
+  (measure: Measure): Rule =>
+  (value, { number }) =>
+    QUANTILES.slice(0, QUANTILES.indexOf(measure)).some((lower) => number(lower) > value) &&
+    'The minimum, Q1, median, Q3 and maximum must be in rising order.';
+
+const RULES: Partial<Record<Measure, Rule[]>> = {
+  participants: [(value) => value < 1 && 'There must be at least one participant.'],
+  events: [count, atMostParticipants],
+  cases: [count, (value, result) => Number.isNaN(result.number('personTime')) && atMostParticipants(value, result)],
+  eventCount: [count],
+  personTime: [(value) => value <= 0 && 'Person-time must be above zero.'],
+  mean: [insideInterval],
+  sd: [notNegative('standard deviation'), needsTwo('standard deviation')],
+  se: [
+    notNegative('standard error'),
+    needsTwo('standard error'),
+    (value, { number }) => value === 0 && !Number.isNaN(number('estimate')) && 'This standard error cannot be zero.',
+  ],
+  estimate: [positiveRatio, insideInterval],
+  ciLower: [positiveRatio, needsTwo('confidence interval')],
+  ciUpper: [(value, { number }) => value <= number('ciLower') && 'The upper limit must be above the lower one.'],
+  ciLevel: [(value) => (value < 50 || value >= 100) && 'Give the confidence level in percent, such as 90.'],
+  ...Object.fromEntries(QUANTILES.map((measure) => [measure, [ordered(measure)]])),
+  correlation: [(value) => Math.abs(value) > 1 && 'A correlation is between −1 and 1.'],
+  ...Object.fromEntries(DIAGNOSTIC.map((measure) => [measure, [notNegative('count')]])),
+  trueNegatives: [
+    notNegative('count'),
+    (_, { number }) => DIAGNOSTIC.every((cell) => number(cell) === 0) && 'There must be at least one participant.',
+  ],
+};
+
+/** A sentence for the reviewer, if the value cannot be true. */
+export const impossibility = (measure: Measure, value: number, result: Result): string | undefined =>
+  RULES[measure]?.map((rule) => rule(value, result)).find(Boolean) || undefined;

@@ -1,0 +1,134 @@
+// A reconciler's choices, laid over the answers that the reviewers agree on. Pure.
+import type { Place, Schemas } from '@evidenced/client';
+import { elementOf, keyOf, type Answer, type FormTree, type Value } from './tree';
+import { mergeQuotes, type Quote } from './quote';
+
+export type Resolution = Schemas['ResolutionInput'];
+export type Row = Schemas['ComparisonRow'];
+
+/** A to Z, then AA. */
+export const candidateLabel = (index: number): string =>
+  (index < 26 ? '' : candidateLabel(Math.floor(index / 26) - 1)) + String.fromCharCode(65 + (index % 26));
+
+export const decidedKeys = ({ answers, withdrawn }: Resolution): Set<string> =>
+  new Set([...answers, ...(withdrawn ?? [])].map(keyOf));
+
+/** The reviewers now all say what was chosen, so the server publishes it without a confirmation. */
+function isUnanimous(row: Row, { answers }: Resolution): boolean {
+  const key = keyOf(row);
+  const chosen = answers.find((answer) => keyOf(answer) === key);
+  if (!chosen) return row.values.length === 0;
+  return row.agreed && row.values.some(({ value }) => JSON.stringify(value) === JSON.stringify(chosen.value));
+}
+
+/** The rows that are still to decide: differences without a choice, and choices made before a correction. */
+export function openKeys(rows: Row[], resolution: Resolution): Set<string> {
+  const decided = decidedKeys(resolution);
+  const confirmed = new Set(resolution.confirmed?.map(keyOf));
+  const isOpen = (row: Row) =>
+    decided.has(keyOf(row)) ? row.changed && !confirmed.has(keyOf(row)) && !isUnanimous(row, resolution) : !row.agreed;
+  return new Set(rows.filter(isOpen).map(keyOf));
+}
+
+/** What the candidate had answered when the row's choice was made, if that is known and has changed. */
+export function previousValue(row: Row, candidate: string): { value?: Value } | undefined {
+  const [before, now] = [row.previous, row.values].map(
+    (answers) => answers?.find((answer) => answer.candidate === candidate)?.value,
+  );
+  return row.previous && JSON.stringify(before) !== JSON.stringify(now) ? { value: before } : undefined;
+}
+
+/** Matches no comparison, so the server marks the choices for checking. */
+const UNKNOWN_INPUTS = 'ffffffff-ffff-8fff-bfff-ffffffffffff';
+
+/** An earlier draft, to be sent in place of the current one. */
+export const restored = (earlier: Resolution): Resolution => ({
+  ...earlier,
+  inputEtag: earlier.inputEtag ?? UNKNOWN_INPUTS,
+});
+
+/** Equal for resolutions that say the same, whichever members the server added or left out. */
+export const fingerprint = ({ answers, withdrawn, pairs, unpaired, confirmed }: Resolution): string =>
+  JSON.stringify([
+    answers.map((answer) => [keyOf(answer), answer.value, answer.notes || null, answer.quotes ?? []]),
+    withdrawn?.map(keyOf) ?? [],
+    pairs?.map(({ instance, sameAs }) => [instance, sameAs]) ?? [],
+    unpaired?.map(({ instance, candidate }) => [instance, candidate]) ?? [],
+    ...(confirmed?.map(keyOf) ?? []),
+  ]);
+
+export function finalAnswers(rows: Row[], resolution: Resolution): Answer[] {
+  const decided = decidedKeys(resolution);
+  const agreed = rows
+    .filter((row) => row.agreed && !decided.has(keyOf(row)))
+    .map(({ question, path, values, agreedValue }) => ({
+      question,
+      path,
+      value: agreedValue ?? values[0]!.value,
+      notes: [...new Set(values.flatMap(({ notes }) => notes ?? []))].join('\n') || null,
+      quotes: mergeQuotes(values.map(({ quotes }) => quotes ?? [])),
+    }));
+  return [...agreed, ...resolution.answers];
+}
+
+/** An undefined value leaves the question unanswered. */
+export function choose(
+  resolution: Resolution,
+  { question, path }: Place,
+  value: Value | undefined,
+  notes?: string | null,
+  quotes?: Quote[] | null,
+): Resolution {
+  const key = keyOf({ question, path }),
+    others = (place: Place) => keyOf(place) !== key;
+  const answers = resolution.answers.filter(others),
+    withdrawn = resolution.withdrawn?.filter(others) ?? [];
+  if (value === undefined) withdrawn.push({ question, path });
+  else answers.push({ question, path, value, notes, quotes, baseRevision: null });
+  const confirmed = [...(resolution.confirmed?.filter(others) ?? []), { question, path }];
+  return { ...resolution, answers, withdrawn, confirmed };
+}
+
+/** As `choose`, for typing. A new note or quote does not confirm a choice that the reviewers have since corrected. */
+export const amend: typeof choose = (resolution, place, value, ...rest) => {
+  const before = resolution.answers.find((answer) => keyOf(answer) === keyOf(place));
+  const chosen = choose(resolution, place, value, ...rest);
+  const keepsValue = before !== undefined && JSON.stringify(before.value) === JSON.stringify(value);
+  return keepsValue ? { ...chosen, confirmed: resolution.confirmed } : chosen;
+};
+
+/** Makes the row's instance the other's, under the other's name. */
+export function pair(resolution: Resolution, row: Row, other: Row): Resolution {
+  const [instance, sameAs] = [elementOf(row)!, elementOf(other)!];
+  // Left in place, these choices would publish the instance a second time.
+  const isOutside = ({ path }: Place) => !path?.some(({ element }) => element === instance);
+  const paired = {
+    ...resolution,
+    answers: resolution.answers.filter(isOutside),
+    withdrawn: resolution.withdrawn?.filter(isOutside),
+    pairs: [...(resolution.pairs ?? []), { instance, sameAs }],
+  };
+  const name = resolution.answers.find((answer) => keyOf(answer) === keyOf(other)) ?? other.values[0]!;
+  return choose(paired, other, name.value, name.notes, name.quotes);
+}
+
+/** Takes a candidate's instance out of the row: by undoing the pairs that put it there, if there are any. */
+export function separate(resolution: Resolution, row: Row, candidate: string): Resolution {
+  const instance = elementOf(row)!;
+  const pairs = resolution.pairs ?? [];
+  if (pairs.some(({ sameAs }) => sameAs === instance))
+    return { ...resolution, pairs: pairs.filter(({ sameAs }) => sameAs !== instance) };
+  return { ...resolution, unpaired: [...(resolution.unpaired ?? []), { instance, candidate }] };
+}
+
+/** What to publish: everything that the choices have made inapplicable is withdrawn. */
+export function withoutHidden(rows: Row[], resolution: Resolution, tree: FormTree): Resolution {
+  const hidden = rows.filter((row) => !tree.asks(row)).map(({ question, path }) => ({ question, path }));
+  const asked = (place: Place) => tree.asks(place);
+  return {
+    ...resolution,
+    answers: resolution.answers.filter(asked),
+    withdrawn: [...(resolution.withdrawn?.filter(asked) ?? []), ...hidden],
+    confirmed: [...(resolution.confirmed?.filter(asked) ?? []), ...hidden],
+  };
+}

@@ -1,0 +1,62 @@
+// Warnings about impossible numbers and inconsistent judgements.
+import type { Place } from '@evidenced/client';
+import { groupBy, keyOf, type Answer, type Path, type Question } from './tree';
+import { biasWarning } from './bias-warning';
+import { impossibility, type Measure } from './impossible';
+
+/** A sentence for the reviewer, about the answer at `place`. */
+export type NumberWarning = { place: Place; message: string };
+
+type Measured = { question: Question; answer: Answer };
+
+const RATIOS: unknown[] = ['OR', 'RR', 'HR', 'IRR'];
+
+const frameKey = (path: Path): string => keyOf({ question: '', path });
+
+/** These never stop a Save or Complete: a paper may really print such numbers. */
+export function numberWarnings(questions: Question[], answers: Answer[]): NumberWarning[] {
+  const byId = new Map(questions.map((question) => [question.id, question]));
+  const measured = answers.flatMap((answer): Measured[] => {
+    const question = byId.get(answer.question);
+    return question?.measures ? [{ question, answer }] : [];
+  });
+  const byFrame = groupBy(measured, ({ answer }) => frameKey(answer.path ?? []));
+  const find = (path: Path, measure: Question['measures']): Measured | undefined =>
+    byFrame.get(frameKey(path))?.find(({ question }) => question.measures === measure);
+
+  /** The nearest count on the way up to the arm, or else in the arm that the result refers to. */
+  function participants(path: Path): number | undefined {
+    const own = find(path, 'participants');
+    if (own) return Number(own.answer.value);
+    if (path.length === 0 || byId.get(path.at(-1)?.question ?? '')?.measures === 'arm') return undefined;
+    const reference = byFrame
+      .get(frameKey(path))
+      ?.find(({ question }) => question.measures === 'arm' && question.kind === 'reference');
+    if (!reference) return participants(path.slice(0, -1));
+    const arms = [reference.answer.value].flat();
+    const inArm = measured.find(
+      ({ question, answer }) => question.measures === 'participants' && answer.path?.at(-1)?.element === arms[0],
+    );
+    return inArm && arms.length === 1 ? Number(inArm.answer.value) : undefined;
+  }
+
+  const nearest = (path: Path, measure: Measure): Measured | undefined =>
+    find(path, measure) ?? (path.length > 0 ? nearest(path.slice(0, -1), measure) : undefined);
+
+  function problem({ question, answer }: Measured, path: Path): string | undefined {
+    const measure = question.measures!;
+    if (measure === 'biasOverall') return biasWarning({ question, answer }, byFrame.get(frameKey(path)) ?? []);
+    if ([find(path, 'notReported')?.answer.value].flat().includes(measure))
+      return 'This is also marked as not reported.';
+    return impossibility(measure, Number(answer.value), {
+      number: (other) => Number(other === 'participants' ? participants(path) : find(path, other)?.answer.value),
+      isRatio: RATIOS.includes(nearest(path, 'estimateType')?.answer.value),
+    });
+  }
+
+  return measured.flatMap((one) => {
+    const path = one.answer.path ?? [];
+    const message = problem(one, path);
+    return message === undefined ? [] : [{ place: { question: one.question.id, path }, message }];
+  });
+}

@@ -1,6 +1,0 @@
-import type { Client } from '@evidenced/client';
-import { useAccess } from './access';
-
-export function ServerLink({ client }: { client: Client }) {
-  return useAccess(client).value?.serverAdministrator ? <a href="#/server">Server</a> : null;
-}

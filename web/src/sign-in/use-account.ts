@@ -1,8 +1,0 @@
-import type { Client } from '@evidenced/client';
-import { ok } from '../api';
-import { hasLinks } from '../auth';
-import { useRead } from '../ui/query';
-
-/** The value is null without built-in sign-in. */
-export const useAccount = (client: Client) =>
-  useRead(['account'], async () => (hasLinks() ? ok(await client.reads.get('/v1/me/sign-in', {})).value : null));
