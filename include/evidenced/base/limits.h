@@ -120,6 +120,14 @@
 #define EVD_LIMIT_STORE_FREE_BYTES (256 * EVD_MIB)
 #define EVD_LIMIT_DOCUMENT_BYTES   (16 * EVD_MIB)
 
+/* Analyses. */
+#define EVD_LIMIT_ANALYSES            200
+#define EVD_LIMIT_ANALYSIS_ROWS       1000
+#define EVD_LIMIT_ANALYSIS_NAMES      500 /* outcomes, times or scales of one analysis */
+#define EVD_LIMIT_ARM_NAMES           5000
+#define EVD_LIMIT_RESULT_NAME_BYTES   2000
+#define EVD_LIMIT_ANALYSIS_PLAN_BYTES (1 * EVD_MIB)
+
 _Static_assert(EVD_LIMIT_DRAFT_CONTENT_BYTES < EVD_LIMIT_COMMAND_BODY_BYTES, "what a draft holds can always be saved");
 _Static_assert(EVD_LIMIT_BACKOFF_LARGEST_MS *EVD_LIMIT_ATTEMPTS <= EVD_LIMIT_DEADLINE_MS, "attempts fit the deadline");
 _Static_assert(EVD_LIMIT_COMMAND_BODY_BYTES + EVD_LIMIT_PINS * 64 <= EVD_LIMIT_RECEIPT_BYTES,

@@ -90,6 +90,8 @@ static const struct {
     {36, "findingAcceptance"},
     {123, "flowChunk"},
     {124, "importedFile"},
+    {37, "analysisPlan"},
+    {38, "analysisHead"},
     {112, "studyFile"},
     {113, "fileContent"},
     {114, "fileChunk"},
