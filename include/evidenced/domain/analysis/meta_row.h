@@ -1,0 +1,108 @@
+/*
+ * A row of a meta-analysis and its effect size. Pure.
+ *
+ * Effects are on the analysis scale: the logarithm of a ratio or rate, the logit of a proportion, Fisher's z of a
+ * correlation, and a difference as it is.
+ */
+#ifndef EVIDENCED_DOMAIN_META_ROW_H
+#define EVIDENCED_DOMAIN_META_ROW_H
+
+#include "evidenced/base/text.h"
+#include "evidenced/base/uuid.h"
+#include "evidenced/domain/results/measure.h"
+
+enum evd_meta_measure {
+    EVD_META_RR,
+    EVD_META_OR,
+    EVD_META_RD,
+    EVD_META_MD,
+    EVD_META_SMD, /* Hedges' g */
+    EVD_META_HR,
+    EVD_META_IRR,
+    EVD_META_PROPORTION,
+    EVD_META_RATE,
+    EVD_META_CORRELATION
+};
+
+/* Which numbers of `struct evd_meta_data` are read. A measure without a comparison reads only `intervention`. */
+enum evd_meta_kind {
+    EVD_META_EVENTS,      /* events, n: RR, OR, RD, proportion */
+    EVD_META_MEANS,       /* mean, sd, n: MD, SMD */
+    EVD_META_PERSON_TIME, /* events, time: IRR, rate */
+    EVD_META_R,           /* r, intervention.n: correlation */
+    EVD_META_ESTIMATE     /* estimate, se, and each arm's n if it is above 0: any measure */
+};
+
+enum evd_meta_scale { EVD_META_LINEAR, EVD_META_LOG, EVD_META_LOGIT, EVD_META_FISHER_Z };
+
+struct evd_meta_measure_info {
+    const char *name;    /* "risk ratio" */
+    const char *heading; /* "Risk ratio", short enough for a column */
+    const char *metafor; /* the `measure` of escalc */
+    enum evd_meta_kind kind;
+    enum evd_meta_scale scale;
+    bool has_comparator;
+};
+
+const struct evd_meta_measure_info *evd_meta_measure_info(enum evd_meta_measure measure);
+
+/** From the analysis scale to the one that people read, and back. The first always gives a finite number. */
+double evd_meta_to_natural(enum evd_meta_measure measure, double effect);
+double evd_meta_from_natural(enum evd_meta_measure measure, double value);
+
+struct evd_meta_arm {
+    double events, n, mean, sd, time;
+};
+
+/* One experiment. The caller has combined its arms and divided its counts by any design effect. */
+struct evd_meta_data {
+    enum evd_meta_kind kind;
+    struct evd_meta_arm intervention, comparator;
+    double r;
+    double estimate, se;    /* on the analysis scale */
+    bool is_reversed;       /* means and estimates only: the numbers are as reported, and the effect is negated */
+    bool has_combined_arms; /* only marks the row */
+    double design_effect;   /* only marks the row; 0 for none */
+};
+
+struct evd_meta_row {
+    struct evd_text label, subgroup;
+    evd_uuid study_id;
+    const enum evd_judgement *judgements; /* one for each bias column of the report, or NULL */
+    struct evd_meta_data data;
+    /* Set by evd_meta_rows_combine. `data` then has only the marks and the summed counts, for display. */
+    const struct evd_meta_data *experiments;
+    size_t experiment_count;
+};
+
+/** The row's experiments, of which there is at least one. Borrows. */
+size_t evd_meta_row_experiments(const struct evd_meta_row *row, const struct evd_meta_data **ret_experiments);
+
+/**
+ * One row for independent experiments of one paper, with the label, subgroup and judgements of the first.
+ *
+ * The experiments stay strata, so arms of different experiments are never compared. Two arms' counts are combined by
+ * Mantel-Haenszel, one arm's counts are added, and anything else is combined by inverse variance.
+ */
+struct evd_meta_row evd_meta_rows_combine(const struct evd_meta_row *rows, size_t count, struct evd_arena *arena);
+
+enum evd_meta_estimability {
+    EVD_META_ESTIMABLE,
+    EVD_META_NO_EVENTS,  /* RR, OR, IRR: in neither arm */
+    EVD_META_ALL_EVENTS, /* RR, OR: everyone in both arms had the event */
+    EVD_META_UNUSABLE    /* the wrong kind, impossible or absurdly large numbers, or no variance */
+};
+
+/** "no events in either arm", and so on. Empty for an estimable row. */
+const char *evd_meta_estimability_reason(enum evd_meta_estimability estimability);
+
+struct evd_meta_effect {
+    enum evd_meta_estimability estimability; /* unless estimable, the rest is zero */
+    double estimate, variance;
+    bool is_corrected; /* 0.5 was added to each cell, once for the whole row, because one was zero */
+};
+
+/** Accepts any numbers. One unusable experiment makes its row unusable. */
+struct evd_meta_effect evd_meta_row_effect(const struct evd_meta_row *row, enum evd_meta_measure measure);
+
+#endif
