@@ -132,7 +132,7 @@ static void write_more_columns(struct evd_sheet_writer *writer, const struct evd
     evd_sheet_number(writer, alone->effect);
     evd_sheet_number(writer, alone->spread);
     evd_sheet_number(writer, alone->variance);
-    const char *scale = evd_result_is_ratio(alone) ? "log" : "reported";
+    const char *scale = evd_result_is_ratio(alone) ? "log" : alone->is_percent ? "from_percent" : "reported";
     evd_sheet_text(writer, evd_text_from(alone->type == EVD_RESULT_ESTIMATE ? scale : ""));
     evd_sheet_text(writer, evd_text_from(methods[alone->method]));
     evd_sheet_text(writer, evd_text_from(methods[result_of(effect, TREATMENT)->method]));

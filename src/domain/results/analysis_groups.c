@@ -58,7 +58,12 @@ void evd_analysis_groups_add(struct evd_analysis_groups *groups, evd_uuid study,
 
 bool evd_analysis_group_may_be_split(const struct evd_analysis_groups *groups, size_t at) {
     assert(at < groups->count);
-    for (size_t i = 0; i < groups->count; i++)
-        if (groups->items[i]->type == groups->items[at]->type && !groups->items[at]->shares_study[i]) return true;
+    const struct evd_analysis_group *group = groups->items[at];
+    for (size_t i = 0; i < groups->count; i++) {
+        const struct evd_analysis_group *other = groups->items[i];
+        bool is_other_time =
+            evd_text_equal(other->outcome, group->outcome) && !evd_text_equal(other->time, group->time);
+        if ((other->type == group->type || is_other_time) && !group->shares_study[i]) return true;
+    }
     return false;
 }

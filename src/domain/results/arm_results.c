@@ -236,6 +236,7 @@ static void add_answer(struct search *search, const struct evd_dataset_answer *a
     if (evd_measure_is_in(measure, EVD_ARM_RESULTS | EVD_STUDY_RESULTS))
         model.result.value = evd_reported_value(search->elements, answer, search->arena);
     if (!is_series && model.result.value.size_bytes == 0) return;
+    model.result.answer = answer;
     model.result.type = type_of(measure, model.result.reported);
     if (model.result.subject.outcome.size_bytes == 0 && model.reason != EVD_OMITTED_NO_OUTCOME) {
         struct evd_buffer key;

@@ -1,6 +1,7 @@
 #include "domain/results/reported.h"
 
 #include "domain/forms/answer_bound.h"
+#include "domain/reconciliation/alignment.h"
 #include "evidenced/base/arena.h"
 
 #include <assert.h>
@@ -64,11 +65,17 @@ static void gather(struct gathering *gathering, const struct evd_element *elemen
         if (value.size_bytes == 0) continue;
         if (values[measure].size_bytes > 0) gathering->reported->repeated |= EVD_MEASURE_BIT(measure);
         values[measure] = value;
+        gathering->reported->answers[measure] = &element->answers[i];
     }
     const struct evd_dataset_option *listed = evd_element_listed_outcome(element);
     if (listed == NULL) return;
     if (values[EVD_MEASURE_SCALE].size_bytes == 0) values[EVD_MEASURE_SCALE] = listed->unit;
-    if (values[EVD_MEASURE_DIRECTION].size_bytes == 0) values[EVD_MEASURE_DIRECTION] = listed->direction;
+    gathering->reported->has_own_scale = !evd_text_equal(evd_name_folded(values[EVD_MEASURE_SCALE], gathering->arena),
+                                                         evd_name_folded(listed->unit, gathering->arena));
+    /* The list's direction is that of its unit. Another scale may run the other way. */
+    bool is_other_unit = gathering->reported->has_own_scale && listed->unit.size_bytes > 0;
+    if (values[EVD_MEASURE_DIRECTION].size_bytes == 0 && !is_other_unit)
+        values[EVD_MEASURE_DIRECTION] = listed->direction;
     gathering->settled |= EVD_MEASURES(SCALE) | EVD_MEASURES(DIRECTION);
 }
 

@@ -104,6 +104,31 @@ static void derive_sd(struct evd_result *result, const struct numbers *numbers, 
     result->spread = printed(se * sqrt(numbers->n), arena);
 }
 
+static bool is_estimate_of(const struct evd_result *result, const char *type) {
+    return evd_text_equal(evd_result_reported(result, EVD_MEASURE_ESTIMATE_TYPE), evd_text_from(type));
+}
+
+static bool mentions(struct evd_text text, const char *word) {
+    const struct evd_text wanted = evd_text_from(word);
+    for (size_t at = 0; at + wanted.size_bytes <= text.size_bytes; at++)
+        if (evd_text_equal_ignoring_case((struct evd_text){text.bytes + at, wanted.size_bytes}, wanted)) return true;
+    return false;
+}
+
+/* A listed outcome's "%" does not say how this paper's −0.08 is meant. "Per 1000" is neither reading. */
+static enum evd_omission_reason read_risk_unit(struct evd_result *result, const struct numbers *numbers) {
+    const struct evd_text unit = evd_result_reported(result, EVD_MEASURE_SCALE);
+    const double entered[] = {numbers->value, NUMBER(CI_LOWER), NUMBER(CI_UPPER), NUMBER(SE)};
+    double largest = 0;
+    for (size_t i = 0; i < sizeof entered / sizeof *entered; i++)
+        if (fabs(entered[i]) > largest) largest = fabs(entered[i]);
+    result->is_percent = mentions(unit, "%") || mentions(unit, "percent") || mentions(unit, "per cent");
+    if (result->is_percent && largest > 100) return EVD_OMITTED_OUT_OF_RANGE;
+    bool is_clear = result->is_percent ? largest > 1 || result->reported->answers[EVD_MEASURE_SCALE] != NULL
+                                       : largest <= 1 && !mentions(unit, "00") && !mentions(unit, "‰");
+    return is_clear ? EVD_NOT_OMITTED : EVD_OMITTED_UNCLEAR_PERCENT;
+}
+
 /* Section 6.3. For a ratio the interval comes first, because papers give its SE on either scale. */
 static void derive_effect(struct evd_result *result, const struct numbers *numbers, struct evd_arena *arena) {
     double se = NUMBER(SE);
@@ -115,6 +140,11 @@ static void derive_effect(struct evd_result *result, const struct numbers *numbe
             numbers->is_ratio ? log(NUMBER(CI_UPPER) / NUMBER(CI_LOWER)) : NUMBER(CI_UPPER) - NUMBER(CI_LOWER);
         se = width / (2 * evd_normal_critical_value(numbers->level));
         result->method = EVD_SPREAD_FROM_NORMAL_INTERVAL;
+        result->spread = printed(se, arena);
+    }
+    if (result->is_percent) {
+        se /= 100;
+        result->effect = printed(numbers->value / 100, arena);
         result->spread = printed(se, arena);
     }
     result->variance = printed(se * se, arena);
@@ -192,9 +222,22 @@ bool evd_result_is_ratio(const struct evd_result *result) {
            evd_text_equal(type, EVD_TEXT("HR")) || evd_text_equal(type, EVD_TEXT("IRR"));
 }
 
+bool evd_result_direction_is_known(const struct evd_result *result) {
+    const struct evd_reported *reported = result->reported;
+    return reported->values[EVD_MEASURE_DIRECTION].size_bytes > 0 &&
+           (reported->answers[EVD_MEASURE_DIRECTION] != NULL || !reported->has_own_scale);
+}
+
+enum evd_result_type evd_result_pooled_type(const struct evd_result *result) {
+    if (is_estimate_of(result, "MD") || is_estimate_of(result, "SMD")) return EVD_RESULT_CONTINUOUS;
+    if (is_estimate_of(result, "RR") || is_estimate_of(result, "OR") || is_estimate_of(result, "RD"))
+        return EVD_RESULT_DICHOTOMOUS;
+    return is_estimate_of(result, "IRR") ? EVD_RESULT_RATE : result->type;
+}
+
 struct evd_text evd_result_effect_unit(const struct evd_result *result) {
-    bool has_unit = result->type == EVD_RESULT_CONTINUOUS || result->type == EVD_RESULT_INCIDENCE ||
-                    evd_text_equal(evd_result_reported(result, EVD_MEASURE_ESTIMATE_TYPE), EVD_TEXT("MD"));
+    bool has_unit =
+        result->type == EVD_RESULT_CONTINUOUS || result->type == EVD_RESULT_INCIDENCE || is_estimate_of(result, "MD");
     return has_unit ? evd_result_reported(result, EVD_MEASURE_SCALE) : EVD_TEXT("");
 }
 
@@ -237,6 +280,7 @@ enum evd_omission_reason evd_result_derive(struct evd_result *result, struct evd
     const struct numbers numbers = numbers_of(result, arena);
     enum evd_omission_reason reason = check(result, &numbers);
     if ((result->reported->not_reported & missing_measures(reason)) != 0) return EVD_OMITTED_NOT_REPORTED;
+    if (reason == EVD_NOT_OMITTED && is_estimate_of(result, "RD")) reason = read_risk_unit(result, &numbers);
     if (reason != EVD_NOT_OMITTED) return reason;
     if (result->type == EVD_RESULT_CONTINUOUS) derive_sd(result, &numbers, arena);
     if (result->type == EVD_RESULT_ESTIMATE) derive_effect(result, &numbers, arena);

@@ -35,7 +35,7 @@ struct evd_analysis_groups {
 void evd_analysis_groups_add(struct evd_analysis_groups *groups, evd_uuid study, enum evd_result_type type,
                              struct evd_result_subject subject, struct evd_text unit, struct evd_arena *arena);
 
-/** Is there a group of the same type that has none of this one's studies? */
+/** Is there a group of the same type, or of this outcome at another time, that has none of this one's studies? */
 bool evd_analysis_group_may_be_split(const struct evd_analysis_groups *groups, size_t at);
 
 #endif

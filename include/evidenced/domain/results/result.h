@@ -23,10 +23,15 @@ enum evd_result_type {
     EVD_RESULT_DIAGNOSTIC
 };
 
+struct evd_dataset_answer;
+
 /* The answers that apply to the results of one element. */
 struct evd_reported {
     struct evd_text values[EVD_END_OF_measure]; /* numbers as entered, option ids or names; empty: none */
     uint64_t repeated, not_reported;            /* sets of measures */
+    /* Where each value was entered. NULL for a unit or direction that comes from the review's list of outcomes. */
+    const struct evd_dataset_answer *answers[EVD_END_OF_measure];
+    bool has_own_scale; /* another than its listed outcome has */
 };
 
 /* Where an arm's SD or an estimate's SE comes from. */
@@ -42,14 +47,16 @@ struct evd_result {
     struct evd_result_subject subject;
     enum evd_result_type type;
     const struct evd_reported *reported;
-    struct evd_text value;          /* the events, mean, median, estimate, cases or correlation */
-    struct evd_text point_error;    /* of a point of a series, */
-    enum evd_measure point_measure; /* which is an SD or an SE; none for other results */
-    size_t comparisons;             /* that use it as their control; of an estimate, that have the same control */
+    const struct evd_dataset_answer *answer; /* that holds `value` */
+    struct evd_text value;                   /* the events, mean, median, estimate, cases or correlation */
+    struct evd_text point_error;             /* of a point of a series, */
+    enum evd_measure point_measure;          /* which is an SD or an SE; none for other results */
+    size_t comparisons; /* that use it as their control; of an estimate, that have the same control */
     /* Set by evd_result_derive. What is computed has 12 digits. */
     struct evd_text spread;           /* an arm's SD, or the SE of `effect` */
     struct evd_text effect, variance; /* of an estimate; on the log scale for a ratio */
     enum evd_spread_method method;
+    bool is_percent; /* a risk difference that was reported so; the derived members are proportions */
 };
 
 static inline bool evd_result_needs_control(const struct evd_result *result) {
@@ -64,6 +71,12 @@ struct evd_text evd_result_reported(const struct evd_result *result, enum evd_me
 
 /** Is it an estimate of a ratio? */
 bool evd_result_is_ratio(const struct evd_result *result);
+
+/** False if none is stated, or only the listed outcome's while the study uses another scale. */
+bool evd_result_direction_is_known(const struct evd_result *result);
+
+/** Its type; for an estimate that arms' numbers could give, the type of those numbers. */
+enum evd_result_type evd_result_pooled_type(const struct evd_result *result);
 
 /** The unit of a mean difference or of a single group's rate. Empty for other results, whose effect sizes have none. */
 struct evd_text evd_result_effect_unit(const struct evd_result *result);
