@@ -108,6 +108,7 @@ static const struct {
     {141, "ownProject"},
     {142, "service"},
     {143, "instance"},
+    {144, "changeMarker"},
     {157, "lockHomes"},
     {167, "intent"},
     {168, "person"},
