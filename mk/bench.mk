@@ -10,15 +10,54 @@ BENCH_ROUNDS  ?= 7
 BENCH_ONLY    ?=
 STORE         ?= embedded
 
-.PHONY: bench
+.PHONY: bench bench-commands
 
 bench-on-mongodb = MONGODB_SNAPSHOT_SECONDS=$${MONGODB_SNAPSHOT_SECONDS:-300} $(ON_MONGODB)
 
+# Those of the given rows that BENCH_ONLY selects. It is a list of prefixes with commas; empty selects all.
+comma := ,
+bench-selects = $(filter $(or $(addsuffix %,$(subst $(comma), ,$(BENCH_ONLY))),%),$(1))
+
+BENCH_SUITES = bench-commands \
+    $(if $(call bench-selects,checks-scale-memory paper-scale-memory dump-scale-memory),bench-reports) \
+    $(if $(call bench-selects,report-again $(addprefix trips-,save-first vote next checks paper)),bench-trips) \
+    $(if $(call bench-selects,searchable-shared query verify),bench-search) \
+    $(if $(call bench-selects,peer-save-many peer-save-one peer-save-mongodb release-complete),bench-peers)
+
 ## make bench           throughput, latency and memory; BENCH_ONLY=save-many BENCH_SECONDS=1 BENCH_ROUNDS=7 STORE=mongodb
-bench: $(BENCH) $(PROGRAMS) $(if $(filter mongodb,$(STORE)),mongodb-tool)
+bench:
+	@for suite in $(BENCH_SUITES); do \
+	    if [ $$suite = bench-peers ] && ! { command -v pgbench && command -v wrk; } >/dev/null; \
+	    then echo 'skipped: the peers need PostgreSQL and wrk. Run: sh deploy/bootstrap bench'; \
+	    else $(MAKE) --no-print-directory $$suite || exit; fi; done
+
+bench-commands: $(BENCH) $(PROGRAMS) $(if $(filter mongodb,$(STORE)),mongodb-tool)
 	@mkdir -p $(BUILD)/bench
 	@$(bench-on-$(STORE)) $(BENCH) measure --daemon $(O)/evidenced --directory $(BUILD)/bench --out $(BUILD)/bench/results.json \
 	    --seconds $(BENCH_SECONDS) --rounds $(BENCH_ROUNDS) --only '$(BENCH_ONLY)'
+
+# Reports and round trips. REVIEW_SCALE is the generated review's size, in usual reviews.
+
+REVIEW_SCALE ?= 1
+REPORTS_BENCH = $(BUILD)/bench/reports
+
+.PHONY: reports-bench-programs bench-reports bench-trips review-dump
+
+reports-bench-programs: $(PROGRAMS) $(NPM_PACKAGES)
+	@$(ESBUILD) --platform=node --packages=external --outdir=$(REPORTS_BENCH) tests/load/reports/bench.ts tests/load/reports/generate.ts
+
+bench-trips: mongodb-tool
+bench-trips: REPORTS_STORE = mongodb
+
+# bench-reports: CPU time and memory of the checks, the paper and a dump, at one and ten times a usual review
+# bench-trips: MongoDB round trips, and a repeated report with two daemons
+bench-reports bench-trips: reports-bench-programs
+	@EVIDENCED_BIN=$(abspath $(O)) $(bench-on-$(REPORTS_STORE)) \
+	    $(NODE) $(REPORTS_BENCH)/bench.js $(BUILD)/bench $(REVIEW_SCALE) '$(BENCH_ONLY)'
+
+# review-dump: write a generated review to build/bench/review.evdump, for profiling; REVIEW_SCALE=1
+review-dump: reports-bench-programs
+	@EVIDENCED_BIN=$(abspath $(O)) $(NODE) $(REPORTS_BENCH)/generate.js $(BUILD)/bench/review.evdump $(REVIEW_SCALE)
 
 # A soak of a million takes some ten minutes.
 SOAK_COMMANDS    ?= 1000000
@@ -87,7 +126,7 @@ bench-peers: BENCH_SECONDS = 5
 bench-peers: BENCH_ROUNDS = 3
 
 # bench-peers: compare with PostgreSQL, Node and the previous release; BENCH_ONLY=peer-save-one BENCH_SECONDS=5 BENCH_ROUNDS=3
-bench-peers: peers-types $(BENCH) $(PROGRAMS) mongodb-tool $(PEERS_RELEASE)
+bench-peers: peers-types $(BENCH) $(PROGRAMS) mongodb-tool $(if $(call bench-selects,release-complete),$(PEERS_RELEASE))
 	@[ $(PROFILE) = release ] || { echo 'make bench-peers needs PROFILE=release' >&2; exit 1; }
 	@mkdir -p $(BUILD)/bench
 	@cd tests/load/peers && $(NODE) $(abspath $(PEERS)/bench.js $(BUILD)/bench $(O) $(PEERS_RELEASE)) \
