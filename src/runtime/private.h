@@ -65,6 +65,7 @@ enum { EVD_READ_DEFINITIONS = 4 };
 
 /* What an attempt has read; in the attempt arena. */
 struct evd_reads {
+    const struct evd_reads *inherited; /* see evd_reader_scope_inherit */
     struct evd_txn *txn;
     jmp_buf *escape;
     struct evd_read_entry *entries;

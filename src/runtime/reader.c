@@ -114,6 +114,12 @@ static void want_key(struct evd_call *call, struct evd_key key, void *slot) {
     struct evd_reads *reads = call->reads;
     set_slot(slot, NULL);
     if (evd_uuid_is_nil(key.id)) return;
+    for (const struct evd_reads *outer = reads->inherited; outer != NULL; outer = outer->inherited) {
+        const struct evd_read_entry *known = evd_reads_find(outer, key);
+        if (known == NULL || (known->record == NULL && known->image.size_bytes > 0)) continue;
+        set_slot(slot, known->record);
+        return;
+    }
     size_t entry = add_entry(call, key);
     if (entry < reads->fetched) {
         set_slot(slot, record_of(call, entry));
@@ -227,6 +233,12 @@ struct evd_reader_scope evd_reader_scope_begin(struct evd_call *call) {
     struct evd_reader_scope scope = {call->reads, evd_arena_mark(evd_call_arena(call))};
     evd_reads_begin(call, scope.outer->txn, scope.outer->escape);
     call->reads->admitted = true;
+    return scope;
+}
+
+struct evd_reader_scope evd_reader_scope_inherit(struct evd_call *call) {
+    struct evd_reader_scope scope = evd_reader_scope_begin(call);
+    call->reads->inherited = scope.outer;
     return scope;
 }
 

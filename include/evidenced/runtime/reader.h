@@ -65,6 +65,9 @@ struct evd_reader_scope {
 struct evd_reader_scope evd_reader_scope_begin(struct evd_call *call);
 void evd_reader_scope_end(struct evd_call *call, const struct evd_reader_scope *scope);
 
+/** Begin a scope in which EVD_WANT finds the records of the enclosing one without a store call. They are read-only. */
+struct evd_reader_scope evd_reader_scope_inherit(struct evd_call *call);
+
 /**
  * Call before reading an amount that grows with the project, and after checking that the caller may. The first call
  * does not return: the attempt starts again as a long read, when the project has a turn in the workers' share for
