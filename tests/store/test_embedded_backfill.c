@@ -197,8 +197,56 @@ START_TEST(the_audit_lists_records_once_and_flushes_nothing) {
 }
 END_TEST
 
-EVD_TEST_MAIN("store: index backfill", a_new_index_covers_old_records_of_every_project_and_is_built_once,
-              a_removed_index_leaves_no_keys, an_index_is_rebuilt_after_a_downgrade_or_a_change_of_definition,
+enum { WALKED = 10000 };
+
+/* Counts a project's things in pages. txn: NULL for a new snapshot for each page. */
+static size_t walk(struct evd_txn *txn, unsigned project) {
+    static const struct evd_index by_id = {.on = THINGS};
+    static const struct evd_value no_values;
+    struct evd_range range = {.index = &by_id, .project = key_in(THINGS, project, 0).project, .limit = GROUP};
+    struct evd_key keys[GROUP];
+    struct evd_image images[GROUP];
+    for (size_t total = 0, count = 0;; total += count) {
+        struct evd_txn *own = txn == NULL ? begin() : NULL;
+        ck_assert_int_eq(evd_txn_scan(txn == NULL ? own : txn, &range, keys, images, &count).status, EVD_STORE_OK);
+        evd_txn_close(own);
+        if (count == 0) return total;
+        range.after = &no_values;
+        range.after_id = keys[count - 1].id;
+    }
+}
+
+START_TEST(a_walk_in_one_snapshot_sorts_the_memtable_once) {
+    prepare();
+    open_with(indexes, 1);
+    insert(THINGS, 1, WALKED);
+    insert(THINGS, 2, GROUP);
+    struct evd_txn *txn = begin();
+    ck_assert_uint_eq(walk(txn, 1), WALKED);
+    ck_assert_uint_eq(((struct evd_embedded *)store)->sorted_records, WALKED + GROUP);
+    ck_assert_uint_eq(records_in_memtable(), WALKED + GROUP);
+    insert(THINGS, 3, GROUP);
+    ck_assert_uint_eq(walk(txn, 2), GROUP);
+    ck_assert_uint_eq(walk(txn, 3), 0);
+    evd_txn_close(txn);
+    suite_close();
+}
+END_TEST
+
+START_TEST(a_walk_across_snapshots_flushes_instead_of_sorting_for_each_page) {
+    prepare();
+    open_with(indexes, 1);
+    insert(THINGS, 1, WALKED);
+    ck_assert_uint_eq(walk(NULL, 1), WALKED);
+    ck_assert_uint_eq(records_in_memtable(), 0);
+    suite_close();
+}
+END_TEST
+
+EVD_TEST_MAIN("store: index backfill", a_walk_in_one_snapshot_sorts_the_memtable_once,
+              a_walk_across_snapshots_flushes_instead_of_sorting_for_each_page,
+              a_new_index_covers_old_records_of_every_project_and_is_built_once, a_removed_index_leaves_no_keys,
+              an_index_is_rebuilt_after_a_downgrade_or_a_change_of_definition,
               a_killed_build_resumes_at_its_last_checkpoint,
               the_audit_reports_each_missing_and_stale_entry_of_a_project_once,
               the_audit_lists_records_once_and_flushes_nothing)

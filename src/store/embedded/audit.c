@@ -103,11 +103,6 @@ static void note_mismatch(const struct page *page, evd_uuid id, bool missing) {
         (struct evd_index_mismatch){.index = page->index, .id = id, .missing = missing};
 }
 
-static rocksdb_iterator_t *iterator_new(const struct page *page, enum evd_family family) {
-    const struct evd_database *database = &page->session->store->database;
-    return rocksdb_create_iterator_cf(database->base, page->session->read_options, database->families[family]);
-}
-
 static bool is_indexed(const struct page *page, evd_collection in) {
     const struct evd_catalogue *catalogue = page->catalogue;
     for (size_t i = 0; i < catalogue->index_count; i++)
@@ -142,7 +137,7 @@ static void list_records(struct page *page) {
     struct evd_key start = {.project = page->project};
     if (audit->cursor_bytes > 0) (void)evd_record_key_decode(audit->cursor, audit->cursor_bytes, &start);
     audit->key_count = audit->next_key = audit->cursor_bytes = 0;
-    rocksdb_iterator_t *at = iterator_new(page, EVD_FAMILY_RECORDS);
+    rocksdb_iterator_t *at = evd_records_iterator(page->session, page->session->read_options);
     for (size_t in = start.in; in <= UINT8_MAX && audit->cursor_bytes == 0 && page->error == NULL; in++) {
         start.in = (evd_collection)in;
         if (is_indexed(page, start.in)) list_collection(page, at, start);
@@ -210,7 +205,9 @@ static void check_index(struct page *page, rocksdb_iterator_t *at) {
 
 static void check_indexes(struct page *page) {
     struct evd_index_audit *audit = page->audit;
-    rocksdb_iterator_t *at = iterator_new(page, EVD_FAMILY_INDEX);
+    const struct evd_database *database = &page->session->store->database;
+    rocksdb_iterator_t *at =
+        rocksdb_create_iterator_cf(database->base, page->session->read_options, database->families[EVD_FAMILY_INDEX]);
     while (audit->pass <= page->catalogue->index_count && may_continue(page)) {
         page->index = &page->catalogue->indexes[audit->pass - 1];
         if (is_in_round(audit, page->index)) check_index(page, at);

@@ -24,7 +24,6 @@ enum {
     WRITE_BUFFERS = 3,
     BLOOM_BITS = 10,
     BUFFER_BYTES_PER_BUCKET = 512,
-    CHEAP_TO_SORT_RECORDS = 10000,
     BURST_BYTES = 256 << 10,
     FORMAT_TEXT_BYTES = 24,
     MOST_FAMILIES = 16,
@@ -132,21 +131,6 @@ enum evd_store_status evd_database_get(const struct evd_database *database, cons
     if (value == NULL || evd_document_image((const uint8_t *)value, size_bytes, ret_image)) return EVD_STORE_OK;
     free(value);
     return EVD_STORE_CORRUPT;
-}
-
-rocksdb_iterator_t *evd_records_iterator(const struct evd_session *session) {
-    const struct evd_database *database = &session->store->database;
-    rocksdb_column_family_handle_t *records = database->families[EVD_FAMILY_RECORDS];
-    uint64_t unsorted = 0;
-    (void)rocksdb_property_int_cf(database->base, records, "rocksdb.num-entries-active-mem-table", &unsorted);
-    if (unsorted > CHEAP_TO_SORT_RECORDS && evd_space_admits(&session->store->space, 0)) {
-        char *error = NULL;
-        rocksdb_flushoptions_t *options = rocksdb_flushoptions_create();
-        rocksdb_flush_cf(database->base, options, records, &error);
-        rocksdb_flushoptions_destroy(options);
-        rocksdb_free(error); /* the iterator is valid anyway; the next commit reports a failing disk */
-    }
-    return rocksdb_create_iterator_cf(database->base, session->read_options, records);
 }
 
 /* Takes RocksDB's sentence. */

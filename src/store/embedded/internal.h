@@ -260,6 +260,7 @@ struct evd_embedded {
     struct evd_reaper *reaper;   /* of the logs and tables that RocksDB deletes */
     pthread_t recovery;
     atomic_ullong commits, conflicts, unknown, recoveries, skipped_tombstones;
+    atomic_ullong sorted_records;              /* by iterators, since they last caused a flush */
     _Atomic int64_t next_flush_ms;             /* the earliest time of the next removal of tombstones */
     char complaint[EVD_STORE_COMPLAINT_BYTES]; /* why it cannot be opened again; of the gate's mutex */
 };
@@ -284,8 +285,7 @@ struct evd_tombstones {
 };
 struct evd_tombstones evd_tombstones_skipped(void);
 
-/** After a scan of the index entries with this prefix (NULL: of records). May start their removal. Call inside the
- * gate. */
+/** After a scan of the index entries with this prefix. May start their removal. Call inside the gate. */
 void evd_tombstones_account(struct evd_embedded *store, struct evd_tombstones before, const uint8_t *prefix,
                             size_t prefix_bytes);
 
@@ -308,6 +308,11 @@ struct evd_session {
     const rocksdb_snapshot_t *snapshot;
     rocksdb_readoptions_t *read_options;
     rocksdb_pinnableslice_t *pinned[EVD_SESSION_BATCH];
+    struct evd_project_iterator {
+        rocksdb_iterator_t *at; /* NULL: none yet. It points into `options`, and they point to `end` */
+        rocksdb_readoptions_t *options;
+        uint8_t end[EVD_RECORD_KEY_BYTES + 1];
+    } records;
 };
 
 struct evd_embedded_txn {
@@ -331,8 +336,12 @@ void evd_session_unpin(struct evd_session *session);
 /** The stored values of at most EVD_SESSION_BATCH keys into session->pinned, NULL where there is none. */
 struct evd_store_result evd_session_pin(struct evd_session *session, const struct evd_key *keys, size_t count);
 
-/** Each such iterator sorts the whole memtable, so reuse it. A large memtable is flushed first. */
-rocksdb_iterator_t *evd_records_iterator(const struct evd_session *session);
+/** A new iterator over records. Each one sorts the whole memtable, so reuse it. */
+rocksdb_iterator_t *evd_records_iterator(const struct evd_session *session, const rocksdb_readoptions_t *options);
+
+/** The snapshot's iterator over records, which ends with this project. Borrowed until the next call or the drop. */
+rocksdb_iterator_t *evd_project_iterator_get(struct evd_session *session, evd_uuid project);
+void evd_project_iterator_drop(struct evd_session *session);
 
 /** Takes the error message of a RocksDB read. NULL gives OK. */
 struct evd_store_result evd_read_error_result(char *message);

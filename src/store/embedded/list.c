@@ -22,7 +22,7 @@ struct evd_store_result evd_embedded_list(struct evd_store *store, struct evd_ke
     if (!evd_session_begin(&session, (struct evd_embedded *)store, EVD_READ_SNAPSHOT, INT64_MIN))
         return evd_store_status_result(EVD_STORE_UNAVAILABLE);
     evd_record_key_encode(&after, start);
-    rocksdb_iterator_t *records = evd_records_iterator(&session);
+    rocksdb_iterator_t *records = evd_records_iterator(&session, session.read_options);
     rocksdb_iter_seek(records, (const char *)start, sizeof start);
     batch->count = 0;
     for (size_t bytes = 0, i = 0; rocksdb_iter_valid(records); rocksdb_iter_next(records), i++) {

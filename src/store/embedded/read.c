@@ -135,30 +135,45 @@ static struct evd_store_result all_there(const struct evd_key *keys, const struc
     return evd_store_status_result(EVD_STORE_OK);
 }
 
-/* The keys a scan finds, at most range->limit. No arena is used while the iterator lives: it cannot be jumped past. */
-static struct evd_store_result keys_find(struct evd_session *session, const struct evd_range *range,
-                                         struct evd_key *ret_keys, size_t *ret_found) {
-    struct bounds bounds;
+/* The keys a scan finds, at most range->limit. */
+static struct evd_store_result keys_find(rocksdb_iterator_t *iterator, const struct bounds *bounds,
+                                         const struct evd_range *range, struct evd_key *ret_keys, size_t *ret_found) {
     size_t found = 0;
+    seek(iterator, bounds, range);
+    while (found < range->limit && next_key(iterator, bounds, range, &ret_keys[found]))
+        found++;
+    *ret_found = found;
+    return iterator_result(iterator);
+}
+
+static struct evd_store_result record_keys_find(struct evd_session *session, const struct evd_range *range,
+                                                struct evd_key *ret_keys, size_t *ret_found) {
+    struct bounds bounds;
+    bounds_init(&bounds, range);
+    rocksdb_iterator_t *iterator = evd_project_iterator_get(session, range->project);
+    struct evd_store_result result = keys_find(iterator, &bounds, range, ret_keys, ret_found);
+    if (result.status != EVD_STORE_OK) evd_project_iterator_drop(session); /* a long read tries again */
+    return result;
+}
+
+/* No arena is used while the iterator lives: it cannot be jumped past. */
+static struct evd_store_result index_keys_find(struct evd_session *session, const struct evd_range *range,
+                                               struct evd_key *ret_keys, size_t *ret_found) {
+    struct bounds bounds;
     rocksdb_readoptions_t *options = session->read_options;
     const struct evd_database *database = &session->store->database;
-    bool is_indexed = range->index->path_count > 0;
-    rocksdb_column_family_handle_t *family = database->families[is_indexed ? EVD_FAMILY_INDEX : EVD_FAMILY_RECORDS];
     bounds_init(&bounds, range);
     rocksdb_readoptions_set_iterate_lower_bound(options, (const char *)bounds.prefix, bounds.prefix_bytes);
     rocksdb_readoptions_set_iterate_upper_bound(options, (const char *)bounds.end, bounds.prefix_bytes);
-    rocksdb_iterator_t *iterator = rocksdb_create_iterator_cf(database->base, options, family);
+    rocksdb_iterator_t *iterator =
+        rocksdb_create_iterator_cf(database->base, options, database->families[EVD_FAMILY_INDEX]);
     struct evd_tombstones skipped_before = evd_tombstones_skipped();
-    seek(iterator, &bounds, range);
-    while (found < range->limit && next_key(iterator, &bounds, range, &ret_keys[found]))
-        found++;
-    struct evd_store_result result = iterator_result(iterator);
+    struct evd_store_result result = keys_find(iterator, &bounds, range, ret_keys, ret_found);
     /* The iterator points into the options, the options into this frame: both end here, in this order. */
     rocksdb_iter_destroy(iterator);
     rocksdb_readoptions_set_iterate_lower_bound(options, NULL, 0);
     rocksdb_readoptions_set_iterate_upper_bound(options, NULL, 0);
-    evd_tombstones_account(session->store, skipped_before, is_indexed ? bounds.prefix : NULL, bounds.prefix_bytes);
-    *ret_found = found;
+    evd_tombstones_account(session->store, skipped_before, bounds.prefix, bounds.prefix_bytes);
     return result;
 }
 
@@ -168,7 +183,9 @@ struct evd_store_result evd_embedded_scan(struct evd_txn *base, const struct evd
     size_t found = 0;
     if (!may_read(txn)) return evd_store_status_result(EVD_STORE_UNAVAILABLE);
     evd_session_refresh(&txn->session);
-    struct evd_store_result result = keys_find(&txn->session, range, ret_keys, &found);
+    struct evd_store_result result = range->index->path_count > 0
+                                         ? index_keys_find(&txn->session, range, ret_keys, &found)
+                                         : record_keys_find(&txn->session, range, ret_keys, &found);
     if (result.status == EVD_STORE_OK) result = images_read(txn, ret_keys, found, ret_images);
     if (result.status == EVD_STORE_OK) result = all_there(ret_keys, ret_images, found);
     if (result.status == EVD_STORE_OK) *ret_count = found;

@@ -24,6 +24,7 @@ void evd_session_unpin(struct evd_session *session) {
 
 static void snapshot_drop(struct evd_session *session) {
     if (session->snapshot == NULL) return;
+    evd_project_iterator_drop(session);
     rocksdb_readoptions_set_snapshot(session->read_options, NULL);
     rocksdb_release_snapshot(session->store->database.base, session->snapshot);
     session->snapshot = NULL;

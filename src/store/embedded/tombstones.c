@@ -34,7 +34,7 @@ void evd_tombstones_account(struct evd_embedded *store, struct evd_tombstones be
     struct evd_tombstones after = evd_tombstones_skipped();
     uint64_t skipped = after.count - before.count;
     rocksdb_set_perf_level(rocksdb_disable);
-    if (skipped < HARMLESS_PER_SCAN || prefix == NULL) return;
+    if (skipped < HARMLESS_PER_SCAN) return;
     if (atomic_fetch_add(&store->skipped_tombstones, skipped) + skipped < REMOVE_AFTER) return;
     int64_t now_ms = evd_clock_monotonic_ms(store->clock), due_ms = store->next_flush_ms;
     if (now_ms < due_ms ||
