@@ -3196,6 +3196,97 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+  /v1/me/receipt:
+    get:
+      operationId: findReceipt
+      tags:
+        - People
+      summary: Find out whether a command took effect
+      description: |-
+        Looks for the receipt of one of your own commands, without running it. To read the receipt, send the command again with the
+        same key. A request that is still on its way can take effect after `found` was false.
+
+        Any role in the project may do this.
+      parameters:
+        - name: key
+          in: query
+          description: The command's `Idempotency-Key`. Without it, nothing is found.
+          schema:
+            type: string
+            format: uuid
+        - name: project
+          in: query
+          description: The command's project. Leave it out for the command that creates a project.
+          schema:
+            type: string
+            format: uuid
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ReceiptStatus"
+              example:
+                found: true
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: FindReceipt
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
   /v1/server:
     get:
       operationId: getServer
@@ -39330,6 +39421,7 @@ components:
         - `notClearable`: Only formId, profileId, requiresInclude and maxUnfinishedStudies can be cleared, and not while they are also set.
         - `stageNotCompleted`: The stage is not completed.
         - `oneChange`: A change request holds exactly one command, for the stage in its path.
+        - `invalidAnalysis`: The settings of the analysis do not fit together.
         - `notAUuid`: This cell must hold an id (a UUID).
         - `notADecision`: A decision is include, exclude or <clear>.
         - `stageNotFound`: This project has no such stage.
@@ -39512,6 +39604,7 @@ components:
         - notClearable
         - stageNotCompleted
         - oneChange
+        - invalidAnalysis
         - notAUuid
         - notADecision
         - stageNotFound
@@ -46561,6 +46654,15 @@ components:
           format: int64
           minimum: 0
           description: Inclusions among them.
+    ReceiptStatus:
+      type: object
+      description: Whether a command has a receipt.
+      required:
+        - found
+      properties:
+        found:
+          type: boolean
+          description: You sent a command with this key, and it took effect.
     ReconcileRequest:
       type: object
       description: A resolution with the bases that the reconciler saw.

@@ -44,7 +44,7 @@ test('a challenge comes with it, and says what is wrong with the token', async (
 test('to whom is no member a project is not there, and neither is one that does not exist', async () => {
   const stranger = new Caller(daemon);
   for (const { method, path, operation } of commands) {
-    if (['createProject', 'listProjects', 'getMe', 'setName', 'getMailPreference', 'setMailPreference'].includes(operation.operationId)) continue; // of no project
+    if (['createProject', 'listProjects', 'getMe', 'setName', 'findReceipt', 'getMailPreference', 'setMailPreference'].includes(operation.operationId)) continue; // of no project
     const theirs = await stranger.refused('NotFound', method.toUpperCase(), review.filled(path, ids), exampleOf(operation));
     const none = await stranger.refused('NotFound', method.toUpperCase(), review.filled(path, { ...ids, project: newKey() }), exampleOf(operation));
     assert.equal(theirs.detail, none.detail);
@@ -86,7 +86,7 @@ const rights: [Role[], string[]][] = [
   [['admin'], ['createBulkUpdate', 'listBulkUpdateRows', 'undoBulkUpdate', 'releaseBulkUpdate']],
   [['admin'], ['loadExternalData', 'adoptStage', 'listOwnership', 'listExternalWrites']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['listExternalIds']],
-  [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getProgress', 'listInbox', 'markRead', 'getMailPreference', 'setMailPreference', 'streamEvents', 'createStreamTicket']],
+  [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getProgress', 'listInbox', 'markRead', 'findReceipt', 'getMailPreference', 'setMailPreference', 'streamEvents', 'createStreamTicket']],
   [['admin'], ['getRanking', 'closeScreening', 'reopenScreening']],
   [['admin'], ['rebuildProgress', 'setStatisticsMode', 'getReadiness', 'listImpact']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], [

@@ -217,6 +217,7 @@ struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const str
     step(&run, &evd_command_mark_read, 2, 3, json_of("{'ids':['%s']}", text_of(&(struct reply){.body = notice}, "id")));
     step(&run, &evd_command_set_mail_preference, 2, 1, json_of("{'enabled':false}"));
     step(&run, &evd_command_get_mail_preference, 2, 1, NULL);
+    step(&run, &evd_command_find_receipt, 2, 1, NULL);
     step(&run, &evd_command_set_name, 2, 2, json_of("{'name':'Ada'}"));
     run.ids.investigator = imports_id(step(&run, &evd_command_get_me, 2, 1, NULL), "id");
     step(&run, &evd_command_erase_person, 2, 4, NULL);

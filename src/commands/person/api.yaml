@@ -8,6 +8,16 @@ parameters:
   invitation: The invitation's id.
 
 operations:
+  FindReceipt:
+    tag: People
+    summary: Find out whether a command took effect
+    description: |
+      Looks for the receipt of one of your own commands, without running it. To read the receipt, send the command again with the
+      same key. A request that is still on its way can take effect after `found` was false.
+    query:
+      key: The command's `Idempotency-Key`. Without it, nothing is found.
+      project: The command's project. Leave it out for the command that creates a project.
+    response: {found: true}
   GetMe:
     tag: People
     summary: Read your identity
@@ -145,6 +155,10 @@ enums:
   invitation_state: An unused invitation also counts as `revoked` while its creator is not an administrator, and after a restore.
 
 types:
+  receipt_status:
+    description: Whether a command has a receipt.
+    members:
+      found: You sent a command with this key, and it took effect.
   set_name_request:
     description: The caller's name.
   me_view:
