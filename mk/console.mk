@@ -6,6 +6,8 @@ CONSOLE_SRCS  = $(wildcard web/public/* web/src/*/*.* web/src/*/*/*.* web/src/*/
 CONSOLE_TESTS = $(wildcard tests/console/*.test.ts)
 MAIN_STORY    = tests/console/review.test.ts
 ESBUILD       = node_modules/.bin/esbuild --bundle --format=esm --log-level=warning --alias:@evidenced/client=./api/client/src/index.ts
+# As named in docs/guide/README.md.
+BROWSERS      = chrome125,edge125,firefox128,safari18
 PDFJS         = node_modules/pdfjs-dist
 PDFJS_LICENSES = $(addprefix pdfjs-dist/,cmaps/LICENSE standard_fonts/LICENSE_FOXIT wasm/LICENSE_*JBIG2 wasm/LICENSE_*OPENJPEG)
 
@@ -21,8 +23,8 @@ console-if-possible: $(if $(CONSOLE_PREBUILT),,$(if $(shell command -v $(NPM)),c
 
 $(CONSOLE)/index.html: $(CONSOLE_SRCS) web/tsconfig.json $(NPM_PACKAGES)
 	@echo '  ESBUILD web'
-	@$(ESBUILD) --minify --target=es2022 --outdir=$(@D) console=web/src/app/main.tsx console=web/src/app/style.css
-	@$(ESBUILD) --minify --target=es2022 --outdir=$(@D) --loader:.bcmap=binary --loader:.pfb=binary \
+	@$(ESBUILD) --minify --target=$(BROWSERS) --outdir=$(@D) console=web/src/app/main.tsx console=web/src/app/style.css
+	@$(ESBUILD) --minify --target=$(BROWSERS) --outdir=$(@D) --loader:.bcmap=binary --loader:.pfb=binary \
 	    web/src/components/viewer/pdf.ts web/src/components/viewer/pdf-data.ts
 	@cp $(PDFJS)/legacy/build/pdf.worker.min.mjs $(@D)/pdf-worker.js
 	@cp $(PDFJS)/wasm/*_nowasm_fallback.js $(@D)

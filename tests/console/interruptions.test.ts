@@ -23,7 +23,7 @@ async function open(t: TestContext, review: Review, route: string) {
 
 /** The client stores a command until it is answered. waitForFunction needs eval, which the page's policy forbids. */
 const voteAnswered = (page: Page) => page.evaluate(async () => {
-  while (Object.keys(localStorage).some(name => name.includes(' vote:'))) await new Promise(requestAnimationFrame);
+  while (Object.keys(localStorage).some(name => name.includes(' outbox '))) await new Promise(requestAnimationFrame);
 });
 
 test('a late response to a vote does not replace the study that the reviewer has opened since', { skip }, async t => {

@@ -1,8 +1,12 @@
-// Steps that are taken while the server cannot be reached.
+// Steps that are taken while the server cannot be reached, and tabs that outlive a change on the server.
 import assert from 'node:assert/strict';
+import type { Page } from 'playwright-core';
 import { until } from '../http/locks/cluster.js';
+import { newKey } from '../http/support/caller.js';
 import { Extraction } from '../http/support/extraction.js';
-import { asksBeforeClosing, audit, click, failRequests, sees, textbox } from './browser.js';
+import { Review } from '../http/support/review.js';
+import { body, Screening } from '../http/support/screening.js';
+import { asksBeforeClosing, audit, card, click, failRequests, sees, textbox, visit } from './browser.js';
 import { daemon, open, story } from './stories.js';
 
 async function ownVoteOffline() {
@@ -25,17 +29,18 @@ story('a changed vote takes no further edit while it waits, and survives a reloa
 story('another step asks before the tab closes, and reports its failure on a later page', async () => {
   const { made, page, decision, reconnect } = await ownVoteOffline();
   await click(page, 'Withdraw my vote');
-  await sees(page, 'Your last step is waiting for the server');
+  await sees(page, 'Withdraw your vote: waiting for the server');
   assert.equal(await asksBeforeClosing(page), true);
   await page.goto(page.url().replace(/screen.*/, 'inbox'));
   await made.vote(0, 'exclude');
   await reconnect();
-  await sees(page, 'has not confirmed your step');
+  await sees(page, 'Withdraw your vote: not saved');
   await audit(page, 'failed-step');
   assert.deepEqual([await asksBeforeClosing(page), await decision()], [false, 'exclude']);
-  await click(page, 'Check that page');
+  await click(page, 'Open its page');
   await sees(page, 'A new vote replaces it');
-  assert.equal(await page.getByText('has not confirmed').count(), 0);
+  await click(page, 'Dismiss');
+  await page.getByText('not saved').waitFor({ state: 'detached' });
 });
 
 for (const [route, button, next] of [['extract', 'Complete', 'Nothing to review'], ['reconcile', 'Publish', 'No extractions are waiting']] as const)
@@ -46,9 +51,143 @@ for (const [route, button, next] of [['extract', 'Complete', 'Nothing to review'
     await sees(page, 'Draft saved');
     const reconnect = await failRequests(page, '/v1/');
     await click(page, button);
-    await sees(page, 'Your last step is waiting for the server');
+    await sees(page, new RegExp(`${button} .*: waiting for the server`));
     assert.equal(await asksBeforeClosing(page), true);
     await reconnect();
     await sees(page, next);
     assert.equal(await asksBeforeClosing(page), false);
   });
+
+async function stepsPage() {
+  const review = await Review.ready(daemon, 1), page = await open(review.admin, `/projects/${review.project}/steps`);
+  await sees(page, 'You have added no numbers');
+  async function add(count: number) {
+    await page.getByLabel('Number', { exact: true }).fill(String(count));
+    await click(page, 'Add to the diagram');
+  }
+  const counts = async () => (await body(review.admin.get(`${review.path}/prisma/steps`))).items.map((step: { count: number }) => step.count);
+  return { review, page, add, counts };
+}
+
+/** Commands get no response until the page is reloaded. */
+const hangCommands = (page: Page, arrive: boolean) => page.evaluate(arrives => {
+  const send = window.fetch;
+  window.fetch = (url, options) => options?.method !== 'POST' ? send(url, options) : new Promise((_, reject) => {
+    if (arrives) void send(url, options);
+    options.signal?.addEventListener('abort', reject);
+  });
+}, arrive);
+
+story('a number that was given up offline is not sent with the next', async () => {
+  const { page, add, counts } = await stepsPage(), reconnect = await failRequests(page, '/v1/');
+  await add(120);
+  await click(page, 'Do not send');
+  await sees(page, /Add 120.*it may have arrived/);
+  await reconnect();
+  await add(210);
+  await sees(card(page, 'In the diagram'), '210');
+  assert.deepEqual(await counts(), [210]);
+});
+
+story('a step that hangs is listed, stops Sign out, and is sent after a reload only on request', async () => {
+  const { page, add, counts } = await stepsPage();
+  await hangCommands(page, false);
+  await add(120);
+  await sees(page, /Add 120.*waiting for the server/);
+  await page.locator('header [href="#/account"]').click();
+  await page.getByRole('button', { name: 'Sign out', exact: true }).click();
+  await sees(page, 'has not confirmed 1 step of yours');
+  await page.reload();
+  await click(page, 'Open its page');
+  await sees(page, 'You have added no numbers');
+  await click(page, 'Send again');
+  await sees(card(page, 'In the diagram'), '120');
+  assert.deepEqual(await counts(), [120]);
+});
+
+story('giving up a step that has arrived says that it is saved', async () => {
+  const { page, add, counts } = await stepsPage();
+  await hangCommands(page, true);
+  await add(120);
+  await click(page, 'Do not send');
+  await sees(page, /Add 120.*reached the server and is saved/);
+  await sees(card(page, 'In the diagram'), '120');
+  assert.deepEqual(await counts(), [120]);
+});
+
+story('a role that was given up is not granted with the next, and a refresh hides no stale base', async () => {
+  const review = await Review.create(daemon), ada = await review.member('reviewer'), bo = await review.member('reviewer');
+  for (const [person, name] of [[ada, 'Ada'], [bo, 'Bo']] as const) await body(person.ask('PUT', '/v1/me', { body: { name } }));
+  const page = await open(review.admin, `/projects/${review.project}/team`);
+  const row = (name: string) => page.getByRole('listitem').filter({ has: page.getByText(name, { exact: true }) });
+  const rolesOfAda = async () => (await body(ada.get(review.path))).roles;
+  for (const name of ['Ada', 'Bo']) {
+    await click(row(name), 'Change roles');
+    await row(name).getByLabel('Reconciler').check();
+  }
+  const reconnect = await failRequests(page, '/members');
+  await click(row('Ada'), 'Save roles');
+  await click(page, 'Do not send');
+  await reconnect();
+  await click(row('Bo'), 'Save roles');
+  await click(row('Bo'), 'Change roles');
+  assert.deepEqual(await rolesOfAda(), ['reviewer']);
+
+  await body(review.admin.post(`${review.path}/members`, { investigatorId: ada.id, roles: ['observer'] }));
+  await click(row('Bo'), 'Save roles');
+  await sees(row('Bo'), 'Change roles');
+  await click(row('Ada'), 'Save roles');
+  await sees(row('Ada'), 'changed after you opened it');
+  assert.deepEqual([await row('Ada').getByLabel('Reconciler').isChecked(), await rolesOfAda()], [true, ['observer']]);
+});
+
+story('a conflict ends with the decision that was chosen last', async () => {
+  const review = await Review.ready(daemon, 1), study = review.studies[0]!, screening = await Screening.add(review, { agreement: { mode: 'dual' } });
+  for (const vote of ['include', 'exclude'] as const) await body(screening.decide(await review.member('reviewer'), study, vote));
+  const page = await open(review.admin, `/projects/${review.project}/adjudicate/${screening.stage}/${study}`);
+  const reconnect = await failRequests(page, '/adjudication');
+  await click(page, 'Exclude E');
+  await click(page, 'Do not send');
+  await reconnect();
+  await click(page, 'Include I');
+  await sees(page, 'No votes are in conflict');
+  assert.equal((await screening.read(review.admin, study)).outcome?.finalResult, 'Included');
+});
+
+story('a dry run does not send a cutover that was given up', async () => {
+  const review = await Review.ready(daemon, 1), { profile } = await Screening.add(review, { agreement: { mode: 'single' } });
+  const { id } = await body(review.admin.post(`${review.path}/stages`, { name: 'Moved', source: 'external', profileId: profile }));
+  const page = await open(review.admin, `/projects/${review.project}/move-in/${id}`);
+  await click(page, 'Show the totals');
+  await sees(page, 'Finish moving in');
+  const reconnect = await failRequests(page, '/adoption');
+  await click(page, 'Finish moving in');
+  await click(page, 'Do not send');
+  await reconnect();
+  const [request] = await Promise.all([page.waitForRequest(/\/adoption/), click(page, 'Show the totals')]);
+  assert.match(request.url(), /dryRun=true/);
+  assert.equal((await body(review.admin.get(`${review.path}/stages/${id}`))).source, 'external');
+});
+
+story('an open tab follows a link to a new stage', async () => {
+  const { review, page } = await stepsPage(), { stage } = await Screening.add(review, { agreement: { mode: 'single' } });
+  await page.goto(page.url().replace(/steps$/, `stages/${stage}`));
+  await sees(page, 'Order of screening');
+  await page.goto(page.url().replace(stage, review.form));
+  await sees(page, 'This page does not exist');
+});
+
+story('after an upgrade a tab keeps its input, reloads with the next page, and sends the old console’s votes', async () => {
+  const review = await Review.ready(daemon, 1), ada = await review.member('reviewer'), { project } = review, study = review.studies[0]!;
+  const screening = await Screening.add(review, { agreement: { mode: 'single' } });
+  const page = await open(ada, `/projects/${project}/studies/${study}`);
+  await page.getByLabel('New tag').fill('pilot');
+  const vote = { id: newKey(), project, stage: screening.stage, study, kind: 'decision', body: { decision: 'include', profileVersion: 1 } };
+  await page.evaluate(([name, text]) => localStorage.setItem(name!, text!), [`evidenced:${ada.id} vote:${vote.id}`, JSON.stringify(vote)]);
+  await page.route('**/console.js', route => route.fulfill({ headers: { ETag: `"${newKey()}"` } }), { times: 1 });
+  await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+  await sees(page, 'evidenced has been updated');
+  assert.equal(await page.getByLabel('New tag').inputValue(), 'pilot');
+  await Promise.all([page.waitForEvent('load'), visit(page, 'My work')]);
+  await until('the vote is sent', async () => (await screening.read(ada, study)).own?.decision === 'include');
+});

@@ -70,11 +70,11 @@ test('a reviewer screens by keyboard and loses no vote', { skip }, async t => {
 
   page = await context.newPage();
   await page.goto(url);
-  await sees(page, `Your vote (Include) was not saved for “${refused}”. This study already has all the votes it needs.`);
+  await sees(page, `Vote Include on “${refused}”: not saved. This study already has all the votes it needs.`);
   await sees(page, 'You have screened 2, 3 are left');
   assert.deepEqual(await stored(), [maybe, unsent].sort());
   await page.reload();
-  await click(page, 'Discard');
+  await click(page, 'Dismiss');
   await press(page, '1e');
   await press(page, 'i');
   await click(page, 'Review a skipped study');

@@ -17,7 +17,7 @@ export { type DraftState, type DraftStatus } from './draft/state.js';
 export { type SubmitOptions } from './draft/submit.js';
 export { claimTab, type Channel, type Locks, type Tab, type TabOptions } from './draft/tabs.js';
 export { UnsentDrafts, type UnsentDraft } from './draft/unsent.js';
-export { memoryStore, systemTimers, useUuid, webStore, type TextStore, type Timers } from './environment.js';
+export { memoryStore, pause, systemTimers, useUuid, webStore, type TextStore, type Timers } from './environment.js';
 export { Events, type Hint, type WatchOptions } from './events.js';
 export { Notices } from './notices.js';
 export { People } from './people.js';
@@ -38,4 +38,4 @@ export {
   type components, type operations, type paths,
 } from './types.js';
 export { Votes, type QueuedVote, type VoteInput } from './votes.js';
-export { Wire, type WireOptions } from './wire.js';
+export { pathOf, Wire, type WireOptions } from './wire.js';

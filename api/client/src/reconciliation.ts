@@ -54,6 +54,11 @@ export class Reconciliation {
       { ...patience, ...this.#intent });
   }
 
+  /** For a front end that sends Complete through a queue of its own. */
+  get bases(): Omit<Schemas['ReconcileRequest'], 'resolution'> {
+    return { ...this.#bases };
+  }
+
   get #intent(): { intent: string } {
     return { intent: `reconcile ${this.#path.study} ${this.#path.form}` };
   }

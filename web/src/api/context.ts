@@ -1,7 +1,7 @@
 // What every page of a project shares.
 import type { Schemas } from '@evidenced/client';
 import { createContext } from 'preact';
-import { useContext, useEffect } from 'preact/hooks';
+import { useContext } from 'preact/hooks';
 import type { ProjectApi } from './project-api';
 
 export type Project = {
@@ -13,19 +13,10 @@ export type Project = {
   /** Whether the user has any of these roles. The server enforces them; this only hides what would be refused. */
   hasRole: (...roles: Schemas['Role'][]) => boolean;
   link: (...segments: string[]) => string;
-  /** Reads the roles and stages again. */
-  refresh: () => Promise<void>;
 };
 
 export const ProjectContext = createContext<Project | null>(null);
 export const useProject = (): Project => useContext(ProjectContext)!;
-
-/** For a page that shows every stage, since a colleague may have added, replaced or completed one. */
-export function useFreshProject(): Project {
-  const project = useProject();
-  useEffect(() => void project.refresh(), []);
-  return project;
-}
 
 export const projectLink = (project: string, ...segments: string[]): string =>
   ['#/projects', project, ...segments].join('/');

@@ -1,52 +1,12 @@
 // Shorthand over the client: paths relative to one project, and failures as exceptions.
-import type { AnswerOf, AnyProblem, Client, OperationOf, PathOf, paths, RequestOf, Schemas } from '@evidenced/client';
-import { wholeBlob, type Patience } from '@evidenced/client';
-import { delayedCommands } from './delayed-commands';
-import { sentenceOf } from './refusals';
+import type { AnswerOf, Client, OperationOf, PathOf, paths, RequestOf, Schemas } from '@evidenced/client';
+import { pathOf, wholeBlob, type Patience } from '@evidenced/client';
+import { command, type WriteOptions } from './commands';
+import { failureOf, ok } from './failure';
+import { DELETE_LABELS, POST_LABELS } from './labels';
+import { refreshReads } from './query';
 
-type Outcome = { outcome: string; detail?: string; problem?: AnyProblem | null };
-
-export class Failure extends Error {
-  constructor(
-    readonly result: Outcome,
-    sentence?: string,
-  ) {
-    const { outcome, detail } = result.problem ?? result;
-    super(sentence ?? sentenceOf(outcome) ?? result.detail ?? detail ?? 'The server sent an unexpected response.');
-  }
-}
-
-export function ok<R extends Outcome>(result: R): Extract<R, { outcome: 'Done' }> {
-  if (result.outcome !== 'Done') throw new Failure(result);
-  return result as Extract<R, { outcome: 'Done' }>;
-}
-
-/** The body of a successful call that has no idempotency key. */
-export function bodyOf<T>(fate: Awaited<ReturnType<Client['notices']['markRead']>>): T {
-  if (fate.kind === 'success') return fate.answer.json as T;
-  throw new Failure(fate.kind === 'refused' ? fate.problem : { outcome: 'Unanswered' });
-}
-
-/** The problem behind `error`, if it has this outcome. */
-export function problemOf<O extends AnyProblem['outcome']>(
-  error: unknown,
-  outcome: O,
-): Extract<AnyProblem, { outcome: O }> | null {
-  return error instanceof Failure && error.result.outcome === outcome
-    ? (error.result as Extract<AnyProblem, { outcome: O }>)
-    : null;
-}
-
-/** Why an operation did not succeed. Its report names the cause more exactly than its outcome does. */
-export function failureOf({ refusal, result }: Schemas['OperationView']): Failure {
-  const failure = { outcome: refusal ?? 'Refused', detail: 'This could not be finished.' };
-  return new Failure(failure, result?.bulkUpdate?.message ?? result?.adoption?.message);
-}
-
-export function nullIfMissing(error: unknown): null {
-  if (problemOf(error, 'NotFound')) return null;
-  throw error;
-}
+export * from './failure';
 
 export const PROJECT = '/v1/projects/{project}';
 type Relative<P> = P extends `${typeof PROJECT}${infer Rest}` ? Rest : never;
@@ -54,10 +14,16 @@ type Operation<P extends string, M extends 'get' | 'post' | 'delete'> = Operatio
   `${typeof PROJECT}${P}` & keyof paths,
   M
 >;
-type Ids<P> = P extends `${string}{${infer Name}}${infer Rest}` ? Record<Name, string> & Ids<Rest> : object;
-type Query<P extends string> = RequestOf<Operation<P, 'get'>>['query'];
+export type Ids<P> = P extends `${string}{${infer Name}}${infer Rest}` ? Record<Name, string> & Ids<Rest> : object;
+export type Query<P extends string> = RequestOf<Operation<P, 'get'>>['query'];
 type Item<T> = T extends { items: (infer I)[] } ? I : never;
-type Readable = Relative<PathOf<'get'>>;
+export type Readable = Relative<PathOf<'get'>>;
+type PostOptions<P extends string> = WriteOptions & {
+  /** Says more than the path's label does. */
+  label?: string;
+  query?: RequestOf<Operation<P, 'post'>>['query'];
+  resumes?: boolean;
+};
 type FileProgress = Pick<Patience, 'onWait'> & { onStart?: () => void };
 
 export class ProjectApi {
@@ -83,25 +49,26 @@ export class ProjectApi {
     return items;
   }
 
-  /** Repeating a command whose response was lost reuses its idempotency key. */
-  async post<P extends Relative<PathOf<'post'>>>(
+  /** Waits in the outbox until it is done, refused or discarded. A dry run changes nothing, and goes directly. */
+  async post<P extends keyof typeof POST_LABELS>(
     path: P,
     ids: Ids<P>,
     body?: RequestOf<Operation<P, 'post'>>['body'],
+    { label, query, resumes, ...options }: PostOptions<P> = {},
   ): Promise<AnswerOf<Operation<P, 'post'>>> {
-    const intent = `${this.project} ${path} ${JSON.stringify(ids)}`;
-    const sent = delayedCommands.track((patience) =>
-      this.client.commands.send('post', this.#template(path), this.#request(ids, { body }), { ...patience, intent }),
-    );
-    return ok(await sent).receipt;
+    const name = label ?? POST_LABELS[path];
+    if (name === null || [body, query].some((part) => (part as { dryRun?: boolean } | undefined)?.dryRun))
+      return ok(await this.client.commands.send('post', this.#template(path), this.#request(ids, { body, query })))
+        .receipt;
+    return command({ ...this.#target(path, ids, query), label: name, body, resumes }, options);
   }
 
-  async delete<P extends Relative<PathOf<'delete'>>>(path: P, ids: Ids<P>): Promise<AnswerOf<Operation<P, 'delete'>>> {
-    const intent = `${this.project} delete ${path} ${JSON.stringify(ids)}`;
-    const sent = delayedCommands.track((patience) =>
-      this.client.commands.send('delete', this.#template(path), this.#request(ids), { ...patience, intent }),
-    );
-    return ok(await sent).receipt;
+  delete<P extends keyof typeof DELETE_LABELS>(
+    path: P,
+    ids: Ids<P>,
+    options?: WriteOptions,
+  ): Promise<AnswerOf<Operation<P, 'delete'>>> {
+    return command({ ...this.#target(path, ids), label: DELETE_LABELS[path], method: 'delete' }, options);
   }
 
   /** Rejects if the download is cut off. */
@@ -127,7 +94,11 @@ export class ProjectApi {
     operation: string,
     onProgress?: (view: Schemas['OperationView']) => void,
   ): Promise<Schemas['OperationView']> {
-    return ok(await this.client.operations.follow(this.project, operation, { onProgress })).operation;
+    const view = ok(
+      await this.client.operations.follow(this.project, operation, { onProgress, patienceMs: Infinity }),
+    ).operation;
+    if (!view.dryRun) await refreshReads(this.project);
+    return view;
   }
 
   /** Waits for an operation, and rejects unless it succeeds. */
@@ -138,6 +109,11 @@ export class ProjectApi {
     const view = await this.follow(operation, onProgress);
     if (view.status !== 'succeeded') throw failureOf(view);
     return view;
+  }
+
+  #target(path: string, ids: object, query?: unknown) {
+    const { project } = this;
+    return { project, path: pathOf(PROJECT + path, { ...ids, project }, query as never) };
   }
 
   // The public signatures have checked these; the compiler cannot follow a path through the concatenation.

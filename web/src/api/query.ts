@@ -1,7 +1,8 @@
 // Reads, through TanStack Query.
-import { keepPreviousData, QueryClient, useQuery } from '@tanstack/preact-query';
+import { keepPreviousData, QueryClient, useQuery, type Query as CachedQuery } from '@tanstack/preact-query';
 import { useContext } from 'preact/hooks';
-import { ProjectContext } from './context';
+import { ProjectContext, useProject } from './context';
+import type { Ids, Query, Readable } from './project-api';
 
 export type Loading<T> = { value?: T; error?: unknown; reload: () => Promise<void> };
 
@@ -11,23 +12,56 @@ export const queryClient = new QueryClient({
       // The API client retries by itself.
       retry: false,
       networkMode: 'always',
-      // An editor sends the version that it shows, so its data must not be old or change under it.
+      // An editor sends the version that it shows, so its data must not be old.
       gcTime: 0,
       refetchOnWindowFocus: false,
     },
   },
 });
 
-type Options = { refetchInterval?: number; gcTime?: number; enabled?: boolean };
+type Options = {
+  /** Defaults to the project around the component. */
+  project?: string;
+  refetchInterval?: number;
+  gcTime?: number;
+  enabled?: boolean;
+  /** `isSnapshot`: a long read that a command does not start again. */
+  meta?: { isSnapshot?: boolean };
+};
 
-/** `key` names what `read` returns within the current project. The previous value stays while a new key loads. */
+/** For a read of several requests, which `key` names within the project. The previous value stays while a new key loads. */
 export function useRead<T>(key: unknown[], read: (signal: AbortSignal) => Promise<T>, options?: Options): Loading<T> {
   const project = useContext(ProjectContext)?.api.project;
   const { data, error, refetch } = useQuery<T>({
-    queryKey: [project, ...key],
+    queryKey: [options?.project ?? project, ...key],
     queryFn: ({ signal }) => read(signal),
     placeholderData: keepPreviousData,
     ...options,
   });
   return { value: data, error, reload: async () => void (await refetch()) };
 }
+
+export function useGet<P extends Readable>(path: P, ids: Ids<P>, query?: Query<P>, options?: Options) {
+  const { api } = useProject();
+  return useRead([path, ids, query], () => api.get(path, ids, query), options);
+}
+
+/** Every item of a list that is known to be short. */
+export function useAll<P extends Readable>(path: P, ids: Ids<P>, query?: Query<P>, options?: Options) {
+  const { api } = useProject();
+  return useRead([path, ids, query, 'all'], () => api.all(path, ids, query), options);
+}
+
+async function refresh(matches: (key: readonly unknown[]) => boolean): Promise<void> {
+  const predicate = ({ queryKey, meta }: CachedQuery) => matches(queryKey) && !meta?.['isSnapshot'];
+  // Invalidating alone would keep a first fetch that began before the command.
+  await queryClient.cancelQueries({ predicate: (query) => predicate(query) && query.state.data === undefined });
+  await queryClient.invalidateQueries({ predicate });
+}
+
+/** Fetches the visible reads again: those of `project`, or else all. Never rejects. */
+export const refreshReads = (project?: string) => refresh(([owner]) => !project || owner === project);
+
+/** Votes come quickly, so they refresh little. With outdated criteria, all that follow would be refused. */
+export const refreshAfterVote = (withCriteria: boolean) =>
+  refresh(([, path]) => path === '/stages/{stage}/progress' || (withCriteria && path === '/profiles/{profile}'));

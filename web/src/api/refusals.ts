@@ -7,6 +7,8 @@ type Code =
   | Schemas['ErrorCode']
   | 'Cancelled'
   | 'Unanswered'
+  | 'Discarded'
+  | 'SavedEarlier'
   | 'NotSent'
   | 'NoRoom'
   | 'Blocked';
@@ -23,6 +25,8 @@ const FORMS = manage('Go to forms and criteria', 'forms');
 /** Without a sentence, the server's is shown, because it names the cause more exactly. */
 const REFUSALS: Partial<Record<Code, { sentence?: string; remedies?: Remedy[] }>> = {
   Unanswered: { sentence: 'The server did not respond. Check your connection and try again.' },
+  Discarded: { sentence: 'This is no longer being sent.' },
+  SavedEarlier: { sentence: 'This was saved, but you no longer have access to the result.' },
   NotSent: {
     sentence: 'The server cannot be reached. Your input is stored in this browser; try again when you are connected.',
   },

@@ -7,7 +7,6 @@ import { Route, Router, Switch, useLocation, useRoute } from 'wouter-preact';
 import { AccountPage } from '../pages/account/account';
 import { loadMe } from '../components/account/user';
 import { accessToken, baseUrl, plainClient, resumeSession } from '../api/auth';
-import { delayedCommands } from '../api/delayed-commands';
 import { ProjectShell } from './project';
 import { JoinPage, NewProjectPage, ProjectsPage } from '../pages/projects/projects';
 import { RecoveryNote } from '../pages/server/recovery-note';
@@ -17,19 +16,27 @@ import { ConfirmAddressPage } from '../pages/sign-in/confirm-address-page';
 import { LinkPage } from '../pages/sign-in/link-page';
 import { PasswordPrompt } from '../pages/sign-in/password-prompt';
 import { SignInPage } from '../pages/sign-in/sign-in-page';
-import { isWorkAtRisk, tabStore, workStore } from '../api/storage';
+import { tabStore, workStore } from '../api/storage';
 import { TokensCard } from '../pages/account/tokens-card';
 import { useLoad, useWindowEvent } from '../ui/hooks';
 import { ErrorNote, Loaded } from '../ui/layout';
 import { useFragmentPath, useFragmentSearch } from '../ui/location';
 import { queryClient } from '../api/query';
 import { ignoreRepeats } from '../ui/repeats';
+import { openOutbox, pollOutbox, needsThisTab } from '../api/commands';
+import { migrateVotes } from '../api/votes';
+import { Banner } from './banner';
+import { watchForUpgrade } from './upgrade-note';
 
 async function connect() {
   if (!(await resumeSession())) return null;
   // The client's storage is keyed by person, and only the server knows the id.
   const me = await loadMe(plainClient());
-  return { me, client: new Client({ baseUrl, token: accessToken, person: me.id, local: workStore, own: tabStore }) };
+  const client = new Client({ baseUrl, token: accessToken, person: me.id, local: workStore, own: tabStore });
+  openOutbox(client);
+  migrateVotes(me.id);
+  pollOutbox();
+  return { me, client };
 }
 
 function App() {
@@ -69,6 +76,7 @@ function App() {
                 </Route>
                 <Route>
                   <main class="narrow" key={path}>
+                    <Banner />
                     <Switch>
                       <Route path="/account">
                         <RecoveryNote client={user.client} />
@@ -104,7 +112,8 @@ function App() {
 }
 
 ignoreRepeats();
-addEventListener('beforeunload', (event) => (isWorkAtRisk() || delayedCommands.isWaiting) && event.preventDefault());
+watchForUpgrade();
+addEventListener('beforeunload', (event) => needsThisTab() && event.preventDefault());
 render(
   <QueryClientProvider client={queryClient}>
     <Router hook={useFragmentPath} searchHook={useFragmentSearch}>

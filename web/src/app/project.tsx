@@ -4,13 +4,11 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import { matchRoute, useLocation, useRouter } from 'wouter-preact';
 import { nullIfMissing, ProjectApi } from '../api/project-api';
 import { inWorkflowOrder, ProjectContext, projectLink, useProject } from '../api/context';
-import { DelayedCommandsNote } from './delayed-commands-note';
-import { UnsentDrafts } from './unsent-drafts';
 import { useInbox } from '../pages/inbox/inbox';
 import { MENU, type PageProps, type PageRoute } from './routes';
-import { UnsentVotes } from './unsent-votes';
 import { Badge, Card, Empty, Loaded, Note, Page } from '../ui/layout';
 import { useRead } from '../api/query';
+import { Banner } from './banner';
 
 /** A paper and a form need the menu's room. */
 const WIDE_PAGES = /^(extract|reconcile)\//;
@@ -41,7 +39,7 @@ function useMatch(routes: PageRoute[]): { route: PageRoute; props: PageProps } |
   return null;
 }
 
-function Workspace({ name }: { name: string }) {
+function Workspace({ name, isCurrent }: { name: string; isCurrent: boolean }) {
   const { archived, hasRole, link } = useProject();
   const [menuOpen, setMenuOpen] = useState(false);
   const [path] = useLocation();
@@ -89,24 +87,29 @@ function Workspace({ name }: { name: string }) {
             ))}
           </div>
         )}
-        <DelayedCommandsNote />
-        <UnsentVotes />
-        <UnsentDrafts />
-        {match ? <match.route.page {...match.props} /> : <NotFound />}
+        <Banner />
+        {match ? <match.route.page {...match.props} /> : isCurrent && <NotFound />}
       </main>
     </div>
   );
 }
 
+async function readProject(api: ProjectApi) {
+  const view = await api.get('', {}).catch(nullIfMissing);
+  return view && { ...view, stages: inWorkflowOrder(await api.all('/stages', {})) };
+}
+
 export function ProjectShell({ client, me, id }: { client: Client; me: string; id: string }) {
   const api = useMemo(() => new ProjectApi(client, id), [client, id]);
-  const loading = useRead(['project', id], async () => {
-    const view = await api.get('', {}).catch(nullIfMissing);
-    return view && { ...view, stages: inWorkflowOrder(await api.all('/stages', {})) };
-  });
+  const loading = useRead(['project'], () => readProject(api), { project: id });
+  // A colleague may have added the stage that a link names, or changed the user's roles.
+  const [path] = useLocation();
+  const [checkedPath, setCheckedPath] = useState<string>();
+  useEffect(() => void loading.reload().then(() => setCheckedPath(path)), [path]);
   if (!loading.value)
     return (
       <main class="narrow">
+        {(loading.value === null || Boolean(loading.error)) && <Banner />}
         <Loaded from={loading}>{NotFound}</Loaded>
       </main>
     );
@@ -118,12 +121,11 @@ export function ProjectShell({ client, me, id }: { client: Client; me: string; i
         me,
         stages,
         archived,
-        refresh: loading.reload,
         hasRole: (...wanted) => wanted.some((role) => roles.includes(role)),
         link: (...segments) => projectLink(id, ...segments),
       }}
     >
-      <Workspace name={name} />
+      <Workspace name={name} isCurrent={checkedPath === path} />
     </ProjectContext.Provider>
   );
 }

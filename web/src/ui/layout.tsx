@@ -101,40 +101,55 @@ export function ErrorNote({ error, children }: Children & { error: unknown }) {
 }
 
 export function Loaded<T>({ from, children }: { from: Loading<T>; children: (value: T) => ComponentChildren }) {
-  if (from.error)
-    return (
+  // A refresh that fails must not take away what is being edited.
+  return (
+    <>
       <ErrorNote error={from.error}>
         <button type="button" onClick={from.reload}>
           Try again
         </button>
       </ErrorNote>
-    );
-  return from.value === undefined ? (
-    <p class="loading" role="status">
-      Loading…
-    </p>
-  ) : (
-    <>{children(from.value)}</>
+      {from.value !== undefined ? (
+        <>{children(from.value)}</>
+      ) : (
+        !from.error && (
+          <p class="loading" role="status">
+            Loading…
+          </p>
+        )
+      )}
+    </>
   );
 }
 
 type ListProps<T> = {
   load: (page: { cursor?: string; limit: number }) => Promise<{ items: T[]; next?: string | null }>;
   empty: ComponentChildren;
-  /** The current page is read again when this changes. */
-  version?: unknown;
-  children: (item: T, reload: () => Promise<void>) => ComponentChildren;
+  /** A command does not read the list again. */
+  isSnapshot?: boolean;
+  refetchInterval?: number;
+  children: (item: T) => ComponentChildren;
 };
 
-export function PagedList<T>({ load, empty, version, children }: ListProps<T>) {
+/** A row with an id keeps its input when a refresh changes it. */
+function rowKey(item: unknown): string {
+  const { id, investigatorId } = item as { id?: string; investigatorId?: string };
+  return id ?? investigatorId ?? JSON.stringify(item);
+}
+
+export function PagedList<T>({ load, empty, isSnapshot, refetchInterval, children }: ListProps<T>) {
   const [cursors, setCursors] = useState<string[]>([]);
-  const page = useRead([useId(), cursors.at(-1), version], async (signal) => {
-    // A filtered page can be empty without being the last.
-    let found = await load({ cursor: cursors.at(-1), limit: 25 });
-    while (found.items.length === 0 && found.next && !signal.aborted)
-      found = await load({ cursor: found.next, limit: 25 });
-    return found;
-  });
+  const page = useRead(
+    [useId(), cursors.at(-1)],
+    async (signal) => {
+      // A filtered page can be empty without being the last.
+      let found = await load({ cursor: cursors.at(-1), limit: 25 });
+      while (found.items.length === 0 && found.next && !signal.aborted)
+        found = await load({ cursor: found.next, limit: 25 });
+      return found;
+    },
+    { refetchInterval, meta: { isSnapshot } },
+  );
   return (
     <Loaded from={page}>
       {({ items, next }) => (
@@ -144,8 +159,8 @@ export function PagedList<T>({ load, empty, version, children }: ListProps<T>) {
           ) : (
             <ul class="list">
               {items.map((item) => (
-                <li key={JSON.stringify(item)} class="row">
-                  {children(item, page.reload)}
+                <li key={rowKey(item)} class="row">
+                  {children(item)}
                 </li>
               ))}
             </ul>

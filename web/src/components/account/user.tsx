@@ -1,10 +1,11 @@
 // The signed-in person and their name.
 import type { AnswerOf, Client, OperationOf } from '@evidenced/client';
-import { bodyOf, ok } from '../../api/project-api';
+import { ok } from '../../api/project-api';
 import { providerName } from '../../api/auth';
 import { Field, textOf } from '../../ui/controls';
 import { useLoad } from '../../ui/hooks';
 import { Loaded } from '../../ui/layout';
+import { trackedCall } from '../../api/commands';
 
 type Me = AnswerOf<OperationOf<'/v1/me', 'get'>>;
 export type User = { client: Client; me: Me };
@@ -27,5 +28,6 @@ export function NameField({ me }: { me: Me }) {
 }
 
 export async function saveName({ client, me }: User, data: FormData): Promise<void> {
-  if (data.has('person')) me.name = bodyOf<Me>(await client.people.setName(textOf(data, 'person'))).name;
+  if (data.has('person'))
+    me.name = (await trackedCall<Me>('Save your name', () => client.people.setName(textOf(data, 'person')))).name;
 }

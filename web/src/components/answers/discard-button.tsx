@@ -1,16 +1,15 @@
 import { useState } from 'preact/hooks';
 import { Button, type ButtonProps } from '../../ui/controls';
-import { useWindowEvent } from '../../ui/hooks';
+import { tracked } from '../../api/commands';
 
 /** A discard waits for the server, and a reload before its end would bring the draft back. */
 export function DiscardButton({ onClick, children, ...button }: ButtonProps) {
   const [isPending, setIsPending] = useState(false);
-  useWindowEvent('beforeunload', (event) => isPending && event.preventDefault());
 
   async function discard() {
     setIsPending(true);
     try {
-      await onClick();
+      await tracked('Discard your changes', async () => onClick(), { refresh: false });
     } finally {
       setIsPending(false);
     }

@@ -1,6 +1,6 @@
 // The state of a study's final answers, and the ways to correct them.
 import type { Schemas } from '@evidenced/client';
-import { problemOf } from '../../api/project-api';
+import { nullIfMissing } from '../../api/project-api';
 import { useProject } from '../../api/context';
 import { Field, Form, textOf } from '../../ui/controls';
 import { ErrorNote, Note } from '../../ui/layout';
@@ -17,10 +17,7 @@ type Props = { stage: string; study: string; form: string; isInStage: boolean };
 export function FinalAnswers({ stage, study, form, isInStage }: Props) {
   const { api, link } = useProject();
   const read = useRead(['gold', study, form], () =>
-    api.get('/studies/{study}/forms/{form}/gold', { study, form }).catch((error: unknown) => {
-      if (problemOf(error, 'NotFound')) return null;
-      throw error;
-    }),
+    api.get('/studies/{study}/forms/{form}/gold', { study, form }).catch(nullIfMissing),
   );
   if (!read.value) return <ErrorNote error={read.error} />;
   const { goldId: baseGold, state = 'current' } = read.value;
@@ -28,7 +25,6 @@ export function FinalAnswers({ stage, study, form, isInStage }: Props) {
   async function retract(data: FormData) {
     const reason = textOf(data, 'reason');
     await api.post('/studies/{study}/forms/{form}/gold/retract', { study, form }, { baseGold, reason });
-    await read.reload();
   }
 
   return (

@@ -5,11 +5,12 @@ import { useProject } from '../../api/context';
 import { useAction } from '../../ui/hooks';
 import { ErrorNote } from '../../ui/layout';
 import { attachFile } from './transfer';
+import { tracked } from '../../api/commands';
 
 type Props = {
   study: string;
   kind: Schemas['FileKind'];
-  onAttached: (sha256: string) => unknown;
+  onAttached?: (sha256: string) => unknown;
   children: ComponentChildren;
 };
 
@@ -22,7 +23,7 @@ export function AttachButton({ study, kind, onAttached, children }: Props) {
     const file = input.current!.files?.[0];
     // Choosing the same file again must count as a change.
     input.current!.value = '';
-    if (file) void run(() => attachFile(api, study, file, kind).then(onAttached));
+    if (file) void run(() => tracked(`Attach ${file.name}`, () => attachFile(api, study, file, kind)).then(onAttached));
   }
   return (
     <>

@@ -1,5 +1,4 @@
 import type { Schemas } from '@evidenced/client';
-import { ok } from '../../api/project-api';
 import { useProject } from '../../api/context';
 import { Button } from '../../ui/controls';
 import { Card, Loaded } from '../../ui/layout';
@@ -15,8 +14,7 @@ function deletionQuestion(file: Schemas['FileView'], files: Schemas['FileView'][
     : question;
 }
 
-/** Attaching a full text also marks the study as retrieved, so `onRetrieved` reads the study again. */
-export function FilesCard({ study, onRetrieved }: { study: string; onRetrieved: () => Promise<void> }) {
+export function FilesCard({ study }: { study: string }) {
   const { api, archived } = useProject();
   const files = useFiles(study);
   const canAttach = useCanAttach();
@@ -41,7 +39,7 @@ export function FilesCard({ study, onRetrieved }: { study: string; onRetrieved: 
                     <Button
                       kind="quiet"
                       confirm={deletionQuestion(file, items)}
-                      onClick={() => api.client.files.delete(api.project, file.id).then(ok).finally(files.reload)}
+                      onClick={() => api.delete('/files/{file}', { file: file.id })}
                     >
                       Delete
                     </Button>
@@ -54,10 +52,10 @@ export function FilesCard({ study, onRetrieved }: { study: string; onRetrieved: 
       </Loaded>
       {canAttach && (
         <div class="row tight">
-          <AttachButton study={study} kind="report" onAttached={() => files.reload().then(onRetrieved)}>
+          <AttachButton study={study} kind="report">
             Attach a PDF
           </AttachButton>
-          <AttachButton study={study} kind="supplement" onAttached={files.reload}>
+          <AttachButton study={study} kind="supplement">
             Attach a supplement
           </AttachButton>
         </div>

@@ -2,11 +2,10 @@
 import { IncompleteDownload, type Schemas } from '@evidenced/client';
 import { ok, type ProjectApi } from '../../api/project-api';
 import { useProject } from '../../api/context';
-import { useRead } from '../../api/query';
+import { useGet } from '../../api/query';
 
 export function useFiles(study: string) {
-  const { api } = useProject();
-  return useRead(['files', study], () => api.get('/studies/{study}/files', { study }));
+  return useGet('/studies/{study}/files', { study });
 }
 
 export function useCanAttach(): boolean {

@@ -1,14 +1,14 @@
 // The project's members, for those who may list them.
 import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../api/context';
-import { useRead } from '../../api/query';
+import { useAll } from '../../api/query';
 
 type Member = Schemas['MemberView'];
 
 /** Empty while loading, and for roles that may not list the members. */
 export function useMembers(): Member[] {
-  const { api, hasRole } = useProject();
-  return useRead(['members'], () => api.all('/members', {}), { enabled: hasRole('admin', 'reconciler') }).value ?? [];
+  const { hasRole } = useProject();
+  return useAll('/members', {}, undefined, { enabled: hasRole('admin', 'reconciler') }).value ?? [];
 }
 
 export function nameOf(id: string, members: Member[]): string {

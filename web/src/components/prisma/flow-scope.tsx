@@ -1,17 +1,15 @@
 // Chooses what the PRISMA flow and the exports count: an update of an earlier version, or an earlier day.
-import { useProject } from '../../api/context';
 import { Field } from '../../ui/controls';
 import { Note } from '../../ui/layout';
 import { useQueryState } from '../../ui/location';
-import { useRead } from '../../api/query';
+import { useGet } from '../../api/query';
 
 /** Whether `day`, such as 2026-01-31, is over in UTC. */
 const hasEnded = (day: string): boolean => Date.parse(`${day}T23:59:59.999Z`) < Date.now();
 
 function PreviousVersion() {
-  const { api } = useProject();
   const [{ previous }, change] = useQueryState();
-  const reports = useRead(['frozen reports'], () => api.get('/prisma/reports', {}, { limit: 200 }));
+  const reports = useGet('/prisma/reports', {}, { limit: 200 });
   return (
     <Field label="Previous version of the review" hint="Only later searches are counted as new.">
       <select value={previous ?? ''} onChange={(event) => change({ previous: event.currentTarget.value })}>

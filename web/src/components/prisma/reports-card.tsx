@@ -4,22 +4,21 @@ import { useProject } from '../../api/context';
 import { Button } from '../../ui/controls';
 import { titleOf } from '../../rules/format';
 import { Badge, Card, Loaded, Note } from '../../ui/layout';
-import { useRead } from '../../api/query';
+import { useGet } from '../../api/query';
 import { LinkDialog } from './link-dialog';
 
 const CHANGE_MAIN =
   'Extract the study on this report? Answers on the present main report are kept, but no longer count.';
 
-export function ReportsCard({ study, onChanged }: { study: string; onChanged: () => Promise<void> }) {
+export function ReportsCard({ study }: { study: string }) {
   const { api, link, hasRole, archived } = useProject();
-  const reports = useRead(['study reports', study], () => api.get('/studies/{study}/reports', { study }));
+  const reports = useGet('/studies/{study}/reports', { study });
   const [isLinking, setLinking] = useState(false);
   const mayChange = hasRole('admin') && !archived;
   const main = reports.value?.items[0]?.id ?? study;
   async function change(action: 'link' | 'unlink', report: string, mainReportId: string) {
     await api.post(`/studies/{study}/${action}`, { study: report }, { mainReportId });
     setLinking(false);
-    await Promise.all([reports.reload(), onChanged()]);
   }
   return (
     <Card

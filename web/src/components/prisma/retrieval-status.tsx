@@ -13,10 +13,10 @@ const STATUSES: Record<Status, string> = { sought: 'Requested', retrieved: 'Retr
 /** Whether a study's full text could be obtained. */
 export function RetrievalStatus({ study }: { study: string }) {
   const { api } = useProject();
-  const { value, error, reload } = useStudy(study);
+  const { value, error } = useStudy(study);
   const action = useAction();
   const record = (status: Status) =>
-    api.post('/studies/{study}/retrieval', { study }, { status, baseStatus: value?.retrieval }).finally(reload);
+    api.post('/studies/{study}/retrieval', { study }, { status, baseStatus: value?.retrieval });
   return (
     <>
       {value && (

@@ -7,15 +7,14 @@ import { brokenChains } from '../../rules/chain';
 type Stage = Schemas['StageView'];
 
 /** Offers administrators to put each form behind the last screening stage. */
-export function ChainRepair({ onRepaired }: { onRepaired?: () => unknown }) {
-  const { api, stages, hasRole, refresh } = useProject();
+export function ChainRepair() {
+  const { api, stages, hasRole } = useProject();
   if (!hasRole('admin')) return null;
 
   async function repair(stage: Stage, last: Stage) {
     const settings = { baseVersion: stage.settingsVersion, requiresInclude: last.profileId! };
     const { id } = await api.post('/stages/{stage}/settings', { stage: stage.id }, settings);
-    await api.succeeded(id).finally(refresh);
-    await onRepaired?.();
+    await api.succeeded(id);
   }
 
   return (

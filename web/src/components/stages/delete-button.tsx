@@ -2,7 +2,7 @@ import type { OperationView } from '@evidenced/client';
 import { useProject } from '../../api/context';
 import { Button } from '../../ui/controls';
 
-type Props = { name: string; begin: () => Promise<OperationView>; onDeleted: () => Promise<void> };
+type Props = { name: string; begin: () => Promise<OperationView>; onDeleted?: () => void };
 
 /** Deletes an unused stage, profile or form. */
 export function DeleteButton({ name, begin, onDeleted }: Props) {
@@ -11,7 +11,7 @@ export function DeleteButton({ name, begin, onDeleted }: Props) {
     const { status, refusal } = await api.follow((await begin()).id);
     if (refusal === 'InUse') throw new Error(`Reviewers have worked in “${name}”, so it cannot be deleted.`);
     if (status !== 'succeeded') throw new Error(`“${name}” was not deleted. Try again.`);
-    await onDeleted();
+    onDeleted?.();
   }
   return (
     <Button kind="quiet" confirm={`Delete “${name}”? This cannot be undone.`} onClick={remove}>

@@ -39,14 +39,13 @@ async function resizeExtraction(api: ProjectApi, stage: Stage, form: string, siz
 }
 
 export function StageTeam({ stage }: { stage: Stage }) {
-  const { api, refresh } = useProject();
+  const { api } = useProject();
   const current = useRead(['team size', stage.id], () => readTeamSize(api, stage));
   const [chosen, setChosen] = useState<TeamSize>();
 
   async function save(size: TeamSize) {
     if (stage.profileId) await resizeScreening(api, stage.profileId, size);
     if (stage.formId) await resizeExtraction(api, stage, stage.formId, size);
-    await Promise.all([current.reload(), refresh()]);
   }
 
   return (

@@ -1,9 +1,8 @@
 // The project's highlighted terms, and whether this browser shows them.
 import type { Schemas } from '@evidenced/client';
 import { useMemo, useState } from 'preact/hooks';
-import { useProject } from '../../api/context';
 import { preferenceStore } from '../../api/storage';
-import { useRead } from '../../api/query';
+import { useGet } from '../../api/query';
 import type { Matcher } from '../../ui/highlighted';
 import { termMatcher } from '../../rules/terms';
 
@@ -13,7 +12,6 @@ export type Highlights = {
   matcher?: Matcher;
   shown: boolean;
   toggle: () => void;
-  reload: () => Promise<void>;
 };
 
 /** How soon an open page follows a change of the terms or the criteria. */
@@ -21,16 +19,13 @@ export const REFRESH_MS = 30_000;
 const HIDDEN = 'highlightsHidden';
 
 export function useHighlights(): Highlights {
-  const { api } = useProject();
   const [shown, setShown] = useState(() => preferenceStore.get(HIDDEN) === null);
-  const { value: terms, reload } = useRead(['highlights'], () => api.get('/highlights', {}), {
-    refetchInterval: REFRESH_MS,
-  });
+  const { value: terms } = useGet('/highlights', {}, undefined, { refetchInterval: REFRESH_MS });
   const matcher = useMemo(() => (terms && shown ? termMatcher(terms) : undefined), [terms, shown]);
   function toggle() {
     setShown(!shown);
     if (shown) preferenceStore.set(HIDDEN, 'true');
     else preferenceStore.remove(HIDDEN);
   }
-  return { terms, matcher, shown, toggle, reload };
+  return { terms, matcher, shown, toggle };
 }

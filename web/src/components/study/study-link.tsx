@@ -1,10 +1,9 @@
 import { useProject } from '../../api/context';
 import { titleOf } from '../../rules/format';
-import { useRead } from '../../api/query';
+import { useGet } from '../../api/query';
 
 export function useStudy(study: string) {
-  const { api } = useProject();
-  return useRead(['study record', study], () => api.get('/studies/{study}', { study }));
+  return useGet('/studies/{study}', { study });
 }
 
 export function StudyTitle({ study }: { study: string }) {

@@ -4,7 +4,7 @@ import { useProject } from '../../api/context';
 import { textOf } from '../../ui/controls';
 import { useAction } from '../../ui/hooks';
 import { ErrorNote } from '../../ui/layout';
-import { useRead } from '../../api/query';
+import { useRead, useGet } from '../../api/query';
 
 export function StudyTags({ study }: { study: string }) {
   const { api, link, archived, hasRole } = useProject();
@@ -12,12 +12,11 @@ export function StudyTags({ study }: { study: string }) {
     study,
     ...(await api.get('/studies/{study}/tags', { study })),
   }));
-  const known = useRead(['tags'], () => api.get('/tags', {}), { gcTime: 60_000 });
+  const known = useGet('/tags', {}, undefined, { gcTime: 60_000 });
   const action = useAction();
   const suggestions = useId();
   const tags = read.value?.study === study ? read.value.tags : [];
-  const send = (change: () => Promise<unknown>) =>
-    action.run(() => change().then(() => Promise.all([read.reload(), known.reload()])));
+  const send = action.run;
 
   function add(form: HTMLFormElement) {
     const data = new FormData(form);

@@ -45,7 +45,7 @@ export function FullText({ study, matcher, withLinked = false, onNotRetrieved }:
     <NoFullText
       study={study}
       reason={reason}
-      onAttached={(sha256) => files.reload().then(() => setChosen({ sha256 }))}
+      onAttached={(sha256) => setChosen({ sha256 })}
       onNotRetrieved={onNotRetrieved}
     />
   );

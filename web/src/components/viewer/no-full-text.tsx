@@ -11,10 +11,10 @@ type Props = { study: string; reason: string; onAttached: (sha256: string) => un
 export function NoFullText({ study, reason, onAttached, onNotRetrieved }: Props) {
   const { api } = useProject();
   const canAttach = useCanAttach();
-  const { value, reload } = useStudy(study);
+  const { value } = useStudy(study);
   const isNotRetrieved = value?.retrieval === 'notRetrieved';
   const record = (status: Schemas['RetrievalStatus']) =>
-    api.post('/studies/{study}/retrieval', { study }, { status, baseStatus: value?.retrieval }).finally(reload);
+    api.post('/studies/{study}/retrieval', { study }, { status, baseStatus: value?.retrieval });
   return (
     <>
       <p class="muted">

@@ -1,5 +1,4 @@
 import { NameField, saveName, type User } from '../../components/account/user';
-import { bodyOf } from '../../api/project-api';
 import { hasMail, hasPasswords, isSignedInByLink, signOut } from '../../api/auth';
 import { AddressCard } from './address-card';
 import { PasswordCard } from './password-card';
@@ -7,8 +6,11 @@ import { SessionsCard } from './sessions-card';
 import { useAccount } from '../../components/account/use-account';
 import { isWorkAtRisk } from '../../api/storage';
 import { Button, Form } from '../../ui/controls';
+import { askToConfirm } from '../../ui/dialog';
 import { useNavigate } from '../../ui/hooks';
 import { Card, Loaded, Page } from '../../ui/layout';
+import { outbox, transfers, trackedCall } from '../../api/commands';
+import { count } from '../../rules/format';
 
 const LOCK_OUT = 'To get back in, you will need a new link from the person who runs this server.';
 
@@ -21,23 +23,22 @@ export function AccountPage(user: User) {
     !(hasMail() && account.value.address) &&
     !(hasPasswords() && account.value.hasPassword);
   const erase = () =>
-    user.client.people
-      .erase(user.me.id)
-      .then(bodyOf)
-      .then(() => location.reload());
-  const warnings = [
-    isWorkAtRisk() && 'Changes that only this tab has will be lost.',
-    isLastWayIn && `This is your only signed-in browser. ${LOCK_OUT}`,
-  ].filter(Boolean);
+    trackedCall('Erase your name', () => user.client.people.erase(user.me.id), { refresh: false }).then(() =>
+      location.reload(),
+    );
+  async function leave() {
+    const unsent =
+      outbox.list().filter(({ state }) => state === 'waiting' || state === 'unconfirmed').length + transfers.size;
+    const warnings = [
+      unsent > 0 &&
+        `The server has not confirmed ${count(unsent, 'step')} of yours. Nothing is sent while you are signed out.`,
+      isWorkAtRisk() && 'Changes that only this tab has will be lost.',
+      isLastWayIn && `This is your only signed-in browser. ${LOCK_OUT}`,
+    ].filter(Boolean);
+    if (warnings.length === 0 || (await askToConfirm(`${warnings.join(' ')} Sign out?`, 'Sign out'))) await signOut();
+  }
   return (
-    <Page
-      title="Account"
-      actions={
-        <Button confirm={warnings.length > 0 ? `${warnings.join(' ')} Sign out?` : undefined} onClick={signOut}>
-          Sign out
-        </Button>
-      }
-    >
+    <Page title="Account" actions={<Button onClick={leave}>Sign out</Button>}>
       <Card>
         <Form inline submit="Save" onSubmit={(data) => saveName(user, data).then(() => navigate('#/'))}>
           <NameField me={user.me} />
@@ -47,15 +48,9 @@ export function AccountPage(user: User) {
         {(value) =>
           value && (
             <>
-              {isSignedInByLink() && hasPasswords() && (
-                <PasswordCard client={user.client} account={value} reload={account.reload} />
-              )}
-              {value.sessions.length > 0 && (
-                <SessionsCard client={user.client} account={value} reload={account.reload} />
-              )}
-              {isSignedInByLink() && hasMail() && (
-                <AddressCard client={user.client} account={value} reload={account.reload} />
-              )}
+              {isSignedInByLink() && hasPasswords() && <PasswordCard client={user.client} account={value} />}
+              {value.sessions.length > 0 && <SessionsCard client={user.client} account={value} />}
+              {isSignedInByLink() && hasMail() && <AddressCard client={user.client} account={value} />}
             </>
           )
         }

@@ -1,13 +1,14 @@
 import type { Client, Schemas } from '@evidenced/client';
-import { bodyOf } from '../../api/project-api';
 import { Button, Field, Form, textOf } from '../../ui/controls';
 import { Card, Note } from '../../ui/layout';
+import { trackedCall } from '../../api/commands';
 
-type Props = { client: Client; account: Schemas['AccountView']; reload: () => Promise<void> };
+type Props = { client: Client; account: Schemas['AccountView'] };
 
-export function AddressCard({ client, account: { address, pendingAddress }, reload }: Props) {
-  const set = (data: FormData) => client.account.setAddress(textOf(data, 'address')).then(bodyOf).then(reload);
-  const remove = () => client.account.removeAddress().then(bodyOf).then(reload);
+export function AddressCard({ client, account: { address, pendingAddress } }: Props) {
+  const set = (data: FormData) =>
+    trackedCall('Set your email address', () => client.account.setAddress(textOf(data, 'address')));
+  const remove = () => trackedCall('Remove your email address', () => client.account.removeAddress());
   return (
     <Card title="Signing in by email">
       {address ? (

@@ -1,19 +1,19 @@
 import type { Client, Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
-import { bodyOf } from '../../api/project-api';
 import { Button, Field } from '../../ui/controls';
 import { dateTime } from '../../rules/format';
 import { Note } from '../../ui/layout';
+import { trackedCall } from '../../api/commands';
 
 export function DeviceLink({ client }: { client: Client }) {
   const [link, setLink] = useState<Schemas['LinkReceipt'] | null>(null),
     [copied, setCopied] = useState('');
-  const create = async () => setLink(bodyOf(await client.account.createDeviceLink()));
+  const create = async () =>
+    setLink(
+      await trackedCall<Schemas['LinkReceipt']>('Create a sign-in link', () => client.account.createDeviceLink()),
+    );
   const revoke = () =>
-    client.account
-      .revokeLinks()
-      .then(bodyOf)
-      .then(() => setLink(null));
+    trackedCall('Revoke your sign-in link', () => client.account.revokeLinks()).then(() => setLink(null));
   if (!link)
     return (
       <div class="row">

@@ -1,16 +1,16 @@
 import type { Client, Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
-import { bodyOf } from '../../api/project-api';
 import { hasMail } from '../../api/auth';
 import { Field, Form, textOf } from '../../ui/controls';
 import { Card, Note } from '../../ui/layout';
 import { throwAsSentence } from '../../components/account/invalid';
 import { NewPasswordField, passwordOf } from '../../components/account/password-field';
 import { SignInNameField } from '../../components/account/sign-in-name-field';
+import { trackedCall } from '../../api/commands';
 
-type Props = { client: Client; account: Schemas['AccountView']; reload: () => Promise<void> };
+type Props = { client: Client; account: Schemas['AccountView'] };
 
-export function PasswordCard({ client, account, reload }: Props) {
+export function PasswordCard({ client, account }: Props) {
   const [isSaved, setSaved] = useState(false);
   async function save(data: FormData) {
     const request = {
@@ -18,7 +18,7 @@ export function PasswordCard({ client, account, reload }: Props) {
       password: passwordOf(data),
       currentPassword: passwordOf(data, 'current'),
     };
-    await client.account.setPassword(request).then(bodyOf).catch(throwAsSentence).finally(reload);
+    await trackedCall('Set your password', () => client.account.setPassword(request)).catch(throwAsSentence);
     setSaved(true);
   }
   return (

@@ -1,14 +1,14 @@
 import type { Client, Schemas } from '@evidenced/client';
-import { bodyOf } from '../../api/project-api';
 import { isSignedInByLink } from '../../api/auth';
 import { Button } from '../../ui/controls';
 import { dateTime } from '../../rules/format';
 import { Badge, Card } from '../../ui/layout';
 import { DeviceLink } from './device-link';
+import { trackedCall } from '../../api/commands';
 
-type Props = { client: Client; account: Schemas['AccountView']; reload: () => Promise<void> };
+type Props = { client: Client; account: Schemas['AccountView'] };
 
-export function SessionsCard({ client, account, reload }: Props) {
+export function SessionsCard({ client, account }: Props) {
   return (
     <Card title="Where you are signed in">
       <ul class="list">
@@ -24,7 +24,7 @@ export function SessionsCard({ client, account, reload }: Props) {
             {session.current ? (
               <Badge tone="good">This browser</Badge>
             ) : (
-              <Button onClick={() => client.account.endSession(session.id).then(bodyOf).then(reload)}>
+              <Button onClick={() => trackedCall('End a session', () => client.account.endSession(session.id))}>
                 End session
               </Button>
             )}

@@ -1,6 +1,5 @@
 import type { Client, Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
-import { bodyOf } from '../../api/project-api';
 import { useAccess } from '../../components/account/access';
 import { SecretNote } from '../../components/account/secret-note';
 import { Button } from '../../ui/controls';
@@ -8,6 +7,7 @@ import { dateTime } from '../../rules/format';
 import { Badge, Card, ErrorNote } from '../../ui/layout';
 import { useRead } from '../../api/query';
 import { TokenForm } from './token-form';
+import { trackedCall } from '../../api/commands';
 
 async function loadProjectNames(client: Client): Promise<Map<string, string>> {
   const names = new Map<string, string>();
@@ -16,18 +16,18 @@ async function loadProjectNames(client: Client): Promise<Map<string, string>> {
 }
 
 export function TokensCard({ client }: { client: Client }) {
-  const { value: access, error, reload } = useAccess(client);
+  const { value: access, error } = useAccess(client);
   const { value: projects, error: projectsError } = useRead(['project-names'], () => loadProjectNames(client));
   const [isAdding, setAdding] = useState(false);
   const [created, setCreated] = useState<Schemas['PersonalTokenReceipt'] | null>(null);
   async function create(request: Schemas['PersonalTokenRequest']) {
-    const fate = await client.personalTokens.create(request);
-    await reload(); // also after a refusal: a lost response may have left a token to revoke
-    setCreated(bodyOf(fate));
+    setCreated(
+      await trackedCall<Schemas['PersonalTokenReceipt']>('Create a token', () => client.personalTokens.create(request)),
+    );
     setAdding(false);
   }
   async function revoke(id: string) {
-    bodyOf(await client.personalTokens.revoke(id).finally(reload));
+    await trackedCall('Revoke a token', () => client.personalTokens.revoke(id));
     if (created?.id === id) setCreated(null);
   }
   if (!access || !projects) return <ErrorNote error={error ?? projectsError} />;

@@ -10,7 +10,7 @@ export function ChecksPage() {
   const rows = (findings: Finding[]) => (
     <ul class="list">
       {findings.map((finding) => (
-        <FindingRow key={finding.id} finding={finding} onChanged={checks.reload} />
+        <FindingRow key={finding.id} finding={finding} />
       ))}
     </ul>
   );

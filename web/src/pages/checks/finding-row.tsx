@@ -7,7 +7,7 @@ import { nameOf, useMembers } from '../../components/members/members';
 import { FindingStudies } from './finding-studies';
 import { remedyOf, type Finding } from '../../rules/findings';
 
-export function FindingRow({ finding, onChanged }: { finding: Finding; onChanged: () => Promise<void> }) {
+export function FindingRow({ finding }: { finding: Finding }) {
   const { api, link, stages, hasRole, archived } = useProject();
   const members = useMembers();
   const [isAsking, setAsking] = useState(false);
@@ -39,7 +39,7 @@ export function FindingRow({ finding, onChanged }: { finding: Finding; onChanged
       {mayDecide && (
         <Button
           kind="quiet"
-          onClick={() => (accepted ? api.post('/checks/reopen', {}, { findingId }).then(onChanged) : setAsking(true))}
+          onClick={() => (accepted ? api.post('/checks/reopen', {}, { findingId }) : setAsking(true))}
         >
           {accepted ? 'Reopen' : 'Accept…'}
         </Button>
@@ -49,7 +49,7 @@ export function FindingRow({ finding, onChanged }: { finding: Finding; onChanged
           title="Accept this finding"
           about="Accepting changes no result. The finding opens again if its facts change."
           submit="Accept it"
-          onSubmit={(reason) => api.post('/checks/accept', {}, { findingId, reason }).then(onChanged)}
+          onSubmit={(reason) => api.post('/checks/accept', {}, { findingId, reason })}
           onClose={() => setAsking(false)}
         />
       )}

@@ -1,8 +1,8 @@
 // How far the reviewers agreed, before any conflict was resolved.
 import type { Schemas } from '@evidenced/client';
-import { useFreshProject, useProject } from '../../api/context';
+import { useProject } from '../../api/context';
 import { Card, Empty, Loaded, Page, Table, Totals } from '../../ui/layout';
-import { useRead } from '../../api/query';
+import { useRead, useGet } from '../../api/query';
 import { nameOf, useMembers } from '../../components/members/members';
 
 const kappa = (value: string | null) => (value === null ? 'Undefined' : Number(value).toFixed(2));
@@ -15,9 +15,8 @@ function votes({ cells }: Schemas['PairAgreement'], first: string, second: strin
 }
 
 function ScreeningAgreement({ profile }: { profile: string }) {
-  const { api } = useProject();
   const members = useMembers();
-  const read = useRead(['agreement', profile], () => api.get('/profiles/{profile}/agreement', { profile }));
+  const read = useGet('/profiles/{profile}/agreement', { profile });
   return (
     <Loaded from={read}>
       {({ items, percentAgreement, fleissKappa, pairs }) =>
@@ -79,7 +78,7 @@ function FormAgreement({ form }: { form: string }) {
 }
 
 export function AgreementPage() {
-  const { stages, hasRole } = useFreshProject();
+  const { stages, hasRole } = useProject();
   return (
     <Page
       title="Agreement"

@@ -10,7 +10,7 @@ import { MemberOptions, nameOf, useMembers } from '../../components/members/memb
 const TASK = '/studies/{study}/forms/{form}/task';
 const MINUTES_PER_DAY = 24 * 60;
 
-export function Assignment({ task, onChanged }: { task: Schemas['TaskView']; onChanged: () => Promise<void> }) {
+export function Assignment({ task }: { task: Schemas['TaskView'] }) {
   const { api, hasRole } = useProject();
   const members = useMembers();
   const [choosing, setChoosing] = useState(false);
@@ -20,9 +20,9 @@ export function Assignment({ task, onChanged }: { task: Schemas['TaskView']; onC
   async function assign(data: FormData) {
     const expiresInMinutes = Number(data.get('days')) * MINUTES_PER_DAY;
     await api.post(`${TASK}/assign`, ids, { assigneeId: textOf(data, 'assignee'), expiresInMinutes });
-    await onChanged();
+    setChoosing(false);
   }
-  const release = () => api.post(`${TASK}/release`, ids, { generation: task.generation }).then(onChanged);
+  const release = () => api.post(`${TASK}/release`, ids, { generation: task.generation });
 
   return (
     <>

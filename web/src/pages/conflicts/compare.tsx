@@ -1,8 +1,7 @@
 // Reconciling an extraction: the form itself, with the reviewers' answers side by side above each control.
 import { Reconciliation, type Schemas } from '@evidenced/client';
-import { ok, problemOf, type ProjectApi } from '../../api/project-api';
+import { problemOf, type ProjectApi } from '../../api/project-api';
 import { useProject } from '../../api/context';
-import { delayedCommands } from '../../api/delayed-commands';
 import { DiscardButton } from '../../components/answers/discard-button';
 import { FormToolbar } from '../../components/answers/form-toolbar';
 import { draftsClosed, holdDraft } from '../../components/answers/hold-draft';
@@ -19,6 +18,7 @@ import { RequestReview, type ReviewRequest } from './request-review';
 import { restored, withoutHidden, type Resolution } from '../../rules/resolution';
 import { ResolutionDraft, storedName } from './resolution-draft';
 import { useComparison } from './use-comparison';
+import { outbox, tracked } from '../../api/commands';
 
 const TASK = '/studies/{study}/forms/{form}/task';
 
@@ -40,6 +40,7 @@ async function read(api: ProjectApi, ids: { study: string; form: string }) {
 
 async function open(api: ProjectApi, ids: { study: string; form: string }, signal: AbortSignal) {
   await draftsClosed();
+  await outbox.settled(outbox.list().filter(({ path }) => path.includes(ids.study)));
   await api.post(`${TASK}/start`, ids, {});
   const [record, first] = await Promise.all([api.get('/studies/{study}', ids), read(api, ids)]);
   // Choices from a closed tab may pair instances, which changes the comparison.
@@ -92,9 +93,10 @@ function Editor({ stage, opened, reopen }: EditorProps) {
   }
 
   async function publish() {
-    await autosave.send();
+    await tracked('Save your choices', () => autosave.send(), { refresh: false });
     const shown = withoutHidden(rows, autosave.resolution, tree);
-    ok(await delayedCommands.track((patience) => autosave.task.complete(shown, patience)));
+    const request = { ...autosave.task.bases, resolution: shown };
+    await api.post(`${TASK}/complete`, opened.ids, request, { resumes: true, refresh: false });
     const next = await Reconciliation.next(api.client, { project: api.project, form: opened.ids.form });
     const study = next.outcome === 'Done' && next.receipt.task?.studyId;
     navigate(study && study !== opened.ids.study ? link('reconcile', stage, study) : link('conflicts'));

@@ -1,7 +1,7 @@
 // The reconciler's queues, and the adjudication of a screening conflict.
 import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
-import { useFreshProject, useProject } from '../../api/context';
+import { useProject } from '../../api/context';
 import { Assignment } from './assignment';
 import { MergedOutcomes } from './merged-outcomes';
 import { QuoteList } from '../../components/quotes/quote-list';
@@ -10,9 +10,9 @@ import { StudyText } from '../../components/study/study';
 import { reasonText } from '../../rules/vote';
 import { VoteBadge } from '../../components/votes/vote-badge';
 import { Button, Field } from '../../ui/controls';
-import { count, titleOf } from '../../rules/format';
-import { useNavigate } from '../../ui/hooks';
-import { useRead } from '../../api/query';
+import { count, titleOf, words } from '../../rules/format';
+import { useNavigate, useLoad } from '../../ui/hooks';
+import { useGet } from '../../api/query';
 import { ScreeningFullText } from '../../components/viewer/screening-full-text';
 import { Badge, Card, Loaded, Note, Page, PagedList } from '../../ui/layout';
 import { FormConsensus } from './form-consensus';
@@ -23,7 +23,7 @@ import { VoteConflicts } from './vote-conflicts';
 function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
   const { api, link, hasRole } = useProject();
   const [approval, setApproval] = useState<Schemas['ApprovalCounts']>();
-  const solo = useRead(['form', form], () => api.get('/forms/{form}', { form })).value?.capacity.target === 1;
+  const solo = useGet('/forms/{form}', { form }).value?.capacity.target === 1;
   async function approve() {
     const { id } = await api.post('/forms/{form}/tasks/approve', { form }, {});
     setApproval((await api.succeeded(id)).result?.approval);
@@ -57,14 +57,13 @@ function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
       )}
       <PagedList
         load={(page) => api.get('/forms/{form}/tasks', { form }, page)}
-        version={approval}
         empty="No extractions are waiting to be compared."
       >
-        {(task, reload) => (
+        {(task) => (
           <>
             <span class="grow">{titleOf(task)}</span>
             {task.reviewRequested && <Badge tone="warn">Review requested</Badge>}
-            <Assignment task={task} onChanged={reload} />
+            <Assignment task={task} />
             <a class="button" href={link('reconcile', stage.id, task.studyId)}>
               Compare
             </a>
@@ -76,7 +75,7 @@ function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
 }
 
 export function ConflictsPage() {
-  const { stages } = useFreshProject();
+  const { stages } = useProject();
   return (
     <Page
       title="Conflicts"
@@ -111,7 +110,7 @@ function Vote({
 export function AdjudicatePage({ stage, study }: { stage: Schemas['StageView']; study: string }) {
   const { api, link } = useProject(),
     navigate = useNavigate(),
-    page = useRead(['screening', stage.id, study], () => loadScreening(api, stage, study));
+    page = useLoad(() => loadScreening(api, stage, study));
   const [overruleReason, setOverruleReason] = useState('');
   const { outcome, adjudication } = page.value?.state ?? {};
   const inForce = outcome?.adjudicationId ? adjudication : undefined;
@@ -123,6 +122,7 @@ export function AdjudicatePage({ stage, study }: { stage: Schemas['StageView']; 
       '/stages/{stage}/studies/{study}/adjudication',
       { stage: stage.id, study },
       { ...decision, inputs: outcome?.inputs ?? [], ...(overrules && { overruleReason }) },
+      { label: `${words(decision.decision)} “${titleOf(page.value!.record)}”`, refresh: false },
     );
     if (overrules) return navigate(link('studies', study));
     // The decision is stored, so a failure to find the next must not look like its own.

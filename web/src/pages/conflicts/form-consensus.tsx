@@ -3,16 +3,15 @@ import { useProject } from '../../api/context';
 import { Choice } from '../../ui/controls';
 import { useAction } from '../../ui/hooks';
 import { ErrorNote } from '../../ui/layout';
-import { useRead } from '../../api/query';
+import { useGet } from '../../api/query';
 
 export function FormConsensus({ form }: { form: string }) {
   const { api } = useProject();
   const action = useAction();
-  const { value, error, reload } = useRead(['consensus', form], () => api.get('/forms/{form}', { form }));
+  const { value, error } = useGet('/forms/{form}', { form });
 
   async function toggle() {
     await api.post('/forms/{form}/consensus', { form }, { consensus: !value?.consensus });
-    await reload();
   }
 
   return (

@@ -5,11 +5,11 @@ import { MergedOutcomes } from './merged-outcomes';
 import { maySettle } from './next-conflict';
 import { titleOf } from '../../rules/format';
 import { Card, PagedList } from '../../ui/layout';
-import { useRead } from '../../api/query';
+import { useGet } from '../../api/query';
 
 export function VoteConflicts({ stage, profile }: { stage: Schemas['StageView']; profile: string }) {
   const { api, link } = useProject();
-  const { value } = useRead(['profile', profile], () => api.get('/profiles/{profile}', { profile }));
+  const { value } = useGet('/profiles/{profile}', { profile });
   return (
     <Card title={stage.name}>
       <PagedList

@@ -10,11 +10,7 @@ export function DismissedPairs({ version, onReopen }: Props) {
   const { api, link } = useProject();
   return (
     <Card title="Kept apart">
-      <PagedList
-        load={(page) => api.get('/rejected-duplicates', {}, page)}
-        version={version}
-        empty="No pair has been kept apart."
-      >
+      <PagedList load={(page) => api.get('/rejected-duplicates', {}, page)} empty="No pair has been kept apart.">
         {({ id, primary, duplicate }) => (
           <>
             <div class="grow stack tight">

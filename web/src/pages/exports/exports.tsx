@@ -3,7 +3,7 @@ import { useProject } from '../../api/context';
 import { Choice, Download } from '../../ui/controls';
 import { Card, Loaded, Page } from '../../ui/layout';
 import { useQueryState } from '../../ui/location';
-import { useRead } from '../../api/query';
+import { useRead, useAll } from '../../api/query';
 import { BiasFigures } from './bias-figures';
 import {
   extensionOf,
@@ -60,7 +60,7 @@ function FormExports({ scope, name, version }: { scope: FormScope; name: string;
 
 export function ExportsPage() {
   const { api, hasRole } = useProject();
-  const forms = useRead(['forms'], () => api.all('/forms', {}));
+  const forms = useAll('/forms', {});
   const [names, setNames] = useState(false);
   const [readable, setReadable] = useState(true);
   const previous = useQueryState()[0].previous || undefined;

@@ -3,7 +3,6 @@ import type { Draft, Schemas } from '@evidenced/client';
 import { useLayoutEffect } from 'preact/hooks';
 import { nullIfMissing, ok, type ProjectApi } from '../../api/project-api';
 import { useProject } from '../../api/context';
-import { delayedCommands } from '../../api/delayed-commands';
 import { DiscardButton } from '../../components/answers/discard-button';
 import { FormToolbar } from '../../components/answers/form-toolbar';
 import { draftsClosed, holdDraft } from '../../components/answers/hold-draft';
@@ -18,7 +17,9 @@ import { useAction, useLoad, useNavigate, useRedraw } from '../../ui/hooks';
 import { Badge, ErrorNote, Loaded, Note, Page } from '../../ui/layout';
 import { BesideSource } from '../../components/viewer/beside-source';
 import { holdClaim } from '../../components/study/claim';
-import { ChangedElsewhere, ConflictCopies, DraftWarnings, INDEPENDENT, LeftoverAnswers } from './recovery';
+import { ChangedElsewhere, ConflictCopies, DraftWarnings, UNTIL_SENT, LeftoverAnswers } from './recovery';
+import { tracked } from '../../api/commands';
+import { words } from '../../rules/format';
 
 type Props = { stage: Schemas['StageView']; study: string };
 
@@ -72,7 +73,9 @@ function Editor({
   useLayoutEffect(() => draft.subscribe(redraw), [draft]);
 
   const submit = (how: 'save' | 'complete') =>
-    delayedCommands.track((patience) => draft[how]({ ...INDEPENDENT, ...patience })).then(ok);
+    tracked(`${words(how)} your form`, (patience) => draft[how]({ ...UNTIL_SENT, ...patience }).then(ok), {
+      refresh: false,
+    });
 
   function advance() {
     opened.endClaim?.();
@@ -88,7 +91,12 @@ function Editor({
             There is a newer version of this form. Your answers to the questions that remain carry over, and you then
             need to complete it.
           </span>
-          <Button action={action} onClick={() => draft.upgrade(publishedVersion, INDEPENDENT).then(ok).then(reopen)}>
+          <Button
+            action={action}
+            onClick={() =>
+              tracked('Update your form', () => draft.upgrade(publishedVersion, UNTIL_SENT).then(ok)).then(reopen)
+            }
+          >
             Use version {publishedVersion}
           </Button>
         </Note>

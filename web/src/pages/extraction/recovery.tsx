@@ -10,11 +10,12 @@ import { Button } from '../../ui/controls';
 import { dateTime } from '../../rules/format';
 import { useLoad, type Action } from '../../ui/hooks';
 import { ErrorNote, Note } from '../../ui/layout';
+import { tracked } from '../../api/commands';
 
 type Props = { draft: Draft; tree: FormTree; action: Action };
 
-/** The form never shows another reviewer's answers. */
-export const INDEPENDENT = { exposures: [] };
+/** The form never shows another reviewer's answers. A draft resends its command, so that must never seem to have failed. */
+export const UNTIL_SENT = { exposures: [], patienceMs: Infinity };
 
 const AnswerList = ({ tree, answers }: { tree: FormTree; answers: Answer[] }) => (
   <ul>
@@ -89,7 +90,11 @@ export function ConflictCopies({ draft, tree, action }: Props) {
               <RemovalText place={place} tree={tree} />
             ))}
           </div>
-          <Button action={action} disabled={!draft.state.canEdit} onClick={() => draft.copies.adopt(copy).then(ok)}>
+          <Button
+            action={action}
+            disabled={!draft.state.canEdit}
+            onClick={() => tracked('Restore a copy', () => draft.copies.adopt(copy).then(ok), { refresh: false })}
+          >
             Restore
           </Button>
           <DiscardButton
@@ -137,13 +142,8 @@ export function ChangedElsewhere({ draft, tree, action, shown }: Props & { shown
     () => shown.flatMap(({ question, path, saved }) => (saved?.current ? { question, path, ...saved.current } : [])),
     [shown],
   ).filter((answer) => draft.shown(answer)?.isChanged === false);
-  const accept = () =>
-    draft
-      .fix(
-        outdated.map(({ question, path, revision }) => ({ question, path, revision })),
-        INDEPENDENT,
-      )
-      .then(ok);
+  const revisions = outdated.map(({ question, path, revision }) => ({ question, path, revision }));
+  const accept = () => tracked('Use the newer values', () => draft.fix(revisions, UNTIL_SENT).then(ok));
   const settle = (choice: 'mine' | 'theirs') => stale.forEach((answer) => draft.settle(answer, choice));
   if (stale.length > 0) {
     return (

@@ -27,10 +27,10 @@ export function DefinitionsPage() {
         {({ forms, profiles }) => (
           <>
             {forms.map((view) => (
-              <FormCard key={view.id} view={view} reload={page.reload} />
+              <FormCard key={view.id} view={view} />
             ))}
             {profiles.map((view) => (
-              <ProfileCard key={view.id + view.publishedVersion} view={view} reload={page.reload} />
+              <ProfileCard key={view.id + view.publishedVersion} view={view} />
             ))}
           </>
         )}

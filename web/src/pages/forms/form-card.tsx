@@ -7,9 +7,9 @@ import { Badge, Card } from '../../ui/layout';
 import { unsentEdits } from './form-draft';
 import { VersionBadge } from './version-badge';
 
-type Props = { view: Schemas['FormView']; reload: () => Promise<void> };
+type Props = { view: Schemas['FormView'] };
 
-export function FormCard({ view: { id: form, name, publishedVersion, capacity }, reload }: Props) {
+export function FormCard({ view: { id: form, name, publishedVersion, capacity } }: Props) {
   const { api, stages, link } = useProject();
   const users = stages.filter((stage) => stage.formId === form).map((stage) => `“${stage.name}”`);
   const unsent = unsentEdits(api, form);
@@ -24,7 +24,7 @@ export function FormCard({ view: { id: form, name, publishedVersion, capacity },
             <DeleteButton
               name={name}
               begin={() => api.delete('/forms/{form}', { form })}
-              onDeleted={() => (unsent.remove(), reload())}
+              onDeleted={() => unsent.remove()}
             />
           )}
           <a class="button" href={link('forms', form)}>

@@ -11,10 +11,11 @@ import { DeleteButton } from '../../components/stages/delete-button';
 import { OperationProgress } from '../../ui/operation';
 import { useUnsent } from '../../ui/unsent';
 import { editedProfile, ProfileFields } from './profile-fields';
+import { refreshReads } from '../../api/query';
 
-type Props = { view: Schemas['ProfileView']; reload: () => Promise<void> };
+type Props = { view: Schemas['ProfileView'] };
 
-export function ProfileCard({ view: { id: profile, name, publishedVersion, ...view }, reload }: Props) {
+export function ProfileCard({ view: { id: profile, name, publishedVersion, ...view } }: Props) {
   const { api, stages } = useProject();
   const definition = view.definition ?? view.draft;
   const [operation, setOperation] = useState<OperationView>();
@@ -65,10 +66,12 @@ export function ProfileCard({ view: { id: profile, name, publishedVersion, ...vi
       previewDigest: preview!.previewDigest,
       policy: policyOf(data),
     };
-    const { operationId } = await api.post('/profiles/{profile}/publications', { profile }, request);
+    // The refresh replaces this card, so the stored edits must be gone by then.
+    const { operationId } = await api.post('/profiles/{profile}/publications', { profile }, request, {
+      refresh: false,
+    });
     setUnsent(undefined);
-    if (operationId) await api.succeeded(operationId, setOperation);
-    await reload();
+    await (operationId ? api.succeeded(operationId, setOperation) : refreshReads(api.project));
   }
 
   return (
@@ -78,7 +81,7 @@ export function ProfileCard({ view: { id: profile, name, publishedVersion, ...vi
         <>
           <VersionBadge version={publishedVersion} />
           {!stages.some((stage) => stage.profileId === profile || stage.requiresInclude === profile) && (
-            <DeleteButton name={name} begin={() => api.delete('/profiles/{profile}', { profile })} onDeleted={reload} />
+            <DeleteButton name={name} begin={() => api.delete('/profiles/{profile}', { profile })} />
           )}
         </>
       }

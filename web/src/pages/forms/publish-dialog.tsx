@@ -38,7 +38,7 @@ const mappingsOf = ({ mappable }: Preview, data: FormData): Schemas['OptionMappi
     .filter(({ to }) => to);
 
 export function PublishDialog({ draft, onClose, onPublished }: Props) {
-  const { api, stages, refresh } = useProject();
+  const { api, stages } = useProject();
   const { id: form, name, publishedVersion } = draft.view;
   const [operation, setOperation] = useState<OperationView>();
   const loading = useLoad(() => readPreview(api, form, setOperation));
@@ -48,7 +48,6 @@ export function PublishDialog({ draft, onClose, onPublished }: Props) {
   /** A form is published into a stage. Creating the stage raises the form's version. */
   async function createStage(data: FormData) {
     await api.post('/stages', {}, { name, formId: form, requiresInclude: textOf(data, 'after') || undefined });
-    await refresh();
     const { version, draft: stored } = await api.get('/forms/{form}', { form });
     if (JSON.stringify(stored) !== JSON.stringify(draft.view.draft))
       throw new Error('Somebody else has edited this form.');

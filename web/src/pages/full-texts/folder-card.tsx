@@ -5,8 +5,8 @@ import { DropZone } from './drop-zone';
 import { MatchRow } from './match-row';
 import { useFolderUpload } from './use-folder-upload';
 
-export function FolderCard({ onUploaded }: { onUploaded: () => void }) {
-  const { rows, ready, progress, busy, error, match, change, upload, stop } = useFolderUpload(onUploaded);
+export function FolderCard() {
+  const { rows, ready, progress, busy, error, match, change, upload, stop } = useFolderUpload();
   const attached = rows.filter((row) => row.isAttached).length;
   const failed = ready.filter((row) => row.error).length;
   const unreadable = rows.filter((row) => !row.study && isUnreadablePdf(row.error)).length;

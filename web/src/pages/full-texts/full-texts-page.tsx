@@ -1,10 +1,9 @@
-import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { citation } from '../../components/study/study';
 import { Download } from '../../ui/controls';
 import { titleOf } from '../../rules/format';
 import { Badge, Card, Page, PagedList } from '../../ui/layout';
-import { useRead } from '../../api/query';
+import { useGet } from '../../api/query';
 import { AttachButton } from '../../components/full-texts/attach-button';
 import { FolderCard } from './folder-card';
 import { sizeText, useCanAttach } from '../../components/full-texts/transfer';
@@ -12,9 +11,7 @@ import { sizeText, useCanAttach } from '../../components/full-texts/transfer';
 export function FullTextsPage() {
   const { api, link } = useProject();
   const canAttach = useCanAttach();
-  const [version, setVersion] = useState(0);
-  const reload = () => setVersion((previous) => previous + 1);
-  const { value: storage } = useRead(['file storage', version], () => api.get('/file-storage', {}));
+  const { value: storage } = useGet('/file-storage', {});
   return (
     <Page
       title="Full texts"
@@ -23,7 +20,7 @@ export function FullTextsPage() {
         `This project uses ${sizeText(storage.usedBytes)} of ${sizeText(storage.maxProjectBytes)}. A file can have up to ${sizeText(storage.maxFileBytes)}.`
       }
     >
-      {canAttach && <FolderCard onUploaded={reload} />}
+      {canAttach && <FolderCard />}
       <Card
         title="Studies without a full text"
         actions={
@@ -33,7 +30,6 @@ export function FullTextsPage() {
         }
       >
         <PagedList
-          version={version}
           load={(page) => api.get('/missing-full-texts', {}, page)}
           empty="No study is waiting for a full text."
         >
@@ -48,7 +44,7 @@ export function FullTextsPage() {
               {study.retrieval === 'notRetrieved' && <Badge tone="warn">Not retrieved</Badge>}
               {study.retrieval === 'sought' && <Badge>Requested</Badge>}
               {canAttach && (
-                <AttachButton study={study.id} kind="report" onAttached={reload}>
+                <AttachButton study={study.id} kind="report">
                   Attach a PDF
                 </AttachButton>
               )}

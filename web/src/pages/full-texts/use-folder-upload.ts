@@ -1,10 +1,11 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { problemOf } from '../../api/project-api';
 import { useProject } from '../../api/context';
-import { useAction, useRedraw, useWindowEvent } from '../../ui/hooks';
+import { useAction, useRedraw } from '../../ui/hooks';
 import type { FolderFile } from './folder';
 import { matchFolder, type Progress, type Row } from './matching';
 import { attachFile } from '../../components/full-texts/transfer';
+import { tracked } from '../../api/commands';
 
 /** The next file may well succeed after these, unlike after a lost connection. */
 const concernsOneFile = (error: unknown) =>
@@ -13,8 +14,8 @@ const concernsOneFile = (error: unknown) =>
     problemOf(error, outcome),
   );
 
-/** Matching a folder and then uploading it. `onUploaded` is called when an upload ends, complete or not. */
-export function useFolderUpload(onUploaded: () => void) {
+/** Matching a folder and then uploading it. */
+export function useFolderUpload() {
   const { api } = useProject();
   const [rows, setRows] = useState<Row[]>([]);
   const [progress, onProgress] = useState<Progress>();
@@ -23,7 +24,6 @@ export function useFolderUpload(onUploaded: () => void) {
   const running = useRef<AbortController>();
   const stop = () => running.current?.abort();
   useLayoutEffect(() => stop, []);
-  useWindowEvent('beforeunload', (event) => busy && event.preventDefault());
   const ready = rows.filter((row) => row.study && !row.isAttached);
 
   const start = (work: (signal: AbortSignal) => Promise<void>) =>
@@ -63,6 +63,6 @@ export function useFolderUpload(onUploaded: () => void) {
     redraw();
   }
 
-  const upload = () => start((signal) => send(signal).finally(onUploaded));
+  const upload = () => start((signal) => tracked('Upload the full texts', () => send(signal)));
   return { rows, ready, progress, busy, error, match, change, upload, stop };
 }

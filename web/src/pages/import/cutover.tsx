@@ -2,7 +2,6 @@
 import type { OperationView } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { OperationProgress } from '../../ui/operation';
-import { failureOf, ok } from '../../api/project-api';
 import { useProject } from '../../api/context';
 import { Button } from '../../ui/controls';
 import { count } from '../../rules/format';
@@ -12,16 +11,14 @@ import { DecisionCounts } from './decision-counts';
 import { StudyLink } from '../../components/study/study-link';
 
 export function Cutover({ stage }: { stage: string }) {
-  const { api, refresh } = useProject();
+  const { api } = useProject();
   const action = useAction();
   const [operation, setOperation] = useState<OperationView>();
   const report = operation?.status === 'running' ? undefined : operation?.result?.adoption;
 
   async function adopt(dryRun: boolean) {
-    const options = { dryRun, onProgress: setOperation, intent: `adopt ${stage}` };
-    const ended = ok(await api.client.operations.adoptStage(api.project, stage, options)).operation;
-    if (ended.status === 'refused') throw failureOf(ended);
-    if (!dryRun) await refresh();
+    const { id } = await api.post('/stages/{stage}/adoption', { stage }, undefined, { query: { dryRun } });
+    await api.succeeded(id, setOperation);
   }
 
   return (

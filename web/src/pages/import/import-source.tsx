@@ -1,13 +1,13 @@
 import { useProject } from '../../api/context';
 import { Form } from '../../ui/controls';
 import { Loaded } from '../../ui/layout';
-import { useRead } from '../../api/query';
 import { SourceFields, sourceOf } from '../../components/import/source-fields';
+import { useLoad } from '../../ui/hooks';
 
 /** Corrects the source of a finished import. */
 export function ImportSource({ operation }: { operation: string }) {
   const { api } = useProject();
-  const read = useRead(['import source', operation], () => api.get('/imports/{operation}/source', { operation }));
+  const read = useLoad(() => api.get('/imports/{operation}/source', { operation }));
   const save = (data: FormData, baseVersion: number) =>
     api.post('/imports/{operation}/source', { operation }, { ...sourceOf(data), baseVersion }).then(read.reload);
   return (

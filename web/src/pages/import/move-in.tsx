@@ -1,7 +1,7 @@
 // Moving in: choosing the stage that takes the work of another tool.
 import type { Schemas } from '@evidenced/client';
 import { problemOf, type ProjectApi } from '../../api/project-api';
-import { useFreshProject } from '../../api/context';
+import { useProject } from '../../api/context';
 import { Button } from '../../ui/controls';
 import { useNavigate } from '../../ui/hooks';
 import { Badge, Card, Page } from '../../ui/layout';
@@ -35,11 +35,11 @@ async function externalCopy(api: ProjectApi, stage: Stage): Promise<string> {
 }
 
 export function MoveInPage() {
-  const { api, link, stages, refresh } = useFreshProject();
+  const { api, link, stages } = useProject();
   const navigate = useNavigate();
 
   async function begin(stage: Stage) {
-    const target = link('move-in', await externalCopy(api, stage).finally(refresh));
+    const target = link('move-in', await externalCopy(api, stage));
     navigate(target);
   }
 

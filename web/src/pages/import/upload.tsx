@@ -174,7 +174,7 @@ export function Upload({
       )}
       {beforeHistory}
       <Card title="History">
-        <PagedList load={loadHistory} version={action.busy} empty="Nothing yet.">
+        <PagedList load={loadHistory} empty="Nothing yet.">
           {(item) => (
             <>
               <div class="grow">

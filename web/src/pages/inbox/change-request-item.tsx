@@ -5,24 +5,24 @@ import { Button, Field } from '../../ui/controls';
 import { dateTime, words } from '../../rules/format';
 import { useAction } from '../../ui/hooks';
 import { Badge, ErrorNote } from '../../ui/layout';
-import { useRead } from '../../api/query';
+import { useGet } from '../../api/query';
 import { ChangeSummary } from './change-summary';
 import { nameOf, useMembers } from '../../components/members/members';
 import { StudyLink } from '../../components/study/study-link';
 
 const TONES = { open: 'warn', approved: 'good', rejected: undefined } as const;
 
-type Props = { stage: Schemas['StageView']; request: Schemas['ChangeRequestView']; onDecided: () => void };
+type Props = { stage: Schemas['StageView']; request: Schemas['ChangeRequestView'] };
 
-export function ChangeRequestItem({ stage, request, onDecided }: Props) {
+export function ChangeRequestItem({ stage, request }: Props) {
   const { api, hasRole } = useProject();
   const ids = { change: request.id };
-  const details = useRead(['change request', request.id], () => api.get('/change-requests/{change}', ids));
+  const details = useGet('/change-requests/{change}', ids);
   const members = useMembers();
   const action = useAction();
   const [comment, setComment] = useState('');
   const decide = (verdict: 'approve' | 'reject') =>
-    api.post(`/change-requests/{change}/${verdict}`, ids, { comment: comment.trim() || undefined }).then(onDecided);
+    api.post(`/change-requests/{change}/${verdict}`, ids, { comment: comment.trim() || undefined });
   return (
     <>
       <div class="grow stack tight">

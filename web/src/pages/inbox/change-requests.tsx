@@ -1,10 +1,10 @@
-import { useFreshProject } from '../../api/context';
+import { useProject } from '../../api/context';
 import { Card, Page, PagedList } from '../../ui/layout';
 import { ChangeRequestItem } from './change-request-item';
 import { StudyFinder } from '../../components/study/study-finder';
 
 export function ChangeRequestsPage() {
-  const { api, link, stages, hasRole } = useFreshProject();
+  const { api, link, stages, hasRole } = useProject();
   const completed = stages.filter(({ status }) => status === 'Completed');
   return (
     <Page title="Change requests" lead="Work in a completed stage changes only when an administrator approves.">
@@ -14,7 +14,7 @@ export function ChangeRequestsPage() {
             load={(page) => api.get('/stages/{stage}/change-requests', { stage: stage.id }, page)}
             empty="There are no requests."
           >
-            {(request, reload) => <ChangeRequestItem stage={stage} request={request} onDecided={reload} />}
+            {(request) => <ChangeRequestItem stage={stage} request={request} />}
           </PagedList>
         </Card>
       ))}

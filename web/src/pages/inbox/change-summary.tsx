@@ -1,7 +1,6 @@
 // What a change request would do, in words.
 import type { Schemas } from '@evidenced/client';
-import { useProject } from '../../api/context';
-import { useRead } from '../../api/query';
+import { useGet } from '../../api/query';
 import { ChangedAnswers } from './changed-answers';
 
 type Change = Schemas['RequestedChange'];
@@ -24,15 +23,12 @@ const ACTIONS: Record<keyof Change, string> = {
 type Props = { stage: Schemas['StageView']; session?: string; change: Change };
 
 export function ChangeSummary({ stage, session, change }: Props) {
-  const { api } = useProject();
   const kind = (Object.keys(ACTIONS) as (keyof Change)[]).find((name) => change[name]);
   const vote = change.decide ?? change.adjudicate ?? change.completeAndDecide?.decide;
   const saved = change.save ?? change.complete ?? change.completeAndDecide?.complete;
-  const profile = useRead(
-    ['profile', stage.profileId],
-    () => api.get('/profiles/{profile}', { profile: stage.profileId! }),
-    { enabled: Boolean(vote?.reason) },
-  );
+  const profile = useGet('/profiles/{profile}', { profile: stage.profileId! }, undefined, {
+    enabled: Boolean(vote?.reason),
+  });
   const reason = profile.value?.definition?.exclusionReasons?.find(({ id }) => id === vote?.reason);
   return (
     <div>

@@ -6,6 +6,7 @@ import { Button } from '../../ui/controls';
 import type { Loading } from '../../ui/hooks';
 import { useRead } from '../../api/query';
 import { Badge, Card, Page, PagedList } from '../../ui/layout';
+import { tracked, trackedCall } from '../../api/commands';
 
 const POLL_MS = 30_000;
 
@@ -38,7 +39,6 @@ export function InboxPage() {
       if (items.length > 0) await markRead(items.map(({ id }) => id));
       cursor = next ?? undefined;
     } while (cursor);
-    await inbox.reload();
   }
 
   return (
@@ -47,24 +47,24 @@ export function InboxPage() {
       actions={
         <>
           {mail.value?.available && (
-            <Button onClick={() => notices.setMail(!mail.value?.enabled).then(bodyOf).then(mail.reload)}>
+            <Button onClick={() => trackedCall('Change your emails', () => notices.setMail(!mail.value?.enabled))}>
               {mail.value.enabled ? 'Stop emails' : 'Email me these'}
             </Button>
           )}
-          <Button disabled={!inbox.value?.unread} onClick={markAllRead}>
+          <Button disabled={!inbox.value?.unread} onClick={() => tracked('Mark all as read', markAllRead)}>
             Mark all as read
           </Button>
         </>
       }
     >
       <Card>
-        <PagedList load={load} version={inbox.value} empty="You have no notices.">
+        <PagedList load={load} refetchInterval={POLL_MS} empty="You have no notices.">
           {(notice) => (
             <>
               <NoticeLine notice={notice} />
               {notice.resolved && <Badge>Resolved</Badge>}
               {!notice.read && (
-                <Button kind="quiet" onClick={() => markRead([notice.id]).then(inbox.reload)}>
+                <Button kind="quiet" onClick={() => tracked('Mark as read', () => markRead([notice.id]))}>
                   Mark as read
                 </Button>
               )}

@@ -1,17 +1,15 @@
 import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../api/context';
 import { dateTime } from '../../rules/format';
-import { useRead } from '../../api/query';
+import { useGet } from '../../api/query';
 import { noticeText, operationText } from './notices';
 import { StudyLink } from '../../components/study/study-link';
 
 export function NoticeLine({ notice }: { notice: Schemas['NoticeView'] }) {
-  const { api, link, stages, hasRole } = useProject();
-  const operation = useRead(
-    ['operation', notice.subjectId],
-    () => api.get('/operations/{operation}', { operation: notice.subjectId! }),
-    { enabled: ['operationFinished', 'operationStalled'].includes(notice.kind) && hasRole('admin') },
-  );
+  const { link, stages, hasRole } = useProject();
+  const operation = useGet('/operations/{operation}', { operation: notice.subjectId! }, undefined, {
+    enabled: ['operationFinished', 'operationStalled'].includes(notice.kind) && hasRole('admin'),
+  });
   const { sentence, path } = operation.value ? operationText(operation.value) : noticeText(notice, stages);
   return (
     <>

@@ -1,5 +1,5 @@
 import type { Schemas } from '@evidenced/client';
-import { useFreshProject } from '../../api/context';
+import { useProject } from '../../api/context';
 import { Field } from '../../ui/controls';
 import { Card, Page, PagedList } from '../../ui/layout';
 import { useQueryState } from '../../ui/location';
@@ -7,7 +7,7 @@ import { QUERY_STATES, QueryItem } from './query-item';
 import { StudyFinder } from '../../components/study/study-finder';
 
 export function QueriesPage() {
-  const { api, link, stages } = useFreshProject();
+  const { api, link, stages } = useProject();
   const [{ state = 'open' }, setState] = useQueryState();
   const extractions = stages.filter(({ formId }) => formId);
   const queryState = (state in QUERY_STATES ? state : 'open') as Schemas['QueryState'];

@@ -5,9 +5,8 @@ import { nullIfMissing, type ProjectApi } from '../../api/project-api';
 import { useProject } from '../../api/context';
 import { newInstanceId } from '../../rules/tree';
 import { Field, Form, textOf } from '../../ui/controls';
-import { useNavigate } from '../../ui/hooks';
+import { useNavigate, useLoad } from '../../ui/hooks';
 import { Card, Loaded, Page } from '../../ui/layout';
-import { useRead } from '../../api/query';
 import { ChangeSummary } from './change-summary';
 import { StudyLink } from '../../components/study/study-link';
 
@@ -61,7 +60,7 @@ export function RequestChangePage({ stage, study }: Props) {
   const { api, link } = useProject();
   const navigate = useNavigate();
   const [chosen, setChosen] = useState(0);
-  const options = useRead(['change options', stage.id, study], async () => [
+  const options = useLoad(async () => [
     ...(stage.profileId ? await voteOptions(api, study, stage.profileId) : []),
     ...(stage.formId ? await formOptions(api, { stage, study }, stage.formId) : []),
   ]);

@@ -30,7 +30,8 @@ export function PrismaStepsPage() {
 
   async function add(data: FormData) {
     const step = { kind, count: Number(data.get('count')), reason: textOf(data, 'reason') || undefined };
-    setAdded((await api.post('/prisma/steps', {}, { ...step, ...(hasSource && sourceOf(data)) })).id);
+    const label = `Add ${step.count} to “${KINDS[kind].label}”`;
+    setAdded((await api.post('/prisma/steps', {}, { ...step, ...(hasSource && sourceOf(data)) }, { label })).id);
   }
 
   async function loadInForce(page: { cursor?: string }) {
@@ -66,8 +67,8 @@ export function PrismaStepsPage() {
         </Form>
       </Card>
       <Card title="In the diagram">
-        <PagedList load={loadInForce} version={added} empty="You have added no numbers.">
-          {(step, reload) => (
+        <PagedList load={loadInForce} empty="You have added no numbers.">
+          {(step) => (
             <>
               <span class="grow">
                 {KINDS[step.kind].label}: <b>{step.count.toLocaleString('en')}</b>{' '}
@@ -75,9 +76,7 @@ export function PrismaStepsPage() {
               </span>
               <Button
                 kind="quiet"
-                onClick={() =>
-                  api.post('/prisma/steps', {}, { kind: step.kind, count: 0, supersedes: step.id }).then(reload)
-                }
+                onClick={() => api.post('/prisma/steps', {}, { kind: step.kind, count: 0, supersedes: step.id })}
               >
                 Remove
               </Button>

@@ -1,12 +1,11 @@
 // The PRISMA diagram.
-import { ok } from '../../api/project-api';
 import { useProject } from '../../api/context';
 import { ChecksNote } from '../../components/checks/checks-note';
 import { pngOf } from '../../components/exports/png';
 import { Button, Download, Field, Form, textOf } from '../../ui/controls';
 import { dateTime } from '../../rules/format';
 import { useQueryState } from '../../ui/location';
-import { useRead } from '../../api/query';
+import { useGet } from '../../api/query';
 import { Card, Loaded, Note, Page, PagedList, Table } from '../../ui/layout';
 import { FlowScope, useAsOf } from '../../components/prisma/flow-scope';
 import { whyNotFinal } from './not-final';
@@ -22,12 +21,9 @@ export function PrismaPage() {
   const asOf = useAsOf();
   const query = report ? { report } : { previous, asOf };
   const svg = () => api.file('/prisma.svg', {}, query);
-  const page = useRead(['prisma', query], () => api.get('/prisma', {}, { ...query, diagram: true }));
+  const page = useGet('/prisma', {}, { ...query, diagram: true });
   async function freeze(name: string) {
-    const request = { path: { project: api.project }, query: { previous, asOf }, body: { name } };
-    const intent = `${api.project} freeze ${previous} ${asOf}`;
-    const sent = await api.client.commands.send('post', '/v1/projects/{project}/prisma/reports', request, { intent });
-    setReport(ok(sent).receipt.id);
+    setReport((await api.post('/prisma/reports', {}, { name }, { query: { previous, asOf } })).id);
   }
   return (
     <Page
@@ -59,7 +55,7 @@ export function PrismaPage() {
             {flow.warnings?.map((warning) => (
               <Note tone="warn">{warning}</Note>
             ))}
-            {!report && <ChainRepair onRepaired={page.reload} />}
+            {!report && <ChainRepair />}
             <img
               class="diagram"
               alt="PRISMA flow diagram. Its numbers are in the table below."
@@ -82,7 +78,6 @@ export function PrismaPage() {
       <Card title="Frozen reports">
         <PagedList
           load={(query) => api.get('/prisma/reports', {}, query)}
-          version={report}
           empty="Freeze the numbers you submit, so that you can show them again later."
         >
           {(item) => (

@@ -1,9 +1,9 @@
 import { useProject } from '../../api/context';
 import { titleOf } from '../../rules/format';
 import { Card, Loaded, Page, PagedList } from '../../ui/layout';
-import { useRead } from '../../api/query';
 import { RetrievalStatus } from '../../components/prisma/retrieval-status';
 import { StudyFinder } from '../../components/study/study-finder';
+import { useLoad } from '../../ui/hooks';
 
 /** The counts of the PRISMA flow whose studies may lack a full text. */
 const LISTS = [
@@ -15,7 +15,8 @@ const LISTS = [
 
 export function RetrievalPage() {
   const { api, link } = useProject();
-  const lists = useRead(['retrieval lists'], async () => {
+  // Each of these reads the whole project, and a row should stay in place when its status is chosen.
+  const lists = useLoad(async () => {
     const { counts } = (await api.get('/prisma', {})).flow;
     return LISTS.filter(([key]) => counts.some((row) => row.key === key && row.n > row.unlisted));
   });
@@ -31,7 +32,7 @@ export function RetrievalPage() {
         {(shown) =>
           shown.map(([count, title]) => (
             <Card key={count} title={title}>
-              <PagedList load={(page) => api.get('/prisma/studies', {}, { ...page, count })} empty={null}>
+              <PagedList isSnapshot load={(page) => api.get('/prisma/studies', {}, { ...page, count })} empty={null}>
                 {(study) => (
                   <>
                     <a class="grow" href={link('studies', study.studyId)}>

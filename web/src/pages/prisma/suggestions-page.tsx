@@ -4,7 +4,7 @@ import { useProject } from '../../api/context';
 import { Button } from '../../ui/controls';
 import { titleOf } from '../../rules/format';
 import { Card, Empty, Loaded, Note, Page } from '../../ui/layout';
-import { useRead } from '../../api/query';
+import { useGet } from '../../api/query';
 
 type Report = Schemas['StudyReport'];
 
@@ -12,19 +12,15 @@ const groupOf = (report: Report) => report.mainReportId ?? report.id;
 
 export function LinkSuggestionsPage() {
   const { api, link, archived } = useProject();
-  const suggestions = useRead(['link suggestions'], () => api.get('/link-suggestions', {}));
+  const suggestions = useGet('/link-suggestions', {});
   async function linkAll(reports: Report[], main: Report) {
     // The chosen report leads its own group first, so that the other groups can join it.
     const groups = new Set([main, ...reports].map(groupOf));
     groups.delete(main.id);
-    try {
-      for (const study of groups) await api.post('/studies/{study}/link', { study }, { mainReportId: main.id });
-    } finally {
-      await suggestions.reload();
-    }
+    for (const study of groups) await api.post('/studies/{study}/link', { study }, { mainReportId: main.id });
   }
   const setDismissed = (suggestionId: string, dismissed: boolean) =>
-    api.post('/link-suggestions/dismissal', {}, { suggestionId, dismissed }).then(suggestions.reload);
+    api.post('/link-suggestions/dismissal', {}, { suggestionId, dismissed });
   return (
     <Page
       title="Reports of one study"

@@ -5,7 +5,7 @@ import type { Highlights } from '../../components/study/highlights';
 import { TermsDialog } from './terms-dialog';
 
 /** The legend of the highlights, their switch, and for administrators their editor. */
-export function HighlightsCard({ highlights: { terms, shown, toggle, reload } }: { highlights: Highlights }) {
+export function HighlightsCard({ highlights: { terms, shown, toggle } }: { highlights: Highlights }) {
   const { hasRole, archived } = useProject();
   const [editing, setEditing] = useState(false);
   const hasTerms = terms && terms.include.length + terms.exclude.length > 0;
@@ -27,7 +27,7 @@ export function HighlightsCard({ highlights: { terms, shown, toggle, reload } }:
           {hasTerms ? 'Edit the terms' : 'Add terms to highlight'}
         </button>
       )}
-      {editing && terms && <TermsDialog terms={terms} reload={reload} onClose={() => setEditing(false)} />}
+      {editing && terms && <TermsDialog terms={terms} onClose={() => setEditing(false)} />}
     </div>
   );
 }

@@ -4,10 +4,12 @@ import { Choice } from '../../ui/controls';
 import { dateTime, titleOf, words } from '../../rules/format';
 import { Badge, Card, Page, PagedList } from '../../ui/layout';
 import { useQueryState } from '../../ui/location';
-import { useRead } from '../../api/query';
+import { useGet } from '../../api/query';
 import { LiveProgress } from './live-progress';
 import { reasonText, type VoteChoice } from '../../rules/vote';
 import { VoteBadge } from '../../components/votes/vote-badge';
+import { outbox } from '../../api/commands';
+import { unsentVotes } from '../../api/votes';
 
 const CHOICES: VoteChoice[] = ['include', 'maybe', 'exclude'];
 
@@ -16,11 +18,11 @@ export function MyVotesPage({ stage }: { stage: Schemas['StageView'] }) {
   const [query, setQuery] = useQueryState();
   const choice = CHOICES.find((known) => known === query['vote']);
   const ids = { stage: stage.id, profile: stage.profileId! };
-  const profile = useRead(['profile', ids.profile], () => api.get('/profiles/{profile}', ids)).value;
+  const profile = useGet('/profiles/{profile}', ids).value;
   const isOpen = !archived && stage.status === 'Active';
 
   async function load(page: { cursor?: string; limit: number }) {
-    await api.client.votes.settled();
+    await outbox.settled(unsentVotes(stage.id));
     return api.get('/stages/{stage}/votes', ids, { ...page, choice });
   }
 
@@ -30,7 +32,7 @@ export function MyVotesPage({ stage }: { stage: Schemas['StageView'] }) {
       lead={`${stage.name}, newest first.`}
       actions={
         <>
-          <LiveProgress stage={stage.id} version={0} />
+          <LiveProgress stage={stage.id} />
           {isOpen && (
             <a class="button primary" href={link('next', stage.id)}>
               Screen studies

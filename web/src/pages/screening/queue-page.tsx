@@ -1,13 +1,13 @@
 // Screening one study after another.
-import type { QueuedVote, Schemas } from '@evidenced/client';
+import type { Schemas } from '@evidenced/client';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { LastVote, lastVotes } from './last-vote';
 import { NothingLeft } from './nothing-left';
 import { Button } from '../../ui/controls';
-import { useNavigate, useRedraw, useWindowEvent, type Loading } from '../../ui/hooks';
+import { useNavigate, useRedraw, useWindowEvent } from '../../ui/hooks';
 import { Loaded, Note, Page } from '../../ui/layout';
-import { useRead } from '../../api/query';
+import { useGet } from '../../api/query';
 import { Desk } from './desk';
 import { REFRESH_MS } from '../../components/study/highlights';
 import { ListEnd } from './list-end';
@@ -29,30 +29,14 @@ function useStudyQueue(stage: Schemas['StageView'], list?: PickedList): StudyQue
   return queue;
 }
 
-/** Read again at once when a vote is refused as outdated, or all that follow would be refused too. */
-function useProfile(id: string): Loading<Schemas['ProfileView']> {
-  const { api } = useProject();
-  const { votes } = api.client;
-  const profile = useRead(['profile', id], () => api.get('/profiles/{profile}', { profile: id }), {
-    refetchInterval: REFRESH_MS,
-  });
-  const isOutdated = (vote: QueuedVote) =>
-    vote.kind === 'decision' &&
-    vote.refusal?.outcome === 'StaleBase' &&
-    vote.body.profileVersion === profile.value?.publishedVersion;
-  useLayoutEffect(
-    () => votes.subscribe(() => votes.list(api.project).some(isOutdated) && void profile.reload()),
-    [profile.value],
-  );
-  return profile;
-}
-
 export function QueuePage({ stage, list }: { stage: Schemas['StageView']; list?: PickedList }) {
   const { link } = useProject();
   const navigate = useNavigate();
   const queue = useStudyQueue(stage, list);
   const { current, end, steps } = queue;
-  const profile = useProfile(stage.profileId!);
+  const profile = useGet('/profiles/{profile}', { profile: stage.profileId! }, undefined, {
+    refetchInterval: REFRESH_MS,
+  });
   useLayoutEffect(() => {
     if (end?.claim) navigate(link('extract', stage.id, end.claim.studyId), 'replace');
   }, [end]);
@@ -71,11 +55,7 @@ export function QueuePage({ stage, list }: { stage: Schemas['StageView']; list?:
       lead={<LastVote stage={stage.id} otherwise="Other reviewers do not see your vote." />}
       actions={
         <>
-          {list ? (
-            <ListProgress list={list} done={steps.length} />
-          ) : (
-            <LiveProgress stage={stage.id} version={steps.length} />
-          )}
+          {list ? <ListProgress list={list} done={steps.length} /> : <LiveProgress stage={stage.id} />}
           <a href={link('votes', stage.id)}>My votes</a>
         </>
       }

@@ -13,39 +13,39 @@ import { useQueryState } from '../../ui/location';
 import { loadScreening } from '../../components/votes/decision';
 import { lastVotes } from './last-vote';
 import { holdClaim } from '../../components/study/claim';
+import { outbox } from '../../api/commands';
+import { castVote, unsentVotes } from '../../api/votes';
 
 export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; study: string }) {
   const { api, link } = useProject(),
-    { votes } = api.client,
     navigate = useNavigate(),
     [{ from }] = useQueryState(),
     ids = { stage: stage.id, study };
   const [isSending, setIsSending] = useState(false);
+  const unsent = () => unsentVotes(stage.id).filter(({ vote }) => vote?.study === study);
   const page = useLoad(async (signal) => {
-    if (votes.list(api.project).some((vote) => vote.study === study)) await votes.settled();
+    await outbox.settled(unsent());
     const screening = await loadScreening(api, stage, study);
     let skipNotes: string | undefined;
     const keepNotes = (claim: Schemas['ClaimView']) => (skipNotes = claim.skipNotes);
     const endClaim = screening.state.own ? null : await holdClaim(api, stage.id, study, signal, keepNotes);
     return { ...screening, endClaim, skipNotes, signal };
   });
-  const refused = votes
-    .list(api.project)
-    .find((vote) => vote.refusal && vote.stage === stage.id && vote.study === study);
+  const refused = unsent().find(({ state }) => state === 'refused');
 
   function advance() {
     page.value?.endClaim?.();
-    if (refused) votes.discard(refused.id);
+    if (refused) outbox.dismiss(refused.id);
     navigate(link(from === 'votes' ? 'votes' : 'next', stage.id));
   }
 
   async function vote(body: Decision) {
     const { record, signal } = page.value!;
-    const { id, sent } = votes.add({ ...ids, project: api.project, title: record.title, kind: 'decision', body });
+    const { id, sent } = castVote({ ...ids, project: api.project, title: record.title, kind: 'decision', body });
     setIsSending(true);
     const result = await sent.finally(() => setIsSending(false));
     // This page shows a refusal itself. Once it is left, the vote stays listed.
-    if (!signal.aborted) votes.discard(id);
+    if (!signal.aborted) outbox.dismiss(id);
     ok(result);
     lastVotes.set(stage.id, { study, choice: choiceOf(body) });
     advance();
@@ -70,7 +70,7 @@ export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; stud
           <Desk
             study={record}
             profile={profile}
-            initial={refused?.body ?? own ?? { notes: skipNotes }}
+            initial={(refused?.body as Decision | undefined) ?? own ?? { notes: skipNotes }}
             baseDecision={own?.id}
             onDecide={vote}
             onNotRetrieved={leaveNotRetrieved}

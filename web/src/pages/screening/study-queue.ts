@@ -1,9 +1,11 @@
 // The study on screen, the next ones claimed and loaded ahead, and the way back through the votes of this visit.
-import type { Claim, Schemas, VoteInput, Votes } from '@evidenced/client';
+import type { Claim, Schemas, VoteInput } from '@evidenced/client';
 import { Failure, ok, problemOf, type ProjectApi } from '../../api/project-api';
 import type { Entered } from '../../components/votes/ballot';
 import type { PickedList } from './picked-list';
 import { choiceOf, type Decision, type VoteChoice } from '../../rules/vote';
+import { outbox } from '../../api/commands';
+import { castVote, unsentVotes } from '../../api/votes';
 
 export type QueuedStudy = {
   record: Schemas['StudyView'];
@@ -112,17 +114,16 @@ export class StudyQueue {
     if (study !== this.current) return;
     const input = { ...this.#path(study), title: study.record.title, ...vote } as VoteInput;
     const turn = study.turn.then(() => study.claim?.stop());
-    const added = this.api.client.votes.add(input, turn);
+    const added = castVote(input, turn);
     this.steps.push({ study, choice, entered: vote.body, revert: () => this.#withdraw(study, added) });
     this.pass();
   }
 
-  async #withdraw(study: QueuedStudy, vote: ReturnType<Votes['add']>): Promise<void> {
-    const { votes } = this.api.client;
-    if (votes.list(this.api.project).some(({ id, isDelayed }) => id === vote.id && isDelayed))
+  async #withdraw(study: QueuedStudy, vote: ReturnType<typeof castVote>): Promise<void> {
+    if (outbox.list().some(({ id, state, problem }) => id === vote.id && state === 'waiting' && problem))
       throw new Error('Your last vote has not reached the server yet. You can undo it once it has.');
     const sent = await vote.sent;
-    if (sent.outcome !== 'Done') votes.discard(vote.id);
+    if (sent.outcome !== 'Done') outbox.dismiss(vote.id);
     else if (sent.receipt.decisionId) {
       const body = { baseDecision: sent.receipt.decisionId };
       await this.api.post('/stages/{stage}/studies/{study}/decision/withdraw', this.#path(study), body);
@@ -187,14 +188,14 @@ export class StudyQueue {
 
   async #fetch(ahead: boolean): Promise<void> {
     const { client, project } = this.api;
-    if (!ahead) await client.votes.settled();
+    if (!ahead) await outbox.settled(unsentVotes(this.stage.id));
     if (this.list) {
       const picked = await this.list.claimNext();
       picked?.claim.stop();
       return picked && this.#add(picked.record, picked.claim);
     }
-    const unsent = client.votes.list(project).filter(({ stage }) => stage === this.stage.id);
-    const except = [...this.#loadedIds(), ...unsent.map(({ study }) => study), ...(this.#skippedAgain ?? [])];
+    const unsent = unsentVotes(this.stage.id).map(({ vote }) => vote!.study);
+    const except = [...this.#loadedIds(), ...unsent, ...(this.#skippedAgain ?? [])];
     const { claim, receipt } = ok(
       await client.claims.next(
         { project, stage: this.stage.id },

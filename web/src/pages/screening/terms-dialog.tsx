@@ -17,9 +17,9 @@ function checkedTerms(text: string): string[] {
   return terms;
 }
 
-type Props = { terms: Schemas['HighlightsView']; reload: () => Promise<void>; onClose: () => void };
+type Props = { terms: Schemas['HighlightsView']; onClose: () => void };
 
-export function TermsDialog({ terms, reload, onClose }: Props) {
+export function TermsDialog({ terms, onClose }: Props) {
   const { api } = useProject();
   const [base] = useState(terms);
 
@@ -29,10 +29,8 @@ export function TermsDialog({ terms, reload, onClose }: Props) {
       await api.post('/highlights', {}, { baseVersion: base.version, include, exclude });
     } catch (error) {
       if (!problemOf(error, 'StaleBase')) throw error;
-      await reload();
       throw new Error('A colleague has just changed the terms. Copy your additions, close this and open it again.');
     }
-    await reload();
     onClose();
   }
 

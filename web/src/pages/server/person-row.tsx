@@ -1,12 +1,12 @@
 import type { Client, Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
-import { bodyOf } from '../../api/project-api';
 import { Button } from '../../ui/controls';
 import { count, dateTime } from '../../rules/format';
 import { Badge } from '../../ui/layout';
 import { SecretNote } from '../../components/account/secret-note';
+import { trackedCall } from '../../api/commands';
 
-type Props = { client: Client; person: Schemas['PersonView']; isSelf: boolean; reload: () => Promise<void> };
+type Props = { client: Client; person: Schemas['PersonView']; isSelf: boolean };
 
 function activityOf({ sessions, usedAt, tokens }: Schemas['PersonView']): string {
   const day = usedAt && new Date(usedAt).toLocaleDateString('en', { dateStyle: 'medium' });
@@ -14,17 +14,19 @@ function activityOf({ sessions, usedAt, tokens }: Schemas['PersonView']): string
   return tokens > 0 ? `${browsers} · ${count(tokens, 'token')}` : browsers;
 }
 
-export function PersonRow({ client, person, isSelf, reload }: Props) {
+export function PersonRow({ client, person, isSelf }: Props) {
   const [link, setLink] = useState<Schemas['LinkReceipt'] | null>(null);
   const name = person.name ?? 'Unnamed person';
   async function recover() {
-    setLink(bodyOf(await client.server.createRecoveryLink(person.id)));
-    await reload();
+    setLink(
+      await trackedCall<Schemas['LinkReceipt']>('Create a recovery link', () =>
+        client.server.createRecoveryLink(person.id),
+      ),
+    );
   }
   async function signOut() {
-    bodyOf(await client.server.signOut(person.id));
+    await trackedCall(`Sign ${name} out`, () => client.server.signOut(person.id));
     setLink(null);
-    await reload();
   }
   return (
     <li class="stack">
@@ -53,7 +55,11 @@ export function PersonRow({ client, person, isSelf, reload }: Props) {
           </>
         )}
         <Button
-          onClick={() => client.server.setCreator(person.id, !person.canCreateProjects).then(bodyOf).then(reload)}
+          onClick={() =>
+            trackedCall(`Change what ${name} may do`, () =>
+              client.server.setCreator(person.id, !person.canCreateProjects),
+            )
+          }
         >
           {person.canCreateProjects ? 'Disallow new projects' : 'Allow new projects'}
         </Button>

@@ -37,13 +37,7 @@ export function ServerPage({ client, me }: User) {
                 </Field>
                 <ul class="list">
                   {found.slice(0, SHOWN).map((person) => (
-                    <PersonRow
-                      key={person.id}
-                      client={client}
-                      person={person}
-                      isSelf={person.id === me.id}
-                      reload={read.reload}
-                    />
+                    <PersonRow key={person.id} client={client} person={person} isSelf={person.id === me.id} />
                   ))}
                 </ul>
                 {found.length === 0 && <Empty>Nobody matches.</Empty>}

@@ -3,19 +3,19 @@ import { useProject } from '../../api/context';
 import { Button, Field, Form, textOf } from '../../ui/controls';
 import { useNavigate } from '../../ui/hooks';
 import { Card, Loaded, Page } from '../../ui/layout';
-import { useRead } from '../../api/query';
+import { useGet } from '../../api/query';
 import { RenameForm } from '../../ui/rename-form';
 import { DumpCard } from './dump-card';
 
 export function SettingsPage() {
-  const { api, archived, refresh } = useProject();
+  const { api, archived } = useProject();
   const navigate = useNavigate();
-  const project = useRead(['project name'], () => api.get('', {}));
-  const setArchived = (archive: boolean) => api.post('/enrolment', {}, { enrolled: !archive }).then(refresh);
+  const project = useGet('', {});
+  const setArchived = (archive: boolean) => api.post('/enrolment', {}, { enrolled: !archive });
 
   async function remove(data: FormData) {
     if (textOf(data, 'title') !== project.value?.name.trim()) throw new Error('This is not the title of the review.');
-    await api.delete('', {});
+    await api.delete('', {}, { refresh: false });
     navigate('#/', 'replace');
   }
 
@@ -28,7 +28,7 @@ export function SettingsPage() {
               <RenameForm
                 label="Title of the review"
                 name={name}
-                onRename={(request) => api.post('/name', {}, request).then(refresh).then(project.reload)}
+                onRename={(request) => api.post('/name', {}, request)}
               />
             )}
           </Loaded>

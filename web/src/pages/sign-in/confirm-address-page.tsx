@@ -1,14 +1,14 @@
 import type { Client } from '@evidenced/client';
-import { bodyOf } from '../../api/project-api';
 import { accessToken } from '../../api/auth';
 import { Form } from '../../ui/controls';
 import { useNavigate } from '../../ui/hooks';
 import { Card, Page } from '../../ui/layout';
+import { trackedCall } from '../../api/commands';
 
 export function ConfirmAddressPage({ client, secret }: { client: Client; secret: string }) {
   const navigate = useNavigate();
   async function confirm() {
-    bodyOf(await client.account.confirmAddress(secret));
+    await trackedCall('Confirm your address', () => client.account.confirmAddress(secret));
     await accessToken(true); // the new token has the address, which notices by mail need
     navigate('#/account', 'replace');
   }

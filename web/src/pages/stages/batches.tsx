@@ -24,8 +24,8 @@ export function Batches({ stage }: { stage: string }) {
   async function open(batch: Batch) {
     setShortfall('');
     const request = { ...batch, planVersion: ledger.value?.planVersion ?? 0 };
-    const receipt = await api.post('/stages/{stage}/batches', { stage }, request).finally(ledger.reload);
-    if (receipt.operationId) await api.succeeded(receipt.operationId).finally(ledger.reload);
+    const receipt = await api.post('/stages/{stage}/batches', { stage }, request);
+    if (receipt.operationId) await api.succeeded(receipt.operationId);
     else if (receipt.studies.length < (batch.count ?? 0))
       setShortfall(
         `${count(receipt.studies.length, 'study was', 'studies were')} opened. ` +

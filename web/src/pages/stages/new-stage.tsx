@@ -3,16 +3,16 @@ import { useProject } from '../../api/context';
 import { Field, Form, textOf } from '../../ui/controls';
 import { useNavigate } from '../../ui/hooks';
 import { Card, Page } from '../../ui/layout';
-import { useRead } from '../../api/query';
+import { useRead, useAll } from '../../api/query';
 import { readTeamSize } from '../../components/stages/stage-team';
 import { StudySourceField } from './study-source-field';
 import { agreementOf, type TeamSize } from '../../rules/team-size';
 import { TeamSizePicker } from '../../components/stages/team-size-picker';
 
 export function NewStagePage() {
-  const { api, link, stages, refresh } = useProject();
+  const { api, link, stages } = useProject();
   const navigate = useNavigate();
-  const forms = useRead(['forms'], () => api.all('/forms', {}));
+  const forms = useAll('/forms', {});
   const [formId, setFormId] = useState('');
   const [chosen, setSize] = useState<TeamSize>();
   const usual = useRead(['team size', stages[0]?.id], () => readTeamSize(api, stages[0]!), {
@@ -36,7 +36,6 @@ export function NewStagePage() {
       ? { formId }
       : { profileId: (profileId.current ??= await createProfile(name, Boolean(requiresInclude))) };
     await api.post('/stages', {}, { name, ...work, requiresInclude });
-    await refresh();
     navigate(link('stages'));
   }
 

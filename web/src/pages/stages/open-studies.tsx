@@ -13,7 +13,7 @@ export function OpenStudies({ stage }: { stage: string }) {
   return (
     <Card title="Open right now">
       <PagedList load={(page) => api.get('/stages/{stage}/claims', { stage }, page)} empty="Nobody has a study open.">
-        {(study, reload) => (
+        {(study) => (
           <>
             <a class="grow" href={link('studies', study.studyId)}>
               {titleOf(study)}
@@ -22,7 +22,7 @@ export function OpenStudies({ stage }: { stage: string }) {
               <Button
                 kind="quiet"
                 confirm="Offer this study to the other reviewers? What was typed is kept."
-                onClick={() => release(study.studyId, reviewer).then(reload)}
+                onClick={() => release(study.studyId, reviewer)}
               >
                 Release from {nameOf(reviewer, members)}
               </Button>

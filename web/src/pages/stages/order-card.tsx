@@ -5,14 +5,14 @@ import { Card } from '../../ui/layout';
 
 /** The order of screening, on a stage's page. */
 export function OrderCard({ stage }: { stage: Schemas['StageView'] }) {
-  const { api, link, refresh } = useProject();
+  const { api, link } = useProject();
   if (!stage.profileId) return null;
 
   async function save(data: FormData) {
     const order = textOf(data, 'order') as Schemas['ScreeningOrder'];
     const request = { baseVersion: stage.settingsVersion, order };
     const { id } = await api.post('/stages/{stage}/settings', { stage: stage.id }, request);
-    await api.succeeded(id).finally(refresh);
+    await api.succeeded(id);
   }
 
   return (

@@ -2,7 +2,6 @@ import type { Schemas } from '@evidenced/client';
 import { DeleteButton } from '../../components/stages/delete-button';
 import { useProject } from '../../api/context';
 import { OrderCard } from './order-card';
-import { useNavigate } from '../../ui/hooks';
 import { Card, Note, Page } from '../../ui/layout';
 import { Batches } from './batches';
 import { OpenStudies } from './open-studies';
@@ -11,13 +10,10 @@ import { StageSettings } from './stage-settings';
 import { StageTeam } from '../../components/stages/stage-team';
 
 export function StagePage({ stage }: { stage: Schemas['StageView'] }) {
-  const { api, link, refresh } = useProject();
-  const navigate = useNavigate();
+  const { api, link } = useProject();
   const ids = { stage: stage.id };
-  async function leave() {
-    navigate(link('stages'), 'replace');
-    await refresh();
-  }
+  // By then the refresh has unmounted this page.
+  const leave = () => location.hash === link('stages', stage.id) && location.replace(link('stages'));
   return (
     <Page
       title={stage.name}
@@ -28,7 +24,7 @@ export function StagePage({ stage }: { stage: Schemas['StageView'] }) {
         <RenameForm
           label="Name of the stage"
           name={stage.name}
-          onRename={(request) => api.post('/stages/{stage}/name', ids, request).then(refresh)}
+          onRename={(request) => api.post('/stages/{stage}/name', ids, request)}
         />
       </Card>
       <OrderCard stage={stage} />

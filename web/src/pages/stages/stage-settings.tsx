@@ -21,19 +21,30 @@ function settingsOf(stage: Stage, data: FormData): Schemas['StageSettingsRequest
   };
 }
 
+const shownOf = (stage: Stage) =>
+  [stage.requiresInclude, stage.maxUnfinishedStudies, stage.sessionTimeoutMinutes].join();
+
 export function StageSettings({ stage }: { stage: Stage }) {
-  const { api, refresh } = useProject();
+  const { api } = useProject();
   const [saved, setSaved] = useState(false);
 
+  const [opened, setOpened] = useState<Stage>();
+  // The page's other cards raise the version too. Only a change to these fields makes the edit stale.
+  const base = opened && shownOf(opened) !== shownOf(stage) ? opened : stage;
+  function edit() {
+    setOpened(opened ?? stage);
+    setSaved(false);
+  }
   async function save(data: FormData) {
-    const { id } = await api.post('/stages/{stage}/settings', { stage: stage.id }, settingsOf(stage, data));
-    await api.succeeded(id).finally(refresh);
+    const { id } = await api.post('/stages/{stage}/settings', { stage: stage.id }, settingsOf(base, data));
+    await api.succeeded(id);
+    setOpened(undefined);
     setSaved(true);
   }
 
   return (
     <Card title="Handing out studies">
-      <Form submit="Save the settings" onSubmit={save} onInput={() => setSaved(false)}>
+      <Form submit="Save the settings" onSubmit={save} onInput={edit}>
         <StudySourceField stage={stage} />
         <Field label="Unfinished studies per reviewer" hint="Leave it empty for no limit.">
           <input

@@ -1,12 +1,12 @@
 import type { OperationView, Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
-import { useFreshProject, useProject } from '../../api/context';
+import { useProject } from '../../api/context';
 import { nameOf } from '../../components/members/members';
 import { StudyTitle } from '../../components/study/study-link';
 import { ProgressBars } from '../../components/stages/progress';
 import { Button, Field, Form, textOf } from '../../ui/controls';
 import { count } from '../../rules/format';
-import { useRead } from '../../api/query';
+import { useGet, useAll } from '../../api/query';
 import { Badge, Card, Empty, Loaded, Note, Page, Table } from '../../ui/layout';
 import { AbandonedWork, hasLeft } from './abandoned-work';
 import { ChainRepair } from '../../components/stages/chain-repair';
@@ -33,12 +33,11 @@ function pageOf(stage: Schemas['StageView'], kind: Schemas['BlockerKind'], study
 }
 
 function Completion({ stage, members }: Props) {
-  const { api, link, refresh } = useProject(),
+  const { api, link } = useProject(),
     [operation, setOperation] = useState<OperationView>();
   const { blockers = [], blockerCount = 0, belowTarget = 0, unopened = 0 } = operation?.result ?? {};
   async function complete(request: Schemas['CompleteStageRequest']) {
     await api.follow((await api.post('/stages/{stage}/complete', { stage: stage.id }, request)).id, setOperation);
-    await refresh();
   }
   return (
     <>
@@ -94,9 +93,9 @@ function Completion({ stage, members }: Props) {
 }
 
 function StageCard({ stage, members }: Props) {
-  const { api, link, refresh } = useProject(),
+  const { api, link } = useProject(),
     ids = { stage: stage.id },
-    progress = useRead(['progress', stage.id, stage.settingsVersion], () => api.get('/stages/{stage}/progress', ids));
+    progress = useGet('/stages/{stage}/progress', ids);
   const columns = [
     ...(stage.profileId
       ? ([
@@ -155,7 +154,7 @@ function StageCard({ stage, members }: Props) {
         <Form
           inline
           submit="Reopen"
-          onSubmit={(data) => api.post('/stages/{stage}/reopen', ids, { reason: textOf(data, 'reason') }).then(refresh)}
+          onSubmit={(data) => api.post('/stages/{stage}/reopen', ids, { reason: textOf(data, 'reason') })}
         >
           <Field label="Reason for reopening">
             <input name="reason" required />
@@ -167,8 +166,8 @@ function StageCard({ stage, members }: Props) {
 }
 
 export function StagesPage() {
-  const { api, link, stages, refresh } = useFreshProject(),
-    members = useRead(['members'], () => api.all('/members', {}));
+  const { api, link, stages } = useProject(),
+    members = useAll('/members', {});
   return (
     <Page
       title="Stages"
@@ -184,7 +183,7 @@ export function StagesPage() {
         <Card>
           <Empty>This project has no stages yet.</Empty>
           <div class="row centered">
-            <Button kind="primary" onClick={() => applyTemplate(api, 'team', '').then(refresh)}>
+            <Button kind="primary" onClick={() => applyTemplate(api, 'team', '')}>
               Add screening and extraction
             </Button>
           </div>

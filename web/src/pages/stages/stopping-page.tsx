@@ -3,7 +3,7 @@ import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../api/context';
 import { Card, Loaded, Note, Page, Totals } from '../../ui/layout';
 import { useQueryState } from '../../ui/location';
-import { useRead } from '../../api/query';
+import { useGet } from '../../api/query';
 import { ClosureCard } from './closure-card';
 import { RecallCurve } from './recall-curve';
 import { StoppingCard } from './stopping-card';
@@ -18,18 +18,14 @@ const STATES: Record<Schemas['RankingState'], string> = {
 };
 
 export function StoppingPage({ stage }: { stage: Schemas['StageView'] }) {
-  const { api, link, refresh } = useProject();
+  const { api, link } = useProject();
   const [{ target }, setQuery] = useQueryState();
   const ids = { stage: stage.id };
-  const read = useRead(
-    ['ranking', stage.id, target],
-    () => api.get('/stages/{stage}/ranking', ids, target ? { recallTarget: target } : {}),
-    { refetchInterval: 3000 },
-  );
+  const read = useGet('/stages/{stage}/ranking', ids, target ? { recallTarget: target } : {}, {
+    refetchInterval: 3000,
+  });
 
-  async function follow({ id }: Schemas['OperationView']) {
-    await api.succeeded(id).finally(() => Promise.all([refresh(), read.reload()]));
-  }
+  const follow = async ({ id }: Schemas['OperationView']) => void (await api.succeeded(id));
   const close = (baseVersion: number, request: { recallTarget: string; force: boolean }) =>
     api.post('/stages/{stage}/ranking/close', ids, { baseVersion, ...request }).then(follow);
   const reopen = (baseVersion: number) => api.post('/stages/{stage}/ranking/reopen', ids, { baseVersion }).then(follow);

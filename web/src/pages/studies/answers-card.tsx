@@ -20,7 +20,6 @@ async function readAnswers(api: ProjectApi, study: string, form: string) {
 export function AnswersCard({ stage, study }: { stage: Stage; study: Study }) {
   const { api, link, hasRole } = useProject();
   const form = stage.formId!;
-  // The same read as in FinalAnswers, so that a retraction there shows here.
   const gold = useRead(
     ['gold', study.id, form],
     () => api.get('/studies/{study}/forms/{form}/gold', { study: study.id, form }).catch(nullIfMissing),

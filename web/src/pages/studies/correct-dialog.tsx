@@ -4,6 +4,7 @@ import { STUDY_FIELDS } from '../../rules/file-options';
 import { Button, Field, Form, textOf } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
 import type { Study } from '../../components/study/filters';
+import { useState } from 'preact/hooks';
 
 const FIELDS = Object.keys(STUDY_FIELDS) as (keyof typeof STUDY_FIELDS)[];
 
@@ -27,8 +28,9 @@ function nameIdentifiers(error: unknown): never {
   throw new Error(malformed.map((field) => `The ${STUDY_FIELDS[field]} is not valid.`).join(' '));
 }
 
-export function CorrectDialog({ study, onClose }: { study: Study; onClose: () => void }) {
+export function CorrectDialog({ study: current, onClose }: { study: Study; onClose: () => void }) {
   const { api } = useProject();
+  const [study] = useState(current);
   async function save(data: FormData) {
     const correction = correctionOf(study, data);
     const { id, metadataVersion } = study;

@@ -1,6 +1,6 @@
 import { useProject } from '../../api/context';
 import { dateTime } from '../../rules/format';
-import { useRead } from '../../api/query';
+import { useGet, useAll } from '../../api/query';
 import { FilterSelect } from './filter-select';
 import type { Filters, Stage } from '../../components/study/filters';
 
@@ -19,9 +19,9 @@ const ORDERS = {
 type Props = { filters: Filters; stage?: Stage; onChange: (changes: Filters) => void };
 
 export function FilterBar({ filters, stage, onChange }: Props) {
-  const { api, stages, hasRole } = useProject();
-  const tags = useRead(['tags'], () => api.get('/tags', {})).value?.tags.map(({ name }) => name) ?? [];
-  const operations = useRead(['imports'], () => api.all('/operations', {}), { enabled: hasRole('admin') }).value ?? [];
+  const { stages, hasRole } = useProject();
+  const tags = useGet('/tags', {}).value?.tags.map(({ name }) => name) ?? [];
+  const operations = useAll('/operations', {}, undefined, { enabled: hasRole('admin') }).value ?? [];
   const sources = operations
     .filter(({ kind, status, dryRun, undoneBy }) => kind === 'import' && status === 'succeeded' && !dryRun && !undoneBy)
     .map(({ id, source, requestedAt }): [string, string] => [id, `${source ?? 'A file'}, ${dateTime(requestedAt)}`]);

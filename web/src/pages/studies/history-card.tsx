@@ -10,13 +10,14 @@ import { readRecordChanges } from './record-changes';
 export function HistoryCard({ study }: { study: Study }) {
   const project = useProject();
   const members = useMembers();
-  const history = useRead(['study history', study.id, study.version, project.stages.map(({ id }) => id)], async () => ({
+  const history = useRead(['study history', study.id, project.stages.map(({ id }) => id)], async () => ({
     entries: await readHistory(project, study),
     citations: await project.api.all('/studies/{study}/citations', { study: study.id }),
   }));
   // Read apart from the rest, because a long audit log takes a while the first time.
   const changes = useRead(['record changes', study.id, study.version], () => readRecordChanges(project.api, study.id), {
     enabled: project.hasRole('admin'),
+    meta: { isSnapshot: true },
   });
   return (
     <Card title="History">

@@ -11,14 +11,11 @@ import { ReasonDialog } from '../../ui/reason-dialog';
 
 type Task = 'correct' | 'merge' | 'remove' | 'restore' | { split: string };
 
-export function ManageCard({ study, onChanged }: { study: Study; onChanged: () => Promise<void> }) {
+export function ManageCard({ study }: { study: Study }) {
   const { api } = useProject();
   const [task, setTask] = useState<Task>();
   const ids = { study: study.id };
-  function close() {
-    setTask(undefined);
-    void onChanged();
-  }
+  const close = () => setTask(undefined);
   const offer = (label: string, offered: Task) => <Button onClick={() => setTask(offered)}>{label}</Button>;
   const split = async (alias: string, reason: string) =>
     api.succeeded((await api.post('/studies/{study}/split', { study: alias }, { reason })).id);

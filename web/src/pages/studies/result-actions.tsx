@@ -6,9 +6,9 @@ import { ExportDialog } from './export-dialog';
 import { addressOf, isFiltered, type Filters, type Stage } from '../../components/study/filters';
 import { TagDialog } from './tag-dialog';
 
-type Props = { filters: Filters; stage?: Stage; onTagged: () => unknown };
+type Props = { filters: Filters; stage?: Stage; isEmpty: boolean };
 
-export function ResultActions({ filters, stage, onTagged }: Props) {
+export function ResultActions({ filters, stage, isEmpty }: Props) {
   const { stages, link, archived, hasRole } = useProject();
   const [dialog, setDialog] = useState<'tag' | 'export'>();
   const screening = stage ?? stages.find(({ profileId }) => profileId);
@@ -16,10 +16,9 @@ export function ResultActions({ filters, stage, onTagged }: Props) {
   const mayNeedVotes =
     (filters['vote'] ?? 'none') === 'none' && !['Included', 'Excluded'].includes(filters['outcome'] ?? '');
   const mayScreen = isEditable && mayNeedVotes && isFiltered(filters) && hasRole('reviewer');
-  function close() {
-    if (dialog === 'tag') onTagged();
-    setDialog(undefined);
-  }
+  const close = () => setDialog(undefined);
+  // Removing a tag can empty the list while its dialog shows the result.
+  if (isEmpty && !dialog) return null;
   return (
     <>
       {mayScreen && screening?.profileId && (

@@ -1,11 +1,11 @@
 // The project's studies, filtered and sorted.
 import { useEffect } from 'preact/hooks';
-import { useFreshProject, useProject } from '../../api/context';
+import { useProject } from '../../api/context';
 import { Button } from '../../ui/controls';
 import { count } from '../../rules/format';
 import { Card, Empty, Loaded, Note, Page } from '../../ui/layout';
 import { useQueryState } from '../../ui/location';
-import { useRead } from '../../api/query';
+import { useRead, useGet } from '../../api/query';
 import { FilterBar } from './filter-bar';
 import { addressOf, isFiltered, lastScreening, NO_FILTERS, type Filters } from '../../components/study/filters';
 import { OutcomeButtons } from './outcome-buttons';
@@ -24,7 +24,7 @@ type Props = {
 };
 
 function StudiesList({ title, lead, preset, listsReports }: Props) {
-  const { api, stages, link, hasRole } = useFreshProject();
+  const { api, stages, link, hasRole } = useProject();
   const [chosen, choose] = useQueryState();
   const filters: Filters = { ...preset, ...chosen };
   const stage = stages.find(({ id }) => id === filters['stage']);
@@ -67,7 +67,7 @@ function StudiesList({ title, lead, preset, listsReports }: Props) {
                 Clear the filters
               </Button>
             )}
-            {!!list.total && <ResultActions filters={filters} stage={stage} onTagged={list.reload} />}
+            <ResultActions filters={filters} stage={stage} isEmpty={!list.total} />
           </div>
           <Loaded from={{ value: list.studies, error: list.error, reload: list.reload }}>
             {(studies) =>
@@ -99,9 +99,9 @@ function StudiesList({ title, lead, preset, listsReports }: Props) {
 export const StudiesPage = () => <StudiesList title="Studies" />;
 
 export function IncludedPage() {
-  const { api, stages } = useProject();
+  const { stages } = useProject();
   const stage = lastScreening(stages);
-  const counts = useRead(['included in PRISMA'], () => api.get('/prisma', {})).value?.flow.counts;
+  const counts = useGet('/prisma', {}).value?.flow.counts;
   const [studies = 0, reports = 0] = ['new_studies', 'new_reports'].map(
     (wanted) => counts?.find(({ key }) => key === wanted)?.n,
   );

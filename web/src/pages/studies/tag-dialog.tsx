@@ -4,11 +4,11 @@ import { useProject } from '../../api/context';
 import { Button, Choice, Field, Form, textOf } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
 import { count } from '../../rules/format';
-import { useLoad, useWindowEvent } from '../../ui/hooks';
+import { useLoad } from '../../ui/hooks';
 import { Loaded, Note } from '../../ui/layout';
-import { queryClient } from '../../api/query';
 import type { Filters } from '../../components/study/filters';
 import { allIds } from '../../components/study/result-pages';
+import { tracked } from '../../api/commands';
 
 const BATCH = 200;
 const CHANGES = { private: 'Add it for me only', shared: 'Add it and share it', remove: 'Remove my tag' };
@@ -24,17 +24,15 @@ export function TagDialog({ filters, onClose }: { filters: Filters; onClose: () 
   const [progress, setProgress] = useState<{ sent: number; skipped: number }>();
   const isDone = progress !== undefined && progress.sent === found.value?.length;
   const mayShare = hasRole('admin', 'reviewer', 'reconciler', 'queryReviewer');
-  useWindowEvent('beforeunload', (event) => progress && !isDone && event.preventDefault());
 
   async function apply(ids: string[], name: string) {
     for (let sent = 0, skipped = 0; sent < ids.length; ) {
       const studyIds = ids.slice(sent, sent + BATCH);
       const request = { studyIds, name, shared: change === 'shared', remove: change === 'remove' };
-      skipped += (await api.post('/tags', {}, request)).skipped;
+      skipped += (await api.post('/tags', {}, request, { refresh: false })).skipped;
       sent += studyIds.length;
       setProgress({ sent, skipped });
     }
-    await queryClient.invalidateQueries({ queryKey: [api.project, 'tags'] });
   }
 
   return (
@@ -47,7 +45,10 @@ export function TagDialog({ filters, onClose }: { filters: Filters; onClose: () 
               {progress.skipped > 0 && ` Left out: ${studies(progress.skipped)} removed or merged meanwhile.`}
             </Note>
           ) : (
-            <Form submit={`Apply to ${studies(ids.length)}`} onSubmit={(data) => apply(ids, textOf(data, 'name'))}>
+            <Form
+              submit={`Apply to ${studies(ids.length)}`}
+              onSubmit={(data) => tracked('Tag all studies', () => apply(ids, textOf(data, 'name')))}
+            >
               <Field label="Tag name">
                 <input ref={focus} name="name" required maxLength={33} autocomplete="off" />
               </Field>

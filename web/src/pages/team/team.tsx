@@ -8,9 +8,9 @@ import { nameOf, useMembers } from '../../components/members/members';
 import { Button, Choice, Field } from '../../ui/controls';
 import { count, dateTime, toggled, words } from '../../rules/format';
 import { Badge, Card, Note, Page, PagedList } from '../../ui/layout';
-import { queryClient } from '../../api/query';
 import { hasNamesake, sharedNames } from './namesakes';
 import { WithdrawWork } from './withdraw-work';
+import { tracked } from '../../api/commands';
 
 type Role = Schemas['Role'];
 
@@ -34,19 +34,27 @@ function RolePicker({ label, roles, onChange }: { label: string; roles: Role[]; 
   );
 }
 
-type MemberProps = { member: Schemas['MemberView']; reload: () => Promise<unknown>; onWithdraw: () => void };
+type MemberProps = { member: Schemas['MemberView']; onWithdraw: () => void };
 
-function Member({ member, reload, onWithdraw }: MemberProps) {
-  const { api, me, refresh } = useProject(),
+function Member({ member, onWithdraw }: MemberProps) {
+  const { api, me } = useProject(),
     [roles, setRoles] = useState<Role[]>();
+  const [base, setBase] = useState(member.version);
   const { investigatorId, version } = member,
     members = useMembers(),
     name = member.name ?? nameOf(investigatorId, members);
+  function edit() {
+    setRoles(member.roles);
+    setBase(version);
+  }
   const save = (chosen: Role[]) =>
     api
-      .post('/members', {}, { investigatorId, roles: chosen, base: { version } })
-      .then(refresh)
-      .then(reload)
+      .post(
+        '/members',
+        {},
+        { investigatorId, roles: chosen, base: { version: base } },
+        { label: `Change the roles of ${name}` },
+      )
       .then(() => setRoles(undefined));
   return (
     <>
@@ -64,7 +72,7 @@ function Member({ member, reload, onWithdraw }: MemberProps) {
       {roles ? (
         <>
           <RolePicker label={`Roles of ${name}`} roles={roles} onChange={setRoles} />
-          <Button kind="quiet" onClick={() => reload().then(() => setRoles(undefined))}>
+          <Button kind="quiet" onClick={() => setRoles(undefined)}>
             Cancel
           </Button>
           <Button kind={roles.length > 0 ? 'primary' : 'danger'} onClick={() => save(roles)}>
@@ -78,7 +86,7 @@ function Member({ member, reload, onWithdraw }: MemberProps) {
           ) : (
             member.roles.map((role) => <Badge>{ROLES[role]}</Badge>)
           )}
-          <Button kind="quiet" onClick={() => setRoles(member.roles)}>
+          <Button kind="quiet" onClick={edit}>
             Change roles
           </Button>
           {investigatorId !== me && (
@@ -100,15 +108,15 @@ export function TeamPage() {
   const members = useMembers();
   const [withdrawing, setWithdrawing] = useState<Schemas['MemberView']>(),
     [done, setDone] = useState('');
-  const reloadMembers = () => queryClient.invalidateQueries({ queryKey: [api.project, 'members'] });
   function endWithdrawal(message = '') {
     setWithdrawing(undefined);
     setDone(message);
-    void reloadMembers();
   }
   async function invite() {
     setUrl('');
-    const { secret } = ok(await api.client.people.invite(api.project, { roles }));
+    const { secret } = ok(
+      await tracked('Create an invitation', (patience) => api.client.people.invite(api.project, { roles }, patience)),
+    );
     setUrl(`${consoleUrl}#/join/${api.project}/${secret}`);
   }
   return (
@@ -131,14 +139,8 @@ export function TeamPage() {
         />
       )}
       <Card title="Members">
-        <PagedList load={(page) => api.get('/members', {}, page)} version={withdrawing?.investigatorId} empty={null}>
-          {(member, reload) => (
-            <Member
-              member={member}
-              reload={() => Promise.all([reload(), reloadMembers()])}
-              onWithdraw={() => setWithdrawing(member)}
-            />
-          )}
+        <PagedList load={(page) => api.get('/members', {}, page)} empty={null}>
+          {(member) => <Member member={member} onWithdraw={() => setWithdrawing(member)} />}
         </PagedList>
       </Card>
       <Card title="Invite a colleague">
@@ -167,12 +169,8 @@ export function TeamPage() {
         )}
       </Card>
       <Card title="Invitations">
-        <PagedList
-          load={(page) => api.get('/invitations', {}, page)}
-          version={url}
-          empty="Nobody has been invited yet."
-        >
-          {(invitation, reload) => (
+        <PagedList load={(page) => api.get('/invitations', {}, page)} empty="Nobody has been invited yet.">
+          {(invitation) => (
             <>
               <div class="grow">
                 <p>{invitation.roles.map((role) => ROLES[role]).join(', ')}</p>
@@ -185,9 +183,7 @@ export function TeamPage() {
               {invitation.state === 'pending' && (
                 <Button
                   kind="quiet"
-                  onClick={() =>
-                    api.post('/invitations/{invitation}/revoke', { invitation: invitation.id }).then(reload)
-                  }
+                  onClick={() => api.post('/invitations/{invitation}/revoke', { invitation: invitation.id })}
                 >
                   Revoke
                 </Button>

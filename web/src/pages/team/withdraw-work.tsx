@@ -7,7 +7,7 @@ import { Dialog } from '../../ui/dialog';
 import { count } from '../../rules/format';
 import { Loaded, Note } from '../../ui/layout';
 import { OperationProgress } from '../../ui/operation';
-import { useRead } from '../../api/query';
+import { useLoad } from '../../ui/hooks';
 
 type Counts = Schemas['WithdrawalCounts'];
 type Props = { member: Schemas['MemberView']; name: string; onClose: () => void; onDone: (counts: Counts) => void };
@@ -31,7 +31,7 @@ export function WithdrawWork({ member, name, onClose, onDone }: Props) {
     const { result } = await api.succeeded(id, setOperation).finally(() => setOperation(undefined));
     return result!.withdrawal!;
   }
-  const preview = useRead(['withdrawal', investigator], () => run({ dryRun: true }));
+  const preview = useLoad(() => run({ dryRun: true }));
   const withdraw = (data: FormData) =>
     run({ reason: textOf(data, 'reason'), base: { version: member.version } }).then(onDone);
   const stageName = (id: string) => `“${stages.find((stage) => stage.id === id)?.name ?? 'A new stage'}”`;

@@ -1,17 +1,15 @@
 import type { Schemas } from '@evidenced/client';
-import { useFreshProject, useProject } from '../../api/context';
+import { useProject } from '../../api/context';
 import { count, titleOf } from '../../rules/format';
-import { useRead } from '../../api/query';
+import { useGet } from '../../api/query';
 import { Badge, Card, Empty, Loaded, Note, Page, PagedList } from '../../ui/layout';
 import { ProgressBars, ReviewerProgress } from '../../components/stages/progress';
 
 const REFRESH_MS = 30_000;
 
 function StageCard({ stage }: { stage: Schemas['StageView'] }) {
-  const { api, archived, link, hasRole } = useProject();
-  const progress = useRead(['progress', stage.id], () => api.get('/stages/{stage}/progress', { stage: stage.id }), {
-    refetchInterval: REFRESH_MS,
-  });
+  const { archived, link, hasRole } = useProject();
+  const progress = useGet('/stages/{stage}/progress', { stage: stage.id }, undefined, { refetchInterval: REFRESH_MS });
   const own = progress.value?.ownScreening;
   const conflicts = progress.value?.screening?.conflict ?? 0;
   const start = !archived && hasRole('reviewer') && stage.source !== 'external' && (
@@ -44,8 +42,8 @@ function StageCard({ stage }: { stage: Schemas['StageView'] }) {
 }
 
 export function WorkPage() {
-  const { api, stages, link, hasRole } = useFreshProject();
-  const first = useRead(['first study'], () => api.get('/studies', {}, { limit: 1 }));
+  const { api, stages, link, hasRole } = useProject();
+  const first = useGet('/studies', {}, { limit: 1 });
   function formLink({ studyId, formId }: Schemas['RequestedReviewView']): string {
     const stage = stages.find((one) => one.formId === formId);
     return stage ? link('extract', stage.id, studyId) : link('studies', studyId);

@@ -1,0 +1,48 @@
+// The client's results as values and exceptions.
+import type { AnyProblem, Client, Schemas } from '@evidenced/client';
+import { sentenceOf } from './refusals';
+
+export type Fate = Awaited<ReturnType<Client['notices']['markRead']>>;
+type Outcome = { outcome: string; detail?: string; problem?: AnyProblem | null };
+
+export class Failure extends Error {
+  constructor(
+    readonly result: Outcome,
+    sentence?: string,
+  ) {
+    const { outcome, detail } = result.problem ?? result;
+    super(sentence ?? sentenceOf(outcome) ?? result.detail ?? detail ?? 'The server sent an unexpected response.');
+  }
+}
+
+export function ok<R extends Outcome>(result: R): Extract<R, { outcome: 'Done' }> {
+  if (result.outcome !== 'Done') throw new Failure(result);
+  return result as Extract<R, { outcome: 'Done' }>;
+}
+
+/** The body of a successful call that has no idempotency key. */
+export function bodyOf<T>(fate: Fate): T {
+  if (fate.kind === 'success') return fate.answer.json as T;
+  throw new Failure(fate.kind === 'refused' ? fate.problem : { outcome: 'Unanswered' });
+}
+
+/** The problem behind `error`, if it has this outcome. */
+export function problemOf<O extends AnyProblem['outcome']>(
+  error: unknown,
+  outcome: O,
+): Extract<AnyProblem, { outcome: O }> | null {
+  return error instanceof Failure && error.result.outcome === outcome
+    ? (error.result as Extract<AnyProblem, { outcome: O }>)
+    : null;
+}
+
+/** Why an operation did not succeed. Its report names the cause more exactly than its outcome does. */
+export function failureOf({ refusal, result }: Schemas['OperationView']): Failure {
+  const failure = { outcome: refusal ?? 'Refused', detail: 'This could not be finished.' };
+  return new Failure(failure, result?.bulkUpdate?.message ?? result?.adoption?.message);
+}
+
+export function nullIfMissing(error: unknown): null {
+  if (problemOf(error, 'NotFound')) return null;
+  throw error;
+}

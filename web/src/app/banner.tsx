@@ -1,0 +1,67 @@
+// On every page: all the work that the server does not have yet.
+import { useContext, useLayoutEffect } from 'preact/hooks';
+import { outbox, transfers, outboxListeners, SLOW_MS } from '../api/commands';
+import { ProjectContext } from '../api/context';
+import { useRedraw, useWindowEvent } from '../ui/hooks';
+import { UpgradeNote } from './upgrade-note';
+import { OutboxEntry } from './outbox-entry';
+import { UnsentDrafts } from './unsent-drafts';
+import { ErrorNote, Note } from '../ui/layout';
+import { Failure } from '../api/project-api';
+import { count } from '../rules/format';
+import { isWorkAtRisk, KEEP_TAB_OPEN } from '../api/storage';
+
+const TICK_MS = 500;
+const isSlow = ({ addedAt }: { addedAt: number }) => Math.abs(Date.now() - addedAt) >= SLOW_MS;
+
+export function Banner() {
+  const project = useContext(ProjectContext);
+  const redraw = useRedraw();
+  const entries = outbox.list();
+  useWindowEvent('storage', redraw);
+  useLayoutEffect(() => {
+    outboxListeners.add(redraw);
+    // A request that hangs causes no event.
+    const timer = entries.length + transfers.size > 0 ? setTimeout(redraw, TICK_MS) : undefined;
+    return () => {
+      outboxListeners.delete(redraw);
+      clearTimeout(timer);
+    };
+  });
+  const votes = entries.filter(({ vote, state }) => vote && state === 'waiting');
+  const shown = entries.filter((entry) => entry.problem || isSlow(entry));
+  return (
+    <div class="stack tight banner">
+      <UpgradeNote />
+      {entries.some(({ problem }) => problem?.outcome === 'Unauthenticated') && (
+        <ErrorNote error={new Failure({ outcome: 'Unauthenticated' })} />
+      )}
+      {shown.map((entry) => !votes.includes(entry) && <OutboxEntry key={entry.id} entry={entry} />)}
+      {votes.some((vote) => shown.includes(vote)) && (
+        <Note tone="warn">
+          {count(votes.length, 'vote is', 'votes are')} waiting for the server.{' '}
+          {isWorkAtRisk() ? KEEP_TAB_OPEN : 'Nothing is lost if you close this tab.'}
+        </Note>
+      )}
+      {[...transfers].map((transfer) =>
+        transfer.error ? (
+          <Note tone="bad">
+            <p class="grow">
+              <b>{transfer.label}:</b> the server has not confirmed this.
+            </p>
+            <a class="button" href={transfer.page} onClick={() => transfers.delete(transfer)}>
+              Check its page
+            </a>
+          </Note>
+        ) : (
+          (transfer.isRetrying || isSlow(transfer)) && (
+            <Note tone={transfer.isRetrying ? 'warn' : 'info'}>
+              {transfer.label}: waiting for the server. Keep this tab open.
+            </Note>
+          )
+        ),
+      )}
+      {project && <UnsentDrafts />}
+    </div>
+  );
+}
