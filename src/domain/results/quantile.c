@@ -2,7 +2,9 @@
 #include "domain/results/quantile.h"
 
 #include <assert.h>
+#include <float.h>
 #include <math.h>
+#include <stdbool.h>
 
 enum { BISECTIONS = 60, LARGEST_Z = 10, MOST_SUMMED_DEGREES = 1000 };
 
@@ -49,4 +51,49 @@ double evd_t_critical_value(double level, int64_t degrees) {
             high = angle;
     }
     return sqrt((double)degrees) * tan(low);
+}
+
+double evd_normal_p_value(double z) {
+    return erfc(fabs(z) / M_SQRT2);
+}
+
+double evd_t_p_value(double t, int64_t degrees) {
+    assert(isfinite(t) && degrees >= 1);
+    double angle = atan(fabs(t) / sqrt((double)degrees)), p = 1 - t_coverage(angle, degrees);
+    if (p > 1e-4) return p;
+    /* The subtraction lost digits. Continued for ever, the series of t_coverage gives 1, so its remainder is p. */
+    double cosine = cos(angle), term = degrees % 2 == 1 ? cosine / M_PI_2 : 1, remainder = 0;
+    for (int64_t power = degrees % 2; term > fmax(remainder * DBL_EPSILON, DBL_MIN); power += 2) {
+        if (power >= degrees) remainder += term;
+        term *= cosine * cosine * (double)(power + 1) / (double)(power + 2);
+    }
+    return sin(angle) * remainder;
+}
+
+/* 26.4.4 and 26.4.5, with the terms as logarithms because the first ones can underflow. */
+double evd_chi_squared_p_value(double x, int64_t degrees) {
+    assert(isfinite(x) && degrees >= 1);
+    if (x <= 0) return 1;
+    bool is_odd = degrees % 2 == 1;
+    double p = is_odd ? evd_normal_p_value(sqrt(x)) : 0, log_term = ((is_odd ? log(x / M_PI_2) : 0) - x) / 2;
+    for (int64_t divisor = 2 + is_odd; divisor <= degrees; divisor += 2) {
+        p += exp(log_term);
+        log_term += log(x / (double)divisor);
+    }
+    return fmin(p, 1);
+}
+
+double evd_chi_squared_critical_value(double p, int64_t degrees) {
+    assert(p > 0 && p < 1);
+    double low = 0, high = (double)degrees;
+    while (evd_chi_squared_p_value(high, degrees) > p)
+        high *= 2;
+    for (int i = 0; i < BISECTIONS; i++) {
+        double x = (low + high) / 2;
+        if (evd_chi_squared_p_value(x, degrees) > p)
+            low = x;
+        else
+            high = x;
+    }
+    return low;
 }

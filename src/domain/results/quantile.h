@@ -1,4 +1,4 @@
-/* Critical values, for turning a confidence interval into a standard error. Pure. */
+/* Critical values and tail probabilities. Pure. */
 #ifndef DOMAIN_QUANTILE_H
 #define DOMAIN_QUANTILE_H
 
@@ -9,5 +9,15 @@ double evd_normal_critical_value(double level);
 
 /** The same for Student's t with at least one degree of freedom. */
 double evd_t_critical_value(double level, int64_t degrees);
+
+/** P(|Z| > |z|), and the same for Student's t. Small probabilities keep their significant digits. */
+double evd_normal_p_value(double z);
+double evd_t_p_value(double t, int64_t degrees);
+
+/** P(X > x) for chi-squared with at least one degree of freedom. */
+double evd_chi_squared_p_value(double x, int64_t degrees);
+
+/** The x with P(X > x) = p, for 0 < p < 1. */
+double evd_chi_squared_critical_value(double p, int64_t degrees);
 
 #endif

@@ -9,7 +9,10 @@
 
 #include "evidenced/domain/analysis/meta_row.h"
 
-enum { EVD_META_MAX_ROWS = 1000, EVD_META_FUNNEL_MIN_STUDIES = 10 };
+enum { EVD_META_FUNNEL_MIN_STUDIES = 10 };
+
+#define EVD_META_Z_95         1.959963984540054
+#define EVD_META_NEGLIGIBLE_Q 1e-12 /* effects that differ only by rounding errors */
 
 enum evd_meta_model { EVD_META_REML, EVD_META_DERSIMONIAN_LAIRD, EVD_META_INVERSE_VARIANCE, EVD_META_MANTEL_HAENSZEL };
 
@@ -45,6 +48,7 @@ struct evd_meta_fit {
     size_t row_count;            /* estimable ones; a single row has no diamond */
     size_t study_count;          /* the distinct studies among them */
     double estimate, se, statistic, p;
+    double wald_se; /* before any Hartung-Knapp adjustment */
     struct evd_meta_interval interval;
     bool is_hartung_knapp; /* the statistic is t, not z. Not for one row or equal effects, whose SE would be 0 */
     struct evd_meta_q_test heterogeneity;
@@ -90,7 +94,7 @@ struct evd_meta_result {
     bool suggests_hartung_knapp;
 };
 
-/** Borrows the rows: none, or up to EVD_META_MAX_ROWS, which the caller checks. The result is in the arena. */
+/** Borrows the rows: none, or up to EVD_LIMIT_ANALYSIS_ROWS, which the caller checks. The result is in the arena. */
 struct evd_meta_result evd_meta_analyse(struct evd_meta_settings settings, const struct evd_meta_row *rows,
                                         size_t count, struct evd_arena *arena);
 

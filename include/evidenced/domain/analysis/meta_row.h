@@ -33,6 +33,10 @@ enum evd_meta_kind {
     EVD_META_ESTIMATE     /* estimate, se, and each arm's n if it is above 0: any measure */
 };
 
+static inline bool evd_meta_kind_has_counts(enum evd_meta_kind kind) {
+    return kind == EVD_META_EVENTS || kind == EVD_META_PERSON_TIME;
+}
+
 enum evd_meta_scale { EVD_META_LINEAR, EVD_META_LOG, EVD_META_LOGIT, EVD_META_FISHER_Z };
 
 struct evd_meta_measure_info {
@@ -65,6 +69,9 @@ struct evd_meta_data {
     double design_effect;   /* only marks the row; 0 for none */
 };
 
+/** Add up counts, sizes and marks. Mixed kinds become an estimate, and a size is 0 if any is unknown. */
+void evd_meta_data_add(struct evd_meta_data *total, const struct evd_meta_data *data, bool is_first);
+
 struct evd_meta_row {
     struct evd_text label, subgroup;
     evd_uuid study_id;
@@ -88,9 +95,8 @@ struct evd_meta_row evd_meta_rows_combine(const struct evd_meta_row *rows, size_
 
 enum evd_meta_estimability {
     EVD_META_ESTIMABLE,
-    EVD_META_NO_EVENTS,  /* RR, OR, IRR: in neither arm */
-    EVD_META_ALL_EVENTS, /* RR, OR: everyone in both arms had the event */
-    EVD_META_UNUSABLE    /* the wrong kind, impossible or absurdly large numbers, or no variance */
+    EVD_META_NO_EVENTS, /* RR, OR, IRR: in neither arm */
+    EVD_META_UNUSABLE   /* the wrong kind, impossible or absurdly large numbers, or no variance */
 };
 
 /** "no events in either arm", and so on. Empty for an estimable row. */

@@ -1,0 +1,151 @@
+/* The effect size of one row. */
+#include "evidenced/domain/analysis/meta_row.h"
+
+#include "domain/analysis/mantel_haenszel.h"
+
+#include <assert.h>
+#include <math.h>
+
+/* Bounds numbers, variances and weights, so that no sum of their squares overflows. */
+static const double LARGEST = 1e30;
+static const double CORRECTION = 0.5;
+static const struct evd_meta_effect unusable = {.estimability = EVD_META_UNUSABLE};
+
+const char *evd_meta_estimability_reason(enum evd_meta_estimability estimability) {
+    switch (estimability) {
+    case EVD_META_NO_EVENTS: return "no events in either arm";
+    case EVD_META_UNUSABLE: return "its numbers give no effect with a standard error";
+    case EVD_META_ESTIMABLE: break;
+    }
+    return "";
+}
+
+static bool is_positive(double number) {
+    return number > 1 / LARGEST && number < LARGEST;
+}
+
+static bool is_zero_or_positive(double number) {
+    return number == 0 || is_positive(number);
+}
+
+static bool is_possible_arm(const struct evd_meta_data *data, const struct evd_meta_arm *arm) {
+    switch (data->kind) {
+    case EVD_META_EVENTS: return is_zero_or_positive(arm->events) && is_positive(arm->n) && arm->events <= arm->n;
+    case EVD_META_MEANS: return fabs(arm->mean) < LARGEST && is_zero_or_positive(arm->sd) && is_positive(arm->n);
+    case EVD_META_PERSON_TIME: return is_zero_or_positive(arm->events) && is_positive(arm->time);
+    case EVD_META_R: return fabs(data->r) < 1 && is_positive(arm->n - 3);
+    case EVD_META_ESTIMATE: break;
+    }
+    return is_positive(data->se);
+}
+
+static bool is_possible(const struct evd_meta_data *data, const struct evd_meta_measure_info *info) {
+    if (data->kind != EVD_META_ESTIMATE && data->kind != info->kind) return false;
+    if (data->is_reversed && data->kind != EVD_META_ESTIMATE && data->kind != EVD_META_MEANS) return false;
+    return is_possible_arm(data, &data->intervention) &&
+           (!info->has_comparator || is_possible_arm(data, &data->comparator));
+}
+
+static struct evd_meta_effect bounded(struct evd_meta_effect effect) {
+    if (effect.estimability != EVD_META_ESTIMABLE) return effect;
+    return fabs(effect.estimate) < LARGEST && is_positive(effect.variance) ? effect : unusable;
+}
+
+/* For several strata: has one of the diagonals a zero in each of them? The odds ratio does not exist then. */
+static bool has_zero_cell(const struct evd_meta_row *row) {
+    if (row->data.kind == EVD_META_PERSON_TIME)
+        return row->data.intervention.events == 0 || row->data.comparator.events == 0;
+    struct evd_mantel_haenszel odds = {.measure = EVD_META_OR};
+    evd_mantel_haenszel_add(&odds, row, 0);
+    return odds.numerator == 0 || odds.weight == 0;
+}
+
+static struct evd_meta_effect compare_counts(const struct evd_meta_row *row, enum evd_meta_measure measure) {
+    if (measure != EVD_META_RD && row->data.intervention.events + row->data.comparator.events == 0)
+        return (struct evd_meta_effect){.estimability = EVD_META_NO_EVENTS};
+    bool is_corrected = has_zero_cell(row);
+    struct evd_mantel_haenszel sums = {.measure = measure};
+    evd_mantel_haenszel_add(&sums, row, is_corrected ? CORRECTION / fmax((double)row->experiment_count, 1) : 0);
+    struct evd_meta_effect effect = evd_mantel_haenszel_effect(&sums);
+    effect.is_corrected = is_corrected && effect.estimability == EVD_META_ESTIMABLE;
+    return effect;
+}
+
+static struct evd_meta_effect logit_proportion(const struct evd_meta_arm *arm) {
+    double added = arm->events == 0 || arm->events == arm->n ? CORRECTION : 0;
+    double events = arm->events + added, others = arm->n - arm->events + added;
+    return (struct evd_meta_effect){
+        .estimate = log(events / others), .variance = 1 / events + 1 / others, .is_corrected = added > 0};
+}
+
+static struct evd_meta_effect log_rate(const struct evd_meta_arm *arm) {
+    double events = arm->events == 0 ? CORRECTION : arm->events;
+    return (struct evd_meta_effect){
+        .estimate = log(events / arm->time), .variance = 1 / events, .is_corrected = arm->events == 0};
+}
+
+/* Hedges' exact factor. In huge samples the gamma functions lose more digits than his approximation does. */
+static double small_sample_factor(double df) {
+    int sign;
+    if (df > 1e4) return 1 - 3 / (4 * df - 1);
+    return exp(lgamma_r(df / 2, &sign) - lgamma_r((df - 1) / 2, &sign)) / sqrt(df / 2);
+}
+
+static struct evd_meta_effect compare_means(const struct evd_meta_data *data, enum evd_meta_measure measure) {
+    const struct evd_meta_arm *a = &data->intervention, *b = &data->comparator;
+    double difference = a->mean - b->mean, df = a->n + b->n - 2;
+    if (measure == EVD_META_MD)
+        return (struct evd_meta_effect){.estimate = difference,
+                                        .variance = a->sd * a->sd / a->n + b->sd * b->sd / b->n};
+    assert(measure == EVD_META_SMD);
+    if (df <= 1 || a->n < 1 || b->n < 1) return unusable;
+    double pooled_sd = sqrt(((a->n - 1) * a->sd * a->sd + (b->n - 1) * b->sd * b->sd) / df);
+    double g = small_sample_factor(df) * difference / pooled_sd;
+    return (struct evd_meta_effect){.estimate = g, .variance = 1 / a->n + 1 / b->n + g * g / (2 * (a->n + b->n))};
+}
+
+/* Of one experiment, or of several that all have counts. */
+static struct evd_meta_effect direct_effect(const struct evd_meta_row *row, enum evd_meta_measure measure) {
+    const struct evd_meta_data *data = &row->data;
+    if (evd_mantel_haenszel_accepts(measure, row)) return bounded(compare_counts(row, measure));
+    struct evd_meta_effect effect = {0};
+    switch (data->kind) {
+    case EVD_META_EVENTS: effect = logit_proportion(&data->intervention); break;
+    case EVD_META_PERSON_TIME: effect = log_rate(&data->intervention); break;
+    case EVD_META_MEANS: effect = compare_means(data, measure); break;
+    case EVD_META_R:
+        effect.estimate = atanh(data->r);
+        effect.variance = 1 / (data->intervention.n - 3);
+        break;
+    case EVD_META_ESTIMATE:
+        effect.estimate = data->estimate;
+        effect.variance = data->se * data->se;
+        break;
+    }
+    if (data->is_reversed) effect.estimate = 0 - effect.estimate; /* never a negative zero */
+    return bounded(effect);
+}
+
+static struct evd_meta_effect average_experiments(const struct evd_meta_row *row, enum evd_meta_measure measure) {
+    double weight = 0, sum = 0;
+    bool is_corrected = false;
+    for (size_t i = 0; i < row->experiment_count; i++) {
+        struct evd_meta_effect effect = direct_effect(&(struct evd_meta_row){.data = row->experiments[i]}, measure);
+        if (effect.estimability == EVD_META_UNUSABLE) return unusable;
+        if (effect.estimability == EVD_META_NO_EVENTS) continue;
+        weight += 1 / effect.variance;
+        sum += effect.estimate / effect.variance;
+        is_corrected |= effect.is_corrected;
+    }
+    assert(weight > 0); /* at least one experiment has no counts */
+    return (struct evd_meta_effect){.estimate = sum / weight, .variance = 1 / weight, .is_corrected = is_corrected};
+}
+
+struct evd_meta_effect evd_meta_row_effect(const struct evd_meta_row *row, enum evd_meta_measure measure) {
+    const struct evd_meta_data *experiments;
+    size_t count = evd_meta_row_experiments(row, &experiments);
+    for (size_t i = 0; i < count; i++)
+        if (!is_possible(&experiments[i], evd_meta_measure_info(measure))) return unusable;
+    return count == 1 || evd_meta_kind_has_counts(row->data.kind) ? direct_effect(row, measure)
+                                                                  : average_experiments(row, measure);
+}
