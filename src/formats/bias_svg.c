@@ -1,6 +1,7 @@
 #include "evidenced/formats/bias_write.h"
 
 #include "evidenced/base/arena.h"
+#include "formats/bias_svg.h"
 #include "formats/svg_text.h"
 
 enum {
@@ -70,17 +71,16 @@ static void draw_paragraph(struct drawing *drawing, struct evd_text text) {
     drawing->y += block.height;
 }
 
-static void draw_symbol(struct drawing *drawing, enum evd_judgement judgement, int x, int y) {
-    evd_buffer_print(&drawing->body,
+static void draw_symbol(struct evd_buffer *out, enum evd_judgement judgement, int x, int y) {
+    evd_buffer_print(out,
                      "<path d=\"M%d %d%s\" fill=\"none\" stroke=\"%s\" stroke-width=\"2\" stroke-linecap=\"round\"/>\n",
                      x, y, looks[judgement].symbol, looks[judgement].ink);
 }
 
-static void draw_light(struct drawing *drawing, enum evd_judgement judgement, int x, int y) {
-    evd_buffer_print(&drawing->body,
-                     "<circle cx=\"%d\" cy=\"%d\" r=\"%d\" fill=\"%s\" stroke=\"#333\"><title>%s</title></circle>", x,
-                     y, RADIUS, looks[judgement].fill, evd_judgement_name(judgement));
-    draw_symbol(drawing, judgement, x, y);
+void evd_bias_draw_light(struct evd_buffer *out, enum evd_judgement judgement, int x, int y) {
+    evd_buffer_print(out, "<circle cx=\"%d\" cy=\"%d\" r=\"%d\" fill=\"%s\" stroke=\"#333\"><title>%s</title></circle>",
+                     x, y, RADIUS, looks[judgement].fill, evd_judgement_name(judgement));
+    draw_symbol(out, judgement, x, y);
 }
 
 /* The form's whole scale, whether or not a judgement was used. */
@@ -99,7 +99,7 @@ static void draw_legend(struct drawing *drawing) {
             drawing->y += 2 * RADIUS + ROW_PADDING;
         }
         const char *name = evd_judgement_name(judgement);
-        draw_light(drawing, judgement, x + RADIUS, drawing->y + RADIUS);
+        evd_bias_draw_light(&drawing->body, judgement, x + RADIUS, drawing->y + RADIUS);
         evd_buffer_print(&drawing->body, "<text x=\"%d\" y=\"%d\">%s</text>\n", x + 2 * RADIUS + ROW_PADDING,
                          drawing->y + RADIUS + ROW_PADDING, name);
         x += 2 * RADIUS + 2 * GAP + (int)strlen(name) * (DIGIT_WIDTH - 1);
@@ -108,12 +108,7 @@ static void draw_legend(struct drawing *drawing) {
 }
 
 static void finish(const struct drawing *drawing, const char *title, struct evd_buffer *out) {
-    int height = drawing->y + MARGIN;
-    evd_buffer_print(out,
-                     "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%d\" height=\"%d\" viewBox=\"0 0 %d %d\" "
-                     "font-family=\"Arial, Helvetica, sans-serif\" font-size=\"%d\">\n"
-                     "<title>%s</title>\n<rect width=\"100%%\" height=\"100%%\" fill=\"#fff\"/>\n",
-                     drawing->width, height, drawing->width, height, EVD_SVG_FONT_SIZE, title);
+    evd_svg_begin(drawing->width, drawing->y + MARGIN, evd_text_from(title), EVD_TEXT(""), out);
     evd_buffer_add_text(out, evd_buffer_text(&drawing->body));
     evd_buffer_add_text(out, EVD_TEXT("</svg>\n"));
 }
@@ -152,7 +147,8 @@ void evd_bias_write_traffic_light(const struct evd_bias_figure *figure, struct e
                              MARGIN, drawing.y, width - 2 * MARGIN, height);
         place(&drawing, &name, MARGIN + ROW_PADDING, drawing.y + ROW_PADDING, false);
         for (size_t i = 0; i < form->count; i++)
-            draw_light(&drawing, figure->rows[at].judgements[i], centre_of(form, i), drawing.y + height / 2);
+            evd_bias_draw_light(&drawing.body, figure->rows[at].judgements[i], centre_of(form, i),
+                                drawing.y + height / 2);
         drawing.y += height;
     }
     if (figure->count == 0) draw_paragraph(&drawing, EVD_TEXT("No study has final judgements yet."));
@@ -175,7 +171,7 @@ static void draw_segment(struct drawing *drawing, enum evd_judgement judgement, 
                      "<rect x=\"%.2f\" y=\"%d\" width=\"%.2f\" height=\"%d\" fill=\"%s\" stroke=\"#333\">"
                      "<title>%s: %zu</title></rect>\n",
                      x, y, width, BAR_HEIGHT, looks[judgement].fill, evd_judgement_name(judgement), count);
-    if (has_symbol) draw_symbol(drawing, judgement, middle - number_width / 2 - 2, y + BAR_HEIGHT / 2);
+    if (has_symbol) draw_symbol(&drawing->body, judgement, middle - number_width / 2 - 2, y + BAR_HEIGHT / 2);
     if (width >= number_width + 2)
         evd_buffer_print(&drawing->body, "<text x=\"%d\" y=\"%d\" text-anchor=\"middle\" fill=\"%s\">%s</text>\n",
                          middle + (has_symbol ? DIGIT_WIDTH : 0), y + BAR_HEIGHT / 2 + ROW_PADDING,

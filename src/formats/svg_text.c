@@ -48,7 +48,7 @@ static size_t line_end(struct evd_text text, size_t start, int *room) {
     return text.size_bytes;
 }
 
-static void write_escaped(struct evd_text text, struct evd_buffer *out) {
+void evd_svg_escape(struct evd_text text, struct evd_buffer *out) {
     bool is_right_to_left = false;
     for (size_t at = 0; at < text.size_bytes;) {
         struct character next = character_at(text, at);
@@ -75,10 +75,35 @@ void evd_svg_paragraph(struct evd_svg_block *block, int indent, struct evd_text 
         size_t end = line_end(text, start, &room);
         bool is_last = end == text.size_bytes && (suffix_width <= room || end == start);
         evd_buffer_print(&block->markup, "<text x=\"%d\" y=\"%d\">", x, block->height + EVD_SVG_FONT_SIZE);
-        write_escaped((struct evd_text){text.bytes + start, end - start}, &block->markup);
+        evd_svg_escape((struct evd_text){text.bytes + start, end - start}, &block->markup);
         evd_buffer_print(&block->markup, "%s</text>\n", is_last ? suffix : "");
         block->height += EVD_SVG_LINE_HEIGHT;
         if (is_last) return;
         start = end;
     }
+}
+
+int evd_svg_text_width(struct evd_text text) {
+    int width = 0;
+    for (size_t at = 0; at < text.size_bytes;) {
+        struct character next = character_at(text, at);
+        width += width_of(next.code);
+        at += next.size_bytes;
+    }
+    return (width * EVD_SVG_FONT_SIZE + EM - 1) / EM;
+}
+
+void evd_svg_begin(int width, int height, struct evd_text title, struct evd_text description, struct evd_buffer *out) {
+    evd_buffer_print(out,
+                     "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%d\" height=\"%d\" viewBox=\"0 0 %d %d\" "
+                     "font-family=\"Arial, Helvetica, sans-serif\" font-size=\"%d\">\n<title>",
+                     width, height, width, height, EVD_SVG_FONT_SIZE);
+    evd_svg_escape(title, out);
+    evd_buffer_add_text(out, EVD_TEXT("</title>\n"));
+    if (description.size_bytes > 0) {
+        evd_buffer_add_text(out, EVD_TEXT("<desc>"));
+        evd_svg_escape(description, out);
+        evd_buffer_add_text(out, EVD_TEXT("</desc>\n"));
+    }
+    evd_buffer_add_text(out, EVD_TEXT("<rect width=\"100%\" height=\"100%\" fill=\"#fff\"/>\n"));
 }

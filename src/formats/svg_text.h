@@ -14,4 +14,13 @@ struct evd_svg_block {
 /** Append `text`, escaped and wrapped, then the ASCII `suffix`, which is neither escaped nor broken. */
 void evd_svg_paragraph(struct evd_svg_block *block, int indent, struct evd_text text, const char *suffix);
 
+/** An estimate, on the wide side. */
+int evd_svg_text_width(struct evd_text text);
+
+/** Append `text` as the content of an element. */
+void evd_svg_escape(struct evd_text text, struct evd_buffer *out);
+
+/** Open the svg element, with its title, any description, and a white background. */
+void evd_svg_begin(int width, int height, struct evd_text title, struct evd_text description, struct evd_buffer *out);
+
 #endif

@@ -21,6 +21,8 @@ struct evd_meta_report {
     size_t bias_column_count;
     const struct evd_meta_omission *omissions;
     size_t omission_count;
+    const struct evd_meta_omission *notes; /* footnotes on studies that do have a row */
+    size_t note_count;
 };
 
 /**
@@ -34,7 +36,7 @@ void evd_meta_write_forest(const struct evd_meta_report *report, struct evd_buff
 /** The funnel plot, whose points have data-row too. Unless the result has_funnel, it only says why there is none. */
 void evd_meta_write_funnel(const struct evd_meta_report *report, struct evd_buffer *out);
 
-/** CSV with a line for each row, each experiment of a combined row, and each omitted study. */
+/** CSV with a line for each row, each experiment of a combined row, each omitted study and each note. */
 void evd_meta_write_csv(const struct evd_meta_report *report, struct evd_buffer *out);
 
 /** A paragraph of plain text for the methods section, without a final newline. */

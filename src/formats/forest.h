@@ -1,0 +1,48 @@
+/* The parts of the forest plot: its layout, which holds the text of every cell, and the notes under it. */
+#ifndef EVIDENCED_SRC_FORMATS_FOREST_H
+#define EVIDENCED_SRC_FORMATS_FOREST_H
+
+#include "formats/meta_text.h"
+#include "formats/plot.h"
+#include "formats/svg_text.h"
+
+enum { FOREST_MARGIN = 16, FOREST_GAP = 12, FOREST_ROW_PADDING = 3, FOREST_BIAS_WIDTH = 24 };
+enum { FOREST_ROW_HEIGHT = EVD_SVG_LINE_HEIGHT + 2 * FOREST_ROW_PADDING };
+enum { FOREST_EVENTS, FOREST_MEAN, FOREST_SD, FOREST_TOTAL, FOREST_TIME, FOREST_ARM_COLUMNS };
+
+struct evd_forest_line {
+    const char *label, *effect, *weight, *prediction; /* the last two may be NULL */
+    const char *arms[2][FOREST_ARM_COLUMNS];          /* NULL: empty */
+};
+
+struct evd_forest_layout {
+    const struct evd_meta_report *report;
+    struct evd_forest_line heading, *rows, *subtotals, total;
+    int width, label_width;
+    struct evd_forest_arm {
+        const char *name;
+        int left, width;              /* no width: no row has numbers for the arm */
+        int ends[FOREST_ARM_COLUMNS]; /* right edges */
+    } arms[2];
+    struct evd_axis axis;
+    bool has_null; /* an effect of 0 means no effect */
+    int effect_left, effect_end, weight_end, bias_left;
+    double largest_weight;
+};
+
+struct evd_forest_layout evd_forest_lay_out(const struct evd_meta_report *report, struct evd_arena *arena);
+
+/** An effect as a value of the axis, which is linear for proportions and correlations. */
+double evd_forest_axis_value(const struct evd_forest_layout *layout, double effect);
+
+static inline bool evd_forest_has_diamond(const struct evd_meta_fit *fit) {
+    return fit->status == EVD_META_FITTED && fit->row_count > 1;
+}
+
+/** The footnote symbols of a row. */
+const char *evd_forest_marks(const struct evd_meta_result *result, size_t row, struct evd_arena *arena);
+
+/** The model, footnotes, the key to the risk of bias, and the studies that are not pooled. Returns the y below them. */
+int evd_forest_draw_notes(const struct evd_meta_report *report, int y, int width, struct evd_buffer *out);
+
+#endif

@@ -1,0 +1,279 @@
+#include "formats/forest.h"
+
+#include "formats/bias_svg.h"
+
+#include <assert.h>
+#include <math.h>
+
+enum {
+    LINE = EVD_SVG_LINE_HEIGHT,
+    MIDDLE = FOREST_ROW_HEIGHT / 2,
+    MIN_SQUARE = 4,
+    MAX_SQUARE = 15,
+    DIAMOND = 7,
+    ARROW = 6
+};
+
+struct drawing {
+    const struct evd_forest_layout *layout;
+    const struct evd_meta_result *result;
+    struct evd_buffer *out;
+    int y; /* the top of the next line */
+};
+
+static double x_of(const struct drawing *drawing, double effect) {
+    return evd_axis_position(&drawing->layout->axis, evd_forest_axis_value(drawing->layout, effect));
+}
+
+static bool is_on_axis(const struct drawing *drawing, double effect) {
+    return evd_axis_contains(&drawing->layout->axis, evd_forest_axis_value(drawing->layout, effect));
+}
+
+static void draw_cell(struct drawing *drawing, int end, const char *text) {
+    if (text != NULL) evd_plot_text(drawing->out, end, drawing->y + FOREST_ROW_PADDING, EVD_PLOT_END, text);
+}
+
+static void begin_part(struct drawing *drawing, const char *name, int left, int width) {
+    evd_buffer_print(
+        drawing->out,
+        "<g data-part=\"%s\"><rect x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" fill=\"#fff\" fill-opacity=\"0\"/>",
+        name, left + FOREST_GAP / 3, drawing->y, width, FOREST_ROW_HEIGHT);
+}
+
+static void end_group(struct drawing *drawing) {
+    evd_buffer_add_text(drawing->out, EVD_TEXT("</g>\n"));
+}
+
+static void draw_arm(struct drawing *drawing, const struct evd_forest_line *line, int side, bool is_row) {
+    const struct evd_forest_arm *arm = &drawing->layout->arms[side];
+    bool is_part = is_row && (line->arms[side][FOREST_TOTAL] != NULL || line->arms[side][FOREST_TIME] != NULL);
+    if (is_part) begin_part(drawing, side == 0 ? "intervention" : "comparator", arm->left, arm->width);
+    for (int column = 0; column < FOREST_ARM_COLUMNS; column++)
+        draw_cell(drawing, arm->ends[column], line->arms[side][column]);
+    if (is_part) end_group(drawing);
+}
+
+/* Returns the line's height. */
+static int draw_cells(struct drawing *drawing, const struct evd_forest_line *line, bool is_row) {
+    const struct evd_forest_layout *layout = drawing->layout;
+    int height = evd_plot_paragraph(drawing->out, FOREST_MARGIN, drawing->y + FOREST_ROW_PADDING, layout->label_width,
+                                    "", line->label);
+    for (int side = 0; side < 2; side++)
+        draw_arm(drawing, line, side, is_row);
+    if (is_row) begin_part(drawing, "effect", layout->effect_left, layout->effect_end - layout->effect_left);
+    draw_cell(drawing, layout->effect_end, line->effect);
+    if (is_row) end_group(drawing);
+    draw_cell(drawing, layout->weight_end, line->weight);
+    return height + 2 * FOREST_ROW_PADDING;
+}
+
+static void draw_arrows(struct drawing *drawing, struct evd_meta_interval interval) {
+    for (int side = -1; side <= 1; side += 2) {
+        double limit = side < 0 ? interval.lower : interval.upper;
+        if (!is_on_axis(drawing, limit))
+            evd_buffer_print(drawing->out, "<path d=\"M%.1f %d.5v-4l%d 4l%d 4z\"/>", x_of(drawing, limit),
+                             drawing->y + MIDDLE, side * ARROW, -side * ARROW);
+    }
+}
+
+static void draw_interval(struct drawing *drawing, struct evd_meta_interval interval, const char *stroke) {
+    evd_buffer_print(drawing->out, "<path d=\"M%.1f %d.5H%.1f\" %s/>", x_of(drawing, interval.lower),
+                     drawing->y + MIDDLE, x_of(drawing, interval.upper), stroke);
+    draw_arrows(drawing, interval);
+}
+
+static int bias_centre(const struct evd_forest_layout *layout, size_t column) {
+    return layout->bias_left + (int)column * FOREST_BIAS_WIDTH + FOREST_BIAS_WIDTH / 2;
+}
+
+static void draw_row(struct drawing *drawing, size_t index) {
+    const struct evd_forest_layout *layout = drawing->layout;
+    const struct evd_meta_row_result *row = &drawing->result->row_results[index];
+    const enum evd_judgement *judgements = drawing->result->rows[index].judgements;
+    evd_buffer_print(drawing->out, "<g data-row=\"%zu\">", index);
+    int height = draw_cells(drawing, &layout->rows[index], true);
+    if (row->effect.estimability == EVD_META_ESTIMABLE) {
+        double side = fmax(MIN_SQUARE, row->weight > 0 ? MAX_SQUARE * sqrt(row->weight / layout->largest_weight) : 0);
+        if (is_on_axis(drawing, row->effect.estimate))
+            evd_buffer_print(drawing->out,
+                             "<rect x=\"%.1f\" y=\"%.1f\" width=\"%.1f\" height=\"%.1f\" fill=\"" EVD_PLOT_COLOUR
+                             "\"/>",
+                             x_of(drawing, row->effect.estimate) - side / 2,
+                             drawing->y + (FOREST_ROW_HEIGHT - side) / 2, side, side);
+        draw_interval(drawing, row->interval, "stroke=\"#000\"");
+    }
+    for (size_t i = 0; judgements != NULL && i < layout->report->bias_column_count; i++)
+        if (judgements[i] != EVD_JUDGEMENT_NONE)
+            evd_bias_draw_light(drawing->out, judgements[i], bias_centre(layout, i), drawing->y + MIDDLE);
+    end_group(drawing);
+    drawing->y += height;
+}
+
+/* Across the columns left of the axis. */
+static void draw_remark(struct drawing *drawing, const char *attributes, const char *text) {
+    drawing->y +=
+        evd_plot_paragraph(drawing->out, FOREST_MARGIN, drawing->y, drawing->layout->axis.start, attributes, text);
+}
+
+static const char *format_q_test(struct evd_meta_q_test test, struct evd_arena *arena) {
+    return EVD_META_PRINT(arena, "Q = %s, df = %zu, %s", evd_meta_fixed(test.q, 2, arena), test.df,
+                          evd_meta_p(test.p, arena));
+}
+
+static const char *format_variance(double variance, struct evd_arena *arena) {
+    return evd_meta_fixed(variance, variance > 0 ? (int)fmax(0, 2 - floor(log10(variance))) : 0, arena);
+}
+
+static void draw_statistics(struct drawing *drawing, const struct evd_meta_fit *fit) {
+    struct evd_arena *arena = drawing->out->arena;
+    if (fit->heterogeneity.df > 0)
+        draw_remark(
+            drawing, "",
+            EVD_META_PRINT(arena, "Heterogeneity: I² = %.0f%%; %s", fit->i2, format_q_test(fit->heterogeneity, arena)));
+    if (fit->has_tau2)
+        draw_remark(drawing, "",
+                    EVD_META_PRINT(arena, "Between-study variance: τ² = %s [%s, %s]", format_variance(fit->tau2, arena),
+                                   format_variance(fit->tau2_interval.lower, arena),
+                                   format_variance(fit->tau2_interval.upper, arena)));
+    if (!drawing->layout->has_null) return;
+    const char *statistic = fit->is_hartung_knapp ? EVD_META_PRINT(arena, "t(%zu)", fit->row_count - 1) : "z";
+    draw_remark(drawing, "",
+                EVD_META_PRINT(arena, "Test for effect: %s = %s, %s", statistic,
+                               evd_meta_fixed(fit->statistic, 2, arena), evd_meta_p(fit->p, arena)));
+}
+
+static void draw_total(struct drawing *drawing, const struct evd_forest_line *line, const struct evd_meta_fit *fit,
+                       const char *fill) {
+    if (fit->row_count < 2) return;
+    if (evd_forest_has_diamond(fit)) {
+        double centre = x_of(drawing, fit->estimate);
+        int y = drawing->y + MIDDLE;
+        evd_buffer_print(drawing->out,
+                         "<polygon points=\"%.1f,%d.5 %.1f,%d.5 %.1f,%d.5 %.1f,%d.5\" fill=\"%s\" stroke=\"#000\" "
+                         "stroke-linejoin=\"round\"/>",
+                         x_of(drawing, fit->interval.lower), y, centre, y - DIAMOND, x_of(drawing, fit->interval.upper),
+                         y, centre, y + DIAMOND, fill);
+        draw_arrows(drawing, fit->interval);
+    }
+    evd_buffer_add_text(drawing->out, EVD_TEXT("<g" EVD_PLOT_BOLD ">"));
+    drawing->y += draw_cells(drawing, line, false);
+    end_group(drawing);
+    if (line->prediction != NULL) {
+        draw_interval(drawing, fit->prediction, "stroke=\"#666\" stroke-width=\"3\"");
+        drawing->y += draw_cells(
+            drawing, &(struct evd_forest_line){.label = "Prediction interval", .effect = line->prediction}, false);
+    }
+    if (fit->status == EVD_META_FITTED) draw_statistics(drawing, fit);
+}
+
+static void draw_heading(struct drawing *drawing) {
+    const struct evd_forest_layout *layout = drawing->layout;
+    struct evd_buffer *out = drawing->out;
+    size_t bias_columns = layout->report->bias_column_count;
+    int right = layout->width - FOREST_MARGIN, height = LINE;
+    evd_buffer_add_text(out, EVD_TEXT("<g" EVD_PLOT_BOLD ">"));
+    drawing->y += evd_plot_paragraph(out, FOREST_MARGIN, drawing->y, right * 5 / 6, " font-size=\"15\"",
+                                     evd_meta_title(layout->report, out->arena)) +
+                  FOREST_GAP;
+    for (const struct evd_forest_arm *arm = layout->arms; arm < layout->arms + 2; arm++)
+        if (arm->width > 0)
+            height = (int)fmax(height, evd_plot_paragraph(out, arm->left + arm->width, drawing->y, arm->width,
+                                                          EVD_PLOT_END, arm->name));
+    drawing->y += height;
+    evd_plot_text(out, layout->effect_end, drawing->y - LINE, EVD_PLOT_END,
+                  evd_meta_measure_info(drawing->result->settings.measure)->heading);
+    if (bias_columns > 0)
+        evd_plot_text(out, right, drawing->y - LINE, EVD_PLOT_END, bias_columns == 1 ? "Risk of" : "Risk of bias");
+    for (size_t i = 0; i < bias_columns; i++)
+        evd_plot_text(out, bias_centre(layout, i), drawing->y + FOREST_ROW_PADDING, EVD_PLOT_MIDDLE,
+                      bias_columns == 1 ? "bias" : EVD_META_PRINT(out->arena, "%zu", i + 1));
+    drawing->y += draw_cells(drawing, &layout->heading, false);
+    evd_buffer_print(out, "</g>\n<path d=\"M%d %d.5H%d\" stroke=\"#000\"/>\n", FOREST_MARGIN, drawing->y, right);
+}
+
+static void draw_rows(struct drawing *drawing, size_t subgroup) {
+    drawing->y += FOREST_ROW_PADDING;
+    for (size_t i = 0; i < drawing->result->row_count; i++)
+        if (drawing->result->row_results[i].subgroup == subgroup) draw_row(drawing, i);
+}
+
+static void draw_table(struct drawing *drawing) {
+    const struct evd_meta_result *result = drawing->result;
+    struct evd_arena *arena = drawing->out->arena;
+    if (result->subgroup_count == 0) draw_rows(drawing, 0);
+    if (result->row_count == 0) draw_remark(drawing, "", "No study has numbers for this analysis.");
+    for (size_t i = 0; i < result->subgroup_count; i++) {
+        drawing->y += FOREST_GAP;
+        draw_remark(drawing, EVD_PLOT_BOLD " font-style=\"italic\"",
+                    evd_meta_name(result->subgroups[i].name, "Not stated", arena));
+        draw_rows(drawing, i);
+        draw_total(drawing, &drawing->layout->subtotals[i], &result->subgroups[i].fit, "#bbb");
+    }
+    drawing->y += FOREST_GAP;
+    draw_total(drawing, &drawing->layout->total, &result->overall, "#000");
+    if (result->subgroup_test.df > 0)
+        draw_remark(drawing, "",
+                    EVD_META_PRINT(arena, "Subgroup differences: %s", format_q_test(result->subgroup_test, arena)));
+    drawing->y += FOREST_ROW_PADDING;
+}
+
+/* Without a direction, nothing is favoured: the label says in which arm the outcome is lower. */
+static const char *side_label(const struct evd_forest_layout *layout, bool is_left, struct evd_arena *arena) {
+    enum evd_meta_direction direction = layout->report->direction;
+    if (direction == EVD_META_DIRECTION_UNKNOWN)
+        return EVD_META_PRINT(arena, "%s with %s", is_left ? "Lower" : "Higher", layout->arms[0].name);
+    return EVD_META_PRINT(arena, "Favours %s",
+                          layout->arms[is_left == (direction == EVD_META_LOWER_IS_BETTER) ? 0 : 1].name);
+}
+
+static void draw_axis(struct drawing *drawing, int top) {
+    const struct evd_forest_layout *layout = drawing->layout;
+    struct evd_buffer *out = drawing->out;
+    double null = x_of(drawing, 0), centre = layout->axis.start + layout->axis.length / 2.0;
+    if (layout->has_null) evd_buffer_print(out, "<path d=\"M%.1f %dV%d\" stroke=\"#000\"/>", null, top, drawing->y);
+    if (evd_forest_has_diamond(&drawing->result->overall))
+        evd_buffer_print(out,
+                         "<path d=\"M%.1f %dV%d\" stroke=\"#000\" stroke-opacity=\".5\" stroke-dasharray=\"2 3\"/>",
+                         x_of(drawing, drawing->result->overall.estimate), top, drawing->y);
+    evd_axis_draw(&layout->axis, drawing->y, out);
+    drawing->y += EVD_AXIS_HEIGHT;
+    if (evd_meta_measure_info(drawing->result->settings.measure)->has_comparator) {
+        int width = (int)fmin(null, layout->width - null) - FOREST_MARGIN - FOREST_GAP;
+        int left = evd_plot_paragraph(out, null - FOREST_GAP, drawing->y, width, EVD_PLOT_END,
+                                      side_label(layout, true, out->arena));
+        int right =
+            evd_plot_paragraph(out, null + FOREST_GAP, drawing->y, width, "", side_label(layout, false, out->arena));
+        drawing->y += (int)fmax(left, right) + FOREST_ROW_PADDING;
+        centre = null;
+    }
+    drawing->y += evd_plot_paragraph(out, centre, drawing->y, layout->axis.length, EVD_PLOT_MIDDLE EVD_PLOT_BOLD,
+                                     evd_meta_axis_title(layout->report, out->arena));
+}
+
+static struct evd_text describe(const struct evd_forest_layout *layout, struct evd_arena *arena) {
+    const struct evd_meta_result *result = layout->report->result;
+    const char *count = evd_meta_count(&result->overall, arena);
+    if (!evd_forest_has_diamond(&result->overall))
+        return evd_text_print(arena, "%s, without a pooled estimate.", count);
+    return evd_text_print(arena, "%s. Pooled %s with its 95%% confidence interval: %s.", count,
+                          evd_meta_measure_info(result->settings.measure)->name, layout->total.effect);
+}
+
+void evd_meta_write_forest(const struct evd_meta_report *report, struct evd_buffer *out) {
+    assert(report->result != NULL);
+    struct evd_arena *arena = out->arena;
+    const struct evd_forest_layout layout = evd_forest_lay_out(report, arena);
+    struct evd_buffer body;
+    evd_buffer_init(&body, arena, (8 + report->result->row_count) * 1024);
+    struct drawing drawing = {.layout = &layout, .result = report->result, .out = &body, .y = FOREST_MARGIN};
+    draw_heading(&drawing);
+    int top = drawing.y;
+    draw_table(&drawing);
+    draw_axis(&drawing, top);
+    int bottom = evd_forest_draw_notes(report, drawing.y + FOREST_GAP, layout.width - 2 * FOREST_MARGIN, &body);
+    evd_buffer_add_text(&body, EVD_TEXT("</svg>\n"));
+    evd_svg_begin(layout.width, bottom + FOREST_MARGIN,
+                  evd_text_print(arena, "Forest plot: %s", evd_meta_title(report, arena)), describe(&layout, arena),
+                  out);
+    evd_buffer_add_text(out, evd_buffer_text(&body));
+}

@@ -1,0 +1,59 @@
+/* The numbers and phrases that the files of a meta-analysis share. Strings are constant or in the arena. */
+#ifndef EVIDENCED_SRC_FORMATS_META_TEXT_H
+#define EVIDENCED_SRC_FORMATS_META_TEXT_H
+
+#include "evidenced/formats/meta_write.h"
+
+#define EVD_META_PRINT(arena, ...) (evd_text_print((arena), __VA_ARGS__).bytes)
+
+/** A user's text on one line, shortened if it is very long. `fallback` if it is empty. */
+const char *evd_meta_name(struct evd_text text, const char *fallback, struct evd_arena *arena);
+
+/** The title, or else the outcome. */
+const char *evd_meta_title(const struct evd_meta_report *report, struct evd_arena *arena);
+
+/** "Mean difference (mmHg)" */
+const char *evd_meta_axis_title(const struct evd_meta_report *report, struct evd_arena *arena);
+
+/** With a typographic minus, and an exponent if it would be very long. */
+const char *evd_meta_fixed(double number, int decimals, struct evd_arena *arena);
+
+/** Exact if it has few digits, as a reported number does. Otherwise rounded to four significant digits. */
+const char *evd_meta_number(double number, struct evd_arena *arena);
+
+/** "p = 0.03" or "p < 0.001" */
+const char *evd_meta_p(double p, struct evd_arena *arena);
+
+/** "13 studies" or "102 comparisons from 29 studies" */
+const char *evd_meta_count(const struct evd_meta_fit *fit, struct evd_arena *arena);
+
+/** "random-effects model (REML)" */
+const char *evd_meta_model_name(enum evd_meta_model model);
+
+/* What was done to a row's numbers. */
+enum evd_meta_mark {
+    EVD_META_MARK_ARMS,
+    EVD_META_MARK_EXPERIMENTS,
+    EVD_META_MARK_REVERSED,
+    EVD_META_MARK_CLUSTER,
+    EVD_META_MARK_CORRECTED,
+    EVD_META_MARK_REPORTED,
+    EVD_META_MARKS
+};
+
+bool evd_meta_row_has_mark(const struct evd_meta_result *result, size_t row, enum evd_meta_mark mark);
+bool evd_meta_has_mark(const struct evd_meta_result *result, enum evd_meta_mark mark);
+
+/* A raw number of an experiment, under its name in escalc. */
+struct evd_meta_input {
+    const char *name;
+    double value; /* NaN if the experiment has none */
+};
+
+enum { EVD_META_MAX_INPUTS = 6 };
+
+/** The numbers from which the measure is computed. Their names and count depend only on the measure. */
+size_t evd_meta_inputs(enum evd_meta_measure measure, const struct evd_meta_data *data,
+                       struct evd_meta_input ret_inputs[EVD_META_MAX_INPUTS]);
+
+#endif

@@ -1,0 +1,114 @@
+#include "formats/plot.h"
+
+#include "formats/meta_text.h"
+#include "formats/svg_text.h"
+
+#include <assert.h>
+#include <math.h>
+
+enum { INTERVALS = 6, MAX_DECADE = 30, TICK_LENGTH = 5, LABEL_GAP = 6 };
+
+void evd_plot_text(struct evd_buffer *out, double x, int y, const char *attributes, const char *text) {
+    if (text[0] == '\0') return;
+    evd_buffer_print(out, "<text x=\"%d\" y=\"%d\"%s>", (int)round(x), y + EVD_SVG_FONT_SIZE, attributes);
+    evd_svg_escape(evd_text_from(text), out);
+    evd_buffer_add_text(out, EVD_TEXT("</text>"));
+}
+
+int evd_plot_paragraph(struct evd_buffer *out, double x, int y, int width, const char *attributes, const char *text) {
+    evd_buffer_print(out, "<g transform=\"translate(%d %d)\"%s>", (int)round(x), y, attributes);
+    struct evd_svg_block block = {.markup = *out, .width = width * 9 / 10}; /* bold and fallback fonts are wider */
+    evd_svg_paragraph(&block, 0, evd_text_from(text), "");
+    *out = block.markup;
+    evd_buffer_add_text(out, EVD_TEXT("</g>"));
+    return block.height;
+}
+
+int evd_plot_paragraph_width(const char *text) {
+    return evd_svg_text_width(evd_text_from(text)) * 10 / 9 + 2;
+}
+
+/* The series 1, 2, 5, 10, 20, in both directions from 1 at index 0. */
+static double round_number(int index) {
+    static const double digits[] = {1, 2, 5};
+    int digit = (index % 3 + 3) % 3;
+    return digits[digit] * pow(10, (index - digit) / 3.0);
+}
+
+static int round_index_above(double number) {
+    assert(number > 0);
+    int index = 3 * (int)floor(log10(number));
+    while (round_number(index) < number)
+        index++;
+    return index;
+}
+
+static void add_tick(struct evd_axis *axis, double value) {
+    assert(axis->tick_count < EVD_AXIS_MAX_TICKS);
+    axis->ticks[axis->tick_count++] = value;
+}
+
+static void add_multiples(struct evd_axis *axis, double low, double high, double step) {
+    for (int64_t i = (int64_t)floor(low / step + 1e-9); i <= (int64_t)ceil(high / step - 1e-9); i++)
+        add_tick(axis, (double)i * step);
+}
+
+static void cover_linearly(struct evd_axis *axis, double low, double high) {
+    high = fmax(high, low + fmax(fabs(low) * 1e-5, 1e-30)); /* labels could not show a narrower range */
+    add_multiples(axis, low, high, round_number(round_index_above((high - low) / INTERVALS)));
+}
+
+static void cover_logarithmically(struct evd_axis *axis, double low, double high) {
+    double decades = (high - low) / M_LN10;
+    if (decades > 2.2) {
+        add_multiples(axis, low, high, ceil(decades / INTERVALS) * M_LN10);
+    } else if (decades > 0.5) {
+        for (int i = round_index_above(exp(low)) - 1; i <= round_index_above(exp(high)); i++)
+            add_tick(axis, log(round_number(i)));
+    } else {
+        cover_linearly(axis, exp(low), exp(high));
+        for (size_t i = 0; i < axis->tick_count; i++)
+            axis->ticks[i] = log(axis->ticks[i]);
+    }
+}
+
+void evd_axis_cover(struct evd_axis *axis, double low, double high) {
+    assert(isfinite(low) && isfinite(high) && low <= high);
+    double end = MAX_DECADE * M_LN10;
+    axis->tick_count = 0;
+    if (axis->is_logarithmic)
+        cover_logarithmically(axis, fmin(fmax(low, -end), end), fmin(fmax(high, -end), end));
+    else
+        cover_linearly(axis, low, high);
+    assert(axis->tick_count >= 2 && isfinite(axis->ticks[0]));
+}
+
+static double fraction_of(const struct evd_axis *axis, double value) {
+    return (value - axis->ticks[0]) / (axis->ticks[axis->tick_count - 1] - axis->ticks[0]);
+}
+
+double evd_axis_position(const struct evd_axis *axis, double value) {
+    return axis->start + axis->length * fmin(fmax(fraction_of(axis, value), 0), 1);
+}
+
+bool evd_axis_contains(const struct evd_axis *axis, double value) {
+    return fabs(fraction_of(axis, value) - 0.5) <= 0.5 + 1e-9;
+}
+
+void evd_axis_draw(const struct evd_axis *axis, int y, struct evd_buffer *out) {
+    const char *labels[EVD_AXIS_MAX_TICKS];
+    size_t origin = 0, stride = 1; /* where labels would touch, every other is left out, but not that of no effect */
+    double previous_end = -INFINITY;
+    evd_buffer_print(out, "<path stroke=\"#000\" d=\"M%d %d.5h%d", axis->start, y, axis->length);
+    for (size_t i = 0; i < axis->tick_count; i++) {
+        labels[i] = evd_meta_number(axis->is_logarithmic ? exp(axis->ticks[i]) : axis->ticks[i], out->arena);
+        double x = evd_axis_position(axis, axis->ticks[i]), half = evd_svg_text_width(evd_text_from(labels[i])) / 2.0;
+        if (x - half < previous_end + LABEL_GAP) stride = 2;
+        if (fabs(axis->ticks[i]) < fabs(axis->ticks[origin])) origin = i;
+        previous_end = x + half;
+        evd_buffer_print(out, "M%.1f %dv%d", x, y, TICK_LENGTH);
+    }
+    evd_buffer_add_text(out, EVD_TEXT("\"/>\n"));
+    for (size_t i = origin % stride; i < axis->tick_count; i += stride)
+        evd_plot_text(out, evd_axis_position(axis, axis->ticks[i]), y + LABEL_GAP, EVD_PLOT_MIDDLE, labels[i]);
+}

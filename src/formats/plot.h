@@ -1,0 +1,42 @@
+/* Text and axes of SVG plots. Lengths are in pixels, and the y of a text is its top. */
+#ifndef EVIDENCED_SRC_FORMATS_PLOT_H
+#define EVIDENCED_SRC_FORMATS_PLOT_H
+
+#include "evidenced/base/buffer.h"
+
+#define EVD_PLOT_BOLD   " font-weight=\"bold\""
+#define EVD_PLOT_MIDDLE " text-anchor=\"middle\""
+#define EVD_PLOT_END    " text-anchor=\"end\""
+#define EVD_PLOT_COLOUR "#3a6ea5"
+
+/** One line, escaped. */
+void evd_plot_text(struct evd_buffer *out, double x, int y, const char *attributes, const char *text);
+
+/** Escaped and wrapped. Returns its height. */
+int evd_plot_paragraph(struct evd_buffer *out, double x, int y, int width, const char *attributes, const char *text);
+
+/** The width in which a paragraph needs one line. */
+int evd_plot_paragraph_width(const char *text);
+
+enum { EVD_AXIS_MAX_TICKS = 16, EVD_AXIS_HEIGHT = 26 };
+
+/* It runs from its first tick to its last. On a logarithmic axis, all values are natural logarithms. */
+struct evd_axis {
+    bool is_logarithmic;
+    int start, length;
+    double ticks[EVD_AXIS_MAX_TICKS];
+    size_t tick_count;
+};
+
+/** Choose round ticks that cover the range. A logarithmic axis stays within about 1e-30 and 1e30. */
+void evd_axis_cover(struct evd_axis *axis, double low, double high);
+
+/** The position of the value, or of the nearer end. */
+double evd_axis_position(const struct evd_axis *axis, double value);
+
+bool evd_axis_contains(const struct evd_axis *axis, double value);
+
+/** Draw it horizontally, with labels below it. */
+void evd_axis_draw(const struct evd_axis *axis, int y, struct evd_buffer *out);
+
+#endif
