@@ -11,8 +11,9 @@
 
 enum {
     EVD_RECORDS_LEVEL_FIRST = 1, /* a store that says nothing */
-    EVD_RECORDS_LEVEL = 4,       /* of this version: 1 ignores claims and pools, 2 a study's position, 3 usageChange */
-    EVD_RECORDS_FLOOR = 4        /* the least level of any instance that writes to the same store */
+    /* Of this version. 1 ignores claims and pools, 2 a study's position, 3 usageChange, 4 stored analyses. */
+    EVD_RECORDS_LEVEL = 5,
+    EVD_RECORDS_FLOOR = 5 /* the least level of any instance that writes to the same store */
 };
 
 _Static_assert(EVD_RECORDS_FLOOR <= EVD_RECORDS_LEVEL, "this version may write beside itself");

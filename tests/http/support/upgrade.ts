@@ -11,7 +11,7 @@ import type { Review } from './review.js';
 export const onMongoDB = process.env['EVIDENCED_TEST_STORE'] === 'mongodb';
 
 /** mk/upgrade.mk builds these. */
-export const releases = ['0.1.0', '0.2.0', '0.3.0'] as const;
+export const releases = ['0.1.0', '0.2.0', '0.3.0', '0.4.0'] as const;
 export type Release = (typeof releases)[number];
 
 /** `daemon` runs `release` on an empty store; on MongoDB that is `database`. */

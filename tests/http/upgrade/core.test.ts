@@ -57,7 +57,7 @@ testUpgrade('reads, exports, receipts and unfinished work survive the upgrade', 
 });
 
 if (!onMongoDB) {
-  testUpgrade('the store of a killed release is upgraded, and the release then refuses to open it', { from: ['0.1.0'] }, async ({ daemon }) => {
+  testUpgrade('the store of a killed release is upgraded, and the release then refuses to open it', {}, async ({ daemon }) => {
     const review = await Review.ready(daemon, 200);
     const { released } = daemon;
     await daemon.kill();
@@ -67,14 +67,6 @@ if (!onMongoDB) {
     await stop(daemon);
     daemon.released = released;
     await assert.rejects(daemon.restart(), /written by a newer version/);
-  });
-
-  testUpgrade('the store of a killed release is recovered', { from: ['0.2.0', '0.3.0'] }, async ({ daemon }) => {
-    const review = await Review.ready(daemon, 200);
-    await daemon.kill();
-    daemon.released = null;
-    await daemon.restart();
-    assert.equal((await verified(review))['studies'], 200);
   });
 
   testUpgrade('this build restores a backup made by the release', {}, async ({ daemon }) => {

@@ -6,7 +6,7 @@ import { assertHolds, pdf, upload } from '../support/full_texts.js';
 import { body } from '../support/screening.js';
 import { testUpgrade, upgrade } from '../support/upgrade.js';
 
-testUpgrade('a project is dumped and loaded, and its review.zip keeps its files in format 2', { from: ['0.3.0'] }, async ({ daemon }) => {
+testUpgrade('a project is dumped and loaded, and its review.zip keeps its files in format 2', { from: ['0.3.0', '0.4.0'] }, async ({ daemon }) => {
   const chain = await Chain.ready(daemon, 2), { review } = chain, study = review.studies[0]!, report = pdf(400_000);
   await body(upload(review, review.admin, study, report, 'name=M%C3%BCller.pdf'));
   await chain.include(study);

@@ -26,7 +26,7 @@ function copiesOf(store: string, bytes: Buffer) {
     .filter(({ offset }) => offset >= 0);
 }
 
-testUpgrade('files stay readable and counted', { from: ['0.3.0'] }, async ({ daemon }) => {
+testUpgrade('files stay readable and counted', { from: ['0.3.0', '0.4.0'] }, async ({ daemon }) => {
   const review = await Review.ready(daemon), study = review.studies[0]!, [kept, added] = [pdf(300_000), pdf(500)];
   await body(upload(review, review.admin, study, kept));
   const { id } = await body(upload(review, review.admin, study, pdf()));

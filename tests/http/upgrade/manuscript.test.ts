@@ -6,7 +6,7 @@ import { cells, exported } from '../support/results.js';
 import { body } from '../support/screening.js';
 import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
-testUpgrade('a review of a release gives the lists, characteristics and methods, and can be updated', { from: ['0.2.0', '0.3.0'], timeout: 120_000 }, async ({ daemon }) => {
+testUpgrade('a review of a release gives the lists, characteristics and methods, and can be updated', { from: ['0.2.0', '0.3.0', '0.4.0'], timeout: 120_000 }, async ({ daemon }) => {
   const made = await Extraction.done(daemon, 3), { review } = made;
   const file = async (name: string) => (await review.admin.get(`${review.path}/exports/${name}`)).text;
   await approve(review);

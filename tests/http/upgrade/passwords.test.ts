@@ -4,7 +4,7 @@ import { Browser, operatorLink, ORIGIN } from '../support/browser.js';
 import { body } from '../support/screening.js';
 import { stop, testUpgrade, upgrade } from '../support/upgrade.js';
 
-testUpgrade('cookies, links and invitations keep working, and their accounts take passwords', { from: ['0.3.0'] }, async ({ daemon }) => {
+testUpgrade('cookies, links and invitations keep working, and their accounts take passwords', { from: ['0.3.0', '0.4.0'] }, async ({ daemon }) => {
   const offerSignIn = () => stop(daemon).then(() => daemon.restart({}, { 'sign-in-url': ORIGIN }));
   await offerSignIn();
   const ada = await Browser.signedIn(daemon, await operatorLink(daemon)), links = [await ada.deviceLink(), await operatorLink(daemon)];

@@ -6,7 +6,7 @@ import { Review } from '../support/review.js';
 import { Screening, body } from '../support/screening.js';
 import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
-testUpgrade('a stage of a release is ranked by its votes, which are no evidence for stopping', { from: ['0.2.0', '0.3.0'] }, async ({ daemon }) => {
+testUpgrade('a stage of a release is ranked by its votes, which are no evidence for stopping', { from: ['0.2.0', '0.3.0', '0.4.0'] }, async ({ daemon }) => {
   const review = await Review.create(daemon, 'Trials'), { admin } = review, ada = await review.member('reviewer');
   await review.addStudies(Array.from({ length: 12 }, (_, i) => ({ title: i === 0 || i === 11 ? `Stroke n${i}` : `Knee n${i}` })));
   const screening = await Screening.add(review, { agreement: { mode: 'single' } });

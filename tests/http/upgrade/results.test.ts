@@ -13,7 +13,7 @@ const questions: Schemas['QuestionInput'][] = [
   { id: 'deaths', label: 'Deaths', kind: 'integer', unit: 'arm', measures: 'events' },
 ];
 
-testUpgrade('gold of a release gives an effect table once its form has measures', { from: ['0.2.0', '0.3.0'], timeout: 120_000 }, async ({ daemon }) => {
+testUpgrade('gold of a release gives an effect table once its form has measures', { from: ['0.2.0', '0.3.0', '0.4.0'], timeout: 120_000 }, async ({ daemon }) => {
   const review = await Review.create(daemon);
   await review.addForm({ target: 1 }, questions.map(question => ({ ...question, measures: undefined })));
   await review.addStudies([{ title: 'A trial', authors: 'Aronson JD', year: 1948 }]);

@@ -4,7 +4,7 @@ import { approve } from '../support/gold.js';
 import { operate } from '../support/merging.js';
 import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
-testUpgrade('work that a release stored can be withdrawn', { from: ['0.3.0'] }, async ({ daemon }) => {
+testUpgrade('work that a release stored can be withdrawn', { from: ['0.3.0', '0.4.0'] }, async ({ daemon }) => {
   const made = await Extraction.done(daemon, 1), { review } = made;
   await approve(review);
   await upgrade(daemon);
