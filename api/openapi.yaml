@@ -150,7 +150,7 @@ paths:
       summary: Create a project
       description: |-
         The caller becomes its administrator. Needs a token with the scope `evidenced:create-project`, or a configured role. The project's id is
-        made from the caller and the `Idempotency-Key`: a retry makes no second project.
+        made from the caller and the `Idempotency-Key`: a retry makes no second project. With `setup`, it is created with all its stages or not at all.
 
         The body has at most 1 MiB.
       parameters:
@@ -818,6 +818,119 @@ paths:
         - Refused
         - SizeLimitExceeded
         - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/setup:
+    post:
+      operationId: setUpProject
+      tags:
+        - Projects
+      summary: Create a project's first stages
+      description: |-
+        Does what `setup` does at creation, all or nothing. `Refused` if the project has a stage.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SetupRequest"
+            example:
+              stages:
+                - name: Title and abstract
+                  profile:
+                    agreement:
+                      mode: dual
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 7d0c5d10-2f7e-4a51-9a51-0a8d6ff0a2c1
+                stamp: "117203451199488000"
+                id: 3f0c31f1-94c5-8d5e-9b8f-5a0b9a6e7c11
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: The content is not valid.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: SetUpProject
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
         - Malformed
         - NotFound
         - StoreUnavailable
@@ -12897,6 +13010,13 @@ paths:
               - organisation
               - citationSearch
               - update
+        - name: findDuplicates
+          in: query
+          description: Start a duplicate search together with the last batch, and name it in `duplicateSearchId`. The import first
+            waits for a running search. A dry run starts none.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IdempotencyKey"
         - $ref: "#/components/parameters/Prefer"
       requestBody:
@@ -37416,6 +37536,9 @@ components:
           items:
             $ref: "#/components/schemas/PreviousAnswer"
           description: The values that the choice of a changed row was made on, if they are known.
+        choiceUnanimous:
+          type: boolean
+          description: Every candidate now says what was chosen for this changed row, so it needs no confirmation.
     ComparisonView:
       type: object
       description: A task's candidates, without their authors.
@@ -37760,6 +37883,17 @@ components:
           maxLength: 400
           x-max-bytes: 400
           description: The display name.
+        roles:
+          type:
+            - array
+            - "null"
+          maxItems: 5
+          items:
+            $ref: "#/components/schemas/Role"
+          description: The caller's roles, which must include `admin`. The default is only that.
+        setup:
+          $ref: "#/components/schemas/SetupRequestOrNull"
+          description: The stages to begin with.
       additionalProperties: false
     CreateStageRequest:
       type: object
@@ -38964,6 +39098,15 @@ components:
           format: int64
           minimum: 0
           description: Pairs that await a decision.
+        unsearched:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies that imports added after the latest successful search began. Left out if there are none.
+        runningSearchId:
+          type: string
+          format: uuid
+          description: The search that is running, if any.
     DuplicateUnitRequest:
       type: object
       description: A saved unit instance to copy.
@@ -41314,6 +41457,30 @@ components:
           maxLength: 1200
           x-max-bytes: 1200
           description: The `cursor` of the next page; null on the last.
+    FormSetupOrNull:
+      type:
+        - object
+        - "null"
+      description: A new stage's form.
+      required:
+        - capacity
+        - questions
+      properties:
+        capacity:
+          $ref: "#/components/schemas/CapacityInput"
+          description: Reviewers per study for this form.
+        questions:
+          type: array
+          maxItems: 5000
+          items:
+            $ref: "#/components/schemas/QuestionInput"
+          description: The questions, in the order they are asked.
+        consensus:
+          type:
+            - boolean
+            - "null"
+          description: As for a form that is created alone.
+      additionalProperties: false
     FormVersionNotRenderable:
       type: object
       description: This form version cannot be shown. The form version has questions that this service does not support.
@@ -43452,6 +43619,10 @@ components:
           format: int64
           minimum: 1
           description: Incremented with each change to the record.
+        nameKey:
+          type: string
+          format: uuid
+          description: Equal for names that differ only in case, accents and spaces. Such members may be one person.
     MergeApprovalRequest:
       type: object
       description: The approval of a doubtful merge.
@@ -44362,6 +44533,10 @@ components:
           maxLength: 60
           x-max-bytes: 60
           description: "The refusal's outcome: `ValidationFailed`, or `Refused` if the requester lost permission."
+        duplicateSearchId:
+          type: string
+          format: uuid
+          description: The search that an import with `findDuplicates` started when it succeeded.
     OperatorLinkRequest:
       type: object
       description: Whom the link is for.
@@ -45426,6 +45601,38 @@ components:
           description: Every exclusion must give a reason.
     ProfileDefinitionInput:
       type: object
+      description: The criteria and rules of a screening profile.
+      required:
+        - agreement
+      properties:
+        criteria:
+          type:
+            - string
+            - "null"
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The eligibility criteria, as plain text.
+        agreement:
+          $ref: "#/components/schemas/AgreementInput"
+          description: How votes become an outcome.
+        exclusionReasons:
+          type:
+            - array
+            - "null"
+          maxItems: 100
+          items:
+            $ref: "#/components/schemas/ExclusionReasonInput"
+          description: The reasons a reviewer can choose from.
+        reasonRequired:
+          type:
+            - boolean
+            - "null"
+          description: Every exclusion must give a reason.
+      additionalProperties: false
+    ProfileDefinitionInputOrNull:
+      type:
+        - object
+        - "null"
       description: The criteria and rules of a screening profile.
       required:
         - agreement
@@ -48563,6 +48770,34 @@ components:
           format: uuid
           description: A new random UUID. Repeating the session's latest change with it succeeds and changes nothing.
       additionalProperties: false
+    SetupRequest:
+      type: object
+      description: A project's first stages.
+      required:
+        - stages
+      properties:
+        stages:
+          type: array
+          maxItems: 10
+          items:
+            $ref: "#/components/schemas/StageSetup"
+          description: In order. Each takes the studies that the nearest earlier stage with a profile includes.
+      additionalProperties: false
+    SetupRequestOrNull:
+      type:
+        - object
+        - "null"
+      description: A project's first stages.
+      required:
+        - stages
+      properties:
+        stages:
+          type: array
+          maxItems: 10
+          items:
+            $ref: "#/components/schemas/StageSetup"
+          description: In order. Each takes the studies that the nearest earlier stage with a profile includes.
+      additionalProperties: false
     SharedQuestion:
       type: object
       description: A question with one answer per reviewer and study across forms.
@@ -49101,6 +49336,24 @@ components:
           $ref: "#/components/schemas/ScreeningOrderOrNull"
           description: The order in which Next offers studies. `priority` needs a profile.
       additionalProperties: false
+    StageSetup:
+      type: object
+      description: A stage. Its profile and form get its name, and are published as version 1.
+      required:
+        - name
+      properties:
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The display name.
+        profile:
+          $ref: "#/components/schemas/ProfileDefinitionInputOrNull"
+          description: The screening profile to create.
+        form:
+          $ref: "#/components/schemas/FormSetupOrNull"
+          description: The form to create.
+      additionalProperties: false
     StageSource:
       type: string
       description: An `external` stage holds decisions made in another tool, and reviewers cannot work in it. The default is
@@ -49203,6 +49456,11 @@ components:
         screeningClosed:
           type: boolean
           description: The studies that nobody voted on are set aside.
+        bypassedProfileId:
+          type: string
+          format: uuid
+          description: The last screening profile, if this stage has only a form and takes its studies from before that profile.
+            Excluded studies can then reach the results.
     StaleAnswer:
       type: object
       description: One answer that was changed elsewhere.

@@ -2,6 +2,7 @@
  * Importing references. The service makes the operation's id from the key, so a repeated import is the same one.
  */
 #include "body.h"
+#include "definition.h"
 #include "file.h"
 #include "operation.h"
 
@@ -42,6 +43,7 @@ static const char *import_path(struct evd_ctl *ctl) {
     evd_buffer_add_text(&path, evd_text_from(evd_ctl_path(ctl, EVD_CTL_PATH_IMPORT, NULL)));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_DRY_RUN)) evd_ctl_query(&path, "dryRun", EVD_TEXT("true"));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_SKIP_REFUSED)) evd_ctl_query(&path, "skipRefused", EVD_TEXT("true"));
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_FIND_DUPLICATES)) evd_ctl_query(&path, "findDuplicates", EVD_TEXT("true"));
     if (delimiter != NULL) evd_ctl_query(&path, "delimiter", evd_text_from(delimiter));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_SOURCE_TYPE))
         evd_ctl_query(&path, "sourceType", evd_text_from(evd_ctl_value(ctl, EVD_CTL_OPTION_SOURCE_TYPE)));
@@ -59,7 +61,13 @@ static const char *import_path(struct evd_ctl *ctl) {
 static enum evd_ctl_exit run_and_tell(struct evd_ctl *ctl, const struct evd_ctl_call *call, const char *doing) {
     struct evd_ctl_answer answer;
     enum evd_ctl_exit status = evd_ctl_operation_run(ctl, call, doing, &answer);
-    return status == EVD_CTL_DONE ? evd_ctl_operation_tell(ctl, &answer, false) : status;
+    if (status != EVD_CTL_DONE) return status;
+    evd_uuid id;
+    const char *search = evd_ctl_member(answer.json, "duplicateSearchId");
+    search = evd_uuid_parse(evd_text_from(search), &id) ? evd_ctl_canonical_id(ctl, search) : NULL;
+    status = evd_ctl_operation_tell(ctl, &answer, false);
+    if (status != EVD_CTL_DONE || search == NULL) return status;
+    return evd_ctl_follow(ctl, EVD_CTL_PATH_GET_OPERATION, search, NULL);
 }
 
 static enum evd_ctl_exit import(struct evd_ctl *ctl) {
@@ -84,7 +92,8 @@ const struct evd_ctl_verb evd_ctl_verb_import = {
     .most = 1,
     .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(FORMAT) | EVD_CTL_TAKES(DELIMITER) |
              EVD_CTL_TAKES(LABEL) | EVD_CTL_TAKES(SOURCE) | EVD_CTL_TAKES(SOURCE_TYPE) | EVD_CTL_TAKES(DRY_RUN) |
-             EVD_CTL_TAKES(SKIP_REFUSED) | EVD_CTL_TAKES(MAP) | EVD_CTL_TAKES(ENCODING) | EVD_CTL_TAKES(SHEET),
+             EVD_CTL_TAKES(SKIP_REFUSED) | EVD_CTL_TAKES(MAP) | EVD_CTL_TAKES(ENCODING) | EVD_CTL_TAKES(SHEET) |
+             EVD_CTL_TAKES(FIND_DUPLICATES),
     .needs = EVD_CTL_TAKES(PROJECT),
     .summary = "Import references from a file.",
     .details = "Reads CSV, TSV, XLSX, RIS, PubMed, EndNote, Web of Science, Ovid, ICTRP XML, CSL-JSON and BibTeX. "

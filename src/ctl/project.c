@@ -4,12 +4,23 @@
 #include "ask.h"
 #include "body.h"
 #include "definition.h"
+#include "file.h"
 #include "say.h"
 
 #include "evidenced/auth/token.h"
+#include "evidenced/base/limits.h"
 
 static enum evd_ctl_exit create(struct evd_ctl *ctl) {
-    json_t *body = json_pack("{s:s}", "name", ctl->operands[0]);
+    const char *path = evd_ctl_value(ctl, EVD_CTL_OPTION_SETUP);
+    json_t *setup = NULL;
+    if (path != NULL) {
+        struct evd_text text;
+        enum evd_ctl_exit status = evd_ctl_file_read_json(ctl, path, EVD_LIMIT_COMMAND_BODY_BYTES, &text);
+        if (status != EVD_CTL_DONE) return status;
+        setup = json_loadb(text.bytes, text.size_bytes, 0, NULL);
+        if (setup == NULL) return EVD_CTL_FAIL(ctl, "%s must hold a JSON object.", path);
+    }
+    json_t *body = json_pack("{s:s, s:o*}", "name", ctl->operands[0], "setup", setup);
     struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_CREATE_PROJECT, NULL, NULL);
     return evd_ctl_make(ctl, &call, body, NULL);
 }
@@ -19,7 +30,7 @@ const struct evd_ctl_verb evd_ctl_verb_project_create = {
     .operands = "NAME",
     .least = 1,
     .most = 1,
-    .takes = EVD_CTL_CHANGING,
+    .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(SETUP),
     .summary = "Create a project and print its id.",
     .details = "The creator becomes its administrator. Over the control socket that is the operator.",
     .example = "export EVIDENCED_PROJECT=$(evidencectl project create 'Asthma self-management')",

@@ -2,6 +2,8 @@
 
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/reader.h"
+#include "evidenced/runtime/writes.h"
+#include "evidenced/workflow/outcomes.h"
 
 enum { USUAL_FORMS = 64 };
 
@@ -20,4 +22,34 @@ struct evd_published_forms evd_published_forms_read(struct evd_call *call) {
     for (size_t i = 0; i < count; i++)
         if (versions[i] != NULL) forms.items[forms.count++] = evd_definition_compile(versions[i], arena);
     return forms;
+}
+
+struct evd_outcome evd_form_refuse(struct evd_call *call, const struct evd_capacity *capacity,
+                                   const struct evd_question *questions, size_t count) {
+    if (capacity != NULL && capacity->cap != 0 && capacity->cap < capacity->target)
+        return evd_invalid(call, "/capacity/cap", EVD_ERROR_OUT_OF_RANGE);
+    if (count == 0) return evd_invalid(call, "/questions", EVD_ERROR_EMPTY);
+    struct evd_errors *errors = EVD_NEW(evd_call_arena(call), struct evd_errors);
+    evd_errors_init(errors, evd_call_arena(call));
+    evd_definition_check(questions, count, errors);
+    return evd_errors_outcome(errors);
+}
+
+struct evd_form_version evd_form_version_of(struct evd_call *call, const struct evd_form_draft *draft, int64_t seq) {
+    struct evd_sha256 *digest = EVD_NEW(evd_call_arena(call), struct evd_sha256);
+    *digest = evd_definition_digest(draft->questions.items, draft->questions.count, evd_call_arena(call));
+    return (struct evd_form_version){.base.id = evd_form_version_id(call->ids.project, draft->form, seq),
+                                     .form = draft->form,
+                                     .seq = seq,
+                                     .digest = {(const char *)digest->bytes, sizeof digest->bytes},
+                                     .published_by = call->caller,
+                                     .published_at = call->now_ms,
+                                     .questions = {draft->questions.items, draft->questions.count}};
+}
+
+void evd_definition_guard_write(struct evd_call *call, const struct evd_definition_guard *before) {
+    struct evd_definition_guard guard = {.base.id = call->ids.project};
+    if (before != NULL) guard = *before;
+    guard.command_id = call->command_id;
+    EVD_PUT_RECORD(call, definition_guard, &guard);
 }

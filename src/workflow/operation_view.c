@@ -36,6 +36,7 @@ struct evd_operation_view evd_operation_view_of(struct evd_call *call, const str
                                       .skip_refused = operation->skip_refused,
                                       .source = operation->source,
                                       .report = operation->report,
+                                      .duplicate_search = operation->duplicate_search,
                                       .undoes = operation->undoes,
                                       .undone_by = operation->undone_by,
                                       .refusal = operation->refusal};

@@ -149,8 +149,18 @@ static void pin_forms_and_stages(void) {
     pin_view(&evd_command_list_forms, ids, person(1), "get membership 1\nscan form 1\n");
     pin_view(&evd_command_get_form_version, ids, person(1), "get membership 1\nget formVersion 1\n");
     pin_view(&evd_command_get_form_version, ids, person(1), "get membership 1\n"); /* from the cache */
-    pin_view(&evd_command_get_stage, ids, person(1), "get membership 1\nget stage 1\nget settingsVersion 1\n");
-    pin_view(&evd_command_list_stages, ids, person(1), "get membership 1\nscan stage 1\nget settingsVersion 1\n");
+    pin_view(&evd_command_get_stage, ids, person(1),
+             "get membership 1\nget stage 1\nscan stage 1\nget settingsVersion 1\nget stagePool 1\nget form 1\n");
+    pin_view(&evd_command_list_stages, ids, person(1),
+             "get membership 1\nscan stage 1\nscan stage 1\nget settingsVersion 1\nget stagePool 1\nget form 1\n");
+    ids = (struct evd_ids){0};
+    ids.project = id_in(
+        ask_ok(&house, &evd_command_create_project, ids, person(50), command_id(30000), "{\"name\":\"E\"}"), "id");
+    (void)id_in(
+        pin(&evd_command_set_up_project, ids, person(50), "{\"stages\":[{\"name\":\"S\"}]}",
+            "get project 1\nget membership 1\nget commandLedger 1\nget definitionGuard 1\nscan form 0\nscan stage 0\n"
+            "insert commandLedger 1\ninsert stage 1\ninsert settingsVersion 1\ninsert definitionGuard 1\n"),
+        "id");
 }
 
 static void pin_studies(void) {

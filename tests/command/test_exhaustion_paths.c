@@ -359,6 +359,8 @@ static void delete (void) {
     ask_for(&evd_command_delete_profile, profile, house.admin, 900006, NULL);
     ask_for(&evd_command_delete_form, form, house.admin, 900007, NULL);
     operations_finish(&house);
+    (void)create(&evd_command_set_up_project, project, 900010,
+                 "{\"stages\":[{\"name\":\"S\",\"profile\":{\"agreement\":{\"mode\":\"single\"}}}]}");
     (void)create(&evd_command_set_enrolment, project, 900008, "{\"enrolled\":false}");
     struct streamed dump = dumping_dump(&house, project);
     ask_for(&evd_command_delete_project, ids, house.admin, 900009, NULL);

@@ -5,6 +5,8 @@
 #include "evidenced/domain/stages/admission.h"
 #include "evidenced/runtime/call.h"
 
+enum { EVD_DEFAULT_TIMEOUT_MINUTES = 120, EVD_DEFAULT_GRACE_MINUTES = 120 };
+
 /** NotFound (for NULL rules), Fenced, StageCompleted or StaleBase. */
 struct evd_outcome evd_settings_refuse(struct evd_call *call, const struct evd_stage_rules *rules,
                                        int64_t base_version);

@@ -243,6 +243,7 @@ types:
       values: "Of the candidates that answered."
       agreedValue: "The more precise spelling of an agreed number, which gold takes. Left out if it is the first of `values`."
       changed: "The values changed after the resolution's choice for this row was made."
+      choiceUnanimous: "Every candidate now says what was chosen for this changed row, so it needs no confirmation."
       previous: "The values that the choice of a changed row was made on, if they are known."
   comparison_view:
     description: A task's candidates, without their authors.

@@ -109,6 +109,7 @@ static void show_stale(const struct evd_comparison *comparison, const struct evd
         &view->rows.items[compared == NULL ? view->rows.count++ : (size_t)(compared - comparison->rows)];
     if (compared == NULL) *row = empty_row(&choice->answer, arena);
     row->changed = true;
+    row->is_choice_unanimous = evd_choice_is_unanimous(comparison, choice, arena);
     row->previous.count = choice->stale->previous.count;
     if (row->previous.count > 0)
         row->previous.items = EVD_NEW_ARRAY(arena, struct evd_previous_answer, row->previous.count);

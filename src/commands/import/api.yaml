@@ -43,6 +43,7 @@ operations:
     response: {items: [{id: d1c2b3a4-9586-8776-a594-b3c2d1e0f011, result: added, importId: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, source: "Embase, 2026-03-01", place: 2, record: {title: Aspirin in acute stroke, doi: 10.1000/182}, filled: []}], next: null}
 
 queries:
+  findDuplicates: Start a duplicate search together with the last batch, and name it in `duplicateSearchId`. The import first waits for a running search. A dry run starts none.
   map: "`COLUMN=FIELD`: read this column or tag as that study field, or skip it with the field `ignore`. May be repeated."
   encoding: The file's character encoding, such as `ISO-8859-2`. Detected unless given.
   sheet: The name of the workbook's sheet to read. Detected unless given.

@@ -7,6 +7,8 @@
 #include "evidenced/workflow/operation_view.h"
 #include "evidenced/workflow/source.h"
 
+static const struct evd_parameter find_duplicates = {.name = "findDuplicates", .kind = EVD_PARAMETER_FLAG};
+
 /* Lives as long as the call. */
 struct upload {
     struct evd_import_file file;
@@ -63,6 +65,7 @@ static void begin_operation(struct evd_call *call, const struct evd_import_file 
                                       .row_count = file->row_count,
                                       .dry_run = call->options.dry_run,
                                       .skip_refused = call->options.skip_refused,
+                                      .finds_duplicates = evd_call_argument(call, &find_duplicates).number == 1,
                                       .source = call->options.source,
                                       .report = evd_import_file_report(call, file)};
     struct evd_open_operation open = {.base.id = call->made, .operation = call->made, .project = call->ids.project};
@@ -94,7 +97,7 @@ const struct evd_command evd_command_create_import = {
     .commit = EVD_COMMIT_OPERATION,
     .scope = EVD_WRITES_OPERATION,
     .query = EVD_QUERY(EVD_FILE_PARAMETERS, &evd_parameter_map, &evd_parameter_encoding, &evd_parameter_sheet,
-                       &evd_parameter_source_type),
+                       &evd_parameter_source_type, &find_duplicates),
     .references = true,
     .body_limit_bytes = EVD_LIMIT_IMPORT_BODY_BYTES,
     .answer = &evd_type_operation_view,

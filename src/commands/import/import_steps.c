@@ -3,11 +3,13 @@
  */
 #include "commands/import/import.h"
 #include "evidenced/workflow/definition.h"
+#include "evidenced/workflow/duplicate_search.h"
 
 struct import_step {
     struct evd_batch_reads reads;
     struct evd_study_rows rows;
     size_t refused;
+    const struct evd_operation_scope *search; /* running, while this import wants to start one */
 };
 
 /* NULL when the step will be refused. */
@@ -38,7 +40,8 @@ static void judge_read(struct evd_call *call) {
 static struct evd_outcome step_refuse(struct evd_call *call) {
     const struct import_step *state = call->state;
     struct evd_outcome outcome = evd_batch_refuse(call, &state->reads);
-    return outcome.code == EVD_OK ? evd_arrivals_refuse(state->rows.workflow) : outcome;
+    if (outcome.code != EVD_OK) return outcome;
+    return state->search != NULL ? evd_outcome_of(EVD_FENCED) : evd_arrivals_refuse(state->rows.workflow);
 }
 
 /* The findings are kept in memory, not written. */
@@ -148,7 +151,18 @@ const struct evd_command evd_command_report_import_batch = {
 
 static void apply_read(struct evd_call *call) {
     struct import_step *state = want_rows(call);
-    if (state != NULL) state->refused = evd_study_rows_prepare(&state->rows, true);
+    if (state == NULL) return;
+    if (state->reads.operation->finds_duplicates)
+        EVD_WANT(call, OPERATION_SCOPE, evd_duplicate_search_scope(call), &state->search);
+    state->refused = evd_study_rows_prepare(&state->rows, true);
+}
+
+/* The search is an operation of its own, so that cancelling it does not undo the import. */
+static void finish(struct evd_call *call, struct evd_operation *import) {
+    static const struct evd_find_duplicates_request defaults = {0};
+    evd_operation_settle(call, import, EVD_OPERATION_SUCCEEDED);
+    if (import->finds_duplicates)
+        import->duplicate_search = evd_duplicate_search_begin(call, &evd_plan_duplicate_search, &defaults)->base.id;
 }
 
 /* A row that could be added when all was judged cannot any more: what was added goes away again. */
@@ -174,8 +188,7 @@ static void apply_derive(struct evd_call *call) {
         }
         operation->phase = evd_name_of(EVD_PHASE_APPLYING);
         operation->next_batch++;
-        if (operation->next_batch == operation->batch_count)
-            evd_operation_settle(call, operation, EVD_OPERATION_SUCCEEDED);
+        if (operation->next_batch == operation->batch_count) finish(call, operation);
     }
     count_rows(call, operation, results);
     EVD_REPLACE_RECORD(call, import_batch, results);

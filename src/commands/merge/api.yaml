@@ -164,7 +164,10 @@ types:
     description: A page of the duplicate queue.
   duplicate_queue_size:
     description: The size of the duplicate queue.
-    members: {queued: Pairs that await a decision.}
+    members:
+      queued: Pairs that await a decision.
+      unsearched: Studies that imports added after the latest successful search began. Left out if there are none.
+      runningSearchId: The search that is running, if any.
   doubtful_merge_view:
     description: An automatic merge that today's rules would not make.
     members:

@@ -8,6 +8,7 @@
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/references/duplicate_index.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/duplicate_search.h"
 #include "evidenced/workflow/merge.h"
 
 enum { COMPARE_BATCH = 200, PAIR_BATCH = 50, MAX_STUDIES = 400000 };
@@ -190,12 +191,8 @@ const struct evd_operation_plan evd_plan_duplicate_search = {
                          {EVD_PHASE_REPORTING, true, probable_read, NULL, settle_derive}),
 };
 
-static evd_uuid search_scope(const struct evd_call *call) {
-    return evd_made_id("duplicateSearch", call->ids.project, evd_uuid_nil(), 0);
-}
-
 static void find_read(struct evd_call *call) {
-    EVD_WANT(call, OPERATION_SCOPE, search_scope(call), &call->state);
+    EVD_WANT(call, OPERATION_SCOPE, evd_duplicate_search_scope(call), &call->state);
 }
 
 static struct evd_outcome find_refuse(struct evd_call *call) {
@@ -204,11 +201,7 @@ static struct evd_outcome find_refuse(struct evd_call *call) {
 }
 
 static void find_derive(struct evd_call *call) {
-    struct evd_operation_start start = {.state = call->request,
-                                        .scope = search_scope(call),
-                                        .result = EVD_NEW(evd_call_arena(call), struct evd_operation_result)};
-    start.result->duplicates = EVD_NEW(evd_call_arena(call), struct evd_duplicate_counts);
-    evd_receipt_of_operation(call, evd_operation_begin(call, &evd_plan_duplicate_search, start));
+    evd_receipt_of_operation(call, evd_duplicate_search_begin(call, &evd_plan_duplicate_search, call->request));
 }
 
 const struct evd_command evd_command_find_duplicates = {

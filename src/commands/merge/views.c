@@ -3,6 +3,7 @@
 #include "evidenced/domain/references/duplicate.h"
 #include "evidenced/domain/references/merge.h"
 #include "evidenced/domain/references/study_fields.h"
+#include "evidenced/workflow/duplicate_search.h"
 #include "evidenced/workflow/merge.h"
 
 static void show_event(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {
@@ -175,8 +176,12 @@ static void count_read(struct evd_call *call) {
     struct evd_value after = {.kind = EVD_VALUE_UUID};
     struct evd_scan scan = {
         .index = EVD_INDEX_duplicate_pairs, .equal = &queued, .equal_count = 1, .limit = EVD_LIMIT_PAGE_DEFAULT};
+    const struct evd_operation_scope *search;
+    EVD_WANT(call, OPERATION_SCOPE, evd_duplicate_search_scope(call), &search);
     evd_reader_fetch(call);
     if (!evd_authority_has(call->membership, call->command->needs)) return;
+    if (search != NULL) size->search = search->operation;
+    size->unsearched = evd_unsearched_read(call).study_count;
     for (bool has_more = true; has_more; scan.after = &after) {
         if (scan.after != NULL) evd_reader_begin_long(call);
         struct evd_reader_scope scope = evd_reader_scope_begin(call);

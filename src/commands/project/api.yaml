@@ -4,8 +4,14 @@ operations:
     summary: Create a project
     description: |
       The caller becomes its administrator. Needs a token with the scope `evidenced:create-project`, or a configured role. The project's id is
-      made from the caller and the `Idempotency-Key`: a retry makes no second project.
+      made from the caller and the `Idempotency-Key`: a retry makes no second project. With `setup`, it is created with all its stages or not at all.
     request: {name: Aspirin after stroke}
+    response: {commandId: 7d0c5d10-2f7e-4a51-9a51-0a8d6ff0a2c1, stamp: "117203451199488000", id: 3f0c31f1-94c5-8d5e-9b8f-5a0b9a6e7c11, version: 1}
+  SetUpProject:
+    tag: Projects
+    summary: Create a project's first stages
+    description: Does what `setup` does at creation, all or nothing. `Refused` if the project has a stage.
+    request: {stages: [{name: Title and abstract, profile: {agreement: {mode: dual}}}]}
     response: {commandId: 7d0c5d10-2f7e-4a51-9a51-0a8d6ff0a2c1, stamp: "117203451199488000", id: 3f0c31f1-94c5-8d5e-9b8f-5a0b9a6e7c11, version: 1}
   ListProjects:
     tag: Projects
@@ -47,6 +53,17 @@ types:
     members: {enrolled: False archives the project; true unarchives it.}
   create_project_request:
     description: A project.
+    members: {roles: "The caller's roles, which must include `admin`. The default is only that.", setup: The stages to begin with.}
+    names: {roles: role}
+  setup_request:
+    description: A project's first stages.
+    members: {stages: In order. Each takes the studies that the nearest earlier stage with a profile includes.}
+  stage_setup:
+    description: A stage. Its profile and form get its name, and are published as version 1.
+    members: {profile: The screening profile to create., form: The form to create.}
+  form_setup:
+    description: A new stage's form.
+    members: {consensus: As for a form that is created alone.}
   member_base:
     description: The membership that the caller saw.
     members: {version: Its version; 0 for a person who was never a member.}
@@ -54,7 +71,9 @@ types:
     description: One page of members.
   member_view:
     description: A project member.
-    members: {name: The name that the person set; absent if there is none or it was erased.}
+    members:
+      name: The name that the person set; absent if there is none or it was erased.
+      nameKey: Equal for names that differ only in case, accents and spaces. Such members may be one person.
     names: {roles: role}
   project_page:
     description: One page of projects.

@@ -2,9 +2,16 @@
  * Projects and who works in them.
  */
 #include "commands/project/members.h"
+#include "commands/project/setup.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/workload.h"
+
+static bool grants_admin(struct evd_texts roles) {
+    for (size_t i = 0; i < roles.count; i++)
+        if (evd_names_find(&evd_names_role, roles.items[i]) == EVD_ROLE_ADMIN) return true;
+    return false;
+}
 
 /* Create a project: whoever may, becomes its administrator. */
 
@@ -27,7 +34,11 @@ static struct evd_outcome create_refuse(struct evd_call *call) {
         return evd_refused(EVD_REASON_ENROLMENT,
                            EVD_TEXT("The project that this key created was deleted. Use a new Idempotency-Key."));
     if (evd_text_is_blank(request->name)) return evd_invalid(call, "/name", EVD_ERROR_BLANK);
-    return evd_ok();
+    struct evd_outcome outcome = evd_roles_refuse(call, request->roles);
+    if (outcome.code != EVD_OK) return outcome;
+    if (request->roles.count > 0 && !grants_admin(request->roles))
+        return evd_invalid(call, "/roles", EVD_ERROR_LAST_ADMIN);
+    return request->setup == NULL ? evd_ok() : evd_setup_refuse(call, request->setup, "/setup");
 }
 
 static struct evd_membership *membership_new(struct evd_call *call, evd_uuid investigator, struct evd_texts roles) {
@@ -58,12 +69,14 @@ static void create_derive(struct evd_call *call) {
     project->created_at = call->now_ms;
     project->enrolled = true;
     EVD_INSERT_RECORD(call, project, project);
-    struct evd_membership *membership = membership_new(call, call->caller, (struct evd_texts){admin, 1});
+    struct evd_texts roles = request->roles.count > 0 ? request->roles : (struct evd_texts){admin, 1};
+    struct evd_membership *membership = membership_new(call, call->caller, roles);
     EVD_INSERT_RECORD(call, membership, membership);
     struct evd_known_project known = {.base.id = project->base.id, .project = project->base.id, .name = project->name};
     struct evd_own_project own = evd_own_project_of(membership, project);
     EVD_INSERT_RECORD(call, known_project, &known);
     EVD_INSERT_RECORD(call, own_project, &own);
+    if (request->setup != NULL) evd_setup_write(call, request->setup, (struct evd_published_forms){0});
     evd_receipt_of_record(call, &project->base);
 }
 
@@ -114,12 +127,6 @@ static bool other_admin_remains(const struct evd_member_change *state, evd_uuid 
     return false;
 }
 
-static bool grants_admin(const struct evd_set_member_request *request) {
-    for (size_t i = 0; i < request->roles.count; i++)
-        if (evd_names_find(&evd_names_role, request->roles.items[i]) == EVD_ROLE_ADMIN) return true;
-    return false;
-}
-
 struct evd_outcome evd_roles_refuse(struct evd_call *call, struct evd_texts roles) {
     for (size_t i = 0; i < roles.count; i++)
         if (evd_names_find(&evd_names_role, roles.items[i]) == 0)
@@ -151,7 +158,7 @@ static struct evd_outcome set_refuse(struct evd_call *call) {
     if (outcome.code == EVD_OK) outcome = evd_member_refuse_stale(call, state->before, request->base);
     if (outcome.code == EVD_OK) outcome = evd_member_change_refuse(state, call);
     if (outcome.code != EVD_OK) return outcome;
-    if (!grants_admin(request) && !other_admin_remains(state, request->investigator))
+    if (!grants_admin(request->roles) && !other_admin_remains(state, request->investigator))
         return evd_invalid(call, "/roles", EVD_ERROR_LAST_ADMIN);
     return evd_ok();
 }

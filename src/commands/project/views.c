@@ -2,6 +2,7 @@
  * The projects a person works in; one of them as its members see it, and who they are.
  */
 #include "commands/support.h"
+#include "evidenced/domain/people/password.h"
 
 struct get_project {
     const struct evd_project *project;
@@ -108,7 +109,9 @@ static void show_member(struct evd_call *call, const struct evd_record *record, 
                                      .roles = membership->roles,
                                      .changed_at = membership->changed_at,
                                      .version = record->version};
-    if (person != NULL) view->name = person->name;
+    if (person == NULL) return;
+    view->name = person->name;
+    view->name_key = evd_person_name_key(person->name, evd_call_arena(call));
 }
 
 static const struct evd_list_view members = {

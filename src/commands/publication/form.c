@@ -2,25 +2,14 @@
  * Creating a form and editing its draft. A stored draft is always a valid definition.
  */
 #include "commands/support.h"
-#include "evidenced/domain/forms/definition.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/definition.h"
-
-static struct evd_outcome refuse_definition(struct evd_call *call, const struct evd_question *questions, size_t count) {
-    struct evd_errors *errors = EVD_NEW(evd_call_arena(call), struct evd_errors);
-    if (count == 0) return evd_invalid(call, "/questions", EVD_ERROR_EMPTY);
-    evd_errors_init(errors, evd_call_arena(call));
-    evd_definition_check(questions, count, errors);
-    return evd_errors_outcome(errors);
-}
+#include "evidenced/workflow/forms.h"
 
 static struct evd_outcome create_refuse(struct evd_call *call) {
     const struct evd_create_form_request *request = call->request;
-    const struct evd_capacity *capacity = request->capacity;
     if (evd_text_is_blank(request->name)) return evd_invalid(call, "/name", EVD_ERROR_BLANK);
-    if (capacity->cap != 0 && capacity->cap < capacity->target)
-        return evd_invalid(call, "/capacity/cap", EVD_ERROR_OUT_OF_RANGE);
-    return refuse_definition(call, request->questions.items, request->questions.count);
+    return evd_form_refuse(call, request->capacity, request->questions.items, request->questions.count);
 }
 
 static void create_derive(struct evd_call *call) {
@@ -72,7 +61,7 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
     /* Fences, previews and bindings also move the head's version. Only another edit is a conflict. */
     if (request->base_version < state->form->edited_in || request->base_version > state->form->base.version)
         return evd_stale_number(call, "form", request->base_version, state->form->base.version);
-    return refuse_definition(call, request->questions.items, request->questions.count);
+    return evd_form_refuse(call, NULL, request->questions.items, request->questions.count);
 }
 
 static void edit_derive(struct evd_call *call) {

@@ -13,16 +13,7 @@ struct evd_next_version *evd_next_version_read(struct evd_call *call, const stru
     struct evd_published_forms forms = evd_published_forms_read(call);
     if (draft == NULL) return NULL;
     struct evd_next_version *next = EVD_NEW(arena, struct evd_next_version);
-    struct evd_sha256 *digest = EVD_NEW(arena, struct evd_sha256);
-    *digest = evd_definition_digest(draft->questions.items, draft->questions.count, arena);
-    next->version = (struct evd_form_version){
-        .base.id = evd_form_version_id(call->ids.project, form->base.id, form->published_seq + 1),
-        .form = form->base.id,
-        .seq = form->published_seq + 1,
-        .digest = {(const char *)digest->bytes, sizeof digest->bytes},
-        .published_by = call->caller,
-        .published_at = call->now_ms,
-        .questions = {draft->questions.items, draft->questions.count}};
+    next->version = evd_form_version_of(call, draft, form->published_seq + 1);
     next->previous = evd_published_form(forms, form->base.id);
     next->next = evd_namespaces_assign(&next->version, forms, arena);
     next->shared = evd_shared_questions(next->next, forms, arena, &next->shared_count);
@@ -75,10 +66,7 @@ static void publish_derive(struct evd_call *call) {
     const struct publish *state = call->state;
     struct evd_form *form = state->publication->head->form;
     struct evd_form_version *version = &state->next->version;
-    struct evd_definition_guard guard = {.base.id = call->ids.project};
-    if (state->guard != NULL) guard = *state->guard;
-    guard.command_id = call->command_id;
-    EVD_PUT_RECORD(call, definition_guard, &guard);
+    evd_definition_guard_write(call, state->guard);
     EVD_INSERT_RECORD(call, form_version, version);
     form->published_seq = version->seq;
     struct evd_definition_change change = {.mappings = {request->mappings.items, request->mappings.count}};

@@ -64,7 +64,7 @@ types:
     description: One page of stages.
   stage_view:
     description: A stage with its current settings.
-    members: {formId: "The form reviewers fill in here; null: none.", profileId: The screening profile that reviewers decide by here., order: "The order in which Next offers studies. Left out: `random`.", screeningClosed: The studies that nobody voted on are set aside.}
+    members: {formId: "The form reviewers fill in here; null: none.", profileId: The screening profile that reviewers decide by here., order: "The order in which Next offers studies. Left out: `random`.", screeningClosed: The studies that nobody voted on are set aside., bypassedProfileId: "The last screening profile, if this stage has only a form and takes its studies from before that profile. Excluded studies can then reach the results."}
   stage_settings_request:
     description: "The settings to change."
     members:

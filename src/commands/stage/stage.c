@@ -10,7 +10,6 @@
 #include "evidenced/workflow/definition.h"
 #include "evidenced/workflow/settings.h"
 
-enum { DEFAULT_TIMEOUT_MINUTES = 120, DEFAULT_GRACE_MINUTES = 120 };
 enum { MOST_STAGES = 200 }; /* commands on studies read them all */
 
 struct settings_change {
@@ -130,8 +129,8 @@ static void create_read(struct evd_call *call) {
         .requires_include = request->requires_include,
         .max_unfinished = request->max_unfinished,
         .order = request->order,
-        .session_timeout_minutes = given_or(request->session_timeout_minutes, DEFAULT_TIMEOUT_MINUTES),
-        .suspended_grace_minutes = given_or(request->suspended_grace_minutes, DEFAULT_GRACE_MINUTES)};
+        .session_timeout_minutes = given_or(request->session_timeout_minutes, EVD_DEFAULT_TIMEOUT_MINUTES),
+        .suspended_grace_minutes = given_or(request->suspended_grace_minutes, EVD_DEFAULT_GRACE_MINUTES)};
     want_bindings(call, change);
     evd_reader_scan(call, &(struct evd_scan){.index = EVD_INDEX_stages, .limit = MOST_STAGES}, &change->siblings,
                     &change->sibling_count);

@@ -2,9 +2,10 @@
  * Stages with the settings in force.
  */
 #include "commands/support.h"
-#include "evidenced/records/keys.h"
+#include "evidenced/domain/stages/bypass.h"
+#include "evidenced/workflow/study_update.h"
 
-static struct evd_stage_view view_of(const struct evd_stage *stage, const struct evd_settings_version *settings) {
+static struct evd_stage_view view_of(const struct evd_stage *stage, const struct evd_workflow *workflow) {
     struct evd_stage_view view = {.id = stage->base.id,
                                   .name = stage->name,
                                   .version = stage->base.version,
@@ -12,7 +13,10 @@ static struct evd_stage_view view_of(const struct evd_stage *stage, const struct
                                   .source = stage->source,
                                   .has_external_data = stage->has_external_data,
                                   .settings_seq = stage->settings_seq};
-    if (settings == NULL) return view;
+    const struct evd_stage_rules *rules = evd_workflow_stage(workflow, stage->base.id);
+    if (rules == NULL) return view;
+    const struct evd_settings_version *settings = rules->settings;
+    view.bypassed_profile = evd_stage_bypassed_profile(rules);
     view.form = settings->form;
     view.profile = settings->profile;
     view.requires_include = settings->requires_include;
@@ -24,29 +28,20 @@ static struct evd_stage_view view_of(const struct evd_stage *stage, const struct
     return view;
 }
 
-static void want_settings(struct evd_call *call, const struct evd_stage *stage,
-                          const struct evd_settings_version **slot) {
-    EVD_WANT(call, SETTINGS_VERSION, evd_settings_version_id(call->ids.project, stage->base.id, stage->settings_seq),
-             slot);
-}
-
 struct get_stage {
     const struct evd_stage *stage;
-    const struct evd_settings_version *settings;
+    const struct evd_workflow *workflow;
 };
 
 static void get_read(struct evd_call *call) {
     struct get_stage *state = EVD_CALL_STATE(call, get_stage);
     EVD_WANT(call, STAGE, call->ids.stage, &state->stage);
-    evd_reader_fetch(call);
-    if (state->stage == NULL) return;
-    want_settings(call, state->stage, &state->settings);
-    evd_reader_fetch(call);
+    state->workflow = evd_workflow_read(call);
 }
 
 static void get_derive(struct evd_call *call) {
     const struct get_stage *state = call->state;
-    struct evd_stage_view view = view_of(state->stage, state->settings);
+    struct evd_stage_view view = view_of(state->stage, state->workflow);
     evd_call_receipt(call, &evd_type_stage_view, &view);
 }
 
@@ -60,12 +55,13 @@ const struct evd_command evd_command_get_stage = {
 
 struct list_stages {
     struct evd_page_scan page;
-    const struct evd_settings_version **settings;
+    const struct evd_workflow *workflow;
 };
 
 static void show_stage(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {
     const struct list_stages *state = call->state;
-    *(struct evd_stage_view *)ret_item = view_of((const struct evd_stage *)record, state->settings[at]);
+    (void)at;
+    *(struct evd_stage_view *)ret_item = view_of((const struct evd_stage *)record, state->workflow);
 }
 
 static const struct evd_list_view by_name = {
@@ -79,10 +75,7 @@ static void list_read(struct evd_call *call) {
     struct list_stages *state = EVD_CALL_STATE(call, list_stages);
     evd_reader_fetch(call);
     evd_list_read(call, &by_name, NULL, 0, &state->page);
-    state->settings = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_settings_version *, state->page.count);
-    for (size_t i = 0; i < state->page.count; i++)
-        want_settings(call, (const struct evd_stage *)state->page.records[i], &state->settings[i]);
-    evd_reader_fetch(call);
+    state->workflow = evd_workflow_read(call);
 }
 
 static void list_derive(struct evd_call *call) {

@@ -113,6 +113,13 @@ struct evd_based_resolution evd_resolution_replace(const struct evd_based_resolu
     return based;
 }
 
+bool evd_choice_is_unanimous(const struct evd_comparison *comparison, const struct evd_choice *choice,
+                             struct evd_arena *arena) {
+    const struct evd_compared *row = evd_comparison_find(comparison, choice->context);
+    if (row == NULL) return choice->answer.value->kind == EVD_ANSWER_NONE;
+    return row->agreed && evd_values_agree(row->question, row->value, choice->answer.value, arena);
+}
+
 void evd_choices_check(const struct evd_comparison *comparison, const struct evd_based_resolution *based,
                        struct evd_errors *errors) {
     assert(comparison->candidate_count == based->basis.inputs.count);
@@ -120,12 +127,7 @@ void evd_choices_check(const struct evd_comparison *comparison, const struct evd
     size_t answers = based->resolution.answers.count;
     for (size_t i = 0; i < choices.count; i++) {
         const struct evd_choice *choice = &choices.items[i];
-        if (choice->stale == NULL) continue;
-        const struct evd_compared *row = evd_comparison_find(comparison, choice->context);
-        if (row == NULL
-                ? i >= answers
-                : row->agreed && evd_values_agree(row->question, row->value, choice->answer.value, errors->arena))
-            continue;
+        if (choice->stale == NULL || evd_choice_is_unanimous(comparison, choice, errors->arena)) continue;
         struct evd_text pointer = i < answers ? evd_text_print(errors->arena, "/resolution/answers/%zu", i)
                                               : evd_text_print(errors->arena, "/resolution/withdrawn/%zu", i - answers);
         evd_answer_note(&choice->answer, pointer, EVD_ERROR_CHOICE_OUTDATED, "required", (struct evd_text){0},

@@ -35,6 +35,7 @@ export const POST_LABELS = {
   '/profiles/{profile}/draft': 'Save the criteria',
   '/profiles/{profile}/previews': null,
   '/profiles/{profile}/publications': 'Publish the criteria',
+  '/setup': 'Add screening and extraction',
   '/stages': 'Add a stage',
   '/stages/{stage}/adoption': 'Finish moving in',
   '/stages/{stage}/batches': 'Open a batch',

@@ -48,6 +48,7 @@ const ACTIONS: Record<string, string | null> = {
   SetHighlights: 'Changed the highlighted terms',
   AcceptFinding: 'Accepted a finding of the checks',
   ReopenFinding: 'Reopened a finding of the checks',
+  SetUpProject: 'Added the first stages',
   CreateStage: 'Added a stage',
   RenameStage: 'Renamed a stage',
   DeleteStage: 'Deleted a stage',

@@ -49,7 +49,11 @@ struct evd_based_resolution evd_resolution_replace(const struct evd_based_resolu
                                                    const struct evd_resolution *next, bool is_foreign,
                                                    struct evd_arena *arena);
 
-/** Note `choiceOutdated` for each stale choice, unless all candidates now say the same as it. */
+/** Do all candidates now say the same as the choice? */
+bool evd_choice_is_unanimous(const struct evd_comparison *comparison, const struct evd_choice *choice,
+                             struct evd_arena *arena);
+
+/** Note `choiceOutdated` for each stale choice that is not unanimous. */
 void evd_choices_check(const struct evd_comparison *comparison, const struct evd_based_resolution *based,
                        struct evd_errors *errors);
 

@@ -1,0 +1,107 @@
+/* An import that ends by starting a duplicate search. */
+#include "../support/behind.h"
+#include "../support/imports.h"
+
+extern const struct evd_command evd_command_apply_import_batch;
+
+#define PAPER(journal)                                                                                                 \
+    "title,authors,year,volume,pages,journal\nEarly walking after hip surgery,Okafor N,2015,4,10-19," journal "\n"
+
+static struct house house;
+static struct imports imports;
+static unsigned next_id = 100;
+
+static void begin(void) {
+    house_open(&house, 0);
+    house_furnish(&house, 1, 2);
+    imports_open(&imports, &house);
+    (void)imports_begin(&imports, next_id++, &(struct import_file){.content = PAPER("Gait Research")});
+    imports_run(&imports);
+}
+
+static void end(size_t imported_studies) {
+    imports_run(&imports);
+    ck_assert_uint_eq(imports.stuck, 0);
+    ck_assert_uint_eq(behind_count(&house, EVD_INDEX_studies, NULL, 0), 2 + imported_studies);
+    imports_expect_sound(&imports);
+    imports_close(&imports);
+    house_close(&house);
+}
+
+static evd_uuid import_and_search(const char *csv) {
+    return imports_begin(&imports, next_id++, &(struct import_file){.content = csv, .flag = "findDuplicates"});
+}
+
+static evd_uuid search_of(evd_uuid import) {
+    struct reply reply = imports_look(&imports, import);
+    ck_assert_str_eq(text_of(&reply, "status"), "succeeded");
+    evd_uuid search = imports_id(&reply, "duplicateSearchId");
+    reply_done(&reply);
+    return search;
+}
+
+static void expect_count(long long unsearched, bool is_running) {
+    struct reply reply = ask_ok(&house, &evd_command_count_duplicates, (struct evd_ids){.project = house.project},
+                                house.admin, command_id(0), NULL);
+    ck_assert_int_eq(json_integer_value(json_object_get(reply.body, "unsearched")), unsearched);
+    ck_assert((json_object_get(reply.body, "runningSearchId") != NULL) == is_running);
+    reply_done(&reply);
+}
+
+START_TEST(the_search_follows_wherever_the_driver_is_replaced) {
+    bool was_running = true;
+    for (unsigned steps = 0; was_running; steps++) {
+        begin();
+        (void)import_and_search(PAPER("Gait Res"));
+        for (unsigned i = 0; i < steps; i++)
+            was_running = imports_step(&imports);
+        imports_close(&imports);
+        imports_open(&imports, &house);
+        end(1);
+    }
+}
+END_TEST
+
+START_TEST(an_import_waits_for_a_running_search_and_starts_its_own) {
+    begin();
+    evd_uuid first = import_and_search(PAPER("Gait Res")), second = import_and_search(PAPER("GAIT RES."));
+    bool has_waited = false;
+    while (imports_step_until(&imports, &evd_command_apply_import_batch))
+        has_waited |= imports.last_code == EVD_FENCED;
+    ck_assert(has_waited);
+    ck_assert(!evd_uuid_equal(search_of(first), search_of(second)));
+    expect_count(0, false);
+    end(1);
+}
+END_TEST
+
+START_TEST(cancelling_the_search_keeps_the_import_unsearched) {
+    begin();
+    evd_uuid import = import_and_search(PAPER("Gait Res"));
+    ck_assert(imports_step_until(&imports, &evd_command_apply_import_batch));
+    expect_count(2, true);
+    struct evd_ids ids = {.project = house.project, .operation = search_of(import)};
+    struct reply reply = ask_ok(&house, &evd_command_cancel_operation, ids, house.admin, command_id(next_id++), NULL);
+    reply_done(&reply);
+    imports_run(&imports);
+    expect_count(2, false);
+    end(2);
+}
+END_TEST
+
+START_TEST(unsearched_imports_are_counted_beyond_one_page) {
+    begin();
+    for (unsigned i = 0; i < EVD_LIMIT_PAGE_DEFAULT; i++) {
+        char *csv = imports_csv(i, 1);
+        (void)imports_begin(&imports, next_id++, &(struct import_file){.content = csv});
+        imports_run(&imports);
+        free(csv);
+    }
+    expect_count(EVD_LIMIT_PAGE_DEFAULT + 1, false);
+    end(EVD_LIMIT_PAGE_DEFAULT + 1);
+}
+END_TEST
+
+EVD_TEST_MAIN("commands: import with a duplicate search", the_search_follows_wherever_the_driver_is_replaced,
+              an_import_waits_for_a_running_search_and_starts_its_own,
+              cancelling_the_search_keeps_the_import_unsearched, unsearched_imports_are_counted_beyond_one_page)

@@ -1,0 +1,27 @@
+// Imports that start a duplicate search, and those that none has covered.
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+import { Daemon } from './support/daemon.js';
+import { importCsv } from './support/flow.js';
+import { ctl, dataOf } from './support/integrity.js';
+import { read } from './support/merging.js';
+import { Review } from './support/review.js';
+import { paperIn } from './support/unsearched.js';
+import { verified } from './support/upgrade.js';
+
+let daemon: Daemon;
+before(async () => { daemon = await Daemon.start(); });
+after(() => daemon.done());
+
+test('only an applied import starts its search, and evidencectl waits for it', async () => {
+  const review = await Review.create(daemon), file = `${dataOf(daemon)}/embase.csv`, token = `${dataOf(daemon)}/token`;
+  await importCsv(review, paperIn('Gait Research'));
+  assert.equal((await importCsv(review, paperIn('Gait Res'), '?findDuplicates=true&dryRun=true')).duplicateSearchId, undefined);
+  assert.deepEqual(await read(review, 'duplicates/count'), { queued: 0, unsearched: 1 });
+  writeFileSync(file, paperIn('Gait Res'));
+  writeFileSync(token, review.admin.token, { mode: 0o600 });
+  assert.match(ctl(['import', file, '--find-duplicates', '--project', review.project, '--server', daemon.api, '--token-file', token]), /merged\W+1/);
+  assert.deepEqual(await read(review, 'duplicates/count'), { queued: 0 });
+  await verified(review);
+});
