@@ -91,6 +91,29 @@ test('equal numbers agree, and a Complete that changes nothing leaves their gold
   assert.deepEqual(await states(), ['outdated', 'open']);
 });
 
+test('a change that was taken back leaves gold current, but not in an export of the time between', async () => {
+  const trial = await Trial.extracted(daemon, [{ total: 40, dose: '1' }, { total: 40, dose: '1' }]), { review } = trial;
+  const states = async () => [(await trial.gold()).state, (await body(review.admin.get(`${trial.path}/task`))).task.state];
+  const exports = `/forms/${review.form}/exports`;
+  await approve(review);
+  for (const verb of ['save', 'complete'] as const) {
+    await trial.enter(0, { total: 44, dose: '2' }, { verb });
+    await trial.enter(0, { total: 40 });
+    assert.deepEqual(await states(), ['outdated', 'open']);
+    const { cut } = await read(review, `${exports}/manifest.json?gold=true`);
+    await trial.enter(0, { dose: '1' }, { verb });
+    if (verb === 'save') await trial.enter(0, {});
+    assert.deepEqual(await states(), ['current', 'reconciled']);
+    const then = await review.admin.get(`${review.path}${exports}/answers.csv?gold=true&asOf=${cut.asOf}`);
+    assert.equal(parseRecords(then.text)[0]!['gold/state'], 'outdated');
+  }
+  await trial.enter(0, { total: 44 });
+  await trial.send('complete', choose({ total: 44 }));
+  await trial.enter(0, { total: 40 });
+  assert.deepEqual(await states(), ['outdated', 'open']);
+  await verified(review);
+});
+
 test('a shared answer that is corrected in another form outdates gold, from then on', async () => {
   const trial = await Trial.extracted(daemon, [{ total: 40 }, { total: 40 }]), { review } = trial;
   const other = await review.addForm({ target: 2 }, QUESTIONS.slice(0, 1)), exports = `/forms/${review.form}/exports`;

@@ -58,6 +58,19 @@ static evd_uuid first_equal_complete(struct sim *sim, const struct evd_form_sess
     return first;
 }
 
+/* A session may name an earlier Complete of its own as its candidate, if it has that one's answer again. */
+static evd_uuid candidate_of(struct sim *sim, const struct evd_form_session *session) {
+    const evd_uuid first = first_equal_complete(sim, session);
+    if (evd_uuid_is_nil(first) || evd_uuid_is_nil(session->repeats)) return first;
+    const struct evd_form_session_version *named = sim_at(sim, SIM_NOW, EVD_IN_FORM_SESSION_VERSION, session->repeats),
+                                          *own = sim_at(sim, SIM_NOW, EVD_IN_FORM_SESSION_VERSION, first);
+    bool is_restored = evd_uuid_equal(named->session, own->session) && named->seq < own->seq &&
+                       named->kind.value == EVD_VERSION_COMPLETE && named->form_version_seq == own->form_version_seq &&
+                       named->pin_count == own->pin_count &&
+                       evd_text_equal(pinned_choice(sim, session->repeats)->digest, pinned_choice(sim, first)->digest);
+    return is_restored ? session->repeats : first;
+}
+
 void sim_oracle_gold(struct sim *sim, const struct simulated_commit *commit, const struct evd_gold_snapshot *gold,
                      int64_t qualifying) {
     const struct sim_intent *intent = ((const struct sim_attempt *)commit->tag)->intent;
@@ -67,7 +80,7 @@ void sim_oracle_gold(struct sim *sim, const struct simulated_commit *commit, con
     size_t count, current = 0;
     const void **sessions = sim_all(sim, SIM_NOW, EVD_IN_FORM_SESSION, &count);
     for (size_t i = 0; i < count; i++)
-        current += evd_uuids_contain(gold->inputs, first_equal_complete(sim, sessions[i]));
+        current += evd_uuids_contain(gold->inputs, candidate_of(sim, sessions[i]));
     if (!json_is_true(json_object_get(request, "completeAnyway")) &&
         (current != gold->inputs.count || (int64_t)current != qualifying))
         sim_fail(sim, "gold was published from outdated candidates");

@@ -3,6 +3,7 @@
  *
  * Save is tolerant; Complete also validates the whole set.
  */
+#include "commands/session/restored.h"
 #include "commands/session/session.h"
 #include "commands/session/taken_back.h"
 #include "evidenced/commands/table.h"
@@ -26,6 +27,7 @@ struct save {
     struct evd_answer *base_answers;               /* what they say; NULL with `pinned`: one is lost */
     const bool *below;                             /* of each, whether it goes with an element that is withdrawn */
     struct evd_taken_back taken_back;
+    struct evd_accepted_version accepted; /* read only for a Complete */
     struct evd_errors errors;
 };
 
@@ -190,6 +192,7 @@ struct evd_session_reads *evd_save_read(struct evd_call *call, struct evd_save_o
     evd_session_read(call, &state->read, bases_of(call), want_answers, want_revisions);
     evd_revisions_fetch(call, &state->revisions);
     read_taken_back(call, state);
+    if (options.completes) state->accepted = evd_accepted_version_read(call, &state->read);
     return &state->read;
 }
 
@@ -380,6 +383,14 @@ static void write_answer(struct evd_call *call, struct evd_revision_writer *writ
         EVD_INSERT_RECORD(call, annotation_head, &head);
 }
 
+static const struct evd_form_session_version *restored_version(struct evd_call *call, const struct save *state) {
+    const struct evd_form_session_version *version = state->accepted.version;
+    if (version == NULL || version->form_version_seq != state->options.request->form_version) return NULL;
+    size_t count;
+    const struct evd_answer *answers = whole_set(call, state, &count);
+    return evd_accepted_version_has(&state->accepted, answers, count) ? version : NULL;
+}
+
 struct evd_session_receipt *evd_save_write(struct evd_call *call) {
     const struct evd_save_request *request = options_of(call)->request;
     const struct save *state = call->state;
@@ -394,6 +405,7 @@ struct evd_session_receipt *evd_save_write(struct evd_call *call) {
                                           .pins = state->pins,
                                           .changes = {state->changes, state->change_count},
                                           .pack_count = writer.pack_count,
+                                          .restores = restored_version(call, state),
                                           .exposed = &state->exposed};
     return evd_session_write(call, &state->read, &outcome, state->changed, state->changed_count);
 }

@@ -119,6 +119,8 @@ struct evd_session_outcome {
     struct evd_pins changes; /* the paths that a Save answers or withdraws */
     evd_uuid operation;      /* whose step writes it; nil for a command */
     int64_t pack_count;      /* of revision packs that were written for it */
+
+    const struct evd_form_session_version *restores; /* the candidate of gold that it equals again, or NULL */
 };
 
 /** The id of the version that the command writes. */

@@ -18,6 +18,10 @@ static struct evd_form_session *write_session(struct evd_call *call, const struc
     evd_session_note_repeat(session, outcome->kind == EVD_VERSION_WITHDRAW ||
                                          session->pinned_form_version != outcome->form_version ||
                                          evd_pins_changed(read->base_pins, outcome->pins) > 0);
+    if (outcome->restores != NULL) {
+        session->repeats = outcome->restores->base.id;
+        session->repeats_seq = outcome->restores->seq;
+    }
     session->current_version = version_id;
     session->version_seq++;
     evd_conflicts_resolve(session, outcome->changes, evd_call_arena(call));
