@@ -1,4 +1,4 @@
-# Draws a forest plot for each outcome and time in effects.csv, with a random-effects model (REML).
+# Draws a forest plot for each outcome, time and comparison in effects.csv, with a random-effects model (REML).
 #
 #   install.packages("metafor")       once, in R
 #   Rscript analysis.R [effects.csv]  writes forest-plots.pdf and pooled.csv
@@ -11,6 +11,11 @@ suppressPackageStartupMessages(library(metafor))
 
 DICHOTOMOUS <- "RR" # or "OR", "RD"
 CONTINUOUS <- "MD"  # or "SMD". Results in different units get separate plots unless this is "SMD".
+# Arms to pool under one name, such as list(Control = c("Placebo", "Usual care"), Statin = c("Lovastatin", "Pravastatin")).
+SAME_ARMS <- list()
+# The direction of benefit of scales, in place of the column `better`, such as c("SF-36" = "higher", "VAS" = "lower").
+BETTER <- c()
+stopifnot(BETTER %in% c("lower", "higher"))
 
 read_effects <- function(path) {
   texts <- c("study", "outcome", "time", "subgroup", "treatment", "control", "type", "study_id",
@@ -18,11 +23,12 @@ read_effects <- function(path) {
   d <- read.csv(path, colClasses = "character", encoding = "UTF-8", na.strings = NULL, check.names = FALSE)
   names(d)[1] <- "study" # it may start with a byte order mark
   if (nrow(d) == 0) stop(path, " has no results. left-out.csv says why.", call. = FALSE)
-  d[setdiff(c(texts, "cluster_size", "icc"), names(d))] <- ""
+  d[setdiff(c(texts, "cluster_size", "icc", "yi", "vi"), names(d))] <- ""
   numbers <- setdiff(names(d), texts)
   d[numbers] <- lapply(d[numbers], type.convert, as.is = TRUE)
   measures <- c(dichotomous = DICHOTOMOUS, continuous = CONTINUOUS, median = "median", rate = "IRR",
                 proportion = "PLO", incidence = "IRLN", correlation = "ZCOR", diagnostic = "DOR")
+  for (scale in names(BETTER)) d$better[tolower(d$unit) == tolower(scale)] <- BETTER[[scale]]
   d$measure <- ifelse(d$type == "estimate", d$measure, measures[d$type])
   d
 }
@@ -43,115 +49,276 @@ left_out_note <- function(left_out, outcome, time) {
   if (length(studies) > 0) paste("Results are missing (see left-out.csv):", joined(studies))
 }
 
-# The effect and its variance for one row. A shared control is divided among its comparisons
-# (Cochrane Handbook, section 23.3.4).
+joined <- function(parts, by = ", ") paste(unique(parts[parts != ""]), collapse = by)
+distinct <- function(names) names[names != "" & !duplicated(tolower(names))]
+# The rows with equal keys, in the order of the file.
+parts_of <- function(d, ...) {
+  key <- paste(..., sep = "\r")
+  unname(split(d, match(key, key)))
+}
+each_part <- function(parts, f, ...) do.call(rbind, lapply(parts, f, ...))
+
+noted <- function(d, rows, note) {
+  d$note[rows] <- vapply(d$note[rows], function(earlier) joined(c(earlier, note)), "")
+  d
+}
+
+declined <- function(d, rows, reason) {
+  rows <- rows & d$pooled
+  d$pooled[rows] <- FALSE
+  d$note[rows] <- paste("not pooled:", reason)
+  d
+}
+
+# Which rows go in one plot.
+
+# "Aspirin 75 mg" and "High-dose aspirin" are one kind of treatment. "Low fat diet" has no dose.
+without_dose <- function(arm) {
+  amount <- "[0-9.]+( ?(([mnu\u00b5\u03bc]|mc)?g|ml|iu|%)(/[^ ,()]*)?)?"
+  level <- "(low|mid|medium|high)"
+  dose <- sprintf("(?i)(?<![^ ,()])(%s|(%s[ -])?(dose|arm|group)|%s\\)?$)(?![^ ,()])", amount, level, level)
+  trimws(gsub("[ ,()]+", " ", gsub(dose, "", arm, perl = TRUE)))
+}
+
+kind_of <- function(arm) {
+  for (spelling in c(arm, without_dose(arm)))
+    for (name in names(SAME_ARMS)) if (tolower(spelling) %in% tolower(SAME_ARMS[[name]])) return(name)
+  without_dose(arm)
+}
+
+# Splits a plot whose rows differ in `by`. Rows that do not state it stay with the others only if those agree.
+split_plot <- function(d, by, wording) {
+  if (length(distinct(by)) < 2) return(d)
+  by <- ifelse(by == "", "(not stated)", by)
+  d$variant <- paste0(d$variant, ifelse(d$variant == "", "", ", "), sprintf(wording, by))
+  d
+}
+
+by_comparator <- function(d) split_plot(d, d$control_kind, "against %s")
+
+# Treatments that a study itself tells apart, such as a drug and a sham operation, are not one intervention.
+by_treatment <- function(d) {
+  named <- d[d$treatment != "", ]
+  kinds <- unique(data.frame(named$study_id, named$subgroup, named$control, tolower(named$treatment_kind)))
+  if (anyDuplicated(kinds[1:3]) == 0) return(d)
+  unnamed <- d$treatment_kind == ""
+  split_plot(d, ifelse(unnamed, joined(d$treatment[unnamed], " + "), d$treatment_kind), "%s")
+}
+
+# Only a standardised difference can be reversed.
+by_direction <- function(d) if (d$measure[1] == "SMD") d else split_plot(d, d$better, "%s is better")
+
+plots_of <- function(d) split(d, with(d, paste(outcome, time, measure, tolower(variant), sep = "\r")))
+
+with_variants <- function(d) {
+  # Differences need one unit. Standardised ones must not mix changes with final scores (Cochrane Handbook, 10.5.2).
+  d$variant <- ifelse(d$measure %in% c("MD", "IRLN"), d$unit, ifelse(d$measure == "SMD" & d$score == "change", "change", ""))
+  d$treatment_kind <- vapply(d$treatment, kind_of, "")
+  d$control_kind <- vapply(d$control, kind_of, "")
+  d$control_kind <- ifelse(d$control_kind == "", d$control, d$control_kind)
+  d$row <- seq_len(nrow(d))
+  for (rule in c(by_comparator, by_treatment, by_direction)) d <- each_part(unname(plots_of(d)), rule)
+  d[order(d$row), ]
+}
+
+# From the rows of a plot to one effect for each study.
+
+without_unusable <- function(d) {
+  raw <- d$type != "estimate"
+  d <- declined(d, d$type == "median", "medians")
+  d <- declined(d, raw & d$design == "crossover", "crossover trial without a paired estimate")
+  d <- declined(d, raw & d$design == "cluster" & is.na(d$cluster_size * d$icc), "cluster trial without cluster size or ICC")
+  d <- declined(d, !raw & d$measure == "RD" & abs(d$yi) > 1, "a risk difference that is not a proportion")
+  stated <- d$better != ""
+  unclear <- length(distinct(d$better)) > 1 | (any(stated) & !tolower(d$unit) %in% c("", tolower(d$unit[stated])))
+  declined(d, d$measure == "SMD" & !stated & unclear, "the direction of its scale is not stated (see BETTER in analysis.R)")
+}
+
+# One study. Nobody counts twice: its whole sample comes before its subgroups, its estimate before its arms, and its
+# final score before its change.
+without_repeats <- function(s) {
+  repeated <- function(...) {
+    key <- paste(s$pooled, s$type, s$subgroup, s$score, s$unit, ...)
+    s$type == "estimate" & key %in% key[duplicated(key)]
+  }
+  s <- declined(s, repeated(s$control), "estimates that share a control")
+  s <- declined(s, repeated(s$treatment), "estimates that share a treatment arm")
+  rank <- ifelse(s$pooled, 4 * (s$subgroup != "") + 2 * (s$type != "estimate") + (s$score == "change"), Inf)
+  experiment <- paste(rank, s$subgroup, s$control)
+  scale <- tolower(paste(s$unit, s$score))
+  again <- rank > min(rank) | scale != scale[match(experiment, experiment)] | duplicated(paste(experiment, scale, s$treatment))
+  s <- declined(s, again, "a further result of the same study")
+  treated <- paste(s$subgroup, s$treatment)[s$pooled & s$treatment != s$control]
+  declined(s, paste(s$subgroup, s$control) %in% treated, "its control is the treatment of another row")
+}
+
+# Arms that share a control become one, before any correction for zero cells (sections 23.3.4 and 6.5.2.10).
+combined_arms <- function(arms) {
+  r <- arms[1, ]
+  if (nrow(arms) == 1) return(r)
+  counts <- intersect(c("ai", "n1i", "x1i", "t1i"), names(arms))
+  r[counts] <- lapply(arms[counts], sum)
+  r$m1i <- sum(arms$n1i * arms$m1i) / r$n1i
+  r$sd1i <- sqrt(sum((arms$n1i - 1) * arms$sd1i^2 + arms$n1i * (arms$m1i - r$m1i)^2) / (r$n1i - 1))
+  r$label <- r$study
+  noted(r, 1, paste0("arms combined (", joined(arms$treatment, " + "), ")"))
+}
+
 effect_of <- function(r) {
-  k <- r$control_comparisons
   e <- switch(r$type,
-    dichotomous = escalc(r$measure, ai = r$ai, n1i = r$n1i, ci = r$ci / k, n2i = r$n2i / k),
-    continuous = escalc(r$measure, m1i = r$m1i, sd1i = r$sd1i, n1i = r$n1i,
-                        m2i = r$m2i, sd2i = r$sd2i, n2i = r$n2i / k),
-    rate = escalc("IRR", x1i = r$x1i, t1i = r$t1i, x2i = r$x2i / k, t2i = r$t2i / k),
+    dichotomous = escalc(r$measure, ai = r$ai, n1i = r$n1i, ci = r$ci, n2i = r$n2i),
+    continuous = escalc(r$measure, m1i = r$m1i, sd1i = r$sd1i, n1i = r$n1i, m2i = r$m2i, sd2i = r$sd2i, n2i = r$n2i),
+    rate = escalc("IRR", x1i = r$x1i, t1i = r$t1i, x2i = r$x2i, t2i = r$t2i),
     proportion = escalc("PLO", xi = r$xi, ni = r$ni),
     incidence = escalc("IRLN", xi = r$xi, ti = r$ti),
     correlation = escalc("ZCOR", ri = r$ri, ni = r$ni),
     diagnostic = escalc("OR", ai = r$tp, bi = r$fn, ci = r$fp, di = r$tn),
-    estimate = r,
-    list(yi = NA, vi = NA))
+    estimate = r)
   as.numeric(c(e$yi, e$vi))
 }
 
-# Adds yi and vi, a note, and whether the row is pooled.
-with_effects <- function(d) {
-  effects <- sapply(seq_len(nrow(d)), function(i) tryCatch(effect_of(d[i, ]), error = function(e) c(NA, NA)))
-  raw <- d$type != "estimate"
-  cluster <- d$design == "cluster" & raw
-  d$yi <- effects[1, ]
-  d$vi <- effects[2, ] * ifelse(cluster, 1 + (d$cluster_size - 1) * d$icc, 1) # section 23.1.5
-  d$note <- ""
-  d$note[raw & d$control_comparisons > 1] <- "shared control divided"
-  d$note[cluster] <- "cluster trial, variance multiplied by the design effect"
-  d$note[!raw & d$design %in% c("cluster", "crossover")] <- "check that the estimate allows for the design"
-  reason <- ifelse(is.finite(d$yi) & is.finite(d$vi) & d$vi > 0, "", "no effect size or variance")
-  reason[cluster & is.na(d$cluster_size * d$icc)] <- "cluster trial without cluster size or ICC"
-  reason[raw & d$design == "crossover"] <- "crossover trial without a paired estimate"
-  reason[!raw & d$control_comparisons > 1] <- "estimates that share a control"
-  reason[d$type == "median"] <- "medians"
-  d$pooled <- reason == ""
-  d$note[!d$pooled] <- paste("not pooled:", reason[!d$pooled])
-  d
+# The two columns of numbers in the plot.
+counts_of <- function(r) {
+  shown <- function(...) trimws(formatC(as.numeric(c(...)), digits = 4, format = "fg"))
+  switch(r$type,
+    dichotomous = , diagnostic = paste0(shown(r$ai, r$ci), "/", shown(r$n1i, r$n2i)),
+    continuous = paste0(shown(r$m1i, r$m2i), " (", shown(r$sd1i, r$sd2i), "), ", shown(r$n1i, r$n2i)),
+    rate = paste0(shown(r$x1i, r$x2i), "/", shown(r$t1i, r$t2i)),
+    proportion = shown(r$xi, r$ni), incidence = shown(r$xi, r$ti), correlation = shown(r$ri, r$ni),
+    c("", ""))
 }
 
-# A study counts once: by its whole sample before its subgroups, its estimate before its arms, and its
-# final score before its change.
-without_repeats <- function(d) {
-  for (rows in split(which(d$pooled), d$study_id[d$pooled])) {
-    s <- d[rows, ]
-    rank <- 4 * (s$subgroup != "") + 2 * (s$type != "estimate") + (s$score == "change")
-    again <- rank > min(rank) | duplicated(data.frame(rank, s$subgroup, s$treatment, s$control))
-    d$pooled[rows[again]] <- FALSE
-    d$note[rows[again]] <- "not pooled: a further result of the same study"
-    if (length(unique(s$subgroup[!again])) > 1)
-      d$note[rows[!again & s$note == ""]] <- "subgroups taken as independent"
+# The rows of one experiment as one, with yi and vi. `better` is the plot's direction of benefit.
+with_effect <- function(arms, better) {
+  r <- combined_arms(arms)
+  r[c("yi", "vi")] <- as.list(tryCatch(effect_of(r), error = function(e) c(NA, NA)))
+  r[c("counts1", "counts2")] <- as.list(counts_of(r))
+  if (r$type == "estimate") {
+    r <- noted(r, r$design %in% c("cluster", "crossover"), "check that the estimate allows for the design")
+  } else if (r$design == "cluster") {
+    r$vi <- r$vi * (1 + (r$cluster_size - 1) * r$icc) # section 23.1.5
+    r <- noted(r, 1, "cluster trial, variance multiplied by the design effect")
   }
-  d
+  if (!r$better %in% c("", better)) {
+    r$yi <- -r$yi
+    r <- noted(r, 1, paste("sign reversed, because", r$better, "is better on its scale"))
+  }
+  events <- switch(r$type, dichotomous = r$ai + r$ci, rate = r$x1i + r$x2i, NA)
+  r <- declined(r, events %in% 0 && r$measure != "RD", "no events in either arm") # section 10.4.4.2
+  declined(r, !(is.finite(r$yi) && is.finite(r$vi) && r$vi > 0), "no effect size or variance")
 }
 
-joined <- function(parts, by = ", ") paste(unique(parts[parts != ""]), collapse = by)
+# A paper counts once: its experiments are averaged with inverse-variance weights.
+combined_experiments <- function(s) {
+  r <- s[1, ]
+  r$label <- r$study
+  if (nrow(s) == 1) return(r)
+  r[c("yi", "vi", "note")] <- list(weighted.mean(s$yi, 1 / s$vi), 1 / sum(1 / s$vi), joined(s$note))
+  r[c("comparisons", "counts1", "counts2")] <- list(nrow(s), paste(nrow(s), "comparisons"), "")
+  r
+}
 
-draw <- function(model, d, heading, notes) {
+# At most one pooled row, and the study's rows that are not pooled.
+study_rows <- function(s, better) {
+  s$label <- if (nrow(s) > 1) apply(s[c("study", "treatment", "subgroup")], 1, joined) else s$study
+  s <- without_repeats(s)
+  p <- s[s$pooled, ]
+  if (nrow(p) == 0) return(s)
+  # Two controls may have one name, and a single group has none.
+  control <- do.call(paste, p[intersect(c("control", "ci", "n2i", "m2i", "sd2i", "x2i", "t2i"), names(p))])
+  alone <- ifelse(p$type %in% c("dichotomous", "continuous", "rate"), 0, p$row)
+  p <- each_part(parts_of(p, p$subgroup, control, alone), with_effect, better)
+  rbind(if (any(p$pooled)) combined_experiments(p[p$pooled, ]), p[!p$pooled, ], s[!s$pooled, ])
+}
+
+# Plots and their notes.
+
+draw <- function(model, d, heading, better, notes) {
   measure <- d$measure[1]
   scale <- switch(measure, RR = , OR = , HR = , IRR = , DOR = list(atransf = exp),
                   PLO = list(transf = transf.ilogit, refline = NA), IRLN = list(transf = exp, refline = NA, digits = 4),
                   ZCOR = list(transf = transf.ztor))
   label <- switch(measure, PLO = "Proportion", IRLN = "Rate", ZCOR = "Correlation", DOR = "Diagnostic OR", measure)
-  if (joined(d$better) %in% c("lower", "higher")) label <- paste0(label, " (", joined(d$better), " is better)")
-  lines <- head(strwrap(notes, 150), 10)
-  par(mar = c(5 + length(lines), 2, 3, 2))
-  do.call(forest, c(list(model, header = TRUE, main = heading, xlab = label, addfit = model$k > 1), scale))
-  mtext(lines, side = 1, line = 3.5 + seq_along(lines), adj = 0, cex = 0.7)
+  if (better != "") label <- paste0(label, " (", better, " is better)")
+  columns <- switch(measure, PLO = c("Cases", "n"), IRLN = c("Cases", "Time"), ZCOR = c("r", "n"),
+                    DOR = paste0(c("With", "Without"), " condition\npositive/n"),
+                    paste0(c("Treatment\n", "Control\n"), switch(measure, MD = , SMD = "mean (SD), n", IRR = "events/time", "events/n")))
+  lines <- strwrap(notes, 180)
+  if (length(lines) > 10) lines <- c(lines[1:9], "The notes continue in pooled.csv.")
+  if (model$k > 1)
+    lines <- c(sprintf("Heterogeneity: tau\u00b2 = %.4g, I\u00b2 = %.0f%%, Q = %.2f (df = %d, p %s)", model$tau2, model$I2, model$QE,
+                       model$k - 1, if (model$QEp < 0.001) "< 0.001" else sprintf("= %.3f", model$QEp)), lines)
+  limits <- c(d$yi - 1.96 * sqrt(d$vi), d$yi + 1.96 * sqrt(d$vi), model$ci.lb, model$ci.ub, if (is.null(scale$refline)) 0)
+  ticks <- pretty(if (is.null(scale$transf)) limits else scale$transf(limits), 4)
+  across <- function(widths) min(ticks) + widths * diff(range(ticks))
+  par(mar = c(5 + length(lines), 4.5, 3, 2))
+  do.call(forest, c(list(model, header = TRUE, main = heading, xlab = label, addfit = model$k > 1, showweights = TRUE, cex = 0.8,
+                         at = ticks, xlim = across(c(-1.9, 1.9)), ilab = cbind(d$counts1, d$counts2),
+                         ilab.xpos = across(c(-0.85, -0.3))), scale))
+  if (any(d$type != "estimate")) text(across(c(-0.85, -0.3)), model$k + 2, columns, font = 2, cex = 0.8, xpd = TRUE)
+  mtext(c(lines, ""), side = 1, line = 3.5 + seq_len(length(lines) + 1), adj = 0, cex = 0.7)
 }
 
-# The studies that report this outcome and time only in another unit or as another measure.
+# A page that says why nothing is pooled.
+without_plot <- function(line, heading) {
+  par(mar = c(2, 2, 3, 2))
+  plot.new()
+  title(heading)
+  text(0, 1, paste(strwrap(line$notes, 140), collapse = "\n"), adj = c(0, 1), cex = 0.8)
+  line
+}
+
+# The studies that report this outcome, but not as this plot has it.
 reported_otherwise <- function(d, effects) {
-  other <- effects[effects$outcome == d$outcome[1] & effects$time == d$time[1] & !effects$study_id %in% d$study_id, ]
-  if (nrow(other) == 0) return(NULL)
-  how <- apply(other[c("measure", "variant")], 1, joined)
-  paste("Reported in another way, and not included:", joined(paste0(other$study, " (", how, ")")))
+  other <- effects[effects$outcome == d$outcome[1] & !effects$study_id %in% d$study_id, ]
+  listed <- function(rows, words, columns)
+    if (any(rows)) paste0("Reported ", words, ", and not included: ",
+                          joined(paste0(other$study[rows], " (", apply(other[rows, columns, drop = FALSE], 1, joined), ")")))
+  same_time <- other$time == d$time[1]
+  c(listed(same_time, "in another way", c("measure", "variant")),
+    listed(!other$study_id %in% other$study_id[same_time], "at another time", "time"))
+}
+
+# What the pooled rows take for granted.
+assumptions <- function(d) {
+  several <- function(names, words) if (length(distinct(names)) > 1) paste0(words, ": ", joined(distinct(names)))
+  c(if (any(d$comparisons > 1))
+      sprintf("%d comparisons from %d %s: a study's experiments or subgroups are taken as independent, and combined",
+              sum(d$comparisons), nrow(d), if (nrow(d) == 1) "study" else "studies"),
+    several(d$treatment, "Pooled as one treatment"), several(d$control, "Pooled as one comparator"),
+    if (d$measure[1] == "SMD") several(d$unit, "Check the direction of benefit of each scale"))
 }
 
 # One plot, and its line of pooled.csv. The estimate is on the scale of the model: for a ratio, its logarithm.
 analyse <- function(d, effects, left_out) {
-  d <- without_repeats(d)
-  several <- d$study %in% d$study[duplicated(d$study)]
-  d$label <- ifelse(several, apply(d[c("study", "treatment", "subgroup")], 1, joined), d$study)
-  notes <- c(if (all(c("lower", "higher") %in% d$better)) "The directions of benefit differ: align the signs first",
-             if (any(d$pooled)) reported_otherwise(d, effects),
+  better <- c(names(which.max(table(d$better[d$better != ""]))), "")[1]
+  d[c("pooled", "note", "comparisons", "counts1", "counts2")] <- list(TRUE, "", 1, "", "")
+  d <- each_part(parts_of(without_unusable(d), d$study_id), study_rows, better)
+  notes <- c(if (any(d$pooled)) c(assumptions(d[d$pooled, ]), reported_otherwise(d, effects)),
              left_out_note(left_out, d$outcome[1], d$time[1]),
              paste0(d$label, ": ", d$note)[d$note != ""])
   scale <- switch(d$measure[1], RR = , OR = , HR = , IRR = , DOR = , IRLN = "log", PLO = "logit", ZCOR = "Fisher z", "")
   line <- data.frame(d[1, c("outcome", "time", "measure", "variant")], k = 0, scale, estimate = NA, ci.lb = NA,
                      ci.ub = NA, I2 = NA, notes = joined(notes, "; "))
   d <- d[d$pooled, ]
-  if (nrow(d) == 0) return(line)
+  heading <- joined(c(line$outcome, setdiff(line$time, "Not specified"), line$variant))
+  if (nrow(d) == 0) return(without_plot(line, heading))
   model <- tryCatch(rma(yi, vi, slab = label, data = d, control = list(stepadj = 0.5, maxiter = 1000, threshold = 1e-8)),
                     error = conditionMessage)
-  if (is.character(model)) return(transform(line, notes = joined(c(model, notes), "; ")))
-  draw(model, d, joined(c(line$outcome, setdiff(line$time, "Not specified"), line$variant)), line$notes)
+  if (is.character(model)) return(without_plot(transform(line, notes = joined(c(model, notes), "; ")), heading))
+  draw(model, d, heading, better, line$notes)
   line[c("k", "estimate", "ci.lb", "ci.ub", "I2")] <- list(model$k, model$b[1], model$ci.lb, model$ci.ub, model$I2)
   line
 }
 
 path <- c(commandArgs(trailingOnly = TRUE), "effects.csv")[1]
-effects <- with_effects(read_effects(path))
-# Differences need one unit. Standardised ones must not mix changes with final scores (section 10.5.2).
-effects$variant <- ifelse(effects$measure %in% c("MD", "IRLN"), effects$unit,
-                          ifelse(effects$measure == "SMD" & effects$score == "change", "change", ""))
-groups <- split(effects, with(effects, paste(outcome, time, measure, tolower(variant), sep = "\r")))
+effects <- with_variants(read_effects(path))
+plots <- unname(plots_of(effects))
 
 device <- if (capabilities("cairo")) cairo_pdf else pdf
-device("forest-plots.pdf", width = 9, height = min(100, 5 + 0.2 * max(sapply(groups, nrow))), onefile = TRUE)
-pooled <- do.call(rbind, unname(lapply(groups, analyse, effects, read_left_out(path))))
+most_studies <- max(sapply(plots, function(d) length(unique(d$study_id))))
+device("forest-plots.pdf", width = 11, height = min(100, 5.5 + 0.2 * most_studies), onefile = TRUE)
+pooled <- each_part(plots, analyse, effects, read_left_out(path))
 invisible(dev.off())
 write.csv(pooled, "pooled.csv", row.names = FALSE, na = "")
 print(pooled, row.names = FALSE, digits = 4)

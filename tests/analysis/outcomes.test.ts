@@ -9,6 +9,7 @@ import { OUTCOMES } from '../../web/src/templates/outcome-table.js';
 import { parseRecords } from '../http/support/csv.js';
 import { Daemon } from '../http/support/daemon.js';
 import { approve } from '../http/support/gold.js';
+import { CASES, trial } from '../http/support/pooling.js';
 import { republish } from '../http/support/publishing.js';
 import { cells, complete, exported, outcomeTables, questions, type OutcomeTable, type Tree } from '../http/support/results.js';
 import { Review } from '../http/support/review.js';
@@ -103,10 +104,10 @@ test('cluster and crossover trials are marked, and analysis.R does not pool them
   assert.match(cells(await analysed(review), 'k', 'ci.ub', 'notes').join(), /^1\|3\.9199.*S0 n.d.: not pooled: cluster.*S2 n.d.: not pooled: crossover/);
 });
 
-test('analysis.R reads the effect table of an older form, and divides a shared control', { skip }, async () => {
+test('analysis.R reads the effect table of an older form, and combines the arms that share a control', { skip }, async () => {
   const instances = ['Low', 'High', 'Placebo'].map(arm => ({ arm, control: arm === 'Placebo', n: 20, deaths: 10 }));
   const review = await extract([() => ({ arm: { instances } })], questions);
-  assert.match(cells(await analysed(review), 'k', 'ci.ub', 'notes').join(), /^2\|0\.5367.*shared control divided/);
+  assert.match(cells(await analysed(review), 'k', 'ci.ub', 'notes').join(), /^1\|0\.5367.*arms combined \(High \+ Low\)/);
 });
 
 test('a unit in capitals is pooled with the others, and a study in another unit is a note', { skip }, async () => {
@@ -137,4 +138,51 @@ test('an estimate of the control against the treatment is left out, not pooled w
   }));
   assert.deepEqual(cells(await exported(review, 'effects.csv'), 'estimate'), ['0.65']);
   assert.match(await exported(review, 'left-out.csv'), /S1.*reversed/);
+});
+
+const asSmd = (script: string) => script.replace('CONTINUOUS <- "MD"', 'CONTINUOUS <- "SMD"');
+/** `variant|k|estimate` of each plot, with a ratio on its own scale. */
+const estimates = (csv: string) => parseRecords(csv).map(({ variant, k, scale, estimate }) =>
+  `${variant}|${k}|${estimate && (scale === 'log' ? Math.exp(+estimate) : +estimate).toFixed(2)}`);
+const LISTED = OUTCOMES.definition.questions.map(question => question.id !== 'listed' ? question
+  : { ...question, options: [{ id: 'pain', label: 'Pain', outcome: { type: 'meanSd', unit: 'VAS', direction: 'lower' } as const }, ...question.options!] });
+
+for (const { name, studies, plots, note, isSmd, setting } of CASES)
+  test(`analysis.R: ${name}`, { skip }, async () => {
+    const review = await extract(studies, LISTED), edit = (script: string) => isSmd ? asSmd(script) : script;
+    const csv = await analysed(review, edit);
+    assert.deepEqual(estimates(csv), plots);
+    assert.match(csv, note);
+    assert.equal(csv.split('\n')[0], '"outcome","time","measure","variant","k","scale","estimate","ci.lb","ci.ub","I2","notes"');
+    if (!setting) return;
+    const line = new RegExp(`^${setting.line.split(' ')[0]} <- .*`, 'm');
+    assert.deepEqual(estimates(await analysed(review, script => edit(script).replace(line, setting.line))), setting.plots);
+  });
+
+test('combined arms give the mean and variance of their participants taken together', { skip }, async () => {
+  const arm = (mean: number) => ({ mean: `${mean}`, sd: '1', participants: 3 });
+  const review = await extract([trial({ format: 'meanSd' }, { 'Drug 5 mg/kg': arm(2), 'High-dose drug': arm(8), Placebo: arm(1) })]);
+  const [line] = parseRecords(await analysed(review));
+  assert.equal(Number(line!['ci.ub']).toFixed(4), R('x <- c(1:3, 7:9); cat(sprintf("%.4f", mean(x) - 1 + qnorm(0.975) * sqrt(var(x) / 6 + 1 / 3)))'));
+});
+
+test('dat.curtis1998 is 102 experiments of 29 studies', { skip }, async () => {
+  const rows = dataSet('dat.curtis1998');
+  const experiment = (row: Record<string, string>): Tree => ({ experiment: row['id']!, arm: { instances: [1, 2].map(arm =>
+    ({ arm: arm === 1 ? 'Elevated' : 'Ambient', control: arm === 2, n: +row[`n${arm}i`]!, mean: row[`m${arm}i`]!, sd: row[`sd${arm}i`]! })) } });
+  const review = await extract(
+    [...new Set(rows.map(({ paper }) => paper))].map(paper => () => ({ experiment: { instances: rows.filter(row => row['paper'] === paper).map(experiment) } })),
+    [{ id: 'experiment', label: 'Experiments', kind: 'unit' }, { ...questions[2]!, unit: 'experiment' }, ...questions.slice(3, 5),
+      ...(['mean', 'sd'] as const).map(id => ({ id, label: id, kind: 'decimal', unit: 'arm', measures: id } as const))]);
+  const [line, ...others] = parseRecords(await analysed(review, asSmd));
+  assert.deepEqual([line!['k'], Number(line!['estimate']).toFixed(4), others], ['29', R(
+    'd <- escalc("SMD", m1i = m1i, sd1i = sd1i, n1i = n1i, m2i = m2i, sd2i = sd2i, n2i = n2i, data = dat.curtis1998); ' +
+    'cat(sprintf("%.4f", rma(yi, vi, data = aggregate(d, cluster = paper, struct = "ID"))$b))'), []]);
+  assert.match(line!['notes']!, /^102 comparisons from 29 studies/);
+});
+
+test('analysis.R takes the dose from an arm’s name as the daemon does', { skip }, () => {
+  const rule = /^without_dose <- .*?^}/ms.exec(readFileSync('src/export/analysis.R', 'utf8'))![0];
+  assert.equal(R('source(file("stdin")); d <- read.delim("tests/fixtures/arm-names.tsv", header = FALSE, encoding = "UTF-8"); ' +
+    'kind <- without_dose(d$V1); cat("differ:", d$V1[ifelse(kind == "", d$V1, kind) != d$V2])', rule).trim(), 'differ:');
 });

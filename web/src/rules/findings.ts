@@ -16,6 +16,7 @@ export function remedyOf({ kind, studies, studyCount }: Finding, stage?: string)
     case 'goldDiffers':
     case 'goldOutdated':
     case 'notInQuote':
+    case 'likelySlip':
       return study && stage ? { label: 'Open the comparison', path: ['reconcile', stage, study] } : ofStudy;
     case 'goldQueried':
       return { label: 'Open the queries', path: ['queries'] };

@@ -5,7 +5,7 @@ import type { Question } from './tree';
 export type Measure = NonNullable<Question['measures']>;
 
 /** One result. A missing number is NaN, for which every comparison is false. */
-export type Result = { number: (measure: Measure) => number; isRatio: boolean };
+export type Result = { number: (measure: Measure) => number; isRatio: boolean; isProportion: boolean };
 
 type Rule = (value: number, result: Result) => string | false;
 
@@ -33,6 +33,11 @@ const needsTwo =
 
 const positiveRatio: Rule = (value, { isRatio }) => isRatio && value <= 0 && 'A ratio must be above zero.';
 
+const withinOne: Rule = (value, { isProportion }) =>
+  isProportion &&
+  Math.abs(value) > 1 &&
+  'A risk difference is between −1 and 1. For a percentage, enter “%” as the unit.';
+
 const insideInterval: Rule = (value, { number }) =>
   (value < number('ciLower') || value > number('ciUpper')) && 'This is outside its confidence interval.';
 
@@ -51,13 +56,17 @@ const RULES: Partial<Record<Measure, Rule[]>> = {
   mean: [insideInterval],
   sd: [notNegative('standard deviation'), needsTwo('standard deviation')],
   se: [
+    withinOne,
     notNegative('standard error'),
     needsTwo('standard error'),
     (value, { number }) => value === 0 && !Number.isNaN(number('estimate')) && 'This standard error cannot be zero.',
   ],
-  estimate: [positiveRatio, insideInterval],
-  ciLower: [positiveRatio, needsTwo('confidence interval')],
-  ciUpper: [(value, { number }) => value <= number('ciLower') && 'The upper limit must be above the lower one.'],
+  estimate: [positiveRatio, withinOne, insideInterval],
+  ciLower: [positiveRatio, withinOne, needsTwo('confidence interval')],
+  ciUpper: [
+    withinOne,
+    (value, { number }) => value <= number('ciLower') && 'The upper limit must be above the lower one.',
+  ],
   ciLevel: [(value) => (value < 50 || value >= 100) && 'Give the confidence level in percent, such as 90.'],
   ...Object.fromEntries(QUANTILES.map((measure) => [measure, [ordered(measure)]])),
   correlation: [(value) => Math.abs(value) > 1 && 'A correlation is between −1 and 1.'],

@@ -43,6 +43,14 @@ export function numberWarnings(questions: Question[], answers: Answer[]): Number
   const nearest = (path: Path, measure: Measure): Measured | undefined =>
     find(path, measure) ?? (path.length > 0 ? nearest(path.slice(0, -1), measure) : undefined);
 
+  function unitAt(path: Path): string {
+    const chosen = (one?: Measured) => one?.question.options?.find(({ id }) => id === one.answer.value);
+    const scale = nearest(path, 'scale');
+    return String(
+      chosen(scale)?.label ?? scale?.answer.value ?? chosen(nearest(path, 'listedOutcome'))?.outcome?.unit ?? '',
+    );
+  }
+
   function problem({ question, answer }: Measured, path: Path): string | undefined {
     const measure = question.measures!;
     if (measure === 'biasOverall') return biasWarning({ question, answer }, byFrame.get(frameKey(path)) ?? []);
@@ -51,6 +59,7 @@ export function numberWarnings(questions: Question[], answers: Answer[]): Number
     return impossibility(measure, Number(answer.value), {
       number: (other) => Number(other === 'participants' ? participants(path) : find(path, other)?.answer.value),
       isRatio: RATIOS.includes(nearest(path, 'estimateType')?.answer.value),
+      isProportion: nearest(path, 'estimateType')?.answer.value === 'RD' && !/%|per ?cent/i.test(unitAt(path)),
     });
   }
 

@@ -99,7 +99,7 @@ export const OUTCOMES = template(
     measured('format', 'Reported as', 'choice', { unit: 'outcome', required: true, options: options(FORMATS) }),
     measured('scale', 'Unit or scale', 'text', { unit: 'outcome', maxLength: 100 }),
     measured('direction', 'Direction of benefit', 'choice', {
-      parent: { questionId: 'listed', anyOf: ['other'] },
+      unit: 'outcome',
       options: options(DIRECTIONS),
     }),
     measured('score', 'Score', 'choice', {

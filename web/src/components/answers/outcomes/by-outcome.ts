@@ -122,12 +122,25 @@ function outcomeOf(tree: FormTree, { answer, children }: Instance, needsAttentio
   // An outcome that the reviewer named can be assigned to one that was listed later.
   const hidesChoice =
     choice && !needsAttention(choice) && (listed?.label === name || choice.question.options?.length === 1);
+  // The list gives the direction, unless the study has a scale of its own.
+  const direction = measuring(children, 'direction');
+  const scale = measuring(children, 'scale');
+  const hidesDirection =
+    listed &&
+    scale &&
+    !scale.answer &&
+    direction &&
+    !direction.answer &&
+    !direction.question.required &&
+    !needsAttention(direction);
   return {
     key: keyOf(answer),
     name,
     listed,
     instances: [answer],
-    fields: children.filter((node) => node !== list && !(node === choice && hidesChoice)),
+    fields: children.filter(
+      (node) => node !== list && !(node === choice && hidesChoice) && !(node === direction && hidesDirection),
+    ),
     shared: [],
     lists: [list, ...list.elements.flatMap((time) => time.children)],
     columns: columnsOf(

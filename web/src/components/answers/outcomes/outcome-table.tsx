@@ -6,7 +6,7 @@ import { AnswerTable } from '../table/answer-table';
 import { RemoveButton } from '../table/remove-button';
 import { ListStatus } from './list-status';
 import { NameInput } from './name-input';
-import { joined, type Outcome, type TimePoint } from './outcome';
+import { joined, measuring, type Outcome, type TimePoint } from './outcome';
 import { OutcomeSettings } from './outcome-settings';
 
 type Props = {
@@ -54,7 +54,8 @@ export function OutcomeTable({ outcome, taken, editor, onPerRow }: Props) {
   const { form, readOnly } = editor;
   const { name, listed, instances, columns, times, addTime } = outcome;
   const label = name || 'Unnamed';
-  const { unit, direction } = listed?.outcome ?? {};
+  const hasOwnScale = measuring(outcome.fields, 'scale')?.answer ?? measuring(outcome.fields, 'direction')?.answer;
+  const { unit, direction } = (hasOwnScale ? undefined : listed?.outcome) ?? {};
   const groups = times
     .filter(({ rows }) => !readOnly || rows.some(({ instance }) => instance))
     .map((time) => ({ ...time, head: <TimeHead time={time} outcome={outcome} editor={editor} /> }));
