@@ -220,12 +220,17 @@ struct evd_effect_table evd_effect_table_of(const struct evd_effect_form *form, 
     return pairing.table;
 }
 
+evd_uuid evd_result_name_id(enum evd_measure measure, struct evd_text name, struct evd_arena *scratch) {
+    name = name.size_bytes == 0 ? EVD_TEXT("") : evd_text_trim(name);
+    const struct evd_text parts[] = {evd_text_print(scratch, "%d", (int)measure),
+                                     evd_result_name_key(measure, name, scratch)};
+    return evd_uuid_derive("spelling", parts, 2);
+}
+
 static struct evd_text spelling_of(struct evd_spellings *spellings, enum evd_measure measure, struct evd_text name,
                                    struct evd_arena *scratch) {
     if (name.size_bytes == 0) return name;
-    const struct evd_text parts[] = {evd_text_print(scratch, "%d", (int)measure),
-                                     evd_result_name_key(measure, name, scratch)};
-    evd_uuid key = evd_uuid_derive("spelling", parts, 2);
+    evd_uuid key = evd_result_name_id(measure, name, scratch);
     const struct evd_text *first = evd_uuid_map_get(&spellings->by_key, key);
     if (first != NULL) return *first;
     if (spellings->count == EVD_MOST_SPELLINGS || name.size_bytes > EVD_LIMIT_NAME_BYTES) return name;

@@ -241,12 +241,16 @@ struct evd_text evd_result_effect_unit(const struct evd_result *result) {
     return has_unit ? evd_result_reported(result, EVD_MEASURE_SCALE) : EVD_TEXT("");
 }
 
+double evd_result_number(struct evd_text text, struct evd_arena *scratch) {
+    return text.size_bytes == 0 ? NAN : strtod(evd_text_copy(scratch, text).bytes, NULL);
+}
+
 static struct numbers numbers_of(const struct evd_result *result, struct evd_arena *arena) {
     struct numbers numbers = {.is_ratio = evd_result_is_ratio(result)};
     for (enum evd_measure measure = EVD_MEASURE_ARM; measure < EVD_END_OF_measure; measure++) {
         struct evd_text text = evd_result_reported(result, measure);
         bool is_number = text.size_bytes > 0 && evd_measure_allows(measure, EVD_QUESTION_INTEGER);
-        numbers.of[measure] = is_number ? strtod(evd_text_copy(arena, text).bytes, NULL) : NAN;
+        numbers.of[measure] = is_number ? evd_result_number(text, arena) : NAN;
         if (is_number) numbers.entered |= EVD_MEASURE_BIT(measure);
     }
     numbers.value = numbers.of[types[result->type].value];

@@ -130,3 +130,9 @@ size_t evd_registrations_of(const struct evd_study *study, struct evd_arena *are
         count = collect(fields[i], ret_numbers, count, arena);
     return count > EVD_MOST_REGISTRATIONS ? 0 : count;
 }
+
+size_t evd_registrations_in(struct evd_text text, struct evd_arena *arena,
+                            struct evd_text ret_numbers[static EVD_MOST_REGISTRATIONS]) {
+    size_t count = collect(text, ret_numbers, 0, arena);
+    return count > EVD_MOST_REGISTRATIONS ? 0 : count;
+}

@@ -69,6 +69,9 @@ const char *evd_result_type_name(enum evd_result_type type);
 /** The answer as it was entered. Empty if there is none, or if it is no part of this type of result. */
 struct evd_text evd_result_reported(const struct evd_result *result, enum evd_measure measure);
 
+/** A reported or derived number. NaN for the empty text. */
+double evd_result_number(struct evd_text text, struct evd_arena *scratch);
+
 /** Is it an estimate of a ratio? */
 bool evd_result_is_ratio(const struct evd_result *result);
 

@@ -37,4 +37,8 @@ enum { EVD_MOST_REGISTRATIONS = 4 };
 size_t evd_registrations_of(const struct evd_study *study, struct evd_arena *arena,
                             struct evd_text ret_numbers[static EVD_MOST_REGISTRATIONS]);
 
+/** The same for one text. */
+size_t evd_registrations_in(struct evd_text text, struct evd_arena *arena,
+                            struct evd_text ret_numbers[static EVD_MOST_REGISTRATIONS]);
+
 #endif
