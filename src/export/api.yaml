@@ -219,6 +219,14 @@ operations:
       Plain text on the sources, the reviewers of each step, their agreement and how conflicts were settled. What the
       authors must add is in square brackets. The wording may change between releases.
     response: "Records were identified from Embase (n = 212; imported on 1 March 2026).\n"
+  ExportPaper:
+    tag: Exports
+    summary: Export everything for a paper
+    description: |
+      One archive from one cut: the PRISMA diagram, the included and excluded studies, the methods, and the tables and
+      figures of each published form that a stage uses. `README.txt` explains each file, names any that exceeded a limit
+      and was left out, and lists the findings of the checks unless `asOf` is given. Later releases may add files.
+    response: "(binary)"
   ExportCodebookXlsx:
     tag: Exports
     summary: Export the codebook as a workbook

@@ -59,7 +59,6 @@ struct evd_export_page {
     bool whole; /* all that is to be exported of the heads is among the entries */
     bool ends;  /* there are no heads behind them */
     bool corrupt;
-    struct evd_results_page *results; /* of an export for analysis */
 };
 
 /* A session is written an item at a time: a row, an answer, a point. Items that are records count, else sessions do. */
@@ -77,9 +76,6 @@ extern const struct evd_export_format evd_export_csv, evd_export_long, evd_expor
 
 /** Read the next page. The number of store calls does not depend on the number of answers. */
 void evd_export_read(struct evd_call *call, const struct evd_export_stream *stream);
-
-/** Read the page's entries, of which the ids are set. It may shorten the page. */
-void evd_export_read_entries(struct evd_call *call, const struct evd_export *export);
 
 /** NotFound, StoreCorrupt, or what else keeps it from going on; else the page's answers are arranged. */
 struct evd_outcome evd_export_refuse(struct evd_call *call, struct evd_export_stream *stream);
@@ -99,8 +95,11 @@ void evd_export_read_gold(struct evd_call *call, const struct evd_export_part *p
 void evd_export_read_gold_states(struct evd_call *call, const struct evd_export_part *part,
                                  struct evd_export_page *page);
 
-/** The id of the snapshot that was current at the cut, from a later one. Nil if there was none. Reads. */
-evd_uuid evd_export_gold_at_cut(struct evd_call *call, evd_uuid snapshot);
+/** The id of the snapshot that was current at the stamp, from a later one. Nil if there was none. Reads. */
+evd_uuid evd_export_gold_at(struct evd_call *call, evd_uuid snapshot, evd_stamp stamp);
+
+/** A revision is exported only where it is pinned, and only as it was written. False for NULL. */
+bool evd_export_is_intact(const struct evd_annotation_revision *revision, const struct evd_pin *pin);
 
 /** The origins of a row's gold answers, laid out like its notes. */
 struct evd_text evd_export_origins(const struct evd_dataset_row *row, struct evd_arena *arena);

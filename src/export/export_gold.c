@@ -99,12 +99,12 @@ void evd_export_read_gold_states(struct evd_call *call, const struct evd_export_
     }
 }
 
-evd_uuid evd_export_gold_at_cut(struct evd_call *call, evd_uuid snapshot) {
+evd_uuid evd_export_gold_at(struct evd_call *call, evd_uuid snapshot, evd_stamp stamp) {
     for (int64_t later_seq = INT64_MAX;;) {
         const struct evd_gold_snapshot *gold;
         EVD_WANT(call, GOLD_SNAPSHOT, snapshot, &gold);
         evd_reader_fetch(call);
-        if (gold == NULL || gold->seq >= later_seq || evd_cut_holds(call, &gold->base)) return snapshot;
+        if (gold == NULL || gold->seq >= later_seq || gold->base.stamp <= stamp) return snapshot;
         snapshot = gold->previous;
         later_seq = gold->seq;
     }

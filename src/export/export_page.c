@@ -75,8 +75,9 @@ bool evd_export_take_columns(struct evd_call *call, struct evd_export *export, b
 static bool version_at_cut(struct evd_call *call, const struct evd_export *export, const struct evd_form_session *head,
                            evd_uuid *version_id) {
     if (export->part->is_gold) {
-        *version_id = evd_cut_holds(call, &head->base) ? head->current_version
-                                                       : evd_export_gold_at_cut(call, head->current_version);
+        *version_id = evd_cut_holds(call, &head->base)
+                          ? head->current_version
+                          : evd_export_gold_at(call, head->current_version, call->cut.stamp);
         return !evd_uuid_is_nil(*version_id);
     }
     struct evd_session_at session = evd_session_at(call, head, call->cut.stamp);
@@ -195,7 +196,7 @@ static void read_revisions(struct evd_call *call, struct evd_export_page *page) 
     evd_revisions_fetch(call, &reads);
 }
 
-void evd_export_read_entries(struct evd_call *call, const struct evd_export *export) {
+static void read_entries(struct evd_call *call, const struct evd_export *export) {
     struct evd_export_page *page = call->state;
     for (size_t i = 0; i < page->count; i++) {
         if (!export->part->is_gold)
@@ -220,7 +221,7 @@ static void read_sessions(struct evd_call *call, const struct evd_export *export
         scan_heads(call, export, call->state);
     else
         reopen(call, export, call->state);
-    evd_export_read_entries(call, export);
+    read_entries(call, export);
 }
 
 void evd_export_read(struct evd_call *call, const struct evd_export_stream *stream) {
@@ -234,8 +235,7 @@ void evd_export_read(struct evd_call *call, const struct evd_export_stream *stre
         read_sessions(call, export);
 }
 
-/* A revision is exported only where it is pinned, and only as it was written. */
-static bool is_intact(const struct evd_annotation_revision *revision, const struct evd_pin *pin) {
+bool evd_export_is_intact(const struct evd_annotation_revision *revision, const struct evd_pin *pin) {
     if (revision == NULL || revision->path.count > EVD_LIMIT_QUESTION_DEPTH) return false;
     struct evd_sha256 digest = evd_revision_digest(&revision->value, revision->notes, EVD_QUOTES(revision->quotes));
     struct evd_text computed = {(const char *)digest.bytes, sizeof digest.bytes};
@@ -253,7 +253,8 @@ static struct evd_outcome arrange(struct evd_call *call, const struct evd_export
     if (version->form_version_seq > export->published_seq) /* only in a cut that could not be sealed */
         return evd_outcome_of(EVD_RETRYABLE_CONFLICT);
     for (size_t i = 0; i < entry->pins.count; i++)
-        if (!is_intact(entry->revisions[i], &entry->pins.items[i])) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+        if (!evd_export_is_intact(entry->revisions[i], &entry->pins.items[i]))
+            return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     bool belongs = evd_dataset_arrange(&export->dataset, entry->revisions, entry->pins.count, evd_call_arena(call),
                                        &entry->answers);
     return evd_outcome_of(belongs ? EVD_OK : EVD_STORE_IS_CORRUPT);

@@ -3,9 +3,9 @@
 #include "export/results.h"
 
 static bool is_shown(const struct evd_results_page *page, const struct evd_result_column *column) {
-    const struct evd_question *question = evd_definition_question(page->definition, column->question->id);
+    const struct evd_question *question = evd_definition_question(page->form->definition, column->question->id);
     return column->option == NULL && column->reference == NULL && question != NULL &&
-           evd_question_within(page->definition, question) == NULL;
+           evd_question_within(page->form->definition, question) == NULL;
 }
 
 static void header(struct evd_results_page *page) {
@@ -29,7 +29,7 @@ static struct evd_text instance_names(const struct evd_elements *elements, const
 static struct evd_result_cell cell_of(const struct evd_result_study *study, const struct evd_result_column *column,
                                       struct evd_arena *arena) {
     struct evd_result_cell cell = {.text = EVD_TEXT("")};
-    if (study->entry == NULL || study->elements.count == 0) return cell;
+    if (study->gold == NULL || study->elements.count == 0) return cell;
     if (column->question->kind == EVD_QUESTION_UNIT)
         cell.text = instance_names(&study->elements, column->question, arena);
     else

@@ -1,49 +1,32 @@
-/*
- * Exports for analysis: the gold of a form's included studies, in the order of their labels.
- *
- * The runs read the form's columns, then the labels, then the studies a page at a time. A last run ends the file.
- */
+/* Exports for analysis: formats of the gold of a form's included studies, in the order of their labels. */
 #ifndef EVIDENCED_SRC_EXPORT_RESULTS_H
 #define EVIDENCED_SRC_EXPORT_RESULTS_H
 
-#include "evidenced/domain/results/analysis_groups.h"
-#include "evidenced/domain/results/bias_table.h"
-#include "evidenced/domain/results/effect_table.h"
 #include "evidenced/domain/results/result_table.h"
-#include "export/export.h"
-#include "export/study_labels.h"
+#include "export/report.h"
+#include "export/stream.h"
 
-/* Carried from run to run, in the file's arena. */
+/* One file. */
 struct evd_results {
-    struct evd_study_labels labels;
-    size_t next; /* among the labels */
+    const struct evd_result_format *format;
+    const struct evd_result_form *form;
+    struct evd_arena *arena; /* outlasts the file */
     struct evd_result_columns columns;
     struct evd_spellings spellings;
-    struct evd_analysis_groups groups;
     struct evd_bias_row *figure_rows;
     size_t figure_count, figure_capacity;
+    size_t rows_written; /* of the study that did not fit in the last piece */
+    bool has_header;
+    struct evd_gold_cursor cursor; /* of a file that is sent while it is read */
 };
 
-struct evd_result_study {
-    const struct evd_labelled_study *labelled;
-    const struct evd_export_entry *entry; /* NULL: it has no gold to export */
-    struct evd_elements elements;         /* of the entry */
-    enum evd_omission_reason reason;      /* why it has no entry, or why its gold is not to be analysed */
-};
-
-/* One run. */
+/* One call of a format's hook. */
 struct evd_results_page {
-    const struct evd_definition *definition; /* the newest at the cut */
-    struct evd_effect_form effect_form;
-    struct evd_bias_form bias_form;
-    struct evd_label_page labels;
-    size_t end; /* of the studies to write, among the labels */
-    /* Set for writing. */
-    struct evd_export_stream *stream;
     struct evd_results *results;
-    struct evd_arena *arena, *file_arena;
+    const struct evd_result_form *form;
+    struct evd_arena *arena;
     struct evd_sheet_writer writer;
-    size_t row, rows_written;
+    size_t row;
     bool is_full;
 };
 
@@ -56,13 +39,22 @@ struct evd_result_format {
 
 /**
  * Should the next row be written now? Call it before each row of `study` or `end`. A hook whose rows do not fit in one
- * piece is called again in the next run, where this passes over the rows that were sent.
+ * piece is called again for the next piece, where this passes over the rows that were sent.
  */
 bool evd_results_next_row(struct evd_results_page *page);
 
-/** The study's rows of left-out.csv, in the page's arena. Returns their number. */
-size_t evd_results_omissions(struct evd_results_page *page, const struct evd_result_study *study,
-                             struct evd_omission **ret_omissions);
+/**
+ * Start a file whose first three members are set. NotFound if the form's questions do not measure what the format
+ * needs; SizeLimitExceeded, with its text in `scratch`.
+ */
+struct evd_outcome evd_results_begin(struct evd_results *results, struct evd_arena *scratch);
+
+/** Append a study's rows, or for NULL the end of the file. False if the piece is full: call again with an empty one. */
+bool evd_results_add(struct evd_results *results, const struct evd_result_study *study,
+                     const struct evd_export_sheet *sheet, struct evd_buffer *out);
+
+/** SizeLimitExceeded once a figure has too many rows. */
+struct evd_outcome evd_results_refuse_size(const struct evd_results *results, struct evd_arena *scratch);
 
 void evd_results_read(struct evd_call *call, const struct evd_export_stream *stream);
 struct evd_outcome evd_results_refuse(struct evd_call *call, struct evd_export_stream *stream);
@@ -70,8 +62,11 @@ bool evd_results_write(struct evd_call *call, struct evd_export_stream *stream, 
 
 #define EVD_RESULT_SOURCE(name, ...)                                                                                   \
     static const struct evd_result_format name##_format = {__VA_ARGS__};                                               \
-    const struct evd_export_source evd_source_##name = {                                                               \
-        .read = evd_results_read, .refuse = evd_results_refuse, .write = evd_results_write, .results = &name##_format}
+    const struct evd_export_source evd_source_##name = {.read = evd_results_read,                                      \
+                                                        .refuse = evd_results_refuse,                                  \
+                                                        .write = evd_results_write,                                    \
+                                                        .results = &name##_format,                                     \
+                                                        .is_report = true}
 
 extern const struct evd_export_source evd_source_results, evd_source_codebook, evd_source_effects, evd_source_left_out,
     evd_source_analysis_script, evd_source_bias_table, evd_source_bias_robvis, evd_source_traffic_light,

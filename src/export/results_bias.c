@@ -5,10 +5,10 @@
 /* The study's complete rows, named as they are printed. Returns their number. */
 static size_t rows_of(struct evd_results_page *page, const struct evd_result_study *study,
                       struct evd_bias_row **ret_rows) {
-    if (study->reason != EVD_NOT_OMITTED) return 0;
-    size_t all = evd_bias_rows(&page->bias_form, &study->elements, page->arena, ret_rows), count = 0;
-    for (size_t i = 0; i < all; i++) {
-        struct evd_bias_row row = (*ret_rows)[i];
+    size_t count = 0;
+    *ret_rows = EVD_NEW_ARRAY(page->arena, struct evd_bias_row, study->bias_count);
+    for (size_t i = 0; i < study->bias_count; i++) {
+        struct evd_bias_row row = study->bias_rows[i];
         if (!row.is_complete) continue;
         struct evd_text label = study->labelled->label;
         row.name = row.name.size_bytes == 0 ? label
@@ -20,7 +20,7 @@ static size_t rows_of(struct evd_results_page *page, const struct evd_result_stu
 }
 
 static void table_header(struct evd_results_page *page) {
-    const struct evd_bias_form *form = &page->bias_form;
+    const struct evd_bias_form *form = &page->form->bias;
     evd_sheet_header(&page->writer, "Study");
     for (size_t i = 0; i < form->count - form->has_overall; i++)
         evd_sheet_text(&page->writer, form->columns[i]->label);
@@ -32,7 +32,7 @@ static void table_rows(struct evd_results_page *page, const struct evd_result_st
     for (size_t i = 0, count = rows_of(page, study, &rows); i < count; i++) {
         if (!evd_results_next_row(page)) continue;
         evd_sheet_text(&page->writer, rows[i].name);
-        for (size_t at = 0; at < page->bias_form.count; at++)
+        for (size_t at = 0; at < page->form->bias.count; at++)
             evd_sheet_text(&page->writer, evd_text_from(evd_judgement_name(rows[i].judgements[at])));
         evd_sheet_end_row(&page->writer);
     }
@@ -46,11 +46,11 @@ EVD_RESULT_SOURCE(bias_table, .needs_judgements = true, .header = table_header, 
  */
 static void robvis_header(struct evd_results_page *page) {
     table_header(page);
-    evd_sheet_header(&page->writer, page->bias_form.has_overall ? "Weight" : "Overall,Weight");
+    evd_sheet_header(&page->writer, page->form->bias.has_overall ? "Weight" : "Overall,Weight");
 }
 
 static void robvis_rows(struct evd_results_page *page, const struct evd_result_study *study) {
-    const struct evd_bias_form *form = &page->bias_form;
+    const struct evd_bias_form *form = &page->form->bias;
     struct evd_bias_row *rows = NULL;
     for (size_t i = 0, count = rows_of(page, study, &rows); i < count; i++) {
         if (!evd_results_next_row(page)) continue;
@@ -73,21 +73,22 @@ static void gather_rows(struct evd_results_page *page, const struct evd_result_s
     size_t count = rows_of(page, study, &rows);
     if (results->figure_count + count > results->figure_capacity) {
         results->figure_capacity = 2 * (results->figure_count + count);
-        struct evd_bias_row *larger = EVD_NEW_ARRAY(page->file_arena, struct evd_bias_row, results->figure_capacity);
+        struct evd_bias_row *larger =
+            EVD_NEW_ARRAY(page->results->arena, struct evd_bias_row, results->figure_capacity);
         if (results->figure_count > 0) memcpy(larger, results->figure_rows, results->figure_count * sizeof *larger);
         results->figure_rows = larger;
     }
     for (size_t i = 0; i < count; i++)
         results->figure_rows[results->figure_count++] = (struct evd_bias_row){
-            .name = evd_text_copy(page->file_arena, evd_text_cut(rows[i].name, EVD_LIMIT_NAME_BYTES)),
-            .judgements = evd_arena_copy(page->file_arena, rows[i].judgements,
-                                         page->bias_form.count * sizeof *rows[i].judgements),
+            .name = evd_text_copy(page->results->arena, evd_text_cut(rows[i].name, EVD_LIMIT_NAME_BYTES)),
+            .judgements = evd_arena_copy(page->results->arena, rows[i].judgements,
+                                         page->form->bias.count * sizeof *rows[i].judgements),
             .is_complete = true};
 }
 
 static struct evd_bias_figure figure_of(const struct evd_results_page *page) {
     return (struct evd_bias_figure){
-        .form = &page->bias_form, .rows = page->results->figure_rows, .count = page->results->figure_count};
+        .form = &page->form->bias, .rows = page->results->figure_rows, .count = page->results->figure_count};
 }
 
 static void draw_traffic_light(struct evd_results_page *page) {

@@ -60,7 +60,7 @@ static const struct {
 
 /* A form with only the measures of release 0.3.0 keeps that release's columns. */
 static bool has_more_columns(const struct evd_results_page *page) {
-    return page->stream->part.sessions->dataset.measures >= EVD_MEASURE_BIT(EVD_MEASURE_BIAS_OVERALL + 1);
+    return page->form->dataset.measures >= EVD_MEASURE_BIT(EVD_MEASURE_BIAS_OVERALL + 1);
 }
 
 static void effects_header(struct evd_results_page *page) {
@@ -143,7 +143,7 @@ static void write_effect(struct evd_results_page *page, const struct evd_labelle
                          const struct evd_effect *effect) {
     const struct evd_result *treatment = effect->treatment, *control = effect->control;
     const struct evd_result_subject subject =
-        evd_spellings_apply(&page->results->spellings, treatment->subject, page->file_arena, page->arena);
+        evd_spellings_apply(&page->results->spellings, treatment->subject, page->results->arena, page->arena);
     size_t comparisons = (control == NULL ? treatment : control)->comparisons;
     struct evd_sheet_writer *writer = &page->writer;
     evd_sheet_text(writer, study->label);
@@ -160,10 +160,8 @@ static void write_effect(struct evd_results_page *page, const struct evd_labelle
 }
 
 static void effects_rows(struct evd_results_page *page, const struct evd_result_study *study) {
-    if (study->reason != EVD_NOT_OMITTED) return;
-    struct evd_effect_table table = evd_effect_table_of(&page->effect_form, &study->elements, page->arena);
-    for (size_t i = 0; i < table.effect_count; i++)
-        if (evd_results_next_row(page)) write_effect(page, study->labelled, &table.effects[i]);
+    for (size_t i = 0; i < study->effects.effect_count; i++)
+        if (evd_results_next_row(page)) write_effect(page, study->labelled, &study->effects.effects[i]);
 }
 
 EVD_RESULT_SOURCE(effects, .needs_effects = true, .header = effects_header, .study = effects_rows);
@@ -183,33 +181,9 @@ static void write_omission(struct evd_results_page *page, const struct evd_label
     evd_sheet_end_row(&page->writer);
 }
 
-size_t evd_results_omissions(struct evd_results_page *page, const struct evd_result_study *study,
-                             struct evd_omission **ret_omissions) {
-    bool has_effects = page->effect_form.has_results, has_judgements = page->bias_form.count > 0;
-    if (study->reason != EVD_NOT_OMITTED) {
-        *ret_omissions = EVD_NEW(page->arena, struct evd_omission);
-        (*ret_omissions)->reason = study->reason;
-        return study->entry == NULL || has_effects || has_judgements;
-    }
-    struct evd_effect_table table = {0};
-    if (has_effects) table = evd_effect_table_of(&page->effect_form, &study->elements, page->arena);
-    struct evd_bias_row *rows = NULL;
-    size_t row_count = has_judgements ? evd_bias_rows(&page->bias_form, &study->elements, page->arena, &rows) : 0;
-    struct evd_omission *omissions = EVD_NEW_ARRAY(page->arena, struct evd_omission, table.omission_count + row_count);
-    size_t count = 0;
-    for (; count < table.omission_count; count++)
-        omissions[count] = table.omissions[count];
-    for (size_t i = 0; i < row_count; i++)
-        if (!rows[i].is_complete)
-            omissions[count++] =
-                (struct evd_omission){.reason = EVD_OMITTED_NO_JUDGEMENT, .subject.outcome = rows[i].name};
-    *ret_omissions = omissions;
-    return count;
-}
-
 static void left_out_rows(struct evd_results_page *page, const struct evd_result_study *study) {
     struct evd_omission *omissions = NULL;
-    for (size_t i = 0, count = evd_results_omissions(page, study, &omissions); i < count; i++)
+    for (size_t i = 0, count = evd_result_study_omissions(study, page->form, page->arena, &omissions); i < count; i++)
         write_omission(page, study->labelled, omissions[i]);
 }
 

@@ -16,12 +16,12 @@ static void write_row(struct evd_results_page *page, const struct evd_result_stu
     if (!evd_results_next_row(page)) return;
     if (point == NULL) point = &no_point;
     evd_sheet_text(writer, study->labelled->label);
-    if (study->entry->study->year == 0)
+    if (study->study->year == 0)
         evd_sheet_text(writer, EVD_TEXT(""));
     else
-        evd_sheet_integer(writer, study->entry->study->year);
+        evd_sheet_integer(writer, study->study->year);
     evd_sheet_id(writer, study->labelled->id);
-    evd_sheet_text(writer, evd_name_text(&evd_names_gold_state, study->entry->gold_state));
+    evd_sheet_text(writer, evd_name_text(&evd_names_gold_state, study->gold_state));
     evd_sheet_text(writer, element->question == NULL ? EVD_TEXT("") : element->question->label);
     evd_sheet_text(writer, series == NULL ? EVD_TEXT("") : series->label);
     evd_sheet_number(writer, point->time);
@@ -36,7 +36,7 @@ static void write_row(struct evd_results_page *page, const struct evd_result_stu
 }
 
 static void results_rows(struct evd_results_page *page, const struct evd_result_study *study) {
-    for (size_t at = 0; study->entry != NULL && at < study->elements.count; at++) {
+    for (size_t at = 0; study->gold != NULL && at < study->elements.count; at++) {
         const struct evd_element *element = &study->elements.items[at];
         size_t before = page->row;
         for (size_t i = 0; i < element->answer_count; i++) {
@@ -75,7 +75,7 @@ static struct evd_text values_of(const struct evd_result_column *column, struct 
 }
 
 static void write_column(struct evd_results_page *page, const struct evd_result_column *column) {
-    const struct evd_question *newest = evd_definition_question(page->definition, column->question->id);
+    const struct evd_question *newest = evd_definition_question(page->form->definition, column->question->id);
     enum evd_question_kind kind = column->option == NULL ? column->question->kind : EVD_QUESTION_INTEGER;
     struct evd_sheet_writer *writer = &page->writer;
     evd_sheet_text(writer, column->name);

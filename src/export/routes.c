@@ -1,5 +1,5 @@
 /* The export routes. Each differs only in its source, content type and parameters. */
-#include "export/checks.h"
+#include "export/export.h"
 #include "export/manuscript.h"
 #include "export/results.h"
 
@@ -83,3 +83,4 @@ EXPORT(characteristics_csv, "ExportCharacteristicsCsv", FORM("characteristics.cs
        CSV(&evd_parameter_as_of));
 EXPORT(characteristics_xlsx, "ExportCharacteristicsXlsx", FORM("characteristics.xlsx"), characteristics,
        XLSX(&evd_parameter_as_of));
+EXPORT(paper, "ExportPaper", "exports/paper.zip", paper, .content_type = "application/zip", .query = EVD_QUERY(UPDATE));

@@ -23,10 +23,20 @@ enum {
 const struct evd_parameter evd_parameter_bom = {.name = "bom", .kind = EVD_PARAMETER_FLAG};
 const struct evd_parameter evd_parameter_readable = {.name = "readable", .kind = EVD_PARAMETER_FLAG};
 
-static void close_files(void *context) {
-    const struct evd_export_sheet *sheet = context;
+void evd_sheet_discard(struct evd_export_sheet *sheet) {
     if (sheet->cells != NULL) (void)fclose(sheet->cells);
     if (sheet->workbook != NULL) (void)fclose(sheet->workbook);
+    sheet->cells = sheet->workbook = NULL;
+}
+
+static void close_files(void *sheet) {
+    evd_sheet_discard(sheet);
+}
+
+struct evd_export_sheet *evd_sheet_new(struct evd_arena *arena) {
+    struct evd_export_sheet *sheet = EVD_NEW(arena, struct evd_export_sheet);
+    evd_arena_defer(arena, close_files, sheet);
+    return sheet;
 }
 
 void evd_sheet_init(struct evd_export_sheet *sheet, struct evd_call *call) {
@@ -155,9 +165,10 @@ static const struct evd_outcome no_space = {
 
 static struct evd_outcome stage_rows(struct evd_export_sheet *sheet, struct evd_call *call, struct evd_text rows) {
     sheet->staged_bytes += rows.size_bytes;
-    for (size_t i = 0; i < rows.size_bytes; i++)
+    if (!sheet->is_xlsx) sheet->disk_bytes = rows.size_bytes;
+    for (size_t i = 0; sheet->is_xlsx && i < rows.size_bytes; i++)
         sheet->disk_bytes += rows.bytes[i] == '\0' ? DISK_PER_CELL : DISK_PER_BYTE;
-    if (sheet->staged_bytes > MAX_STAGED_BYTES)
+    if (sheet->is_xlsx && sheet->staged_bytes > MAX_STAGED_BYTES)
         return (struct evd_outcome){.code = EVD_SIZE_LIMIT_EXCEEDED,
                                     .detail =
                                         EVD_TEXT("An XLSX export holds at most 128 MiB of text. Export CSV instead.")};
@@ -167,13 +178,18 @@ static struct evd_outcome stage_rows(struct evd_export_sheet *sheet, struct evd_
     return ok ? evd_ok() : no_space;
 }
 
+void evd_sheet_stage(struct evd_export_sheet *sheet, struct evd_call *call, struct evd_text rows) {
+    if (sheet->error.code == EVD_OK && (rows.size_bytes > 0 || sheet->cells == NULL))
+        sheet->error = stage_rows(sheet, call, rows);
+}
+
 void evd_sheet_send(struct evd_export_sheet *sheet, struct evd_call *call, struct evd_text rows, bool has_more) {
     if (sheet->is_staged) {
         rows = sheet->piece;
         sheet->sent_bytes += rows.size_bytes;
         has_more = rows.size_bytes == EVD_LIMIT_EXPORT_PIECE;
     } else if (sheet->is_xlsx) {
-        sheet->error = stage_rows(sheet, call, rows);
+        evd_sheet_stage(sheet, call, rows);
         sheet->is_staged = !has_more || sheet->error.code != EVD_OK;
         rows = EVD_TEXT("");
         has_more = true;
@@ -256,10 +272,12 @@ static struct evd_outcome convert(struct evd_export_sheet *sheet, struct evd_cal
 }
 
 struct evd_outcome evd_sheet_refuse(struct evd_export_sheet *sheet, struct evd_call *call) {
-    if (sheet->error.code == EVD_OK && sheet->workbook == NULL) sheet->error = convert(sheet, call);
+    if (sheet->error.code == EVD_OK && sheet->is_xlsx && sheet->workbook == NULL) sheet->error = convert(sheet, call);
     if (sheet->error.code != EVD_OK) return sheet->error;
+    FILE *file = sheet->is_xlsx ? sheet->workbook : sheet->cells;
+    if (fflush(file) != 0) return no_space;
     char *bytes = evd_arena_alloc(evd_call_arena(call), EVD_LIMIT_EXPORT_PIECE);
-    ssize_t size = pread(fileno(sheet->workbook), bytes, EVD_LIMIT_EXPORT_PIECE, (off_t)sheet->sent_bytes);
+    ssize_t size = pread(fileno(file), bytes, EVD_LIMIT_EXPORT_PIECE, (off_t)sheet->sent_bytes);
     if (size < 0) return no_space;
     sheet->piece = (struct evd_text){bytes, (size_t)size};
     return evd_ok();

@@ -35,6 +35,15 @@ struct evd_sheet_writer {
 
 void evd_sheet_init(struct evd_export_sheet *sheet, struct evd_call *call);
 
+/** A sheet without options, for a file that is staged whatever its type. The arena closes its files. */
+struct evd_export_sheet *evd_sheet_new(struct evd_arena *arena);
+
+/** Append to what is staged. A failure is left in sheet->error. evd_sheet_refuse then reads from sheet->sent_bytes. */
+void evd_sheet_stage(struct evd_export_sheet *sheet, struct evd_call *call, struct evd_text rows);
+
+/** Close its files before the arena does. It must not be used again. */
+void evd_sheet_discard(struct evd_export_sheet *sheet);
+
 /** Start the file: write the byte order mark, if one was requested. */
 void evd_sheet_start(const struct evd_export_sheet *sheet, struct evd_buffer *out);
 

@@ -1,8 +1,11 @@
 #include "export/stream.h"
 
 #include "evidenced/runtime/result_cache.h"
+#include "export/report.h"
 
 #include <assert.h>
+
+enum { MOST_CACHED_BYTES = EVD_LIMIT_RESULT_CACHE_BYTES / 8 };
 
 const struct evd_parameter evd_parameter_names = {.name = "names", .kind = EVD_PARAMETER_FLAG};
 const struct evd_parameter evd_parameter_ids_only = {.name = "idsOnly", .kind = EVD_PARAMETER_FLAG};
@@ -36,31 +39,72 @@ static void release_arena(void *arena) {
     evd_arena_done(arena);
 }
 
+static void add_to_key(struct evd_buffer *key, struct evd_text text) {
+    evd_buffer_add(key, &text.size_bytes, sizeof text.size_bytes);
+    evd_buffer_add_text(key, text);
+}
+
+/* Of the whole request, so that a new parameter cannot be forgotten. */
+static evd_uuid cache_id(struct evd_call *call, const struct evd_export_source *source) {
+    struct evd_buffer key;
+    evd_buffer_init(&key, evd_call_arena(call), EVD_KIB);
+    evd_buffer_add(&key, &call->ids, sizeof call->ids);
+    evd_buffer_add_byte(&key, call->options.spreadsheet_raw);
+    if (source->is_blinded) evd_buffer_add(&key, &call->caller, sizeof call->caller);
+    for (const struct evd_parameter *const *parameter = call->command->query; *parameter != NULL; parameter++) {
+        const struct evd_argument given = evd_call_argument(call, *parameter);
+        evd_buffer_add(&key, &given.count, sizeof given.count);
+        evd_buffer_add(&key, &given.number, sizeof given.number);
+        evd_buffer_add(&key, &given.id, sizeof given.id);
+        for (size_t i = 0; (*parameter)->kind == EVD_PARAMETER_TEXT && i < given.count; i++)
+            add_to_key(&key, given.texts[i]);
+    }
+    const struct evd_text whole = evd_buffer_text(&key);
+    return evd_uuid_derive(call->command->name, &whole, 1);
+}
+
 static struct evd_export_stream *stream_new(struct evd_call *call, const struct evd_export_source *source) {
     struct evd_export_stream *stream = EVD_NEW(call->arena, struct evd_export_stream);
-    stream->part = (struct evd_export_part){
-        .source = source,
-        .form = call->ids.form,
-        .is_gold = source->results != NULL || evd_call_argument(call, &evd_parameter_gold).number != 0,
-        .has_unsure = evd_call_argument(call, &evd_parameter_unsure).number != 0,
-        .has_all_fields = evd_call_argument(call, &evd_parameter_all_fields).number != 0,
-        .has_names = evd_call_argument(call, &evd_parameter_names).number != 0,
-        .has_metadata = evd_call_argument(call, &evd_parameter_ids_only).number == 0};
+    stream->part =
+        (struct evd_export_part){.source = source,
+                                 .form = call->ids.form,
+                                 .is_gold = evd_call_argument(call, &evd_parameter_gold).number != 0,
+                                 .has_unsure = evd_call_argument(call, &evd_parameter_unsure).number != 0,
+                                 .has_all_fields = evd_call_argument(call, &evd_parameter_all_fields).number != 0,
+                                 .has_names = evd_call_argument(call, &evd_parameter_names).number != 0,
+                                 .has_metadata = evd_call_argument(call, &evd_parameter_ids_only).number == 0};
     bool uses_positions = !evd_uuid_is_nil(call->ids.form) || source == &evd_source_outcomes ||
-                          source == &evd_source_screening || source == &evd_source_archive || source->follows_flow;
+                          source == &evd_source_screening || source == &evd_source_archive || source->is_report;
     stream->search.covers_stages = uses_positions && !evd_export_is_format_1(call);
     evd_sheet_init(&stream->sheet, call);
     evd_arena_init(&stream->part_arena, EVD_LIMIT_CALL_ARENA_BYTES);
     evd_arena_defer(call->arena, release_arena, &stream->part_arena);
+    if (!source->is_report) return stream;
     stream->revision = evd_call_revision(call);
-    if (source->cache_id != NULL)
-        stream->cached = evd_result_cache_get_current(call, source->cache_id(call), call->arena);
+    stream->cached = evd_result_cache_get_current(call, cache_id(call, source), call->arena);
+    evd_buffer_init(&stream->sent, call->arena, EVD_KIB);
     return stream;
 }
 
-bool evd_export_is_current(const struct evd_call *call) {
-    const struct evd_export_stream *stream = call->stream.carried;
+/* Is the project certain to be as the export's first run saw it? */
+static bool is_current(struct evd_call *call, const struct evd_export_stream *stream) {
     return stream->revision != 0 && stream->revision == evd_call_revision(call);
+}
+
+struct evd_outcome evd_export_report_read(struct evd_call *call, unsigned parts, struct evd_report **ret_report) {
+    struct evd_export_stream *stream = call->stream.carried;
+    struct evd_report_request request = {.parts = parts,
+                                         .stamp = call->cut.stamp,
+                                         .flow_time = {.studies = call->cut.stamp, .searches = call->cut.stamp},
+                                         .forms = {.items = &call->ids.form, .count = !evd_uuid_is_nil(call->ids.form)},
+                                         .arena = &stream->part_arena};
+    if (evd_call_argument(call, &evd_parameter_as_of).count == 0) {
+        /* Imports and external steps do not move the default cut, so it has all of them. */
+        request.flow_time.searches = UINT64_MAX;
+        /* The same flow, and the PRISMA page shares its count. */
+        if (is_current(call, stream)) request.flow_time.studies = UINT64_MAX;
+    }
+    return evd_report_read(call, request, ret_report);
 }
 
 void evd_export_stream_read(struct evd_call *call, const struct evd_export_source *source) {
@@ -73,6 +117,7 @@ void evd_export_stream_read(struct evd_call *call, const struct evd_export_sourc
         evd_cut_read(call, &stream->search);
     else if (!stream->sheet.is_staged)
         stream->part.source->read(call, stream);
+    if (!is_current(call, stream)) stream->revision = 0;
 }
 
 struct evd_outcome evd_export_stream_refuse(struct evd_call *call) {
@@ -84,12 +129,14 @@ struct evd_outcome evd_export_stream_refuse(struct evd_call *call) {
 }
 
 /* With its cut, which the response's headers name. */
-static void cache_file(struct evd_call *call, evd_uuid id, struct evd_text file) {
-    struct evd_buffer packed;
-    evd_buffer_init(&packed, evd_call_arena(call), sizeof call->cut + file.size_bytes);
-    evd_buffer_add(&packed, &call->cut, sizeof call->cut);
-    evd_buffer_add_text(&packed, file);
-    evd_result_cache_put_current(call, id, evd_buffer_text(&packed));
+static void cache_piece(struct evd_call *call, struct evd_export_stream *stream) {
+    if (!call->cut.is_sealed || stream->sent.size_bytes + call->receipt.size_bytes > MOST_CACHED_BYTES)
+        stream->revision = 0;
+    if (stream->revision == 0) return;
+    if (stream->sent.size_bytes == 0) evd_buffer_add(&stream->sent, &call->cut, sizeof call->cut);
+    evd_buffer_add_text(&stream->sent, call->receipt);
+    if (!call->stream.more)
+        evd_result_cache_put_current(call, cache_id(call, stream->part.source), evd_buffer_text(&stream->sent));
 }
 
 static void send_cached(struct evd_call *call, struct evd_text packed) {
@@ -113,12 +160,11 @@ void evd_export_stream_derive(struct evd_call *call) {
     }
     evd_buffer_init(&out, evd_call_arena(call), 64 * EVD_KIB);
     bool has_more = !stream->sheet.is_staged && stream->part.source->write(call, stream, &out);
-    if (!has_more && stream->part.source->cache_id != NULL && evd_export_is_current(call))
-        cache_file(call, stream->part.source->cache_id(call), evd_buffer_text(&out));
     if (stream->archive != NULL)
         evd_archive_send(call, stream, evd_buffer_text(&out), has_more);
     else
         evd_sheet_send(&stream->sheet, call, evd_buffer_text(&out), has_more);
+    cache_piece(call, stream);
 }
 
 void evd_export_study_header(struct evd_sheet_writer *writer, const struct evd_export_part *part) {

@@ -21,9 +21,8 @@ struct evd_export_source {
     const struct evd_export_format *format;  /* for sessions */
     const struct evd_study_table *table;     /* for studies */
     const struct evd_result_format *results; /* for analysis; always of gold */
-    /* For a file that is written in one piece and reused until the project changes. Otherwise NULL. */
-    evd_uuid (*cache_id)(const struct evd_call *call);
-    bool follows_flow; /* it classifies studies as the PRISMA flow does */
+    bool is_report;  /* it comes from the report reader, and is cached until the project changes */
+    bool is_blinded; /* a report that depends on who asks */
 };
 
 /* The file being written. */
@@ -39,9 +38,8 @@ struct evd_export_part {
     struct evd_study_cursor after;
     struct evd_export *sessions;
     struct evd_export_files *files;
-    struct evd_results *results; /* once the columns are read */
-    struct evd_study_list *list;
-    struct evd_methods_draft *draft;
+    struct evd_report *report; /* after the first run of a report */
+    struct evd_results *results;
 };
 
 /* Lives in the call's arena. */
@@ -51,13 +49,13 @@ struct evd_export_stream {
     struct evd_export_part part;
     struct evd_arena part_arena; /* reset for each file */
     struct evd_export_archive *archive;
-    struct evd_checks *checks;
-    uint64_t revision;      /* of the project in the first run */
+    uint64_t revision;      /* of the project in the first run; 0: the file is not to be cached */
     struct evd_text cached; /* the cut, then the whole file; empty after a miss */
+    struct evd_buffer sent; /* the same, so far */
 };
 
-/** Is the project certain to be as the export's first run saw it? */
-bool evd_export_is_current(const struct evd_call *call);
+/** evd_report_read at the export's cut, into the file's arena: of the form in the path, or else of all. */
+struct evd_outcome evd_export_report_read(struct evd_call *call, unsigned parts, struct evd_report **ret_report);
 
 extern const struct evd_parameter evd_parameter_gold, evd_parameter_names, evd_parameter_ids_only,
     evd_parameter_format_version, evd_parameter_unsure, evd_parameter_all_fields;

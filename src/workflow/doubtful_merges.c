@@ -27,7 +27,7 @@ static bool would_merge_again(struct evd_call *call, const struct evd_study *ali
     struct evd_study before = *primary;
     for (size_t i = 0; i < primary->aliases.count; i++)
         if (evd_uuid_equal(primary->aliases.items[i], alias->base.id)) before.aliases.count = i;
-    struct evd_reader_scope scope = evd_reader_scope_begin(call);
+    struct evd_reader_scope scope = evd_reader_scope_inherit(call);
     bool is_certain = evd_studies_are_certain_duplicates(call, &before, alias);
     evd_reader_scope_end(call, &scope);
     return is_certain;
@@ -63,16 +63,12 @@ static void read_aliases(struct evd_call *call, struct evd_doubtful_merges *page
 }
 
 /* The citation that added a study has the study's id, and its fields from before any correction. */
-static void read_citations(struct evd_call *call, struct evd_doubtful_merges *page) {
-    static const struct evd_value no_values;
-    const struct evd_scan scan = {
-        .all_of = EVD_IN_CITATION, .after = &no_values, .after_id = page->next.after_id, .limit = PAGE_RECORDS};
-    const struct evd_citation *const *citations, *firsts[PAGE_RECORDS] = {NULL};
-    const struct evd_study *studies[PAGE_RECORDS] = {NULL};
-    size_t count;
-    evd_reader_scan(call, &scan, &citations, &count);
+struct evd_doubtful_merges evd_doubtful_matches_read(struct evd_call *call, const struct evd_citation *const *citations,
+                                                     size_t count) {
+    const struct evd_citation **firsts = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_citation *, count);
+    const struct evd_study **studies = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, count);
+    struct evd_doubtful_merges found = {0};
     for (size_t i = 0; i < count; i++) {
-        page->next.after_id = citations[i]->base.id;
         if (evd_uuid_equal(citations[i]->base.id, citations[i]->study)) continue;
         EVD_WANT(call, CITATION, citations[i]->study, &firsts[i]);
         EVD_WANT(call, STUDY, citations[i]->study, &studies[i]);
@@ -83,10 +79,24 @@ static void read_citations(struct evd_call *call, struct evd_doubtful_merges *pa
         const struct evd_study_row current = evd_study_row_of(studies[i]), *record = citations[i]->record;
         if (evd_records_share_only_doi(record, &current, evd_call_arena(call)) &&
             (firsts[i] == NULL || evd_records_share_only_doi(record, firsts[i]->record, evd_call_arena(call))))
-            add_doubt(call, page, studies[i],
+            add_doubt(call, &found, studies[i],
                       (struct evd_doubtful_merge){.id = citations[i]->base.id, .hidden = *record});
     }
-    page->next.is_done = count < PAGE_RECORDS;
+    return found;
+}
+
+static void read_citations(struct evd_call *call, struct evd_doubtful_merges *page) {
+    static const struct evd_value no_values;
+    struct evd_merge_walk next = page->next;
+    const struct evd_scan scan = {
+        .all_of = EVD_IN_CITATION, .after = &no_values, .after_id = next.after_id, .limit = PAGE_RECORDS};
+    const struct evd_citation *const *citations;
+    size_t count;
+    evd_reader_scan(call, &scan, &citations, &count);
+    if (count > 0) next.after_id = citations[count - 1]->base.id;
+    next.is_done = count < PAGE_RECORDS;
+    *page = evd_doubtful_matches_read(call, citations, count);
+    page->next = next;
 }
 
 struct evd_doubtful_merges evd_doubtful_merges_read(struct evd_call *call, struct evd_merge_walk walk) {

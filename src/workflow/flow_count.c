@@ -6,42 +6,26 @@
 
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/list.h"
+#include "evidenced/workflow/batch.h"
 #include "evidenced/workflow/flow_cache.h"
 #include "evidenced/workflow/flow_profiles.h"
 #include "evidenced/workflow/screening_history.h"
-
-enum { PAGE_RECORDS = 250 };
 
 const struct evd_parameter evd_parameter_previous = {.name = "previous", .kind = EVD_PARAMETER_UUID};
 
 #define NOW UINT64_MAX
 
-struct walk {
-    struct evd_call *call;
-    const struct evd_flow_rules *rules;
-    struct evd_flow_tally *tally;
-    struct evd_arena *arena; /* outlasts the pages */
-    struct evd_flow_time time;
-    struct evd_uuids undone_since;                 /* imports whose citations were deleted after that */
-    struct evd_value after[EVD_STORE_INDEX_PATHS]; /* a visitor sets its record's index values */
-};
-
-static struct evd_value time_value(int64_t time_ms) {
-    return (struct evd_value){.kind = EVD_VALUE_TIME, .i64 = time_ms};
-}
-
-static bool had_happened(const struct walk *walk, int64_t time_ms) {
+static bool had_happened(const struct evd_flow_walk *walk, int64_t time_ms) {
     return time_ms <= evd_stamp_ms(walk->time.searches);
 }
 
-static void visit_source(struct walk *walk, const void *record) {
+static void visit_source(struct evd_flow_walk *walk, const void *record) {
     struct evd_import_source source = *(const struct evd_import_source *)record;
     if (!had_happened(walk, source.at)) source.skipped = 0;
     evd_flow_add_source(walk->tally, &source);
-    walk->after[0] = time_value(source.at);
 }
 
-static void rewind_operation(struct walk *walk, struct evd_operation *operation) {
+static void rewind_operation(struct evd_flow_walk *walk, struct evd_operation *operation) {
     const struct evd_operation *undo;
     if (!had_happened(walk, operation->finished_at)) operation->status = evd_name_of(EVD_OPERATION_RUNNING);
     if (operation->kind.value != EVD_OPERATION_IMPORT || evd_uuid_is_nil(operation->undone_by)) return;
@@ -53,39 +37,35 @@ static void rewind_operation(struct walk *walk, struct evd_operation *operation)
     EVD_LIST_PUT(walk->arena, walk->undone_since, NULL, &operation->base.id);
 }
 
-static void visit_operation(struct walk *walk, const void *record) {
+static void visit_operation(struct evd_flow_walk *walk, const void *record) {
     struct evd_operation operation = *(const struct evd_operation *)record;
-    walk->after[0] = time_value(operation.requested_at);
     if (!had_happened(walk, operation.requested_at)) return;
     if (walk->time.searches != NOW) rewind_operation(walk, &operation);
     evd_flow_add_operation(walk->tally, &operation);
 }
 
-static void visit_past_study(struct walk *walk, const void *record) {
-    const struct evd_study *study = record;
-    walk->after[0] = time_value(study->added_at);
-    if (study->added_at > evd_stamp_ms(walk->time.studies)) return;
+void evd_flow_walk_add_study(struct evd_flow_walk *walk, const struct evd_study *study,
+                             const struct evd_study *screened) {
     if (!evd_study_exists(study) && had_happened(walk, study->removed->at)) return;
-    struct evd_study past = *evd_screened_study_at(walk->call, walk->rules->workflow, study, walk->time.studies);
+    struct evd_study past = *screened;
     if (!evd_study_exists(&past)) past.removed = NULL; /* its import was undone later */
     evd_flow_add_study(walk->tally, &past, evd_flow_classify(walk->rules, &past, evd_call_arena(walk->call)));
 }
 
-static void visit_study(struct walk *walk, const void *record) {
+static void visit_study(struct evd_flow_walk *walk, const void *record) {
     const struct evd_study *study = record;
-    evd_flow_add_study(walk->tally, study, evd_flow_classify(walk->rules, study, evd_call_arena(walk->call)));
-    walk->after[0] = (struct evd_value){.kind = EVD_VALUE_I64, .i64 = study->random_key};
-    if (study->removed != NULL)
-        walk->after[0] = (struct evd_value){.kind = EVD_VALUE_UUID, .uuid = study->removed->event};
+    if (study->added_at > evd_stamp_ms(walk->time.studies)) return;
+    evd_flow_walk_add_study(walk, study,
+                            evd_screened_study_at(walk->call, walk->rules->workflow, study, walk->time.studies));
 }
 
-static void visit_citation(struct walk *walk, const void *record) {
-    const struct evd_citation *citation = record;
+void evd_flow_walk_add_citation(struct evd_flow_walk *walk, const struct evd_citation *citation) {
     if (had_happened(walk, citation->added_at) && !evd_uuids_contain(walk->undone_since, citation->import))
         evd_flow_add_citation(walk->tally, citation);
-    walk->after[0] = (struct evd_value){.kind = EVD_VALUE_UUID, .uuid = citation->study};
-    walk->after[1] = time_value(citation->added_at);
-    walk->after[2] = (struct evd_value){.kind = EVD_VALUE_I64, .i64 = citation->place};
+}
+
+static void visit_citation(struct evd_flow_walk *walk, const void *record) {
+    evd_flow_walk_add_citation(walk, record);
 }
 
 bool evd_flow_step_is_current(struct evd_call *call, const struct evd_external_step *step, evd_stamp stamp,
@@ -106,30 +86,22 @@ bool evd_flow_step_is_current(struct evd_call *call, const struct evd_external_s
     return true;
 }
 
-static void visit_step(struct walk *walk, const void *record) {
+static void visit_step(struct evd_flow_walk *walk, const void *record) {
     const struct evd_external_step *step = record;
     int64_t begun_ms;
-    walk->after[0] = time_value(step->at);
     if (evd_flow_step_is_current(walk->call, step, walk->time.searches, &begun_ms))
         evd_flow_add_step(walk->tally, step, begun_ms);
 }
 
-static void visit_all(struct walk *walk, enum evd_index_number index, void (*visit)(struct walk *, const void *)) {
-    struct evd_scan scan = {.index = index, .limit = PAGE_RECORDS};
-    for (size_t count = PAGE_RECORDS; count == PAGE_RECORDS; scan.after = walk->after) {
-        struct evd_reader_scope scope = evd_reader_scope_begin(walk->call);
-        const struct evd_record *const *records;
-        evd_reader_scan(walk->call, &scan, &records, &count);
-        for (size_t i = 0; i < count; i++) {
-            visit(walk, records[i]);
-            scan.after_id = records[i]->id;
-        }
-        evd_reader_scope_end(walk->call, &scope);
-    }
+static void visit_all(struct evd_flow_walk *walk, enum evd_index_number index,
+                      void (*visit)(struct evd_flow_walk *, const void *)) {
+    for (struct evd_batch batch = evd_batch_of(index); evd_batch_next(walk->call, &batch);)
+        for (size_t i = 0; i < batch.count; i++)
+            visit(walk, batch.records[i]);
 }
 
 /* An update does not list the records that an earlier version set aside or could not retrieve. */
-static struct evd_outcome read_earlier(struct walk *walk, evd_uuid id) {
+static struct evd_outcome read_earlier(struct evd_flow_walk *walk, evd_uuid id) {
     while (!evd_uuid_is_nil(id)) {
         const struct evd_flow_report *report;
         struct evd_reader_scope scope = evd_reader_scope_begin(walk->call);
@@ -147,7 +119,7 @@ static struct evd_outcome read_earlier(struct walk *walk, evd_uuid id) {
     return evd_ok();
 }
 
-static struct evd_outcome read_previous(struct walk *walk, int64_t *ret_end_ms) {
+static struct evd_outcome read_previous(struct evd_flow_walk *walk) {
     struct evd_call *call = walk->call;
     struct evd_argument given = evd_call_argument(call, &evd_parameter_previous);
     const struct evd_flow_report *report;
@@ -162,32 +134,38 @@ static struct evd_outcome read_previous(struct walk *walk, int64_t *ret_end_ms) 
         return evd_flow_malformed(call, &evd_parameter_previous,
                                   "The previous version is later than the time asked for.");
     evd_flow_set_previous(walk->tally, report, previous.entries);
-    *ret_end_ms = evd_flow_report_end_ms(report);
+    walk->previous_end_ms = evd_flow_report_end_ms(report);
     return read_earlier(walk, report->flow->previous);
+}
+
+struct evd_outcome evd_flow_walk_begin(struct evd_flow_walk *walk) {
+    walk->tally = evd_flow_tally_new(walk->arena);
+    struct evd_outcome outcome = read_previous(walk);
+    if (outcome.code != EVD_OK) return outcome;
+    visit_all(walk, EVD_INDEX_import_sources, visit_source);
+    visit_all(walk, EVD_INDEX_operations, visit_operation);
+    return evd_ok();
+}
+
+struct evd_flow_reads evd_flow_walk_finish(struct evd_flow_walk *walk) {
+    struct evd_flow_reads reads = {.previous_end_ms = walk->previous_end_ms};
+    visit_all(walk, EVD_INDEX_external_steps, visit_step);
+    reads.flow = evd_flow_finish(walk->tally, walk->rules, &reads.entries);
+    evd_flow_cache_put(walk->call, walk->time, &reads, walk->arena);
+    return reads;
 }
 
 struct evd_flow_reads evd_flow_read_at(struct evd_call *call, const struct evd_flow_rules *rules,
                                        struct evd_flow_time time) {
     struct evd_flow_reads reads = {0};
-    struct walk walk = {.call = call, .rules = rules, .arena = &call->parts.arenas[0], .time = time};
+    struct evd_flow_walk walk = {.call = call, .rules = rules, .arena = &call->parts.arenas[0], .time = time};
     evd_arena_reset(walk.arena);
     walk.arena->cap_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES;
     if (evd_flow_cache_get(call, time, walk.arena, &reads)) return reads;
     evd_reader_begin_long(call);
-    walk.tally = evd_flow_tally_new(walk.arena);
-    reads.outcome = read_previous(&walk, &reads.previous_end_ms);
+    reads.outcome = evd_flow_walk_begin(&walk);
     if (reads.outcome.code != EVD_OK) return reads;
-    visit_all(&walk, EVD_INDEX_import_sources, visit_source);
-    visit_all(&walk, EVD_INDEX_operations, visit_operation);
-    if (time.studies == NOW) {
-        visit_all(&walk, EVD_INDEX_studies, visit_study);
-        visit_all(&walk, EVD_INDEX_removed_studies, visit_study);
-    } else {
-        visit_all(&walk, EVD_INDEX_all_studies, visit_past_study);
-    }
+    visit_all(&walk, EVD_INDEX_all_studies, visit_study);
     visit_all(&walk, EVD_INDEX_citations_of_study, visit_citation);
-    visit_all(&walk, EVD_INDEX_external_steps, visit_step);
-    reads.flow = evd_flow_finish(walk.tally, rules, &reads.entries);
-    evd_flow_cache_put(call, time, &reads, walk.arena);
-    return reads;
+    return evd_flow_walk_finish(&walk);
 }

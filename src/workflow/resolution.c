@@ -12,9 +12,9 @@ struct comparisons {
     bool is_read;
 };
 
-static struct comparisons read_both(struct evd_call *call, const struct evd_form *form, struct evd_uuids before,
+static struct comparisons read_both(struct evd_call *call, struct evd_comparison empty, struct evd_uuids before,
                                     struct evd_uuids after) {
-    struct comparisons both = {.after = evd_comparison_read(call, form)};
+    struct comparisons both = {.after = empty};
     if (before.count == 0 || after.count == 0 || evd_candidates_read(call, after, &both.after).code != EVD_OK)
         return both;
     both.before = both.after;
@@ -62,7 +62,8 @@ struct evd_based_resolution evd_resolution_read(struct evd_call *call, struct ev
     if (!stored.is_unverified && based.basis.by_value == target.by_value &&
         evd_uuids_match(based.basis.inputs, target.inputs))
         return based;
-    struct comparisons both = read_both(call, source.form, based.basis.inputs, target.inputs);
+    struct comparisons both =
+        read_both(call, evd_comparison_read(call, source.form), based.basis.inputs, target.inputs);
     based.resolution.inputs = evd_uuid_nil();
     if (!both.is_read) return evd_resolution_replace(&empty, &based.resolution, true, evd_call_arena(call));
     both.before.rules = evd_basis_rules(&based.basis);
@@ -88,16 +89,16 @@ struct evd_based_resolution evd_resolution_read_next(struct evd_call *call, stru
     if (stored.resolution.answers.count + stored.resolution.withdrawn.count == 0 ||
         is_paired_alike(&stored.resolution, next, arena))
         return based;
-    struct comparisons both = read_both(call, source.form, target.inputs, target.inputs);
+    struct comparisons both = read_both(call, evd_comparison_read(call, source.form), target.inputs, target.inputs);
     both.before.rules = both.after.rules = evd_basis_rules(&target);
     if (both.is_read) evd_resolution_realign(&stored, &based, &both.before, &both.after, arena);
     return based;
 }
 
 struct evd_contradictions evd_gold_contradictions_read(struct evd_call *call, const struct evd_study *study,
-                                                       const struct evd_form *form,
+                                                       const struct evd_comparison *empty,
                                                        const struct evd_gold_snapshot *gold) {
-    assert(evd_uuid_equal(gold->form, form->base.id));
+    assert(empty->candidate_count == 0);
     struct evd_uuids inputs = evd_task_inputs_read(call, study, gold->form);
     if (evd_uuid_is_nil(gold->saved) && evd_uuids_match(inputs, gold->inputs)) return (struct evd_contradictions){0};
     const struct evd_reconciliation_version *saved;
@@ -106,7 +107,7 @@ struct evd_contradictions evd_gold_contradictions_read(struct evd_call *call, co
     EVD_WANT(call, PIN_MAP, gold->base.id, &answers.map);
     evd_reader_fetch(call);
     evd_answers_read(call, &answers);
-    struct comparisons both = read_both(call, form, gold->inputs, inputs);
+    struct comparisons both = read_both(call, *empty, gold->inputs, inputs);
     if (!both.is_read || !evd_answers_are_whole(&answers)) return (struct evd_contradictions){0};
     both.before.rules = evd_gold_rules(gold);
     both.before.mapped_seq = gold->mapped_seq;

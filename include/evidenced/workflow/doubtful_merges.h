@@ -29,4 +29,8 @@ struct evd_doubtful_merges {
 /** Fetch one page of the walk. Omits approved merges and removed studies, so it may be empty before the end. */
 struct evd_doubtful_merges evd_doubtful_merges_read(struct evd_call *call, struct evd_merge_walk walk);
 
+/** The doubtful matches among citations that the caller has read. Fetches; `next` is not set. */
+struct evd_doubtful_merges evd_doubtful_matches_read(struct evd_call *call, const struct evd_citation *const *citations,
+                                                     size_t count);
+
 #endif

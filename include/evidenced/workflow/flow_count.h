@@ -20,6 +20,27 @@ struct evd_flow_time {
 struct evd_flow_reads evd_flow_read_at(struct evd_call *call, const struct evd_flow_rules *rules,
                                        struct evd_flow_time time);
 
+/* The same count, for a long read that walks the studies and then the citations itself. It sets the first four. */
+struct evd_flow_walk {
+    struct evd_call *call;
+    const struct evd_flow_rules *rules;
+    struct evd_arena *arena; /* outlasts the batches */
+    struct evd_flow_time time;
+    struct evd_flow_tally *tally;
+    struct evd_uuids undone_since; /* imports whose citations were deleted after that time */
+    int64_t previous_end_ms;
+};
+
+struct evd_outcome evd_flow_walk_begin(struct evd_flow_walk *walk);
+
+/** For each study that had been added, in that order. `screened` is from evd_screened_study_at. */
+void evd_flow_walk_add_study(struct evd_flow_walk *walk, const struct evd_study *study,
+                             const struct evd_study *screened);
+void evd_flow_walk_add_citation(struct evd_flow_walk *walk, const struct evd_citation *citation);
+
+/** Also caches the flow. */
+struct evd_flow_reads evd_flow_walk_finish(struct evd_flow_walk *walk);
+
 /** Was the step recorded by then, and not yet corrected? If so, gives the time of its first version. Fetches. */
 bool evd_flow_step_is_current(struct evd_call *call, const struct evd_external_step *step, evd_stamp stamp,
                               int64_t *ret_begun_ms);

@@ -23,9 +23,12 @@ struct evd_based_resolution evd_resolution_read_next(struct evd_call *call, stru
                                                      struct evd_resolution_basis target,
                                                      const struct evd_resolution *next, bool is_foreign);
 
-/** The gold answers for which all current candidates give one other value. Borrows up to two definitions. */
+/**
+ * The gold answers for which all current candidates give one other value. `empty` is from evd_comparison_read.
+ * Borrows up to two definitions.
+ */
 struct evd_contradictions evd_gold_contradictions_read(struct evd_call *call, const struct evd_study *study,
-                                                       const struct evd_form *form,
+                                                       const struct evd_comparison *empty,
                                                        const struct evd_gold_snapshot *gold);
 
 #endif

@@ -3,7 +3,7 @@
  * digest of the facts that the caller saw, so a late request accepts nothing else.
  */
 #include "commands/support.h"
-#include "evidenced/domain/results/checklist.h"
+#include "evidenced/domain/checks/checklist.h"
 
 #include <assert.h>
 

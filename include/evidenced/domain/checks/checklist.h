@@ -11,7 +11,7 @@
 
 enum evd_checklist_kind {
 #define EVD_CHECKLIST_KIND(enumerator, ...) EVD_CHECKLIST_##enumerator,
-#include "evidenced/domain/results/checklist.def"
+#include "evidenced/domain/checks/checklist.def"
 #undef EVD_CHECKLIST_KIND
     EVD_CHECKLIST_KINDS
 };

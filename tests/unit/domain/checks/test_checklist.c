@@ -1,7 +1,7 @@
 #include "../forms.h"
+#include "evidenced/domain/checks/checklist.h"
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/results/analysis_groups.h"
-#include "evidenced/domain/results/checklist.h"
 #include "evidenced/domain/studies/quoted_number.h"
 
 START_TEST(a_number_is_found_in_any_spelling_but_not_inside_another) {

@@ -1,4 +1,4 @@
-#include "evidenced/domain/results/checklist.h"
+#include "evidenced/domain/checks/checklist.h"
 
 #include "evidenced/records/keys.h"
 
@@ -9,7 +9,7 @@ enum { EXPECTED_FINDINGS = 512 };
 const struct evd_checklist_entry evd_checklist_kinds[] = {
 #define EVD_CHECKLIST_KIND(enumerator, kind, grouped, heading, consequence)                                            \
     {.name = (kind), .is_grouped = (grouped), .title = (heading), .effect = (consequence)},
-#include "evidenced/domain/results/checklist.def"
+#include "evidenced/domain/checks/checklist.def"
 #undef EVD_CHECKLIST_KIND
 };
 
@@ -56,8 +56,7 @@ static struct evd_checklist_finding *finding_of(struct evd_checklist *checklist,
     }
     finding->stage = observed->stage;
     finding->form = observed->form;
-    if (observed->detail.size_bytes > 0)
-        finding->detail = evd_text_copy(arena, evd_text_cut(observed->detail, EVD_FINDING_DETAIL_BYTES));
+    if (observed->detail.size_bytes > 0) finding->detail = evd_text_copy(arena, observed->detail);
     evd_uuid_map_put(&checklist->by_key, key, finding);
     return finding;
 }
@@ -65,6 +64,7 @@ static struct evd_checklist_finding *finding_of(struct evd_checklist *checklist,
 void evd_checklist_add(struct evd_checklist *checklist, struct evd_checklist_case observed) {
     assert(observed.kind < EVD_CHECKLIST_KINDS);
     if (observed.detail.bytes == NULL) observed.detail = EVD_TEXT("");
+    observed.detail = evd_text_cut(observed.detail, EVD_FINDING_DETAIL_BYTES);
     struct evd_checklist_finding *finding = finding_of(checklist, &observed);
     const evd_uuid digest = digest_of(&observed, false);
     evd_checklist_add_fact(&finding->id, evd_uuid_part(&digest));

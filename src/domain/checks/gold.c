@@ -1,17 +1,14 @@
-/* Checks of gold: against its candidates, against its quotes, and what the exports for analysis leave out. */
+#include "evidenced/domain/checks/gold.h"
+
+#include "evidenced/base/buffer.h"
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/quoted_number.h"
 #include "evidenced/records/list.h"
-#include "evidenced/workflow/resolution.h"
-#include "evidenced/workflow/review.h"
-#include "evidenced/workflow/study_update.h"
-#include "export/checks.h"
-#include "export/results.h"
 
 #include <assert.h>
 
-enum { COMPARISONS_PER_RUN = 20, SHOWN_BYTES = 200 };
+enum { SHOWN_BYTES = 200 };
 
 static struct evd_text shortened(struct evd_text text, struct evd_arena *arena) {
     if (text.size_bytes <= SHOWN_BYTES) return text;
@@ -28,11 +25,6 @@ static evd_uuid facts_of(const struct evd_annotation_revision *revision) {
 
 /* Gold against its candidates. */
 
-struct gold_page {
-    const struct evd_gold_head *const *heads;
-    size_t count;
-};
-
 static struct evd_text value_text(const struct evd_question *question, const struct evd_answer_value *value,
                                   struct evd_arena *arena) {
     struct evd_text text = evd_dataset_value_text(value, arena);
@@ -40,29 +32,17 @@ static struct evd_text value_text(const struct evd_question *question, const str
     return option != NULL ? option->label : shortened(text, arena);
 }
 
-static void check_candidates(struct evd_call *call, struct evd_checks *checks, const struct evd_workflow *workflow,
-                             const struct evd_gold_head *head) {
-    struct evd_arena *arena = evd_call_arena(call);
-    const struct evd_study *study;
-    const struct evd_form *form;
-    const struct evd_gold_snapshot *gold;
-    EVD_WANT(call, STUDY, head->study, &study);
-    EVD_WANT(call, FORM, head->form, &form);
-    EVD_WANT(call, GOLD_SNAPSHOT, head->snapshot, &gold);
-    evd_reader_fetch(call);
-    if (form == NULL || gold == NULL || gold->retraction.size_bytes > 0) return;
-    if (!evd_position_counts(evd_study_form_position(workflow, head->form, study, arena))) return;
-    if (!evd_view_sees_form_work(call, workflow, study, head->form)) return;
-    evd_checks_note_corrections(call, checks, study, gold);
-    const struct evd_contradictions found = evd_gold_contradictions_read(call, study, form, gold);
+void evd_check_contradictions(struct evd_checks *checks, const struct evd_gold_snapshot *gold,
+                              struct evd_contradictions found) {
+    struct evd_arena *arena = checks->scratch;
     for (size_t i = 0; i < found.count; i++) {
         const struct evd_question *question = found.items[i].question;
         struct evd_text final = value_text(question, &found.items[i].gold->value, arena),
                         agreed = value_text(question, found.items[i].agreed, arena),
                         place = shortened(found.items[i].place, arena);
         struct evd_checklist_case observed = {.kind = EVD_CHECKLIST_GOLD_DIFFERS,
-                                              .form = head->form,
-                                              .study = head->study,
+                                              .form = gold->form,
+                                              .study = gold->study,
                                               .facts = facts_of(found.items[i].gold)};
         observed.detail = evd_text_print(arena,
                                          EVD_TEXT_FMT EVD_TEXT_FMT ": the final answer is “" EVD_TEXT_FMT
@@ -70,45 +50,17 @@ static void check_candidates(struct evd_call *call, struct evd_checks *checks, c
                                          EVD_TEXT_ARG(question->label), EVD_TEXT_ARG(place), EVD_TEXT_ARG(final),
                                          EVD_TEXT_ARG(agreed));
         evd_checklist_add_fact(&observed.facts, evd_dataset_value_text(found.items[i].agreed, arena));
-        evd_checks_note(checks, observed);
+        evd_checklist_add(checks->checklist, observed);
     }
 }
-
-static void gold_read(struct evd_call *call, const struct evd_export_stream *stream) {
-    struct gold_page *page = EVD_CALL_STATE(call, gold_page);
-    const struct evd_workflow *workflow = evd_workflow_read(call);
-    struct evd_scan scan = {
-        .index = EVD_INDEX_gold_heads, .after_id = stream->part.after.id, .limit = COMPARISONS_PER_RUN};
-    if (!evd_uuid_is_nil(scan.after_id)) scan.after = stream->checks->after;
-    evd_reader_scan(call, &scan, &page->heads, &page->count);
-    for (size_t i = 0; i < page->count; i++) {
-        if (!evd_uuids_contain(stream->checks->forms, page->heads[i]->form)) continue;
-        struct evd_reader_scope scope = evd_reader_scope_begin(call);
-        check_candidates(call, stream->checks, workflow, page->heads[i]);
-        evd_reader_scope_end(call, &scope);
-    }
-}
-
-static bool gold_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
-    const struct gold_page *page = call->state;
-    (void)out;
-    if (page->count < COMPARISONS_PER_RUN) return false;
-    const struct evd_gold_head *last = page->heads[page->count - 1];
-    stream->checks->after[0] = (struct evd_value){.kind = EVD_VALUE_UUID, .uuid = last->study};
-    stream->checks->after[1] = (struct evd_value){.kind = EVD_VALUE_UUID, .uuid = last->form};
-    stream->part.after.id = last->base.id;
-    return true;
-}
-
-const struct evd_export_source evd_source_check_gold = {.read = gold_read, .write = gold_write};
 
 /* One form's results. */
 
-static void note(const struct evd_results_page *page, const struct evd_result_study *study,
+static void note(const struct evd_form_checks *results, const struct evd_result_study *study,
                  struct evd_checklist_case observed) {
-    observed.form = page->stream->part.form;
+    observed.form = results->form->id;
     observed.study = study->labelled->id;
-    evd_checks_note(page->stream->checks, observed);
+    evd_checklist_add(results->checks->checklist, observed);
 }
 
 static void add_item(struct evd_buffer *list, struct evd_text item) {
@@ -127,94 +79,92 @@ static void add_unless_quoted(struct evd_buffer *list, const struct evd_annotati
     if (!is_quoted) add_item(list, number);
 }
 
-static void check_quotes(const struct evd_results_page *page, const struct evd_result_study *study,
+static void check_quotes(const struct evd_form_checks *results, const struct evd_result_study *study,
                          const struct evd_element *element, const struct evd_dataset_answer *answer) {
     const struct evd_annotation_revision *revision = answer->revision;
     struct evd_buffer missing, detail;
     if (revision->quotes.count == 0) return;
-    evd_buffer_init(&missing, page->arena, SHOWN_BYTES);
+    evd_buffer_init(&missing, results->checks->scratch, SHOWN_BYTES);
     if (answer->question->kind == EVD_QUESTION_INTEGER || answer->question->kind == EVD_QUESTION_DECIMAL)
-        add_unless_quoted(&missing, revision, evd_dataset_value_text(&revision->value, page->arena));
+        add_unless_quoted(&missing, revision, evd_dataset_value_text(&revision->value, results->checks->scratch));
     for (size_t i = 0; revision->value.kind == EVD_ANSWER_POINTS && i < revision->value.points.count; i++) {
         add_unless_quoted(&missing, revision, revision->value.points.items[i].average);
         add_unless_quoted(&missing, revision, revision->value.points.items[i].error);
     }
     if (missing.size_bytes == 0) return;
-    evd_buffer_init(&detail, page->arena, EVD_KIB);
+    evd_buffer_init(&detail, results->checks->scratch, EVD_KIB);
     add_item(&detail, answer->question->label);
     /* A result's row is known by the arm that it refers to. */
     for (size_t i = 0; element->parent != NULL && i < element->answer_count; i++)
         if (element->answers[i].question->kind == EVD_QUESTION_REFERENCE &&
             element->answers[i].question->measure == EVD_MEASURE_ARM)
-            add_item(&detail, evd_elements_answer_text(&study->elements, &element->answers[i], page->arena));
+            add_item(&detail,
+                     evd_elements_answer_text(&study->elements, &element->answers[i], results->checks->scratch));
     for (; element != NULL; element = element->parent)
         add_item(&detail, element->name);
-    struct evd_text numbers = shortened(evd_buffer_text(&missing), page->arena),
-                    quote = shortened(revision->quotes.items[0].text, page->arena);
+    struct evd_text numbers = shortened(evd_buffer_text(&missing), results->checks->scratch),
+                    quote = shortened(revision->quotes.items[0].text, results->checks->scratch);
     evd_buffer_print(&detail, ": " EVD_TEXT_FMT " is not in “" EVD_TEXT_FMT "”", EVD_TEXT_ARG(numbers),
                      EVD_TEXT_ARG(quote));
-    note(page, study,
+    note(results, study,
          (struct evd_checklist_case){
              .kind = EVD_CHECKLIST_NOT_IN_QUOTE, .detail = evd_buffer_text(&detail), .facts = facts_of(revision)});
 }
 
-static void note_omission(const struct evd_results_page *page, const struct evd_result_study *study,
+static void note_omission(const struct evd_form_checks *results, const struct evd_result_study *study,
                           const struct evd_omission *omission) {
     bool lacks_gold = omission->reason == EVD_OMITTED_NO_GOLD || omission->reason == EVD_OMITTED_RETRACTED ||
                       omission->reason == EVD_OMITTED_SPLIT;
     struct evd_buffer detail;
-    evd_buffer_init(&detail, page->arena, SHOWN_BYTES);
+    evd_buffer_init(&detail, results->checks->scratch, SHOWN_BYTES);
     add_item(&detail, omission->subject.arm);
     add_item(&detail, omission->subject.outcome);
     add_item(&detail, omission->subject.time);
     add_item(&detail, omission->subject.subgroup);
     evd_buffer_print(&detail, "%s%s", detail.size_bytes > 0 ? ": " : "", evd_omission_sentence(omission->reason));
-    note(page, study,
+    note(results, study,
          (struct evd_checklist_case){.kind = lacks_gold ? EVD_CHECKLIST_NO_GOLD : EVD_CHECKLIST_LEFT_OUT,
-                                     .facts = study->entry == NULL ? evd_uuid_nil() : study->entry->version_id,
+                                     .facts = study->gold == NULL ? evd_uuid_nil() : study->gold->base.id,
                                      .detail = evd_buffer_text(&detail)});
 }
 
 /* Another correction or query is a new fact. */
-static void note_doubt(const struct evd_results_page *page, const struct evd_result_study *study) {
-    const struct evd_export_entry *entry = study->entry;
-    assert(entry != NULL); /* only exported gold has a state */
-    const struct evd_form_summary *summary = evd_summary_find(evd_summary_of(entry->study), entry->gold->form);
-    const struct evd_uuids queries = evd_task_find(entry->study, entry->gold->form)->queries;
+static void note_doubt(const struct evd_form_checks *results, const struct evd_result_study *study) {
+    assert(study->gold != NULL); /* only exported gold has a state */
+    const struct evd_form_summary *summary = evd_summary_find(evd_summary_of(study->study), study->gold->form);
+    const struct evd_uuids queries = evd_task_find(study->study, study->gold->form)->queries;
     struct evd_checklist_case observed = {.kind = study->reason == EVD_OMITTED_OUTDATED ? EVD_CHECKLIST_GOLD_OUTDATED
                                                                                         : EVD_CHECKLIST_GOLD_QUERIED,
-                                          .facts = entry->version_id};
+                                          .facts = study->gold->base.id};
     for (size_t i = 0; summary != NULL && i < summary->members.count; i++)
-        evd_checklist_add_fact(&observed.facts,
-                               evd_text_print(page->arena, "%lld", (long long)summary->members.items[i].version_seq));
+        evd_checklist_add_fact(&observed.facts, evd_text_print(results->checks->scratch, "%lld",
+                                                               (long long)summary->members.items[i].version_seq));
     for (size_t i = 0; i < queries.count; i++)
         evd_checklist_add_fact(&observed.facts, evd_uuid_part(&queries.items[i]));
-    note(page, study, observed);
+    note(results, study, observed);
 }
 
-static void add_to_groups(struct evd_results_page *page, const struct evd_result_study *study) {
-    if (study->reason != EVD_NOT_OMITTED || !page->effect_form.has_results) return;
-    const struct evd_effect_table table = evd_effect_table_of(&page->effect_form, &study->elements, page->arena);
-    for (size_t i = 0; i < table.effect_count; i++) {
-        const struct evd_result *result = table.effects[i].treatment;
+static void add_to_groups(struct evd_form_checks *results, const struct evd_result_study *study) {
+    for (size_t i = 0; i < study->effects.effect_count; i++) {
+        const struct evd_result *result = study->effects.effects[i].treatment;
         const struct evd_result_subject subject =
-            evd_spellings_apply(&page->results->spellings, result->subject, page->file_arena, page->arena);
-        evd_analysis_groups_add(&page->results->groups, study->labelled->id, result->type, subject,
-                                evd_result_effect_unit(result), page->file_arena);
+            evd_spellings_apply(&results->spellings, result->subject, results->checks->arena, results->checks->scratch);
+        evd_analysis_groups_add(&results->groups, study->labelled->id, result->type, subject,
+                                evd_result_effect_unit(result), results->checks->arena);
     }
 }
 
 /* One finding for the form, which names one study of each group. */
-static void check_groups(struct evd_results_page *page) {
-    const struct evd_analysis_groups *groups = &page->results->groups;
-    struct evd_checklist_case observed = {.kind = EVD_CHECKLIST_SPLIT_ANALYSIS, .form = page->stream->part.form};
+static void check_groups(struct evd_form_checks *results) {
+    const struct evd_analysis_groups *groups = &results->groups;
+    struct evd_checklist_case observed = {.kind = EVD_CHECKLIST_SPLIT_ANALYSIS, .form = results->form->id};
     struct evd_uuids studies = {0};
     struct evd_buffer names;
-    evd_buffer_init(&names, page->arena, EVD_KIB);
+    evd_buffer_init(&names, results->checks->scratch, EVD_KIB);
     if (groups->uncompared_count > 0) {
         evd_buffer_print(&names, "Only the first %d were compared. Check the rest in the effect table (rows: %zu)",
                          EVD_MOST_ANALYSIS_GROUPS, groups->uncompared_count);
-        EVD_LIST_PUT(page->arena, studies, NULL, &groups->uncompared_study);
+        EVD_LIST_PUT(results->checks->scratch, studies, NULL, &groups->uncompared_study);
     }
     for (size_t i = 0; i < groups->count; i++) {
         const struct evd_analysis_group *group = groups->items[i];
@@ -224,29 +174,31 @@ static void check_groups(struct evd_results_page *page) {
                          group->unit.size_bytes > 0 ? ", in " : "", group->unit.bytes, group->study_count,
                          group->study_count == 1 ? "study" : "studies");
         if (!evd_uuids_contain(studies, group->last_study))
-            EVD_LIST_PUT(page->arena, studies, NULL, &group->last_study);
+            EVD_LIST_PUT(results->checks->scratch, studies, NULL, &group->last_study);
     }
     observed.detail = evd_buffer_text(&names);
     evd_checklist_add_fact(&observed.facts, observed.detail); /* the detail may be cut */
     for (size_t i = 0; i < studies.count; i++) {
         observed.study = studies.items[i];
-        evd_checks_note(page->stream->checks, observed);
+        evd_checklist_add(results->checks->checklist, observed);
     }
 }
 
-static void check_result(struct evd_results_page *page, const struct evd_result_study *study) {
+void evd_form_checks_add(struct evd_form_checks *results, const struct evd_result_study *study) {
     struct evd_omission *omissions = NULL;
-    add_to_groups(page, study);
+    add_to_groups(results, study);
     if (study->reason == EVD_OMITTED_OUTDATED || study->reason == EVD_OMITTED_QUERIED)
-        note_doubt(page, study);
+        note_doubt(results, study);
     else
-        for (size_t i = 0, count = evd_results_omissions(page, study, &omissions); i < count; i++)
-            note_omission(page, study, &omissions[i]);
+        for (size_t i = 0,
+                    count = evd_result_study_omissions(study, results->form, results->checks->scratch, &omissions);
+             i < count; i++)
+            note_omission(results, study, &omissions[i]);
     for (size_t at = 0; at < study->elements.count; at++)
         for (size_t i = 0; i < study->elements.items[at].answer_count; i++)
-            check_quotes(page, study, &study->elements.items[at], &study->elements.items[at].answers[i]);
+            check_quotes(results, study, &study->elements.items[at], &study->elements.items[at].answers[i]);
 }
 
-const struct evd_result_format evd_checks_result_format = {.study = check_result, .end = check_groups};
-const struct evd_export_source evd_source_check_results = {
-    .read = evd_results_read, .refuse = evd_results_refuse, .write = evd_results_write};
+void evd_form_checks_finish(struct evd_form_checks *results) {
+    check_groups(results);
+}

@@ -1,0 +1,25 @@
+/* Checks of gold: against its candidates, against its quotes, and what the exports for analysis leave out. Pure. */
+#ifndef EVIDENCED_DOMAIN_CHECKS_GOLD_H
+#define EVIDENCED_DOMAIN_CHECKS_GOLD_H
+
+#include "evidenced/domain/checks/checks.h"
+#include "evidenced/domain/reconciliation/rebase.h"
+#include "evidenced/domain/results/analysis_groups.h"
+#include "evidenced/domain/results/form_study.h"
+
+void evd_check_contradictions(struct evd_checks *checks, const struct evd_gold_snapshot *gold,
+                              struct evd_contradictions found);
+
+/* The checks of one form's results. All but the first two members start zeroed. */
+struct evd_form_checks {
+    struct evd_checks *checks;
+    const struct evd_result_form *form;
+    struct evd_spellings spellings;
+    struct evd_analysis_groups groups;
+};
+
+/** Add the form's studies in the order of their labels, then finish. */
+void evd_form_checks_add(struct evd_form_checks *results, const struct evd_result_study *study);
+void evd_form_checks_finish(struct evd_form_checks *results);
+
+#endif

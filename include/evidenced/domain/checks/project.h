@@ -1,0 +1,23 @@
+/* Checks of the project as a whole: the flow, closed screening, change requests and merges. Pure. */
+#ifndef EVIDENCED_DOMAIN_CHECKS_PROJECT_H
+#define EVIDENCED_DOMAIN_CHECKS_PROJECT_H
+
+#include "evidenced/domain/checks/checks.h"
+#include "evidenced/domain/results/flow.h"
+
+/** Call it after the checks of the studies, which may explain an unfinished flow. NULL: screening has no single order.
+ */
+void evd_check_flow(struct evd_checks *checks, const struct evd_flow *flow);
+
+/** For a stage whose screening was closed. `ranking` may be NULL. */
+void evd_check_closure(struct evd_checks *checks, const struct evd_stage_rules *rules,
+                       const struct evd_ranking *ranking);
+
+/** Takes the oldest EVD_LIMIT_PAGE of a stage's open change requests. */
+void evd_check_requests(struct evd_checks *checks, evd_uuid stage, const struct evd_change_request *const *requests,
+                        size_t count);
+
+/** For a record that today's rules would not merge into the study. `merge` is the id of the event or citation. */
+void evd_check_merge(struct evd_checks *checks, evd_uuid study, evd_uuid merge, const struct evd_study_row *hidden);
+
+#endif

@@ -1,0 +1,26 @@
+/* Checks of each study's screening, its place in the flow, and its retraction. Pure. */
+#ifndef EVIDENCED_DOMAIN_CHECKS_STUDIES_H
+#define EVIDENCED_DOMAIN_CHECKS_STUDIES_H
+
+#include "evidenced/domain/checks/checks.h"
+#include "evidenced/domain/results/cut_study.h"
+
+struct evd_study_checks {
+    struct evd_checks *checks;
+    const struct evd_workflow *workflow; /* at the cut, with its profiles */
+    const struct evd_flow_rules *flow;   /* NULL: screening has no single order */
+    struct evd_uuids forms;              /* published, and in a stage */
+    /* Set by evd_study_checks_init. */
+    struct evd_uuid_map paired;   /* by study: a digest of its possible duplicates */
+    struct evd_uuid_map included; /* by study or alias */
+    struct evd_included_study *first_included, **next_included;
+};
+
+/** Then add all open duplicate pairs, all studies and all citations, in this order, and finish. */
+void evd_study_checks_init(struct evd_study_checks *studies);
+void evd_study_checks_add_pair(struct evd_study_checks *studies, evd_uuid first, evd_uuid second);
+void evd_study_checks_add(struct evd_study_checks *studies, const struct evd_cut_study *study);
+void evd_study_checks_add_citation(struct evd_study_checks *studies, const struct evd_citation *citation);
+void evd_study_checks_finish(struct evd_study_checks *studies);
+
+#endif

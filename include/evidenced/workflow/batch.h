@@ -1,0 +1,30 @@
+/*
+ * A walk through an index of any size in one attempt, with one store call and one reader scope for each batch:
+ *
+ *     for (struct evd_batch batch = evd_batch_of(EVD_INDEX_all_studies); evd_batch_next(call, &batch);)
+ *
+ * What the body reads, or allocates in the attempt's arena, is freed with its batch. The loop must run to its end.
+ */
+#ifndef EVIDENCED_WORKFLOW_BATCH_H
+#define EVIDENCED_WORKFLOW_BATCH_H
+
+#include "evidenced/runtime/reader.h"
+
+enum { EVD_BATCH_RECORDS = 250 };
+
+struct evd_batch {
+    struct evd_scan scan; /* the paths that it leaves open are plain fields, and no texts */
+    const void *const *records;
+    size_t count;
+    struct evd_value after[EVD_STORE_INDEX_PATHS];
+    struct evd_reader_scope scope;
+};
+
+static inline struct evd_batch evd_batch_of(enum evd_index_number index) {
+    return (struct evd_batch){.scan = {.index = index, .limit = EVD_BATCH_RECORDS}};
+}
+
+/** Free the batch and read the next, which is not empty. False at the end. */
+bool evd_batch_next(struct evd_call *call, struct evd_batch *batch);
+
+#endif
