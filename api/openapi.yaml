@@ -34515,6 +34515,125 @@ paths:
         - StoreUnavailable
         - StoreCorrupt
         - OutOfMemory
+  /v1/projects/{project}/exports/paper.zip:
+    get:
+      operationId: exportPaper
+      tags:
+        - Exports
+      summary: Export everything for a paper
+      description: |-
+        One archive from one cut: the PRISMA diagram, the included and excluded studies, the methods, and the tables and
+        figures of each published form that a stage uses. `README.txt` explains each file, names any that exceeded a limit
+        and was left out, and lists the findings of the checks unless `asOf` is given. Later releases may add files.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
+          schema:
+            type: string
+        - name: screening
+          in: query
+          description: The profile that screens titles and abstracts. The default is the one whose stages require no other.
+          schema:
+            type: string
+            format: uuid
+        - name: eligibility
+          in: query
+          description: The profile that assesses full texts. The default follows the stages' `requiresInclude`.
+          schema:
+            type: string
+            format: uuid
+        - name: previous
+          in: query
+          description: A frozen report that is the previous version of the review. The flow then counts only the later searches.
+          schema:
+            type: string
+            format: uuid
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+          content:
+            application/zip:
+              schema:
+                type: string
+                format: binary
+              example: (binary)
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportPaper
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
   /v1/projects/{project}/verification:
     get:
       operationId: verifyProject

@@ -130,6 +130,11 @@ static bool wait_again(struct evd_ctl *ctl, const struct evd_ctl_call *call, str
     return false;
 }
 
+static void warn_unsealed(struct evd_ctl *ctl, const char *as_of) {
+    evd_ctl_complain(ctl, "The cut as of %s is unsealed: work from just before that time may be missing.", as_of);
+    evd_ctl_add(ctl, "A daemon is not responding, or the store takes no writes. Run this again before you publish.");
+}
+
 enum evd_ctl_exit evd_ctl_ask(struct evd_ctl *ctl, const struct evd_ctl_call *call, struct evd_ctl_answer *ret_answer) {
     enum evd_ctl_exit status = open_wire(ctl);
     if (status != EVD_CTL_DONE) return status;
@@ -140,6 +145,7 @@ enum evd_ctl_exit evd_ctl_ask(struct evd_ctl *ctl, const struct evd_ctl_call *ca
         struct evd_ctl_verdict verdict = evd_ctl_judge(call, &answer);
         if (verdict.exit == EVD_CTL_DONE) {
             if (call->progress != NULL) evd_ctl_progress_clear(call->progress);
+            if (answer.is_unsealed) warn_unsealed(ctl, answer.as_of);
             ctl->has_begun = ctl->has_begun || call->key != NULL;
             *ret_answer = answer;
             return EVD_CTL_DONE;

@@ -2,6 +2,7 @@
  * Exports, as a stream: nothing of it is kept in memory.
  */
 #include "file.h"
+#include "left_out.h"
 #include "progress.h"
 #include "say.h"
 #include "study_filters.h"
@@ -50,8 +51,11 @@ static enum evd_ctl_exit stream(struct evd_ctl *ctl, enum evd_ctl_path what, con
     call.sink = &output.sink;
     call.progress = &progress;
     status = evd_ctl_ask(ctl, &call, &answer);
-    if (status == EVD_CTL_DONE) evd_ctl_answer_done(&answer);
-    return evd_ctl_output_close(&output, status);
+    if (status != EVD_CTL_DONE) return evd_ctl_output_close(&output, status);
+    status = evd_ctl_output_close(&output, status);
+    if (status == EVD_CTL_DONE && what == EVD_CTL_PATH_EFFECTS) evd_ctl_report_left_out(ctl, &answer);
+    evd_ctl_answer_done(&answer);
+    return status;
 }
 
 static enum evd_ctl_exit stream_text(struct evd_ctl *ctl, enum evd_ctl_path what) {
@@ -321,10 +325,29 @@ TABLE_VERB(screening, SCREENING_CSV, EVD_CTL_TAKES(FORMAT_VERSION) | EVD_CTL_TAK
            "Export screening outcomes, one row for each study.");
 TABLE_VERB(studies, STUDIES_CSV, 0, "Export each study's status: active, merged or removed.");
 
-static enum evd_ctl_exit review(struct evd_ctl *ctl) {
+static enum evd_ctl_exit stream_zip(struct evd_ctl *ctl, enum evd_ctl_path what) {
     if (!evd_ctl_has(ctl, EVD_CTL_OPTION_OUTPUT) && isatty(STDOUT_FILENO) == 1)
         return evd_ctl_misuse(ctl, "A zip file is binary; give --output.");
-    return stream_text(ctl, EVD_CTL_PATH_REVIEW_ZIP);
+    return stream_text(ctl, what);
+}
+
+static enum evd_ctl_exit paper(struct evd_ctl *ctl) {
+    return stream_zip(ctl, EVD_CTL_PATH_PAPER_ZIP);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_export_paper = {
+    .name = "export paper",
+    .operands = "",
+    .takes = DRAWING | PROFILES | EVD_CTL_TAKES(PREVIOUS),
+    .needs = EVD_CTL_TAKES(PROJECT),
+    .summary = "Export all tables and figures for a paper as a zip.",
+    .details = "All files show one moment. README.txt explains each, and lists the findings of the checks.",
+    .example = "evidencectl export paper -o paper.zip",
+    .run = paper,
+};
+
+static enum evd_ctl_exit review(struct evd_ctl *ctl) {
+    return stream_zip(ctl, EVD_CTL_PATH_REVIEW_ZIP);
 }
 
 const struct evd_ctl_verb evd_ctl_verb_export_review = {

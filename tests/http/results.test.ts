@@ -86,7 +86,7 @@ test('measures added to a form in use give every table and figure, with text kep
   assert.match(await exported(review, 'risk-of-bias-summary.svg'), /<title>Low: 2<.*<title>High: 2<.*studies, unweighted \(n = 2\)/s);
 
   for (const [at, verb] of ['results', 'codebook', 'effects', 'left-out', 'bias', 'bias-lights', 'bias-summary', 'bias-robvis', 'script'].entries())
-    assert.equal(asAdmin(review, verb), await exported(review, files[at]!));
+    assert.equal(asAdmin(review, verb).replace(/evidencectl: .*out:\n +Hart 1977: .*\n +Moss 2010, Deaths, Aspirin: .*\n$/, ''), await exported(review, files[at]!));
   const workbook = `${dataOf(daemon)}.xlsx`;
   await exported(review, 'results.xlsx');
   asAdmin(review, 'results', '-o', workbook);

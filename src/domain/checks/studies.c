@@ -139,8 +139,9 @@ static bool check_votes(const struct evd_study_checks *studies, const struct evd
         note(studies, observed);
         return true;
     }
-    if (result == EVD_SCREENING_INCLUDED && evd_uuid_is_nil(outcome->adjudication) && is_last(studies, entry->profile) &&
-        study->retrieval.value != EVD_RETRIEVAL_NOT_RETRIEVED && evd_screening_is_unsure(entry, rules->profile)) {
+    if (result == EVD_SCREENING_INCLUDED && evd_uuid_is_nil(outcome->adjudication) &&
+        is_last(studies, entry->profile) && study->retrieval.value != EVD_RETRIEVAL_NOT_RETRIEVED &&
+        evd_screening_is_unsure(entry, rules->profile)) {
         observed.kind = EVD_CHECKLIST_ONLY_MAYBES;
         for (size_t i = 0; i < outcome->inputs.count; i++)
             evd_checklist_add_fact(&observed.facts, evd_uuid_part(&outcome->inputs.items[i]));
