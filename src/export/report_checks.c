@@ -5,6 +5,7 @@
 #include "evidenced/domain/references/duplicate.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/workflow/doubtful_merges.h"
+#include "evidenced/workflow/duplicate_search.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/study_update.h"
 
@@ -67,6 +68,7 @@ static void read_duplicates(struct evd_call *call, struct evd_report_checks *rea
                                      .text = evd_name_text(&evd_names_pair_state, evd_name_of(EVD_PAIR_QUEUED))};
     const struct evd_scan pairs = {
         .index = EVD_INDEX_duplicate_pairs, .equal = &queued, .equal_count = 1, .limit = EVD_BATCH_RECORDS};
+    evd_check_unsearched(&reading->checks, evd_unsearched_read(call));
     for (struct evd_batch batch = {.scan = pairs}; evd_batch_next(call, &batch);)
         add_pairs(call, reading, &batch);
     for (struct evd_doubtful_merges merges = {0}; !merges.next.is_at_citations;) {

@@ -48,7 +48,7 @@ test('each file is its single export, now and at an earlier time, and the README
   await review.addForm({ target: 1 }, questions);
   await review.addStudies(['Zorn', 'Hart', 'Moss'].map(name => ({ title: `By ${name}`, authors: `${name} A`, year: 2001 })));
   const screening = await Screening.add(review, { agreement: { mode: 'single' } });
-  for (const study of review.studies) await body(screening.decide(ada, study, 'Include'));
+  for (const study of review.studies) await body(screening.decide(ada, study, 'include'));
   await complete(review, ada, review.studies[0]!, trial);
   await approve(review);
   const earlier = await body(review.admin.get(`${review.path}/checks`)), before = paper(review);
@@ -77,7 +77,7 @@ test('a form’s name cannot leave its folder, and a workbook that Excel cannot 
   assert.equal(paper(review).files.size, 8);
   await review.addForm({ target: 1 }, [{ id: 'note', label: 'Note', kind: 'text' }]);
   const form = `${review.path}/forms/${review.form}`;
-  await posted(review.admin, `${form}/name`, { name: '../a\\b: c?.', baseVersion: (await body(review.admin.get(form))).version });
+  await posted(review.admin, `${form}/name`, { name: '../a\\b: c?.' });
   await review.addStudies([{ title: 'One' }]);
   await complete(review, ada, review.studies[0]!, { note: '_x0041_'.repeat(2800) });
   await approve(review);

@@ -53,3 +53,12 @@ void evd_check_merge(struct evd_checks *checks, evd_uuid study, evd_uuid merge, 
         evd_text_print(checks->scratch, "It was merged with “" EVD_TEXT_FMT "”.", EVD_TEXT_ARG(hidden->title));
     evd_checklist_add(checks->checklist, observed);
 }
+
+void evd_check_unsearched(struct evd_checks *checks, struct evd_unsearched unsearched) {
+    if (!evd_unsearched_is_finding(&unsearched)) return;
+    struct evd_checklist_case observed = {.kind = EVD_CHECKLIST_DUPLICATES_NOT_SEARCHED, .facts = unsearched.digest};
+    observed.detail =
+        evd_text_print(checks->scratch, "%lld imported %s not compared with the others.",
+                       (long long)unsearched.study_count, unsearched.study_count == 1 ? "study was" : "studies were");
+    evd_checklist_add(checks->checklist, observed);
+}

@@ -1,8 +1,9 @@
-/* Checks of the project as a whole: the flow, closed screening, change requests and merges. Pure. */
+/* Checks of the project as a whole: the flow, closed screening, change requests and duplicates. Pure. */
 #ifndef EVIDENCED_DOMAIN_CHECKS_PROJECT_H
 #define EVIDENCED_DOMAIN_CHECKS_PROJECT_H
 
 #include "evidenced/domain/checks/checks.h"
+#include "evidenced/domain/references/unsearched.h"
 #include "evidenced/domain/results/flow.h"
 
 /** Call it after the checks of the studies, which may explain an unfinished flow. NULL: screening has no single order.
@@ -19,5 +20,7 @@ void evd_check_requests(struct evd_checks *checks, evd_uuid stage, const struct 
 
 /** For a record that today's rules would not merge into the study. `merge` is the id of the event or citation. */
 void evd_check_merge(struct evd_checks *checks, evd_uuid study, evd_uuid merge, const struct evd_study_row *hidden);
+
+void evd_check_unsearched(struct evd_checks *checks, struct evd_unsearched unsearched);
 
 #endif
