@@ -191,17 +191,18 @@ static bool is_lent(const struct evd_reads *reads, size_t entry) {
 
 static void get_named(struct evd_call *call) {
     struct evd_reads *reads = call->reads;
-    size_t first = reads->fetched, count = reads->count - first;
-    struct evd_key *keys = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_key, count);
+    struct evd_key *keys = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_key, reads->count - reads->fetched);
+    size_t count = 0;
+    for (size_t at = reads->fetched; at < reads->count; at++)
+        if (reads->entries[at].image.size_bytes == 0) keys[count++] = reads->entries[at].key;
     struct evd_image *images = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_image, count);
-    for (size_t i = 0; i < count; i++)
-        keys[i] = reads->entries[first + i].key;
     struct evd_store_result result = evd_txn_get(reads->txn, keys, count, images);
     if (result.status != EVD_STORE_OK) evd_attempt_settle_store(call, result.status);
-    for (size_t i = 0; i < count; i++) {
-        struct evd_read_entry *entry = &reads->entries[first + i];
-        entry->image = images[i];
-        if (!is_lent(reads, first + i)) entry->record = decode(call, entry->key.in, entry->image);
+    for (size_t at = reads->fetched; at < reads->count; at++) {
+        struct evd_read_entry *entry = &reads->entries[at];
+        if (entry->image.size_bytes > 0) continue; /* a scan that preceded the fetch found it */
+        entry->image = *images++;
+        if (!is_lent(reads, at)) entry->record = decode(call, entry->key.in, entry->image);
     }
     reads->fetched = reads->count;
 }
@@ -272,7 +273,8 @@ void evd_reader_scan(struct evd_call *call, const struct evd_scan *scan, void *r
     struct evd_key *keys = EVD_NEW_ARRAY(arena, struct evd_key, scan->limit);
     struct evd_image *images = EVD_NEW_ARRAY(arena, struct evd_image, scan->limit);
     size_t count = 0;
-    assert(reads->fetched == reads->count && reads->admitted);
+    bool has_named = reads->fetched < reads->count;
+    assert(scan->precedes_fetch || (!has_named && reads->admitted));
     struct evd_store_result result = evd_txn_scan(reads->txn, &range, keys, images, &count);
     if (result.status != EVD_STORE_OK) evd_attempt_settle_store(call, result.status);
     size_t skipped = scan->skip < count ? scan->skip : count;
@@ -282,12 +284,8 @@ void evd_reader_scan(struct evd_call *call, const struct evd_scan *scan, void *r
     void **records = EVD_NEW_ARRAY(arena, void *, count);
     for (size_t i = 0; i < count; i++) {
         size_t at = add_entry(call, keys[i]);
-        struct evd_read_entry *entry = &reads->entries[at];
-        if (at >= reads->fetched) {
-            entry->image = images[i];
-            entry->record = decode(call, entry->key.in, entry->image);
-            reads->fetched = reads->count;
-        }
+        if (at >= reads->fetched) reads->entries[at].image = images[i];
+        if (!has_named) reads->fetched = reads->count;
         records[i] = record_of(call, at);
     }
     memcpy(ret_records, &records, sizeof records);

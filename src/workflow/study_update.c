@@ -18,12 +18,19 @@
 
 enum { USUAL_STAGES = 32 };
 
-const struct evd_workflow *evd_workflow_read(struct evd_call *call) {
+static size_t scan_stages(struct evd_call *call, const struct evd_stage *const **ret_stages) {
+    struct evd_scan scan = {.index = EVD_INDEX_stages, .limit = USUAL_STAGES, .precedes_fetch = true};
+    size_t count;
+    evd_reader_scan(call, &scan, ret_stages, &count);
+    if (count < scan.limit) return count;
+    evd_reader_fetch(call); /* only a member may cause a larger read */
+    return evd_reader_scan_all(call, (struct evd_scan){.index = scan.index, .limit = 4 * scan.limit}, ret_stages);
+}
+
+const struct evd_workflow *evd_workflow_want(struct evd_call *call) {
     struct evd_workflow *workflow = EVD_NEW(evd_call_arena(call), struct evd_workflow);
     const struct evd_stage *const *stages;
-    evd_reader_fetch(call);
-    size_t count =
-        evd_reader_scan_all(call, (struct evd_scan){.index = EVD_INDEX_stages, .limit = USUAL_STAGES}, &stages);
+    size_t count = scan_stages(call, &stages);
     workflow->stages = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_stage_rules, count);
     for (size_t i = 0; i < count; i++) {
         struct evd_stage_rules *rules = &workflow->stages[i];
@@ -45,6 +52,12 @@ const struct evd_workflow *evd_workflow_read(struct evd_call *call) {
         EVD_WANT(call, PROFILE, rules->settings->requires_include, &rules->required);
         if (i % EVD_LIMIT_PAGE == EVD_LIMIT_PAGE - 1) evd_reader_fetch(call);
     }
+    return workflow;
+}
+
+const struct evd_workflow *evd_workflow_read(struct evd_call *call) {
+    evd_reader_fetch(call);
+    const struct evd_workflow *workflow = evd_workflow_want(call);
     evd_reader_fetch(call);
     return workflow;
 }

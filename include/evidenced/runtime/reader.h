@@ -41,6 +41,9 @@ struct evd_scan {
     bool descending;
     size_t limit;
     size_t skip; /* of the `limit` records, the first so many are neither decoded nor returned */
+    /* Leave what was named to the next fetch, which can then include what the scan leads to. If that is the first
+     * fetch, the caller is not admitted yet: only for a range that is small in every project. */
+    bool precedes_fetch;
 };
 
 /** Scan the call's project, in one store call. *ret_records is an array of *ret_count pointers to structs of the

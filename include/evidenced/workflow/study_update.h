@@ -24,6 +24,12 @@ struct evd_study_update {
 /** Every stage of the project with its settings, form, profiles and pool. One scan and at most two gets. */
 const struct evd_workflow *evd_workflow_read(struct evd_call *call);
 
+/**
+ * The same, sharing both gets with the caller: what it has named comes with the settings and pools, and the forms and
+ * profiles come with its next fetch. evd_study_updates_read may be that fetch.
+ */
+const struct evd_workflow *evd_workflow_want(struct evd_call *call);
+
 /** One update for each study, none of which is NULL. Usually one get. */
 struct evd_study_update *evd_study_updates_read(struct evd_call *call, const struct evd_workflow *workflow,
                                                 const struct evd_study *const *studies, size_t count);

@@ -1,6 +1,8 @@
 /* A claim on a named study: take, renew, leave, skip, and an administrator's release. */
 #include "commands/claim/claim.h"
 
+#include "evidenced/domain/screening/screening.h"
+
 struct claiming {
     struct evd_stage_study at;
     struct evd_slot slot;
@@ -9,13 +11,19 @@ struct claiming {
     struct evd_workload workload;
 };
 
-struct evd_stage_study evd_stage_study_read(struct evd_call *call) {
+struct evd_stage_study evd_stage_study_read(struct evd_call *call, int64_t profile_seq) {
     const struct evd_study *study;
+    const struct evd_profile_version *prefetched;
     EVD_WANT(call, STUDY, call->ids.study, &study);
-    const struct evd_workflow *workflow = evd_workflow_read(call);
+    const struct evd_workflow *workflow = evd_workflow_want(call);
     struct evd_stage_study found = {.rules = evd_workflow_stage(workflow, call->ids.stage)};
+    if (found.rules != NULL && profile_seq > 0)
+        EVD_WANT(call, PROFILE_VERSION,
+                 evd_profile_version_id_in(call->ids.project, found.rules->settings->profile, profile_seq),
+                 &prefetched);
     if (found.rules != NULL && evd_study_is_there(study))
         found.update = evd_study_updates_read(call, workflow, &study, 1);
+    evd_reader_fetch(call);
     return found;
 }
 
@@ -66,7 +74,7 @@ static struct evd_slot slot_of(struct evd_call *call, const struct evd_stage_rul
 
 static void held_read(struct evd_call *call) {
     struct claiming *state = EVD_CALL_STATE(call, claiming);
-    state->at = evd_stage_study_read(call);
+    state->at = evd_stage_study_read(call, 0);
     if (state->at.update == NULL) return;
     state->slot = slot_of(call, state->at.rules, state->at.update->study);
     state->held = evd_claim_find(state->at.update->study, evd_slot_scope(state->slot), call->caller);

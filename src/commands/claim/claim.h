@@ -27,7 +27,8 @@ struct evd_stage_study {
     struct evd_study_update *update; /* NULL: either does not exist */
 };
 
-struct evd_stage_study evd_stage_study_read(struct evd_call *call);
+/** One scan and usually two gets. They include this version of the stage's profile, unless it is 0. */
+struct evd_stage_study evd_stage_study_read(struct evd_call *call, int64_t profile_seq);
 
 /** Every reason why the caller may not claim the slot, or keep a claim on it. */
 struct evd_outcome evd_claim_refuse(struct evd_call *call, struct evd_slot slot, const struct evd_study_update *update,

@@ -209,12 +209,14 @@ static enum evd_empty_reason closed_reason(struct evd_call *call, const struct n
 
 static void next_read(struct evd_call *call) {
     struct next *state = EVD_CALL_STATE(call, next);
-    const struct evd_reviewer_queue *prefetched;
-    EVD_WANT(call, REVIEWER_QUEUE, evd_membership_id(call->ids.project, call->caller), &prefetched);
-    state->workflow = evd_workflow_read(call);
+    const struct evd_reviewer_queue *queue;
+    const struct evd_study *const *prefetched;
+    EVD_WANT(call, REVIEWER_QUEUE, evd_membership_id(call->ids.project, call->caller), &queue);
+    state->workflow = evd_workflow_want(call);
     state->rules = evd_workflow_stage(state->workflow, call->ids.stage);
     if (state->rules == NULL) return;
     state->ranked = evd_ranked_walk_new(call, state->rules);
+    (void)evd_claimed_studies_read(call, queue, call->caller, &prefetched); /* in one get with the workflow's rest */
     state->workload = evd_workload_read(call, call->caller, state->rules);
     state->cursor = first_cursor(call, state);
     state->reason = closed_reason(call, state);

@@ -181,9 +181,10 @@ static void write_decision(struct evd_call *call, struct deciding *state) {
 }
 
 static void decide_read(struct evd_call *call) {
+    const struct evd_decide_request *request = call->request;
     struct deciding *state = EVD_CALL_STATE(call, deciding);
-    *state = (struct deciding){.at = evd_stage_study_read(call), .pointer = ""};
-    read_vote(call, state, call->request);
+    *state = (struct deciding){.at = evd_stage_study_read(call, request->profile_version), .pointer = ""};
+    read_vote(call, state, request);
 }
 
 static struct evd_outcome decide_refuse(struct evd_call *call) {
@@ -208,7 +209,7 @@ static void withdraw_read(struct evd_call *call) {
     const struct evd_withdraw_vote_request *request = call->request;
     struct deciding *state = EVD_CALL_STATE(call, deciding);
     *state =
-        (struct deciding){.at = evd_stage_study_read(call),
+        (struct deciding){.at = evd_stage_study_read(call, 0),
                           .decision = {.previous = request->base_decision, .notes = request->notes, .withdrawn = true}};
     if (state->at.update == NULL) return;
     const struct evd_vote *own = evd_screening_vote(
@@ -244,7 +245,8 @@ const struct evd_command evd_command_withdraw_vote = {
 static void adjudicate_read(struct evd_call *call) {
     const struct evd_adjudicate_request *request = call->request;
     struct deciding *state = EVD_CALL_STATE(call, deciding);
-    *state = (struct deciding){.at = evd_stage_study_read(call), .pointer = "", .decision = DECISION_OF(request)};
+    *state = (struct deciding){
+        .at = evd_stage_study_read(call, request->profile_version), .pointer = "", .decision = DECISION_OF(request)};
     state->decision.inputs = request->inputs;
     state->decision.overrule_reason = request->overrule_reason;
     read_decision(call, state);

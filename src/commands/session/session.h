@@ -37,8 +37,8 @@ struct evd_session_reads {
     const struct evd_definition *definition;
     const struct evd_stage **stages; /* bound to the form, in its order */
     size_t stage_count;
-    const struct evd_form_session *const *sessions; /* of this study's form, all authors */
-    size_t session_count;
+    const struct evd_form_summary *summary; /* of this study's form, under its current definition; set with `update` */
+    bool has_too_many_sessions;             /* so that `summary` may lack some */
     evd_uuid author, session_id;
     evd_uuid session_study;           /* in the session's keys: the study or one of its aliases */
     struct evd_draft_keeping keeping; /* what is typed and would be lost otherwise, in a success or in DraftLeaseHeld */
@@ -65,9 +65,9 @@ struct evd_session_bases {
 };
 
 /**
- * Read in two store calls and a scan: what the request names (with want_first's, if any); what that depends on: the
- * bound stages (with want_then's); all sessions of this study's form. Unless the session's state and form version stay
- * the same, the project's workflow follows.
+ * Read in two store calls at most: what the request names (with want_first's, if any); what that depends on: the bound
+ * stages (with want_then's). Unless the session's state and form version stay the same, all sessions of this study's
+ * form and the project's workflow follow.
  */
 void evd_session_read(struct evd_call *call, struct evd_session_reads *read, struct evd_session_bases bases,
                       void (*want_first)(struct evd_call *), void (*want_then)(struct evd_call *));

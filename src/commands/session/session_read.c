@@ -1,4 +1,5 @@
 #include "commands/session/session.h"
+#include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
@@ -27,12 +28,17 @@ static void want_stages(struct evd_call *call, struct evd_session_reads *read, e
     }
 }
 
-static void scan_sessions(struct evd_call *call, struct evd_session_reads *read, evd_uuid study, evd_uuid form) {
+static void recompute_summary(struct evd_call *call, struct evd_session_reads *read) {
+    evd_uuid study = read->study->base.id, form = read->form->base.id;
     struct evd_value equal[] = {{.kind = EVD_VALUE_UUID, .uuid = study}, {.kind = EVD_VALUE_UUID, .uuid = form}};
     struct evd_scan scan = {
         .index = EVD_INDEX_sessions_of_study, .equal = equal, .equal_count = 2, .limit = EVD_LIMIT_SESSION_HEADS};
-    evd_reader_scan(call, &scan, &read->sessions, &read->session_count);
-    read->sessions = evd_sessions_resolve(call, read->study, form, read->sessions, &read->session_count);
+    const struct evd_form_session *const *sessions;
+    size_t count;
+    evd_reader_scan(call, &scan, &sessions, &count);
+    sessions = evd_sessions_resolve(call, read->study, form, sessions, &count);
+    read->has_too_many_sessions = count >= EVD_LIMIT_SESSION_HEADS;
+    read->summary = evd_summary_of_form(read->form, sessions, count, evd_call_arena(call));
 }
 
 static bool holds_text(const struct evd_session_draft *draft) {
@@ -66,12 +72,14 @@ static void want_keeping(struct evd_call *call, struct evd_session_reads *read, 
     if (keeping->content != NULL) evd_draft_keeping_want(call, keeping);
 }
 
-/* Most Saves change no state or standing, and so no pool entry. They skip reading the other stages. */
+/* Most Saves change no state or standing, and so no pool entry. They skip reading the other stages, and the
+ * other sessions: each new version writes the Study, so its summary has them as of this snapshot. */
 static bool is_routine(const struct evd_session_reads *read, struct evd_session_bases bases) {
     if (evd_summary_of(read->study)->tasks.count > 0) return false; /* a new version may reopen a task */
     return read->scopes.code == EVD_OK && !bases.decides && evd_session_has_place(read->session) &&
            read->session->state.value == (int)bases.state && read->session->pinned_form_version == bases.form_version &&
-           evd_summary_is_current(evd_summary_find(read->study->summary, read->form->base.id), read->form);
+           evd_summary_is_current(evd_summary_find(read->study->summary, read->form->base.id), read->form) &&
+           evd_task_reviewer(read->study, read->form->base.id, read->author)->version_seq == read->session->version_seq;
 }
 
 static void read_admission(struct evd_call *call, struct evd_session_reads *read, struct evd_session_bases bases) {
@@ -82,9 +90,14 @@ static void read_admission(struct evd_call *call, struct evd_session_reads *read
         struct evd_outcome external = evd_stage_refuse_external(read->stages[i]);
         if (external.code != EVD_OK) read->scopes = external;
     }
-    const struct evd_workflow *workflow = is_routine(read, bases) ? &no_stages : evd_workflow_read(call);
+    if (is_routine(read, bases)) {
+        read->summary = evd_summary_find(read->study->summary, read->form->base.id);
+        read->update = evd_study_updates_read(call, &no_stages, &read->study, 1);
+        return;
+    }
+    recompute_summary(call, read);
+    const struct evd_workflow *workflow = evd_workflow_want(call);
     read->update = evd_study_updates_read(call, workflow, &read->study, 1);
-    if (workflow == &no_stages) return;
     const struct evd_study *study = read->update->study;
     struct evd_slot slot = {evd_workflow_stage(workflow, bases.stage), EVD_SLOT_FORM};
     read->route_is_bound = slot.rules != NULL && slot.rules->form == read->form;
@@ -175,7 +188,6 @@ void evd_session_read(struct evd_call *call, struct evd_session_reads *read, str
     want_keeping(call, read, bases);
     if (want_then != NULL) want_then(call);
     evd_reader_fetch(call);
-    scan_sessions(call, read, call->ids.study, call->ids.form);
     if (!evd_study_exists(read->study) || read->form == NULL || !read->route_is_bound) return;
     if (evd_study_is_there(read->study))
         read_admission(call, read, bases);
@@ -201,7 +213,7 @@ struct evd_outcome evd_session_read_stored(struct evd_call *call, struct evd_ses
     unpack_base(read);
     if (read->study == NULL || read->form == NULL || (session->version_seq > 0 && !read->is_pinned))
         return evd_outcome_of(EVD_STORE_IS_CORRUPT);
-    scan_sessions(call, read, read->study->base.id, session->form);
+    recompute_summary(call, read);
     read->update = evd_study_updates_read(call, workflow, &read->study, 1);
     return evd_ok();
 }
@@ -227,13 +239,10 @@ static struct evd_outcome refuse_size(struct evd_call *call, const struct evd_se
     bool new_form = evd_summary_find(summary, read->form->base.id) == NULL;
     if (new_form && summary != NULL && summary->forms.count >= EVD_LIMIT_SUMMARY_FORMS)
         return evd_size_exceeded(evd_call_arena(call), EVD_LIMIT_SUMMARY_FORMS, "forms on a study");
-    if (read->session_count >= EVD_LIMIT_SESSION_HEADS) /* there may be more than were read */
+    if (read->has_too_many_sessions)
         return evd_size_exceeded(evd_call_arena(call), EVD_LIMIT_SESSION_HEADS, "sessions on a study's form");
-    size_t members = 0;
-    for (size_t i = 0; i < read->session_count; i++)
-        members += read->sessions[i]->version_seq > 0;
     bool is_member = read->session != NULL && read->session->version_seq > 0;
-    if (is_member || members < EVD_LIMIT_SUMMARY_MEMBERS) return evd_ok();
+    if (is_member || read->summary->members.count < EVD_LIMIT_SUMMARY_MEMBERS) return evd_ok();
     return evd_size_exceeded(evd_call_arena(call), EVD_LIMIT_SUMMARY_MEMBERS, "reviewers on a study's form");
 }
 

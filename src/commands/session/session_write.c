@@ -43,8 +43,8 @@ static bool could_read_others(const struct evd_call *call, const struct evd_sess
         evd_gold_is_visible(read->study, read->form->base.id, call->membership))
         return true;
     if (!evd_authority_has(call->membership, EVD_CAN_SEE_OTHERS)) return false;
-    for (size_t i = 0; i < read->session_count; i++)
-        if (read->sessions[i]->version_seq > 0 && !evd_uuid_equal(read->sessions[i]->author, read->author)) return true;
+    for (size_t i = 0; i < read->summary->members.count; i++)
+        if (!evd_uuid_equal(read->summary->members.items[i].reviewer, read->author)) return true;
     return false;
 }
 
@@ -108,18 +108,12 @@ static int64_t write_draft(struct evd_call *call, const struct evd_session_reads
     return draft->etag;
 }
 
-/* The form's entry is computed from all session heads of the study, this one as it will be. */
 static int64_t write_study(struct evd_call *call, const struct evd_session_reads *read,
                            const struct evd_form_session *session) {
     struct evd_arena *arena = evd_call_arena(call);
-    const struct evd_form_session **heads =
-        EVD_NEW_ARRAY(arena, const struct evd_form_session *, read->session_count + 1);
-    size_t count = 0;
-    for (size_t i = 0; i < read->session_count; i++)
-        if (!evd_uuid_equal(read->sessions[i]->base.id, session->base.id)) heads[count++] = read->sessions[i];
     struct evd_study *study = read->update->study;
-    if (evd_study_counts_session(study, session)) heads[count++] = session;
-    struct evd_form_summary *entry = evd_summary_of_form(read->form, heads, count, arena);
+    const struct evd_form_summary *entry = read->summary;
+    if (evd_study_counts_session(study, session)) entry = evd_summary_put_session(entry, read->form, session, arena);
     study->summary = evd_summary_with(study->summary, read->form, entry, arena);
     evd_claim_release(study, read->form->base.id, read->author, arena);
     if (read->workload.queue != NULL) EVD_PUT_RECORD(call, reviewer_queue, read->workload.queue);

@@ -8,8 +8,12 @@
 
 #include <assert.h>
 
+evd_uuid evd_profile_version_id_in(evd_uuid project, evd_uuid profile, int64_t seq) {
+    return evd_made_id("profileVersion", project, profile, (uint64_t)seq);
+}
+
 evd_uuid evd_profile_version_id(const struct evd_profile *profile, int64_t seq) {
-    return evd_made_id("profileVersion", profile->base.project_id, profile->base.id, (uint64_t)seq);
+    return evd_profile_version_id_in(profile->base.project_id, profile->base.id, seq);
 }
 
 const struct evd_profile_summary *evd_screening_find(const struct evd_study *study, evd_uuid profile) {

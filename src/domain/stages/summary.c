@@ -3,6 +3,8 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/domain/sessions/standing.h"
 
+#include <assert.h>
+
 static struct evd_summary_member member_of(const struct evd_form *form, const struct evd_form_session *session) {
     enum evd_session_state state = (enum evd_session_state)session->state.value;
     enum evd_standing standing = evd_standing_of(state, session->pinned_form_version, form->published_seq,
@@ -16,7 +18,8 @@ static struct evd_summary_member member_of(const struct evd_form *form, const st
                                        .admitted_under = session->admitted_under};
 }
 
-static void count_member(struct evd_form_summary *entry, const struct evd_summary_member *member) {
+static void add_member(struct evd_form_summary *entry, const struct evd_summary_member *member) {
+    entry->members.items[entry->members.count++] = *member;
     bool completed = member->state.value == EVD_SESSION_COMPLETED;
     bool incomplete = member->state.value == EVD_SESSION_SAVED_INCOMPLETE;
     entry->completed += completed;
@@ -31,26 +34,46 @@ static int by_reviewer(const void *a, const void *b) {
                             ((const struct evd_summary_member *)b)->reviewer);
 }
 
-struct evd_form_summary *evd_summary_of_form(const struct evd_form *form,
-                                             const struct evd_form_session *const *sessions, size_t count,
-                                             struct evd_arena *arena) {
+static struct evd_form_summary *begin_entry(const struct evd_form *form, size_t capacity, struct evd_arena *arena) {
     struct evd_form_summary *entry = EVD_NEW(arena, struct evd_form_summary);
     entry->form = form->base.id;
     entry->evaluated_under = EVD_NEW(arena, struct evd_definition_vector);
     entry->evaluated_under->form_seq = form->published_seq;
     entry->evaluated_under->binding_seq = form->binding_seq;
     entry->evaluated_under->policy_generation = form->policy_generation;
-    entry->members.items = EVD_NEW_ARRAY(arena, struct evd_summary_member, count);
-    for (size_t i = 0; i < count; i++) {
-        if (sessions[i] == NULL || sessions[i]->version_seq == 0) continue;
-        struct evd_summary_member member = member_of(form, sessions[i]);
-        count_member(entry, &member);
-        entry->members.items[entry->members.count++] = member;
-    }
+    entry->members.items = EVD_NEW_ARRAY(arena, struct evd_summary_member, capacity);
+    return entry;
+}
+
+static struct evd_form_summary *end_entry(struct evd_form_summary *entry, const struct evd_form *form) {
     if (entry->members.count > 1)
         qsort(entry->members.items, entry->members.count, sizeof(struct evd_summary_member), by_reviewer);
     entry->ready = form->capacity != NULL && entry->qualifying >= form->capacity->target;
     return entry;
+}
+
+struct evd_form_summary *evd_summary_of_form(const struct evd_form *form,
+                                             const struct evd_form_session *const *sessions, size_t count,
+                                             struct evd_arena *arena) {
+    struct evd_form_summary *entry = begin_entry(form, count, arena);
+    for (size_t i = 0; i < count; i++) {
+        if (sessions[i] == NULL || sessions[i]->version_seq == 0) continue;
+        struct evd_summary_member member = member_of(form, sessions[i]);
+        add_member(entry, &member);
+    }
+    return end_entry(entry, form);
+}
+
+struct evd_form_summary *evd_summary_put_session(const struct evd_form_summary *before, const struct evd_form *form,
+                                                 const struct evd_form_session *session, struct evd_arena *arena) {
+    assert(evd_summary_is_current(before, form) && session->version_seq > 0);
+    struct evd_form_summary *entry = begin_entry(form, before->members.count + 1, arena);
+    const struct evd_summary_member own = member_of(form, session);
+    add_member(entry, &own);
+    for (size_t i = 0; i < before->members.count; i++)
+        if (!evd_uuid_equal(before->members.items[i].reviewer, own.reviewer))
+            add_member(entry, &before->members.items[i]);
+    return end_entry(entry, form);
 }
 
 static struct evd_stage_projection projection_of(evd_uuid stage, const struct evd_form_summary *entry) {

@@ -130,7 +130,7 @@ async function measureScreening(review: Review): Promise<void> {
   const nexts = [];
   const votes = [];
   let study = '';
-  const next = async () => (study = (await reviewer.post<{ studyId: string }>(`${stage}/next`, {})).studyId);
+  const next = async () => (study = (await reviewer.post<{ study: string }>(`${stage}/next`, {})).study);
   const vote = () => reviewer.post(`${stage}/studies/${study}/decision`, { profileVersion: 1, decision: 'include' });
   await addMore(review, 4 * COMMANDS);
   await next(); // starts the job that fills the pool's index

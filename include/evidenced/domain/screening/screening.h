@@ -5,6 +5,7 @@
 #include "evidenced/domain/outcome.h"
 #include "evidenced/records/dictionary.h"
 
+evd_uuid evd_profile_version_id_in(evd_uuid project, evd_uuid profile, int64_t seq);
 evd_uuid evd_profile_version_id(const struct evd_profile *profile, int64_t seq);
 
 /** The study's entry for a profile; an empty one, whose `outcome` is NULL, when nobody has voted. */

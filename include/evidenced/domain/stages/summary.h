@@ -17,6 +17,11 @@ struct evd_form_summary *evd_summary_of_form(const struct evd_form *form,
                                              const struct evd_form_session *const *sessions, size_t count,
                                              struct evd_arena *arena);
 
+/** What evd_summary_of_form gives once `session`, which has a version, is its author's head. `before` must be current.
+ */
+struct evd_form_summary *evd_summary_put_session(const struct evd_form_summary *before, const struct evd_form *form,
+                                                 const struct evd_form_session *session, struct evd_arena *arena);
+
 /** The study's summary with the form's entry and its stages' projections put in place of the old ones. Neither argument
  * is changed. */
 struct evd_canonical_summary *evd_summary_with(const struct evd_canonical_summary *before, const struct evd_form *form,

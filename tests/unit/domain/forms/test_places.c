@@ -8,6 +8,7 @@
 #include "evidenced/domain/sessions/standing.h"
 #include "evidenced/domain/stages/capacity.h"
 #include "evidenced/domain/stages/summary.h"
+#include "evidenced/records/bson.h"
 
 static evd_uuid id(unsigned number) {
     evd_uuid uuid = {{0}};
@@ -175,6 +176,25 @@ START_TEST(a_summary_counts_each_member_once_and_leaves_other_forms_alone) {
 }
 END_TEST
 
+START_TEST(putting_a_session_into_a_summary_equals_recomputing_it) {
+    static const enum evd_session_state states[] = {EVD_SESSION_SAVED_INCOMPLETE, EVD_SESSION_COMPLETED,
+                                                    EVD_SESSION_WITHDRAWN};
+    struct evd_arena arena = {.cap_bytes = SIZE_MAX};
+    const struct evd_form form = {
+        .base.id = id(40), .published_seq = 1, .capacity = &(struct evd_capacity){.target = 2}};
+    struct evd_form_session all[4] = {0};
+    const struct evd_form_session *sessions[] = {&all[0], &all[1], &all[2], &all[3]};
+    const struct evd_form_summary *entry = evd_summary_of_form(&form, sessions, 4, &arena);
+    for (unsigned step = 0; step < 24; step++) {
+        all[step % 4] = session_of(4 - step % 4, states[step % 3], step + 1);
+        entry = evd_summary_put_session(entry, &form, &all[step % 4], &arena);
+        ck_assert(
+            evd_bson_equal(&evd_type_form_summary, entry, evd_summary_of_form(&form, sessions, 4, &arena), &arena));
+    }
+    evd_arena_done(&arena);
+}
+END_TEST
+
 static const struct {
     enum evd_stage_status route, other;
     bool form_fence, stage_fence;
@@ -220,4 +240,5 @@ EVD_TEST_MAIN("domain: places", the_strictest_policy_wins_unless_a_later_one_ove
               only_a_completed_session_has_a_standing,
               a_place_is_taken_by_the_saved_and_the_completed_and_the_target_is_filled_by_the_qualifying,
               ones_own_former_place_is_not_in_ones_way, a_summary_counts_each_member_once_and_leaves_other_forms_alone,
-              whatever_closes_one_bound_stage_closes_the_form, a_changed_answer_is_first_same_revised_or_stale)
+              putting_a_session_into_a_summary_equals_recomputing_it, whatever_closes_one_bound_stage_closes_the_form,
+              a_changed_answer_is_first_same_revised_or_stale)
