@@ -6,34 +6,18 @@
 #include <assert.h>
 #include <inttypes.h>
 
-static const struct evd_verify_part *const parts[] = {&evd_verify_forms,
-                                                      &evd_verify_sharing,
-                                                      &evd_verify_stages,
-                                                      &evd_verify_studies,
-                                                      &evd_verify_review,
-                                                      &evd_verify_merges,
-                                                      &evd_verify_identities,
-                                                      &evd_verify_sessions,
-                                                      &evd_verify_drafts,
-                                                      &evd_verify_versions,
-                                                      &evd_verify_exposures,
-                                                      &evd_verify_tasks,
-                                                      &evd_verify_gold,
-                                                      &evd_verify_bulk_locks,
-                                                      &evd_verify_ownership,
-                                                      &evd_verify_statistics,
-                                                      &evd_verify_reports,
-                                                      &evd_verify_operations,
-                                                      &evd_verify_open_operations,
-                                                      &evd_verify_sweeps,
-                                                      &evd_verify_inbox,
-                                                      &evd_verify_intents,
-                                                      &evd_verify_accounts,
-                                                      &evd_verify_files,
-                                                      &evd_verify_file_contents,
-                                                      &evd_verify_rankings,
-                                                      &evd_verify_tags,
-                                                      &evd_verify_timers};
+static const struct evd_verify_part *const parts[] = {
+    &evd_verify_forms,         &evd_verify_sharing,    &evd_verify_stages,     &evd_verify_studies,
+
+    &evd_verify_merges,        &evd_verify_identities, &evd_verify_sessions,   &evd_verify_drafts,
+    &evd_verify_versions,      &evd_verify_exposures,
+
+    &evd_verify_gold,          &evd_verify_bulk_locks,
+
+    &evd_verify_statistics,    &evd_verify_reports,    &evd_verify_operations, &evd_verify_open_operations,
+
+    &evd_verify_inbox,         &evd_verify_intents,    &evd_verify_accounts,   &evd_verify_files,
+    &evd_verify_file_contents, &evd_verify_rankings,   &evd_verify_tags,       &evd_verify_timers};
 
 enum { PARTS = sizeof parts / sizeof parts[0] };
 
@@ -42,36 +26,22 @@ enum { PARTS = sizeof parts / sizeof parts[0] };
 struct evd_verify_page *evd_verify_scan(struct evd_call *call, const struct evd_verification *verification,
                                         enum evd_index_number index, size_t limit) {
     struct evd_verify_page *page = EVD_NEW(evd_call_arena(call), struct evd_verify_page);
-    struct evd_scan scan = {.index = index, .limit = limit};
+    page->scan = (struct evd_scan){.index = index, .limit = limit};
     call->state = page;
     evd_reader_fetch(call); /* who may not any more ends here */
-    if (verification->place.begun) {
-        scan.after = verification->place.values;
-        scan.after_id = verification->place.id;
-    }
-    evd_reader_scan(call, &scan, &page->records, &page->count);
+    page->count = evd_walk_read(call, &verification->walk, page->scan, &page->records);
     page->ends = page->count < limit;
     return page;
 }
 
-void evd_verify_pass(struct evd_verification *verification, const struct evd_value *values, size_t count, evd_uuid id) {
-    struct evd_verify_place *place = &verification->place;
-    place->begun = true;
-    place->id = id;
-    for (size_t i = 0; i < count; i++) {
-        place->values[i] = values[i];
-        if (values[i].kind != EVD_VALUE_TEXT) continue;
-        size_t size_bytes = values[i].text.size_bytes; /* only so much of a text is in an index */
-        if (size_bytes > sizeof place->text) size_bytes = sizeof place->text;
-        memcpy(place->text, values[i].text.bytes, size_bytes);
-        place->values[i].text = (struct evd_text){place->text, size_bytes};
-    }
-}
-
 void evd_verify_page_done(struct evd_verification *verification, const struct evd_verify_page *page) {
-    if (!page->ends) return;
-    verification->part++;
-    verification->place.begun = false;
+    if (page->ends) {
+        verification->part++;
+        verification->walk = (struct evd_walk){0};
+        return;
+    }
+    assert(page->count > 0);
+    evd_walk_pass(&verification->walk, &page->scan, page->records[page->count - 1]);
 }
 
 const struct evd_stage *evd_verify_recount_advance(struct evd_verification *verification,
@@ -84,9 +54,6 @@ const struct evd_stage *evd_verify_recount_advance(struct evd_verification *veri
     }
     verification->recount = (struct evd_verify_recount){0};
     const struct evd_stage *stage = page->count == 0 ? NULL : page->records[0];
-    if (stage != NULL)
-        evd_verify_pass(verification, &(struct evd_value){.kind = EVD_VALUE_TEXT, .text = stage->name}, 1,
-                        stage->base.id);
     evd_verify_page_done(verification, page);
     return next != NULL && (next->remainder & checksum_mask) != 0 ? stage : NULL;
 }

@@ -9,22 +9,15 @@
 #define EVIDENCED_SRC_VERIFY_VERIFY_H
 
 #include "evidenced/base/buffer.h"
+#include "evidenced/runtime/walk.h"
 #include "evidenced/store/audit.h"
 #include "evidenced/verify/views.h"
 #include "evidenced/workflow/view.h"
 
-/* Where in its index a part is. */
-struct evd_verify_place {
-    bool begun;
-    struct evd_value values[2];
-    evd_uuid id;
-    char text[EVD_STORE_INDEX_TEXT_BYTES]; /* of a value that is a text */
-};
-
 /* What is carried from run to run, in the call's arena. */
 struct evd_verification {
     size_t part;
-    struct evd_verify_place place;
+    struct evd_walk walk;
     struct evd_index_audit audit;
     struct evd_verify_recount {
         evd_uuid state; /* of the stage's statistics when the recount began */
@@ -59,31 +52,35 @@ bool evd_verify_indexes_read(struct evd_call *call, struct evd_verification *ver
 /** Reports that page. False after the last one, which ends the verification: the parts cannot use a damaged index. */
 bool evd_verify_indexes_report(struct evd_call *call, struct evd_verification *verification);
 
-extern const struct evd_verify_part evd_verify_review, evd_verify_merges, evd_verify_tasks, evd_verify_gold,
-    evd_verify_bulk_locks, evd_verify_ownership;
+extern const struct evd_verify_part evd_verify_merges, evd_verify_gold, evd_verify_bulk_locks;
 
 extern const struct evd_verify_part evd_verify_statistics, evd_verify_reports, evd_verify_accounts;
 
-extern const struct evd_verify_part evd_verify_sweeps, evd_verify_inbox, evd_verify_intents, evd_verify_timers,
-    evd_verify_rankings;
+extern const struct evd_verify_part evd_verify_inbox, evd_verify_intents, evd_verify_timers, evd_verify_rankings;
 
 extern const struct evd_verify_part evd_verify_files, evd_verify_file_contents;
 extern const struct evd_verify_part evd_verify_tags;
 
 /* The page of a part; in the attempt's state. */
 struct evd_verify_page {
+    struct evd_scan scan;
     const void *const *records;
     size_t count;
     bool ends;   /* nothing is behind it */
     void *extra; /* the part's own */
 };
 
+/* The checks of studies share one walk. Each gets its own `extra`, and may shorten the page for all of them. */
+struct evd_verify_study_check {
+    void (*read)(struct evd_call *call, struct evd_verify_page *page);
+    void (*judge)(struct evd_call *call, const struct evd_verify_page *page);
+};
+
+extern const struct evd_verify_study_check evd_verify_review, evd_verify_tasks, evd_verify_ownership, evd_verify_sweeps;
+
 /** Scan on from the part's place: at most `limit` records. */
 struct evd_verify_page *evd_verify_scan(struct evd_call *call, const struct evd_verification *verification,
                                         enum evd_index_number index, size_t limit);
-
-/** The part is behind this record now, which has these values in its index. */
-void evd_verify_pass(struct evd_verification *verification, const struct evd_value *values, size_t count, evd_uuid id);
 
 /** The page was judged to its end: on to the next, or to the next part. */
 void evd_verify_page_done(struct evd_verification *verification, const struct evd_verify_page *page);

@@ -45,14 +45,12 @@ static void accounts_check(struct evd_call *call, struct evd_verification *verif
     for (size_t i = 0; i < page->count; i++) {
         const struct evd_membership *membership = page->records[i];
         const struct evd_address_owner *owner = members[i].owner;
-        const struct evd_value position = {.kind = EVD_VALUE_UUID, .uuid = membership->investigator};
         if (!evd_uuid_is_nil(owner_id(&members[i])) &&
             (owner == NULL || !evd_uuid_equal(owner->investigator, membership->investigator)))
             evd_verify_note(call, EVD_CHECK_IDENTITY, EVD_IN_PERSON, membership->investigator,
                             EVD_TEXT("a sign-in address that leads to this person"),
                             evd_text_from(owner == NULL ? "one that leads to nobody" : "one that leads to another"));
         check_name(call, &members[i]);
-        evd_verify_pass(verification, &position, 1, membership->base.id);
     }
     evd_verify_page_done(verification, page);
 }

@@ -7,7 +7,7 @@
 
 #include <inttypes.h>
 
-enum { MINUTE_MS = 60000, IMPORT_LIMIT_MS = 24 * 60 * MINUTE_MS, STUDIES = 100 };
+enum { MINUTE_MS = 60000, IMPORT_LIMIT_MS = 24 * 60 * MINUTE_MS };
 
 static void check_age(struct evd_call *call, evd_collection in, evd_uuid id, const char *expected, int64_t due_at) {
     struct evd_verification *verification = call->stream.carried;
@@ -34,8 +34,7 @@ struct definitions {
     const struct evd_profile *profiles[EVD_LIMIT_SUMMARY_FORMS];
 };
 
-static void sweeps_read(struct evd_call *call, struct evd_verification *verification) {
-    struct evd_verify_page *page = evd_verify_scan(call, verification, EVD_INDEX_studies, STUDIES);
+static void sweeps_read(struct evd_call *call, struct evd_verify_page *page) {
     struct definitions *found = page->extra = EVD_NEW_ARRAY(evd_call_arena(call), struct definitions, page->count);
     const struct evd_open_operation *const *open;
     if (scan_open_operations(call, 1, &open) > 0) return;
@@ -59,8 +58,7 @@ static bool is_current(const struct evd_canonical_summary *summary, const struct
     return current;
 }
 
-static void sweeps_check(struct evd_call *call, struct evd_verification *verification) {
-    const struct evd_verify_page *page = call->state;
+static void sweeps_check(struct evd_call *call, const struct evd_verify_page *page) {
     const struct definitions *found = page->extra;
     for (size_t i = 0; i < page->count; i++) {
         const struct evd_study *study = page->records[i];
@@ -70,13 +68,10 @@ static void sweeps_check(struct evd_call *call, struct evd_verification *verific
                             EVD_TEXT("neither"));
         if (study->bulk_lock == NULL)
             check_age(call, EVD_IN_STUDY, study->base.id, "no expired claim", evd_summary_of(study)->first_expiry);
-        evd_verify_pass(verification, &(struct evd_value){.kind = EVD_VALUE_I64, .i64 = study->random_key}, 1,
-                        study->base.id);
     }
-    evd_verify_page_done(verification, page);
 }
 
-const struct evd_verify_part evd_verify_sweeps = {sweeps_read, sweeps_check};
+const struct evd_verify_study_check evd_verify_sweeps = {.read = sweeps_read, .judge = sweeps_check};
 
 /* Notices. Ids are unique across collections, so any record with the subject's id is the subject, or what is left of
  * it. */
@@ -117,12 +112,9 @@ static void inbox_check(struct evd_call *call, struct evd_verification *verifica
     const struct sources *found = page->extra;
     for (size_t i = 0; i < page->count; i++) {
         const struct evd_inbox_item *item = page->records[i];
-        const struct evd_value position[] = {{.kind = EVD_VALUE_UUID, .uuid = item->recipient},
-                                             {.kind = EVD_VALUE_TIME, .i64 = item->at}};
         if (!resolves(item->content, &found[i]))
             evd_verify_note(call, EVD_CHECK_NOTICE, EVD_IN_INBOX_ITEM, item->base.id,
                             EVD_TEXT("an existing subject and study"), EVD_TEXT("a missing one"));
-        evd_verify_pass(verification, position, 2, item->base.id);
     }
     evd_verify_page_done(verification, page);
 }
@@ -139,12 +131,8 @@ static void intents_check(struct evd_call *call, struct evd_verification *verifi
     const struct evd_verify_page *page = call->state;
     for (size_t i = 0; i < page->count; i++) {
         const struct evd_intent *intent = page->records[i];
-        const struct evd_value position[] = {
-            {.kind = EVD_VALUE_TEXT, .text = evd_name_text(&evd_names_intent_queue, intent->queue)},
-            {.kind = EVD_VALUE_TIME, .i64 = intent->due_at}};
         if (evd_uuid_equal(intent->project, call->ids.project) && intent->queue.value != EVD_INTENT_ABANDONED)
             check_age(call, EVD_IN_INTENT, intent->base.id, "a delivered notice", intent->due_at);
-        evd_verify_pass(verification, position, 2, intent->base.id);
     }
     evd_verify_page_done(verification, page);
 }

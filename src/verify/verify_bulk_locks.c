@@ -15,12 +15,10 @@ static void locks_check(struct evd_call *call, struct evd_verification *verifica
     const struct evd_operation *const *owners = page->extra;
     for (size_t i = 0; i < page->count; i++) {
         const struct evd_study *study = page->records[i];
-        struct evd_value owner = {.kind = EVD_VALUE_UUID, .uuid = study->bulk_lock->operation};
         if (owners[i] == NULL || owners[i]->status.value != EVD_OPERATION_RUNNING)
             evd_verify_note(call, EVD_CHECK_OPERATION, EVD_IN_STUDY, study->base.id,
                             EVD_TEXT("a bulk lock of a running operation"),
-                            evd_verify_id_text(call, "operation", owner.uuid));
-        evd_verify_pass(verification, &owner, 1, study->base.id);
+                            evd_verify_id_text(call, "operation", study->bulk_lock->operation));
     }
     evd_verify_page_done(verification, page);
 }

@@ -76,8 +76,6 @@ static void forms_judge(struct evd_call *call, struct evd_verification *verifica
         if (seq > 0) judge_version(call, form, seq, found->version);
         verification->form_seq = seq;
         if (seq > 0 && seq < form->published_seq) return;
-        struct evd_value name = {.kind = EVD_VALUE_TEXT, .text = form->name};
-        evd_verify_pass(verification, &name, 1, form->base.id);
         verification->form_seq = 0;
         verification->sum.forms++;
     }
@@ -143,9 +141,7 @@ static void stages_judge(struct evd_call *call, struct evd_verification *verific
     const struct stage_parts *found = page->extra;
     for (size_t i = 0; i < page->count; i++) {
         const struct evd_stage *stage = page->records[i];
-        struct evd_value name = {.kind = EVD_VALUE_TEXT, .text = stage->name};
         judge_stage(call, stage, &found[i]);
-        evd_verify_pass(verification, &name, 1, stage->base.id);
         verification->sum.stages++;
     }
     evd_verify_page_done(verification, page);

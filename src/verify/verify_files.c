@@ -46,15 +46,12 @@ static void files_check(struct evd_call *call, struct evd_verification *verifica
     const struct file_reads *reads = page->extra;
     for (size_t i = 0; i < page->count; i++) {
         const struct evd_study_file *file = page->records[i];
-        const struct evd_value position[] = {{.kind = EVD_VALUE_UUID, .uuid = file->study},
-                                             {.kind = EVD_VALUE_TIME, .i64 = file->uploaded_at}};
         if (reads[i].sibling_count > 0) check_study(call, file->study, &reads[i]);
         (void)evd_verify_same(call, EVD_CHECK_FILE, EVD_IN_STUDY_FILE, file->base.id,
                               evd_file_content_id(call->ids.project, file->sha256), file->content);
         if (evd_verify_there(call, EVD_CHECK_FILE, EVD_IN_FILE_CONTENT, file->content, reads[i].content))
             (void)evd_verify_number(call, EVD_CHECK_FILE, EVD_IN_STUDY_FILE, file->base.id,
                                     reads[i].content->size_bytes, file->size_bytes);
-        evd_verify_pass(verification, position, 2, file->base.id);
     }
     evd_verify_page_done(verification, page);
 }
@@ -134,15 +131,12 @@ static void contents_check(struct evd_call *call, struct evd_verification *verif
     const struct content_reads *reads = page->extra;
     struct evd_verify_files *state = &verification->files;
     const struct evd_file_usage usage = reads->usage != NULL ? *reads->usage : (struct evd_file_usage){0};
-    if (!verification->place.begun && evd_uuid_is_nil(state->content)) state->usage_version = usage.base.version;
+    if (!verification->walk.has_begun && evd_uuid_is_nil(state->content)) state->usage_version = usage.base.version;
     if (page->count > 0) {
         const struct evd_file_content *content = page->records[0];
         if (reads->offset == 0) check_counts(call, content, reads->file_count);
-        if (content->file_count == 0 || hash_piece(call, state, content, reads)) {
-            state->used_bytes -= content->usage_change;
-            evd_verify_pass(verification, &(struct evd_value){.kind = EVD_VALUE_I64, .i64 = content->size_bytes}, 1,
-                            content->base.id);
-        }
+        if (content->file_count != 0 && !hash_piece(call, state, content, reads)) return;
+        state->used_bytes -= content->usage_change;
     } else if (state->usage_version == usage.base.version) { /* otherwise the sum spans a change */
         (void)evd_verify_number(call, EVD_CHECK_FILE, EVD_IN_FILE_USAGE, call->ids.project, state->used_bytes,
                                 usage.size_bytes);

@@ -79,13 +79,7 @@ static void check_head(struct evd_call *call, const struct evd_gold_head *head, 
 
 static void gold_check(struct evd_call *call, struct evd_verification *verification) {
     const struct evd_verify_page *page = call->state;
-    if (page->count > 0) {
-        const struct evd_gold_head *head = page->records[0];
-        const struct evd_value position[] = {{.kind = EVD_VALUE_UUID, .uuid = head->study},
-                                             {.kind = EVD_VALUE_UUID, .uuid = head->form}};
-        check_head(call, head, page->extra);
-        evd_verify_pass(verification, position, 2, head->base.id);
-    }
+    if (page->count > 0) check_head(call, page->records[0], page->extra);
     evd_verify_page_done(verification, page);
 }
 
@@ -124,11 +118,10 @@ static size_t want_task(struct evd_call *call, const struct evd_study *study, ev
     return 2 + task->inputs.count + task->queries.count;
 }
 
-static void tasks_read(struct evd_call *call, struct evd_verification *verification) {
+static void tasks_read(struct evd_call *call, struct evd_verify_page *page) {
     const struct evd_task_backfill *backfill;
     EVD_WANT(call, TASK_BACKFILL, call->ids.project, &backfill);
     evd_reader_fetch(call);
-    struct evd_verify_page *page = evd_verify_scan(call, verification, EVD_INDEX_studies, call->page.limit);
     size_t count = 0;
     for (size_t keys = 0; count < page->count && keys < PAGE_KEYS; count++) {
         const struct evd_canonical_summary *summary = evd_summary_of(page->records[count]);
@@ -140,19 +133,12 @@ static void tasks_read(struct evd_call *call, struct evd_verification *verificat
     page->count = count;
 }
 
-static void tasks_check(struct evd_call *call, struct evd_verification *verification) {
-    const struct evd_verify_page *page = call->state;
+static void tasks_check(struct evd_call *call, const struct evd_verify_page *page) {
     for (const struct reference *at = page->extra; at != NULL; at = at->next)
         if (evd_verify_there(call, EVD_CHECK_GOLD, at->in, at->id, at->record) && at->derived != NULL &&
             !evd_task_entry_matches(at->record, at->derived))
             evd_verify_note(call, EVD_CHECK_GOLD, at->in, at->id, EVD_TEXT("the entry that follows from its study"),
                             EVD_TEXT("a mismatch"));
-    if (page->count > 0) {
-        const struct evd_study *last = page->records[page->count - 1];
-        evd_verify_pass(verification, &(struct evd_value){.kind = EVD_VALUE_I64, .i64 = last->random_key}, 1,
-                        last->base.id);
-    }
-    evd_verify_page_done(verification, page);
 }
 
-const struct evd_verify_part evd_verify_tasks = {tasks_read, tasks_check};
+const struct evd_verify_study_check evd_verify_tasks = {.read = tasks_read, .judge = tasks_check};

@@ -72,8 +72,6 @@ static void merges_check(struct evd_call *call, struct evd_verification *verific
         if (expected != NULL)
             evd_verify_note(call, EVD_CHECK_MERGE, EVD_IN_STUDY, event->study, evd_text_from(expected),
                             EVD_TEXT("a mismatch"));
-        evd_verify_pass(verification, &(struct evd_value){.kind = EVD_VALUE_I64, .i64 = (int64_t)event->base.stamp}, 1,
-                        event->base.id);
     }
     evd_verify_page_done(verification, page);
 }

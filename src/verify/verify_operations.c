@@ -34,14 +34,12 @@ static void exposures_judge(struct evd_call *call, struct evd_verification *veri
     const struct exposure_parts *found = page->extra;
     for (size_t i = 0; i < page->count; i++) {
         const struct evd_exposure *exposure = page->records[i];
-        struct evd_value session = {.kind = EVD_VALUE_UUID, .uuid = exposure->session};
         if (evd_verify_there(call, EVD_CHECK_EXPOSURE, EVD_IN_FORM_SESSION_VERSION, exposure->version_id,
                              found[i].version))
             (void)evd_verify_same(call, EVD_CHECK_EXPOSURE, EVD_IN_EXPOSURE, exposure->base.id,
                                   found[i].version->session, exposure->session);
         (void)evd_verify_there(call, EVD_CHECK_EXPOSURE, EVD_IN_ANNOTATION_REVISION, exposure->revision,
                                found[i].revision);
-        evd_verify_pass(verification, &session, 1, exposure->base.id);
         verification->sum.exposures++;
     }
     evd_verify_page_done(verification, page);
@@ -79,7 +77,6 @@ static void operations_judge(struct evd_call *call, struct evd_verification *ver
     const struct operation_parts *found = page->extra;
     for (size_t i = 0; i < page->count; i++) {
         const struct evd_operation *operation = page->records[i];
-        struct evd_value requested = {.kind = EVD_VALUE_TIME, .i64 = operation->requested_at};
         (void)evd_verify_there(call, EVD_CHECK_LEDGER, EVD_IN_COMMAND_LEDGER,
                                evd_ledger_id(call->ids.project, operation->command_id), found[i].ledger);
         if (is_running(operation) && found[i].open == NULL)
@@ -90,7 +87,6 @@ static void operations_judge(struct evd_call *call, struct evd_verification *ver
             evd_verify_note(call, EVD_CHECK_OPERATION, EVD_IN_OPERATION, operation->base.id,
                             EVD_TEXT("its scope held exactly while it runs"),
                             holds_scope ? EVD_TEXT("held") : EVD_TEXT("not held"));
-        evd_verify_pass(verification, &requested, 1, operation->base.id);
         verification->sum.operations++;
     }
     evd_verify_page_done(verification, page);
@@ -117,8 +113,6 @@ static void open_judge(struct evd_call *call, struct evd_verification *verificat
     const struct evd_operation *const *operations = page->extra;
     for (size_t i = 0; i < page->count; i++) {
         const struct evd_open_operation *open = page->records[i];
-        struct evd_value operation = {.kind = EVD_VALUE_UUID, .uuid = open->operation};
-        evd_verify_pass(verification, &operation, 1, open->base.id);
         if (!evd_uuid_equal(open->project, call->ids.project)) continue;
         if (evd_verify_there(call, EVD_CHECK_OPERATION, EVD_IN_OPERATION, open->operation, operations[i]) &&
             !is_running(operations[i]))

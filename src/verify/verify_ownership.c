@@ -9,8 +9,7 @@ struct registry {
     size_t count;
 };
 
-static void ownership_read(struct evd_call *call, struct evd_verification *verification) {
-    struct evd_verify_page *page = evd_verify_scan(call, verification, EVD_INDEX_studies, call->page.limit);
+static void ownership_read(struct evd_call *call, struct evd_verify_page *page) {
     struct registry *registry = page->extra = EVD_NEW(evd_call_arena(call), struct registry);
     evd_reader_scan(call, &(struct evd_scan){.index = EVD_INDEX_ownership, .limit = EVD_ADOPTED_STAGES},
                     &registry->entries, &registry->count);
@@ -59,17 +58,11 @@ static void check_study(struct evd_call *call, const struct registry *registry, 
     }
 }
 
-static void ownership_check(struct evd_call *call, struct evd_verification *verification) {
-    const struct evd_verify_page *page = call->state;
+static void ownership_check(struct evd_call *call, const struct evd_verify_page *page) {
     const struct registry *registry = page->extra;
     if (page->ends && registry->project != NULL) check_registry(call, registry);
-    for (size_t i = 0; i < page->count; i++) {
-        const struct evd_study *study = page->records[i];
-        check_study(call, registry, study);
-        evd_verify_pass(verification, &(struct evd_value){.kind = EVD_VALUE_I64, .i64 = study->random_key}, 1,
-                        study->base.id);
-    }
-    evd_verify_page_done(verification, page);
+    for (size_t i = 0; i < page->count; i++)
+        check_study(call, registry, page->records[i]);
 }
 
-const struct evd_verify_part evd_verify_ownership = {ownership_read, ownership_check};
+const struct evd_verify_study_check evd_verify_ownership = {.read = ownership_read, .judge = ownership_check};

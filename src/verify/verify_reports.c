@@ -11,14 +11,10 @@ static void reports_read(struct evd_call *call, struct evd_verification *verific
 static void reports_check(struct evd_call *call, struct evd_verification *verification) {
     const struct evd_verify_page *page = call->state;
     const struct evd_flow_reads *reads = page->extra;
-    if (page->count > 0) {
-        struct evd_value at = {.kind = EVD_VALUE_TIME, .i64 = reads->report->at};
-        if (reads->outcome.code != EVD_OK)
-            evd_verify_note(call, EVD_CHECK_REPORT, EVD_IN_FLOW_REPORT, reads->report->base.id,
-                            EVD_TEXT("counts and study lists that match their digests"),
-                            EVD_TEXT("changed or missing content"));
-        evd_verify_pass(verification, &at, 1, reads->report->base.id);
-    }
+    if (page->count > 0 && reads->outcome.code != EVD_OK)
+        evd_verify_note(call, EVD_CHECK_REPORT, EVD_IN_FLOW_REPORT, reads->report->base.id,
+                        EVD_TEXT("counts and study lists that match their digests"),
+                        EVD_TEXT("changed or missing content"));
     evd_verify_page_done(verification, page);
 }
 

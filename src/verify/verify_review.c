@@ -52,8 +52,7 @@ static size_t want_records(struct evd_call *call, const struct evd_study *study,
     return keys;
 }
 
-static void review_read(struct evd_call *call, struct evd_verification *verification) {
-    struct evd_verify_page *page = evd_verify_scan(call, verification, EVD_INDEX_studies, call->page.limit);
+static void review_read(struct evd_call *call, struct evd_verify_page *page) {
     const struct evd_workflow *workflow = evd_workflow_read(call);
     struct study_records *records = page->extra =
         EVD_NEW_ARRAY(evd_call_arena(call), struct study_records, page->count);
@@ -128,8 +127,7 @@ static void check_pool(struct evd_call *call, const struct evd_study *study, con
     }
 }
 
-static void review_check(struct evd_call *call, struct evd_verification *verification) {
-    const struct evd_verify_page *page = call->state;
+static void review_check(struct evd_call *call, const struct evd_verify_page *page) {
     const struct study_records *records = page->extra;
     for (size_t i = 0; i < page->count; i++) {
         const struct evd_study *study = page->records[i];
@@ -137,10 +135,7 @@ static void review_check(struct evd_call *call, struct evd_verification *verific
         for (size_t at = 0; at < summary->profiles.count; at++)
             check_screening(call, study, &summary->profiles.items[at], &records[i].screening[at]);
         check_pool(call, study, &records[i]);
-        evd_verify_pass(verification, &(struct evd_value){.kind = EVD_VALUE_I64, .i64 = study->random_key}, 1,
-                        study->base.id);
     }
-    evd_verify_page_done(verification, page);
 }
 
-const struct evd_verify_part evd_verify_review = {review_read, review_check};
+const struct evd_verify_study_check evd_verify_review = {.read = review_read, .judge = review_check};

@@ -160,10 +160,7 @@ static void sessions_judge(struct evd_call *call, struct evd_verification *verif
         judge_summary(call, (const struct evd_form_session *const *)page->records + first, &found[first]);
         for (size_t i = first; i < end; i++) {
             const struct evd_form_session *head = head_at(page, i);
-            struct evd_value values[] = {{.kind = EVD_VALUE_UUID, .uuid = head->study},
-                                         {.kind = EVD_VALUE_UUID, .uuid = head->form}};
             judge_head(call, head, &found[i]);
-            evd_verify_pass(verification, values, 2, head->base.id);
             verification->sum.sessions++;
         }
     }
@@ -204,10 +201,7 @@ static void drafts_judge(struct evd_call *call, struct evd_verification *verific
     const struct draft_parts *found = page->extra;
     for (size_t i = 0; i < page->count; i++) {
         const struct evd_form_session *head = head_at(page, i);
-        struct evd_value values[] = {{.kind = EVD_VALUE_UUID, .uuid = head->study},
-                                     {.kind = EVD_VALUE_UUID, .uuid = head->form}};
         judge_draft(call, head->base.id, &found[i]);
-        evd_verify_pass(verification, values, 2, head->base.id);
     }
     evd_verify_page_done(verification, page);
 }

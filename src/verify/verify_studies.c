@@ -83,8 +83,7 @@ static bool has_broken_link(struct evd_call *call, const struct evd_study *study
     return reports.count != 1 + study->linked_reports.count;
 }
 
-static void studies_read(struct evd_call *call, struct evd_verification *verification) {
-    struct evd_verify_page *page = evd_verify_scan(call, verification, EVD_INDEX_studies, call->page.limit);
+static void references_read(struct evd_call *call, struct evd_verify_page *page) {
     struct study_parts *found = page->extra = EVD_NEW_ARRAY(evd_call_arena(call), struct study_parts, page->count);
     size_t members = 0;
     for (size_t i = 0; i < page->count; i++) {
@@ -125,12 +124,10 @@ static void judge_members(struct evd_call *call, const struct evd_study *study, 
                                 (int64_t)count);
 }
 
-static void studies_judge(struct evd_call *call, struct evd_verification *verification) {
-    const struct evd_verify_page *page = call->state;
+static void references_judge(struct evd_call *call, const struct evd_verify_page *page) {
     const struct study_parts *found = page->extra;
     for (size_t i = 0; i < page->count; i++) {
         const struct evd_study *study = page->records[i];
-        struct evd_value key = {.kind = EVD_VALUE_I64, .i64 = study->random_key};
         if (found[i].backfill != NULL && found[i].backfill->is_done)
             (void)evd_verify_there(call, EVD_CHECK_IDENTITY, EVD_IN_CITATION, study->base.id, found[i].citation);
         judge_identities(call, study, &found[i]);
@@ -144,10 +141,37 @@ static void studies_judge(struct evd_call *call, struct evd_verification *verifi
         if (study->removed != NULL)
             evd_verify_note(call, EVD_CHECK_IDENTITY, EVD_IN_STUDY, study->base.id,
                             EVD_TEXT("in no list: it was removed"), EVD_TEXT("a place in lists"));
-        evd_verify_pass(verification, &key, 1, study->base.id);
-        verification->sum.studies++;
     }
-    evd_verify_page_done(verification, page);
+}
+
+static const struct evd_verify_study_check references = {.read = references_read, .judge = references_judge};
+
+/* The tasks are judged as they were read, not by study, so no check after them may shorten the page. */
+static const struct evd_verify_study_check *const study_checks[] = {
+    &references, &evd_verify_review, &evd_verify_ownership, &evd_verify_sweeps, &evd_verify_tasks};
+enum { STUDY_CHECKS = sizeof study_checks / sizeof study_checks[0] };
+
+static void studies_read(struct evd_call *call, struct evd_verification *verification) {
+    struct evd_verify_page *page = evd_verify_scan(call, verification, EVD_INDEX_studies, call->page.limit);
+    void **extras = EVD_NEW_ARRAY(evd_call_arena(call), void *, STUDY_CHECKS);
+    for (size_t i = 0; i < STUDY_CHECKS; i++) {
+        page->extra = NULL;
+        study_checks[i]->read(call, page);
+        evd_reader_fetch(call);
+        extras[i] = page->extra;
+    }
+    page->extra = extras;
+}
+
+static void studies_judge(struct evd_call *call, struct evd_verification *verification) {
+    struct evd_verify_page page = *(const struct evd_verify_page *)call->state;
+    void *const *extras = page.extra;
+    for (size_t i = 0; i < STUDY_CHECKS; i++) {
+        page.extra = extras[i];
+        study_checks[i]->judge(call, &page);
+    }
+    verification->sum.studies += (int64_t)page.count;
+    evd_verify_page_done(verification, &page);
 }
 
 const struct evd_verify_part evd_verify_studies = {studies_read, studies_judge};
@@ -209,10 +233,8 @@ static void identities_judge(struct evd_call *call, struct evd_verification *ver
     const struct evd_study *const *studies = page->extra;
     for (size_t i = 0; i < page->count; i++) {
         const struct evd_study_identity *identity = page->records[i];
-        struct evd_value study = {.kind = EVD_VALUE_UUID, .uuid = identity->study};
         for (size_t at = 0; at < holder_count(identity); at++)
             judge_identity(call, identity, at, *studies++);
-        evd_verify_pass(verification, &study, 1, identity->base.id);
         verification->sum.identities++;
     }
     evd_verify_page_done(verification, page);

@@ -33,13 +33,11 @@ static void tags_check(struct evd_call *call, struct evd_verification *verificat
     const struct tags *tags = page->extra;
     for (size_t i = 0; i < page->count; i++) {
         const struct evd_study_tags *record = page->records[i];
-        const struct evd_value stamp = {.kind = EVD_VALUE_I64, .i64 = (int64_t)record->base.stamp};
         (void)evd_verify_there(call, EVD_CHECK_IDENTITY, EVD_IN_STUDY, record->base.id, tags->studies[i]);
         for (size_t at = 0; at < record->tags.count; at++)
             if (!is_counted(tags, &record->tags.items[at]))
                 evd_verify_note(call, EVD_CHECK_IDENTITY, EVD_IN_STUDY_TAGS, record->base.id,
                                 EVD_TEXT("a tag among the names of its author"), EVD_TEXT("one that is not"));
-        evd_verify_pass(verification, &stamp, 1, record->base.id);
     }
     evd_verify_page_done(verification, page);
 }

@@ -308,8 +308,6 @@ static void versions_judge(struct evd_call *call, struct evd_verification *verif
     const struct version_parts *found = page->extra;
     for (size_t i = 0; i < page->count; i++) {
         const struct evd_form_session_version *version = version_at(page, i);
-        struct evd_value values[] = {{.kind = EVD_VALUE_UUID, .uuid = version->study},
-                                     {.kind = EVD_VALUE_I64, .i64 = (int64_t)version->base.stamp}};
         judge_chain(call, version, &found[i]);
         judge_owner(call, version, &found[i]);
         if (evd_uuid_is_nil(version->operation))
@@ -319,7 +317,6 @@ static void versions_judge(struct evd_call *call, struct evd_verification *verif
         judge_order(call, verification, version);
         judge_pins(call, verification, version, &found[i]);
         judge_packs(call, version, &found[i]);
-        evd_verify_pass(verification, values, 2, version->base.id);
         verification->sum.versions++;
     }
     evd_verify_page_done(verification, page);

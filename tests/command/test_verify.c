@@ -158,6 +158,47 @@ START_TEST(nothing_is_found_whatever_reviewers_have_done) {
 }
 END_TEST
 
+START_TEST(the_exposures_of_a_session_are_checked_across_pages) {
+    begin();
+    for (unsigned i = 0; i < 3; i++) {
+        struct evd_exposure exposure = {.base.id = person(100 + i),
+                                        .session = BEHIND_READ(&house, form_session_version, first, &arena)->session,
+                                        .version_id = first,
+                                        .version_seq = 1,
+                                        .revision = person(200 + i)};
+        BEHIND_INSERT(&house, exposure, &exposure);
+    }
+    struct streamed streamed = verify(1);
+    json_t *lines = lines_of(&streamed);
+    ck_assert_uint_eq(count_findings(lines, "exposure", "annotationRevision"), 3);
+    json_decref(lines);
+    streamed_done(&streamed);
+    end();
+}
+END_TEST
+
+/* MongoDB indexes the whole name, so a cursor with only its start would find the same form for ever. */
+START_TEST(a_form_with_the_longest_name_is_checked_once) {
+    enum { MOST_PIECES = 200 };
+    struct streamed streamed = {0};
+    begin();
+    struct evd_form *form = BEHIND_READ(&house, form, house.form, &arena);
+    form->name = evd_text_print(&arena, "%0*d", EVD_LIMIT_NAME_BYTES, 0);
+    BEHIND_REPLACE(&house, form, form);
+    struct asked *asked = asked_new(&house, &evd_command_verify_project, (struct evd_ids){.project = house.project},
+                                    house.admin, evd_uuid_nil(), NULL);
+    asked_call(asked)->page.limit = PAGE;
+    for (size_t pieces = 0; asked_piece(asked, &streamed); pieces++)
+        ck_assert_uint_lt(pieces, MOST_PIECES);
+    asked_drop(asked);
+    json_t *lines = lines_of(&streamed);
+    ck_assert_int_eq(summed(lines, "forms"), 2);
+    json_decref(lines);
+    streamed_done(&streamed);
+    end();
+}
+END_TEST
+
 START_TEST(nothing_is_found_in_a_project_with_nothing_in_it) {
     house_open(&house, 0);
     house_furnish(&house, 1, 1);
@@ -351,7 +392,8 @@ START_TEST(a_ranking_with_a_label_that_no_study_has_is_found) {
 END_TEST
 
 EVD_TEST_MAIN("commands: verification", nothing_is_found_in_a_healthy_project,
-              nothing_is_found_whatever_reviewers_have_done, nothing_is_found_in_a_project_with_nothing_in_it,
+              nothing_is_found_whatever_reviewers_have_done, the_exposures_of_a_session_are_checked_across_pages,
+              a_form_with_the_longest_name_is_checked_once, nothing_is_found_in_a_project_with_nothing_in_it,
               each_kind_of_damage_is_found_where_it_is_and_told_without_answers_or_names,
               missing_and_stale_index_entries_are_found, every_check_has_a_damage_that_it_finds,
               more_findings_than_are_shown_are_counted, administrators_and_the_operator_may_verify_and_nobody_else,

@@ -3,6 +3,7 @@
 #include "evidenced/records/bson.h"
 #include "evidenced/runtime/copy.h"
 #include "evidenced/runtime/temporary.h"
+#include "evidenced/runtime/walk.h"
 
 #include <assert.h>
 
@@ -102,24 +103,22 @@ static void add_record(struct writer *writer, evd_collection in, const void *rec
 /* A record has between 100 bytes and 16 MiB, so pages start small and follow the largest seen. */
 static void add_collection(struct writer *writer, evd_collection in) {
     struct evd_call *call = writer->call;
-    const struct evd_value no_values = {0};
+    struct evd_walk walk = {0};
     struct evd_scan scan = {.all_of = in, .limit = FIRST_PAGE};
     size_t largest_bytes = PAGE_BYTES / LARGEST_PAGE;
     while (!writer->snapshot->is_out_of_space) {
         const struct evd_reader_scope scope = evd_reader_scope_begin(call);
         const struct evd_record *const *records;
-        size_t count;
-        evd_reader_scan(call, &scan, &records, &count);
+        size_t count = evd_walk_read(call, &walk, scan, &records);
         for (size_t i = 0; i < count; i++) {
             struct evd_image image = evd_reader_image(call, in, records[i]->id);
             add_record(writer, in, records[i], image);
             if (image.size_bytes > largest_bytes) largest_bytes = image.size_bytes;
-            scan.after_id = records[i]->id;
         }
+        if (count > 0) evd_walk_pass(&walk, &scan, records[count - 1]);
         evd_reader_scope_end(call, &scope);
         if (count < scan.limit) return;
         size_t fitting = (PAGE_BYTES + largest_bytes - 1) / largest_bytes;
-        scan.after = &no_values;
         scan.limit = 2 * scan.limit < fitting ? 2 * scan.limit : fitting;
     }
 }
