@@ -191,3 +191,16 @@ story('after an upgrade a tab keeps its input, reloads with the next page, and s
   await Promise.all([page.waitForEvent('load'), visit(page, 'My work')]);
   await until('the vote is sent', async () => (await screening.read(ada, study)).own?.decision === 'include');
 });
+
+story('a download from an unsealed cut says so', async () => {
+  const review = await Review.ready(daemon, 1), page = await open(review.admin, `/projects/${review.project}/exports`);
+  await page.route('**/included-studies.csv*', async route => {
+    const response = await route.fetch();
+    await route.fulfill({ response, headers: { ...response.headers(), 'read-consistency': 'unsealed-cut' } });
+  }, { times: 1 });
+  await page.getByText('For the manuscript').click();
+  await click(page, 'CSV');
+  await sees(page, 'Download it again');
+  await click(page, 'CSV');
+  await page.getByText('Download it again').waitFor({ state: 'detached' });
+});

@@ -5,7 +5,13 @@ import type { OperationOf, PathOf, ProblemOf, RequestOf } from './types.js';
 import { answerOf, lostBy, pathOf, type Exchange, type Sent, type Wire } from './wire.js';
 
 /** `body` fails where the answer was cut off: what came until then is not the whole export. */
-export type Exported = { outcome: 'Done'; contentType: string; body: ReadableStream<Uint8Array> };
+export type Exported = {
+  outcome: 'Done';
+  contentType: string;
+  body: ReadableStream<Uint8Array>;
+  /** The cut could not be sealed, so its files may disagree about commands that were in flight. */
+  isUnsealed?: boolean;
+};
 
 export type ExportResult<P> =
   | Exported
@@ -38,7 +44,10 @@ export class Exports {
     };
     const fate = await attempt(this.#wire, { method: 'GET', path: pathOf(template, path, query), headers: PREFER_END_MARK }, patience, begin);
     switch (fate.kind) {
-      case 'success': return { outcome: 'Done', contentType: fate.answer.headers.get('content-type') ?? '', body: body! };
+      case 'success': {
+        const { headers } = fate.answer, isUnsealed = headers.get('read-consistency') === 'unsealed-cut';
+        return { outcome: 'Done', contentType: headers.get('content-type') ?? '', body: body!, ...(isUnsealed && { isUnsealed }) };
+      }
       case 'refused': return { ...fate.problem, retryAfterMs: fate.retryAfterMs } as never;
       case 'unexpected': return { outcome: 'Unexpected', status: fate.answer.status, text: fate.answer.text };
       case 'unanswered': return { outcome: 'Unanswered', cause: fate.cause };

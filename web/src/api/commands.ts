@@ -1,6 +1,6 @@
 // How pages write: through the signed-in person's outbox, after which the visible reads are fetched again.
 import type { Client, Patience } from '@evidenced/client';
-import { bodyOf, ok, type Fate } from './failure';
+import { bodyOf, Failure, ok, type Fate } from './failure';
 import { Outbox, RETRY_MS, type Command, type Problem } from './outbox';
 import { refreshAfterVote, refreshReads } from './query';
 import { isWorkAtRisk } from './storage';
@@ -58,11 +58,14 @@ export async function tracked<T>(
   onChange();
   try {
     const result = await write({ onWait: () => (transfer.isRetrying = true) });
-    if (location.hash !== transfer.page && (result as Problem | undefined)?.outcome) ok(result as Problem);
+    const { outcome } = (result ?? {}) as Partial<Problem>;
+    if (outcome && (outcome === 'Unanswered' || location.hash !== transfer.page)) ok(result as Problem);
     return result;
   } catch (error) {
     if (location.hash !== transfer.page) transfer.error = error;
-    throw error;
+    throw error instanceof Failure && error.result.outcome === 'Unanswered'
+      ? new Failure({ outcome: 'Unconfirmed' })
+      : error;
   } finally {
     if (!transfer.error) transfers.delete(transfer);
     onChange();

@@ -75,7 +75,6 @@ export const POST_LABELS = {
 };
 
 export const DELETE_LABELS = {
-  '': 'Delete the project',
   '/files/{file}': 'Delete a file',
   '/forms/{form}': 'Delete a form',
   '/profiles/{profile}': 'Delete criteria',

@@ -26,6 +26,9 @@ type PostOptions<P extends string> = WriteOptions & {
 };
 type FileProgress = Pick<Patience, 'onWait'> & { onStart?: () => void };
 
+/** The downloads whose parts may disagree about work that was being saved. */
+export const unsealedFiles = new WeakSet<Blob>();
+
 export class ProjectApi {
   constructor(
     readonly client: Client,
@@ -63,12 +66,8 @@ export class ProjectApi {
     return command({ ...this.#target(path, ids, query), label: name, body, resumes }, options);
   }
 
-  delete<P extends keyof typeof DELETE_LABELS>(
-    path: P,
-    ids: Ids<P>,
-    options?: WriteOptions,
-  ): Promise<AnswerOf<Operation<P, 'delete'>>> {
-    return command({ ...this.#target(path, ids), label: DELETE_LABELS[path], method: 'delete' }, options);
+  delete<P extends keyof typeof DELETE_LABELS>(path: P, ids: Ids<P>): Promise<AnswerOf<Operation<P, 'delete'>>> {
+    return command({ ...this.#target(path, ids), label: DELETE_LABELS[path], method: 'delete' });
   }
 
   /** Rejects if the download is cut off. */
@@ -78,11 +77,13 @@ export class ProjectApi {
     query?: Query<P>,
     { onWait, onStart }: FileProgress = {},
   ): Promise<Blob> {
-    const { body } = ok(
+    const { body, isUnsealed } = ok(
       await this.client.exports.open(this.#template(path), this.#request(ids, { query }), { onWait }),
     );
     onStart?.();
-    return wholeBlob(body);
+    const file = await wholeBlob(body);
+    if (isUnsealed) unsealedFiles.add(file);
+    return file;
   }
 
   async questions(form: string, formVersion: number): Promise<Schemas['Question'][]> {

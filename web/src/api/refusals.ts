@@ -7,6 +7,7 @@ type Code =
   | Schemas['ErrorCode']
   | 'Cancelled'
   | 'Unanswered'
+  | 'Unconfirmed'
   | 'Discarded'
   | 'SavedEarlier'
   | 'NotSent'
@@ -25,6 +26,7 @@ const FORMS = manage('Go to forms and criteria', 'forms');
 /** Without a sentence, the server's is shown, because it names the cause more exactly. */
 const REFUSALS: Partial<Record<Code, { sentence?: string; remedies?: Remedy[] }>> = {
   Unanswered: { sentence: 'The server did not respond. Check your connection and try again.' },
+  Unconfirmed: { sentence: 'The server did not respond, so this may or may not be saved. Check before you repeat it.' },
   Discarded: { sentence: 'This is no longer being sent.' },
   SavedEarlier: { sentence: 'This was saved, but you no longer have access to the result.' },
   NotSent: {

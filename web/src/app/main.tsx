@@ -22,6 +22,7 @@ import { useLoad, useWindowEvent } from '../ui/hooks';
 import { ErrorNote, Loaded } from '../ui/layout';
 import { useFragmentPath, useFragmentSearch } from '../ui/location';
 import { queryClient } from '../api/query';
+import { growTextAreas } from '../ui/textarea-size';
 import { ignoreRepeats } from '../ui/repeats';
 import { openOutbox, pollOutbox, needsThisTab } from '../api/commands';
 import { migrateVotes } from '../api/votes';
@@ -112,6 +113,7 @@ function App() {
 }
 
 ignoreRepeats();
+growTextAreas();
 watchForUpgrade();
 addEventListener('beforeunload', (event) => needsThisTab() && event.preventDefault());
 render(

@@ -1,8 +1,10 @@
 // Buttons, fields and forms that show their own progress and failure.
 import type { ComponentChildren } from 'preact';
+import { unsealedFiles } from '../api/project-api';
 import { askToConfirm } from './dialog';
 import { useAction, type Action } from './hooks';
-import { ErrorNote } from './layout';
+import { ErrorNote, Note } from './layout';
+import { useState } from 'preact/hooks';
 
 type Children = { children?: ComponentChildren };
 export type ButtonProps = Children & {
@@ -91,14 +93,25 @@ export function Form({ submit, onSubmit, onInput, inline, danger, children }: Fo
 type DownloadProps = Children & Pick<ButtonProps, 'kind'> & { name: string; load: () => Promise<Blob> };
 
 export function Download({ name, load, kind, children }: DownloadProps) {
+  const [isUnsealed, setUnsealed] = useState(false);
   async function save() {
-    const href = URL.createObjectURL(await load());
+    const file = await load();
+    setUnsealed(unsealedFiles.has(file));
+    const href = URL.createObjectURL(file);
     Object.assign(document.createElement('a'), { href, download: name }).click();
     setTimeout(() => URL.revokeObjectURL(href), 60_000);
   }
   return (
-    <Button kind={kind} onClick={save}>
-      {children}
-    </Button>
+    <>
+      <Button kind={kind} onClick={save}>
+        {children}
+      </Button>
+      {isUnsealed && (
+        <Note tone="warn">
+          The server could not wait for work that was being saved, so numbers in this download may disagree. Download it
+          again before you publish.
+        </Note>
+      )}
+    </>
   );
 }

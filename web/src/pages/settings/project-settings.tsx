@@ -6,6 +6,8 @@ import { Card, Loaded, Page } from '../../ui/layout';
 import { useGet } from '../../api/query';
 import { RenameForm } from '../../ui/rename-form';
 import { DumpCard } from './dump-card';
+import { tracked } from '../../api/commands';
+import { ok } from '../../api/project-api';
 
 export function SettingsPage() {
   const { api, archived } = useProject();
@@ -15,7 +17,9 @@ export function SettingsPage() {
 
   async function remove(data: FormData) {
     if (textOf(data, 'title') !== project.value?.name.trim()) throw new Error('This is not the title of the review.');
-    await api.delete('', {}, { refresh: false });
+    // This erases the ledger too, so the outbox could find no receipt.
+    const send = () => api.client.commands.send('delete', '/v1/projects/{project}', { path: { project: api.project } });
+    ok(await tracked('Delete the project', send, { refresh: false }));
     navigate('#/', 'replace');
   }
 
