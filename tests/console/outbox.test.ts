@@ -6,7 +6,7 @@ import { Client, memoryStore } from '@evidenced/client';
 import { Outbox, RETRY_MS, WATCH_MS, type Entry } from '../../web/src/api/outbox.js';
 import { FakeTimers } from '../client/support/time.js';
 
-const SEEDS = Number(process.env['OUTBOX_SEEDS'] ?? 100), STEPS = 80;
+const SEEDS = Number(process.env['OUTBOX_SEEDS'] ?? 100), STEPS = 80, REFUSED_WHILE_ANOTHER_TAB_SENDS = 303;
 const FAULTS = ['none', 'none', 'lostRequest', 'lostResponse', 'hang', 'late', 'signedOut', 'forbidden', 'stale'] as const;
 const json = (body: object, status = 200) =>
   new Response(JSON.stringify(body), { status, headers: { 'Content-Type': status === 200 ? 'application/json' : 'application/problem+json' } });
@@ -122,7 +122,7 @@ async function run(world: World): Promise<void> {
 
 test('the server ends with exactly the steps that are shown as done, and nothing is sent unasked', async () => {
   let applied = 0;
-  for (let seed = 1; seed <= SEEDS; seed++) {
+  for (const seed of [REFUSED_WHILE_ANOTHER_TAB_SENDS, ...Array(SEEDS).keys()]) {
     const world = new World(seed);
     await run(world);
     assert.deepEqual(

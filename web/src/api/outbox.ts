@@ -68,7 +68,7 @@ export class Outbox {
   /** Stores the command at once, and sends it when `after` has settled, until it is done, refused or discarded. */
   add<T>(command: Command, after?: Promise<unknown>): { id: string; sent: Promise<Sent<T>> } {
     const entry = this.keep(crypto.randomUUID(), command);
-    return { id: entry.id, sent: this.#start<T>(entry, false, after) };
+    return { id: entry.id, sent: this.#start<T>(entry, after) };
   }
 
   /** Stores a command without sending it. */
@@ -88,8 +88,8 @@ export class Outbox {
   send(id: string): void {
     const stored = this.#copy(id).read();
     if (this.#sending.has(id) || (stored?.state !== 'waiting' && stored?.state !== 'refused')) return;
-    this.#write({ ...stored, state: 'waiting', problem: undefined });
-    void this.#start(stored, true).then(() => this.events.onSettled(stored));
+    this.#write({ ...stored, state: 'waiting', problem: undefined, watchUntil: this.#now() + WATCH_MS });
+    void this.#start(stored).then(() => this.events.onSettled(stored));
   }
 
   /** Stops sending in every tab. This undoes nothing: if the command has arrived, it is listed as done. */
@@ -127,18 +127,18 @@ export class Outbox {
     await Promise.all(entries.map(({ id }) => this.#sending.get(id)?.sent));
   }
 
-  #start<T>(entry: Stored, mayHaveArrived: boolean, after?: Promise<unknown>): Promise<Sent<T>> {
+  #start<T>(entry: Stored, after?: Promise<unknown>): Promise<Sent<T>> {
     const stop = new AbortController();
     // A later choice about the same thing must not be overtaken by an earlier one.
     const earlier = [...this.#sending.values()].filter(({ path }) => path === entry.path).map(({ sent }) => sent);
     const sent = Promise.allSettled([after, ...earlier])
-      .then(() => this.#deliver<T>(entry, mayHaveArrived, stop.signal))
+      .then(() => this.#deliver<T>(entry, stop.signal))
       .finally(() => this.#sending.delete(entry.id));
     this.#sending.set(entry.id, { path: entry.path, stop, sent });
     return sent;
   }
 
-  async #deliver<T>(entry: Stored, mayHaveArrived: boolean, signal: AbortSignal): Promise<Sent<T>> {
+  async #deliver<T>(entry: Stored, signal: AbortSignal): Promise<Sent<T>> {
     const { id, method = 'post', path, body } = entry;
     const commands = new Commands(this.client.wire, memoryStore(), () => id);
     for (let tries = 0; !signal.aborted; tries++) {
@@ -148,7 +148,7 @@ export class Outbox {
       let waitMs = Math.min(RETRY_MS, FIRST_RETRY_MS * 2 ** tries);
       if (maySend) {
         const result = await commands.sendAs<T>(method, path, JSON.stringify(body) ?? null, { ...ONE_ATTEMPT, signal });
-        const end = await this.#record(entry, result, (mayHaveArrived ||= isLost(result)));
+        const end = await this.#record(entry, result);
         if (end) return end;
         waitMs = retryAfterOf(result) ?? waitMs;
       }
@@ -158,13 +158,15 @@ export class Outbox {
   }
 
   /** Stores the result of one attempt. Null if another must follow. */
-  async #record<T>(entry: Stored, result: Result<T>, mayHaveArrived: boolean): Promise<Sent<T> | null> {
+  async #record<T>(entry: Stored, result: Result<T>): Promise<Sent<T> | null> {
     if (result.outcome === 'Done') {
       const state = this.#copy(entry.id).read()?.state ?? 'done';
       if (state === 'waiting' || state === 'done') this.#remove(entry.id);
       else this.#markDone(entry);
       return result;
     }
+    // The doubt is stored, because the other request may be another tab's.
+    const mayHaveArrived = isLost(result) || this.#copy(entry.id).read()?.watchUntil !== undefined;
     let isRefused = !isLost(result) && result.outcome !== 'Unauthenticated' && retryAfterOf(result) === null;
     // Only a 409 comes after the server has looked for an earlier attempt's receipt.
     if (isRefused && mayHaveArrived && 'status' in result && result.status !== 409) {
