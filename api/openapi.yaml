@@ -50303,7 +50303,7 @@ components:
           description: The `cursor` of the next page; null on the last.
         indexing:
           type: boolean
-          description: The index is catching up, so some matches may be missing and `total` may be wrong.
+          description: The index is catching up, so some matches may be missing and there is no `total`. Repeat the request.
         total:
           type: integer
           format: int64

@@ -68,7 +68,7 @@ check-sim-chain-embedded: $(CHAIN)
 check-sim-chain-mongodb: $(CHAIN) mongodb-tool
 	@CHAIN_SEEDS=2 $(ON_MONGODB) env $(LONG_CHAIN)
 
-MUTATION_SETS = $(addprefix mutate-,sessions conformance workflow locks)
+MUTATION_SETS = $(addprefix mutate-,sessions conformance workflow locks revisions)
 LOCK_TESTS    = $(addprefix $(O)/tests/unit/locks/test_,simulation coordinator)
 MUTATE        = COMPILE='$(CC) -D_GNU_SOURCE -DEVD_TEST=1 -w -Iinclude -Isrc -include evidenced/base/banned.h $(LIBRARY_CFLAGS)' \
                 LINK='$(CC) $(ALL_LDFLAGS)' EVIDENCED_TEST_STORE=simulated \
@@ -91,6 +91,9 @@ mutate-workflow:
 
 mutate-locks: $(LOCK_TESTS)
 	@$(MUTATE) $(LOCK_TESTS)
+
+mutate-revisions: $(O)/tests/command/test_stored_revision
+	@$(MUTATE) $<
 
 # Tells at once when an edit has outdated a mutation.
 mutations-check:

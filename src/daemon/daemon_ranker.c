@@ -9,6 +9,7 @@
 #include "evidenced/base/random.h"
 #include "evidenced/commands/ranking.h"
 #include "evidenced/metrics/ranking.h"
+#include "evidenced/runtime/activity.h"
 #include "evidenced/runtime/runtime.h"
 
 enum {
@@ -111,9 +112,9 @@ static bool free_memory(const struct evd_ranker *ranker) {
 /* Runs a step if one is due. False when the stage needs no more attention. */
 static bool attend(struct evd_ranker *ranker, struct evd_training *training) {
     int64_t began_ms = now_of(ranker);
-    bool may_have_work = training->order == NULL || training->needs_ranking ||
-                         began_ms - training->polled_ms >= POLL_MS ||
-                         evd_runtime_last_commit_ms(ranker->daemon->runtime, training->project) >= training->polled_ms;
+    bool may_have_work =
+        training->order == NULL || training->needs_ranking || began_ms - training->polled_ms >= POLL_MS ||
+        evd_activity_project_ms(ranker->daemon->runtime, EVD_ACTIVITY_LOCAL, training->project) >= training->polled_ms;
     if (began_ms < training->due_ms || !may_have_work) return true;
     training->polled_ms = began_ms;
     enum evd_training_step step = evd_training_step(training, ranker->daemon, ranker->id);

@@ -37,13 +37,12 @@ size_t evd_export_scan_all(struct evd_call *call, enum evd_index_number index, v
     return evd_reader_scan_all(call, (struct evd_scan){.index = index, .limit = EVD_LIMIT_PAGE_DEFAULT}, ret_records);
 }
 
-struct search_page {
-    struct evd_cut_search next;
-    bool has_more;
+struct last_change {
+    evd_stamp stamp;
 };
 
-static void cover(struct evd_cut_search *search, const struct evd_record *record) {
-    if (record->stamp > search->largest) search->largest = record->stamp;
+static void cover(struct last_change *last, const struct evd_record *record) {
+    if (record->stamp > last->stamp) last->stamp = record->stamp;
 }
 
 /*
@@ -52,30 +51,26 @@ static void cover(struct evd_cut_search *search, const struct evd_record *record
  */
 void evd_cut_read(struct evd_call *call, const struct evd_cut_search *search) {
     static const enum evd_index_number heads[] = {EVD_INDEX_forms, EVD_INDEX_profiles, EVD_INDEX_stages};
-    struct search_page *page = EVD_CALL_STATE(call, search_page);
+    static const struct evd_scan newest[] = {{.index = EVD_INDEX_changed_studies, .descending = true, .limit = 1},
+                                             {.index = EVD_INDEX_deleted_definitions, .descending = true, .limit = 1},
+                                             {.all_of = EVD_IN_ANALYSIS_HEAD, .limit = 1}};
+    struct last_change *last = EVD_CALL_STATE(call, last_change);
+    const struct evd_record *const *records;
     if (requested(call) != 0) return;
-    struct evd_study_batch studies = evd_study_batch_read(call, search->after);
-    *page = (struct search_page){*search, studies.has_more};
-    for (size_t i = 0; i < studies.count; i++) {
-        cover(&page->next, &studies.items[i]->base);
-        page->next.after = (struct evd_study_cursor){studies.items[i]->added_at, studies.items[i]->base.id};
+    for (size_t i = 0, count; i < sizeof newest / sizeof *newest; i++) {
+        evd_reader_scan(call, &newest[i], &records, &count);
+        if (count > 0) cover(last, records[0]);
     }
-    for (size_t i = 0; !studies.has_more && i < sizeof heads / sizeof *heads - !search->covers_stages; i++) {
-        const struct evd_record *const *records;
+    for (size_t i = 0; i < sizeof heads / sizeof *heads - !search->covers_stages; i++)
         for (size_t left = evd_export_scan_all(call, heads[i], &records); left > 0; left--)
-            cover(&page->next, records[left - 1]);
-    }
-    const struct evd_deleted_definition **deleted = NULL;
-    for (size_t left = studies.has_more ? 0 : evd_deleted_since(call, 0, &deleted); left > 0; left--)
-        cover(&page->next, &deleted[left - 1]->base);
+            cover(last, records[left - 1]);
 }
 
-void evd_cut_derive(struct evd_call *call, struct evd_cut_search *search) {
-    const struct search_page *page = call->state;
+void evd_cut_derive(struct evd_call *call) {
+    const struct last_change *last = call->state;
     evd_stamp stamp = requested(call);
-    *search = page->next;
-    if (stamp == 0) stamp = evd_as_of_time(search->largest == 0 ? call->now_ms : evd_stamp_ms(search->largest));
-    if (!page->has_more) evd_call_seal(call, stamp);
+    if (stamp == 0) stamp = evd_as_of_time(last->stamp == 0 ? call->now_ms : evd_stamp_ms(last->stamp));
+    evd_call_seal(call, stamp);
 }
 
 static struct evd_outcome refuse_recent(struct evd_call *call, evd_stamp stamp) {

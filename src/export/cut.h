@@ -27,19 +27,17 @@ struct evd_study_batch {
 
 struct evd_study_batch evd_study_batch_read(struct evd_call *call, struct evd_study_cursor after);
 
-/* Progress of choosing the cut. Starts zeroed. */
+/* What a current cut must cover besides studies, forms, profiles and analyses. */
 struct evd_cut_search {
-    struct evd_study_cursor after;
-    evd_stamp largest;
     bool covers_stages; /* their settings decide the studies' positions */
 };
 
 /** Malformed if `asOf` is not a time. */
 struct evd_outcome evd_cut_parse(struct evd_call *call);
 
-/** The read and derive hooks of a stream's runs while call->cut.stamp is 0. */
+/** The read and derive hooks of a stream's run while call->cut.stamp is 0. */
 void evd_cut_read(struct evd_call *call, const struct evd_cut_search *search);
-void evd_cut_derive(struct evd_call *call, struct evd_cut_search *search);
+void evd_cut_derive(struct evd_call *call);
 
 /** For every run: AsOfTooRecent, or StoreUnavailable if a requested cut could not be sealed. */
 struct evd_outcome evd_cut_refuse(struct evd_call *call);

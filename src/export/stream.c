@@ -153,7 +153,7 @@ void evd_export_stream_derive(struct evd_call *call) {
         return;
     }
     if (call->cut.stamp == 0) {
-        evd_cut_derive(call, &stream->search);
+        evd_cut_derive(call);
         call->receipt = EVD_TEXT("");
         call->stream.more = true;
         return;

@@ -4,6 +4,7 @@
  */
 #include "evidenced/records/keys.h"
 #include "evidenced/records/level.h"
+#include "evidenced/runtime/activity.h"
 #include "evidenced/runtime/reader.h"
 #include "evidenced/runtime/watermark.h"
 #include "evidenced/runtime/writes.h"
@@ -50,8 +51,11 @@ static void look_derive(struct evd_call *call) {
         seen->epoch = state->service->epoch;
         evd_watermark_raise(call->runtime, state->service->watermark, call->now_ms);
     }
-    for (size_t i = 0; i < state->count; i++)
-        if (state->instances[i] != state->own) evd_roster_add(seen, state->instances[i]);
+    for (size_t i = 0; i < state->count; i++) {
+        if (state->instances[i] == state->own) continue;
+        evd_roster_add(seen, state->instances[i]);
+        evd_activity_merge(call->runtime, state->instances[i]->activity);
+    }
 }
 
 static const struct evd_command look = {
@@ -129,6 +133,7 @@ static const struct evd_command join = {
 
 static void beat_derive(struct evd_call *call) {
     struct evd_instance own = asked_of(call)->own;
+    own.activity = evd_activity_encode(call, EVD_FLEET_LICENCE_MS); /* every live daemon looks within that time */
     EVD_REPLACE_RECORD(call, instance, &own);
 }
 

@@ -2,7 +2,7 @@
  * A checksum at the end of each page of an index file.
  *
  * SQLite checks only the structure of a page, so changed bytes inside a value would give wrong totals. This is a shim
- * over the default VFS, like SQLite's cksumvfs extension, which Debian does not build.
+ * over the Unix VFS, like SQLite's cksumvfs extension, which Debian does not build.
  */
 #include "index/database.h"
 
@@ -14,7 +14,7 @@ enum { HEADER_BYTES = 100, CONTENT_BYTES = EVD_SQL_PAGE_BYTES - EVD_SQL_CHECKSUM
 
 static sqlite3_vfs checked_vfs, *plain_vfs;
 
-/* The default VFS's file follows ours in memory. */
+/* The Unix VFS's file follows ours in memory. */
 static sqlite3_file *plain(sqlite3_file *file) {
     return file + 1;
 }
@@ -71,10 +71,18 @@ FORWARD(xCheckReservedLock, (sqlite3_file *file, int *ret_is_held), ret_is_held)
 FORWARD(xFileControl, (sqlite3_file *file, int operation, void *argument), operation, argument)
 FORWARD(xSectorSize, (sqlite3_file *file))
 FORWARD(xDeviceCharacteristics, (sqlite3_file *file))
+FORWARD(xShmMap, (sqlite3_file *file, int page, int size_bytes, int extends, volatile void **ret_page),
+        page, size_bytes, extends, ret_page)
+FORWARD(xShmLock, (sqlite3_file *file, int first, int count, int flags), first, count, flags)
+FORWARD(xShmUnmap, (sqlite3_file *file, int deletes), deletes)
 // clang-format on
 
-/* Version 1 has no memory mapping, which would bypass xRead. */
-static const sqlite3_io_methods checked_methods = {.iVersion = 1,
+static void forward_barrier(sqlite3_file *file) {
+    plain(file)->pMethods->xShmBarrier(plain(file));
+}
+
+/* Version 2 has no memory mapping, which would bypass xRead. */
+static const sqlite3_io_methods checked_methods = {.iVersion = 2,
                                                    .xClose = forward_xClose,
                                                    .xRead = read_checked,
                                                    .xWrite = write_checked,
@@ -86,7 +94,11 @@ static const sqlite3_io_methods checked_methods = {.iVersion = 1,
                                                    .xCheckReservedLock = forward_xCheckReservedLock,
                                                    .xFileControl = forward_xFileControl,
                                                    .xSectorSize = forward_xSectorSize,
-                                                   .xDeviceCharacteristics = forward_xDeviceCharacteristics};
+                                                   .xDeviceCharacteristics = forward_xDeviceCharacteristics,
+                                                   .xShmMap = forward_xShmMap,
+                                                   .xShmLock = forward_xShmLock,
+                                                   .xShmBarrier = forward_barrier,
+                                                   .xShmUnmap = forward_xShmUnmap};
 
 /* The write-ahead log has checksums of its own, which SQLite checks when it opens the file. */
 static int open_checked(sqlite3_vfs *vfs, const char *path, sqlite3_file *file, int flags, int *ret_flags) {
@@ -98,7 +110,7 @@ static int open_checked(sqlite3_vfs *vfs, const char *path, sqlite3_file *file, 
 }
 
 static void register_vfs(void) {
-    plain_vfs = sqlite3_vfs_find(NULL);
+    plain_vfs = sqlite3_vfs_find("unix-excl"); /* connections share the log's index on the heap, not in a file */
     assert(plain_vfs != NULL);
     checked_vfs = *plain_vfs;
     checked_vfs.zName = "evidenced-checksum";

@@ -1,15 +1,18 @@
 #include "index/database.h"
 
+#include "evidenced/base/clock.h"
 #include "evidenced/domain/search/words.h"
 
 #include <assert.h>
 #include <string.h>
 
-/* An exclusive lock needs no shared memory. A crash may lose the last commits, each together with its progress. */
-static const char settings[] = "PRAGMA page_size = 4096; PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL;"
+/* A crash may lose the last commits, each together with its progress. */
+static const char settings[] = "PRAGMA page_size = 4096; PRAGMA journal_mode = WAL;"
                                "PRAGMA synchronous = NORMAL; PRAGMA journal_size_limit = 0;"
                                "PRAGMA cache_size = -8192; PRAGMA temp_store = MEMORY;"
                                "PRAGMA secure_delete = OFF; PRAGMA cell_size_check = ON;";
+
+#define WORDS_TABLE "fts5 (" EVD_SEARCH_COLUMN_NAMES ", content = '', columnsize = 0, tokenize = 'ascii')"
 
 /*
  * After a change here, change EVD_LISTING_RULES.
@@ -23,26 +26,25 @@ static const char schema[] =
     "CREATE TABLE study (number INTEGER PRIMARY KEY, id BLOB, presence INTEGER, revision INTEGER,"
     "  text_hash INTEGER, facet_hash INTEGER, title BLOB, author BLOB, year BLOB, added BLOB);"
     "CREATE UNIQUE INDEX by_id ON study (id);"
-    "CREATE INDEX by_title ON study (presence, title, id, revision);"
-    "CREATE INDEX by_author ON study (presence, author, id, revision);"
-    "CREATE INDEX by_year ON study (presence, year, id, revision);"
-    "CREATE INDEX by_added ON study (presence, added, id, revision);"
+    "CREATE INDEX by_title ON study (presence, title, id);"
+    "CREATE INDEX by_author ON study (presence, author, id);"
+    "CREATE INDEX by_year ON study (presence, year, id);"
+    "CREATE INDEX by_added ON study (presence, added, id);"
     "CREATE INDEX irregular ON study (presence, revision) WHERE presence <> 1 OR revision > 1;"
     "CREATE TABLE facet (facet INTEGER, number INTEGER, feed INTEGER, PRIMARY KEY (facet, number)) WITHOUT ROWID;"
     "CREATE INDEX facets_of_study ON facet (number, feed);"
     "CREATE TABLE alias (number INTEGER, alias INTEGER, PRIMARY KEY (number, alias)) WITHOUT ROWID;"
     "CREATE INDEX by_alias ON alias (alias);"
-    "CREATE VIRTUAL TABLE words USING fts5 (" EVD_SEARCH_COLUMN_NAMES
-    ", content = '', columnsize = 0, tokenize = 'ascii');"
+    "CREATE VIRTUAL TABLE words USING " WORDS_TABLE ";"
     "INSERT INTO words (words, rank) VALUES ('automerge', 8);" /* batches are small: rewrite them less often */
     "COMMIT;";
 
 /* The SQL function matched(number). */
-static void matched_revision(sqlite3_context *context, int count, sqlite3_value **arguments) {
+static void is_matched(sqlite3_context *context, int count, sqlite3_value **arguments) {
     const struct evd_sql *sql = sqlite3_user_data(context);
-    assert(count == 1);
+    assert(count == 1 && sql->matches != NULL);
     uint64_t number = (uint64_t)sqlite3_value_int64(arguments[0]);
-    sqlite3_result_int64(context, number < sql->matched_count ? sql->matched[number] : 0);
+    sqlite3_result_int64(context, number < sql->matches->count && sql->matches->by_number[number] != 0);
 }
 
 bool evd_sql_check(struct evd_sql *sql, int code) {
@@ -65,8 +67,27 @@ void evd_sql_open(struct evd_sql *sql, const char *path, bool creates) {
     if (code == SQLITE_OK) code = sqlite3_exec(sql->connection, settings, NULL, NULL, NULL);
     if (code == SQLITE_OK && creates) code = sqlite3_exec(sql->connection, schema, NULL, NULL, NULL);
     if (code == SQLITE_OK)
-        code = sqlite3_create_function(sql->connection, "matched", 1, SQLITE_UTF8, sql, matched_revision, NULL, NULL);
+        code = sqlite3_create_function(sql->connection, "matched", 1, SQLITE_UTF8, sql, is_matched, NULL, NULL);
     sql->error = as_damage(code);
+}
+
+void evd_sql_use_for_matching(struct evd_sql *sql) {
+    static const char setup[] = "PRAGMA cache_size = -2048; CREATE VIRTUAL TABLE temp.recent USING " WORDS_TABLE;
+    if (sql->error != SQLITE_OK) return;
+    /* It may be closed outside a turn, when the log at its path belongs to a new file. */
+    evd_sql_check(sql, sqlite3_db_config(sql->connection, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL));
+    evd_sql_check(sql, as_damage(sqlite3_exec(sql->connection, setup, NULL, NULL, NULL)));
+}
+
+static int is_late(void *self) {
+    const struct evd_sql *sql = self;
+    return evd_clock_monotonic_ms(evd_clock_system()) >= sql->deadline_ms;
+}
+
+void evd_sql_set_deadline(struct evd_sql *sql, int64_t deadline_ms) {
+    enum { STEPS_PER_CLOCK_CHECK = 10000 };
+    sql->deadline_ms = deadline_ms;
+    sqlite3_progress_handler(sql->connection, STEPS_PER_CLOCK_CHECK, deadline_ms == 0 ? NULL : is_late, sql);
 }
 
 void evd_sql_close(struct evd_sql *sql) {

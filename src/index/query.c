@@ -1,62 +1,30 @@
 /*
  * Runs a query on a study index.
  *
- * The text is matched once, into an array that SQL reads as matched(number). If the text or a facet selects few
+ * The text was matched before (match.c); SQL reads that as matched(number). If the text or a facet selects few
  * studies, those are looked up and sorted. Otherwise the page comes from a walk along the index of the sort key.
  * Only numbers and fixed names are printed into statements; the user's text is bound.
  */
-#include "evidenced/base/clock.h"
 #include "index/database.h"
 
 #include <assert.h>
-#include <stdlib.h>
 #include <string.h>
 
-enum { FEW = 1000, STEPS_PER_CLOCK_CHECK = 10000, MOST_STUDIES = 1 << 26 };
+enum { FEW = 1000 };
 enum { ENTRIES_PER_LOOKUP = 10 }; /* a walk passes this many in the time that it takes to look up and sort one match */
 
 struct plan {
     struct evd_sql *sql;
     const struct evd_index_query *query;
     bool has_text, has_few_matches;
-    int64_t matches;                        /* studies of which any revision matches */
     const struct evd_facet_condition *rare; /* NULL: none is */
 };
 
-static void add_match(struct plan *plan, uint32_t number, uint32_t revision) {
-    struct evd_sql *sql = plan->sql;
-    if (!evd_sql_check(sql, number < sql->matched_count ? SQLITE_OK : SQLITE_CORRUPT)) return;
-    if (revision <= sql->matched[number]) return;
-    plan->matches += sql->matched[number] == 0;
-    sql->matched[number] = revision;
-}
-
 /* A walk passes about studies / matches entries for each row of the page. Filters could make it pass them all. */
-static bool has_few_matches(const struct plan *plan, int64_t studies) {
-    if (plan->matches >= FEW) return false;
-    return plan->query->condition_count > 0 ||
-           plan->matches * plan->matches * ENTRIES_PER_LOOKUP < studies * (int64_t)plan->query->limit;
-}
-
-static void match_text(struct plan *plan) {
-    struct evd_sql *sql = plan->sql;
-    uint64_t last = (uint64_t)evd_sql_run(sql, "SELECT max(number) FROM study", NULL);
-    if (!evd_sql_check(sql, last < MOST_STUDIES ? SQLITE_OK : SQLITE_CORRUPT)) return;
-    sql->matched = calloc(last + 1, sizeof *sql->matched);
-    if (sql->matched == NULL) abort();
-    sql->matched_count = last + 1;
-    sqlite3_stmt *select = evd_sql_statement(sql, "SELECT rowid FROM words WHERE words MATCH ?");
-    evd_sql_bind_text(sql, select, 1, plan->query->match);
-    while (plan->query->match.size_bytes > 0 && evd_sql_step(sql, select)) {
-        uint64_t rowid = (uint64_t)sqlite3_column_int64(select, 0);
-        add_match(plan, (uint32_t)rowid, (uint32_t)(rowid >> EVD_SQL_REVISION_SHIFT));
-    }
-    (void)sqlite3_reset(select);
-    for (size_t i = 0; i < plan->query->also.count; i++) {
-        struct evd_sql_study row = evd_sql_study_read(sql, plan->query->also.items[i]);
-        add_match(plan, (uint32_t)row.number, (uint32_t)row.revision);
-    }
-    plan->has_few_matches = has_few_matches(plan, (int64_t)last);
+static bool has_few_matches(const struct evd_index_query *query, const struct evd_sql_matches *matches) {
+    if (matches->total >= FEW) return false;
+    return query->condition_count > 0 ||
+           matches->total * matches->total * ENTRIES_PER_LOOKUP < (int64_t)(matches->count * query->limit);
 }
 
 static const struct evd_facet_condition *find_rare(const struct plan *plan) {
@@ -82,8 +50,8 @@ static void add_candidates(sqlite3_str *out, const struct plan *plan) {
     sqlite3_str_appendall(out, " AND s.number IN (");
     if (plan->has_few_matches) {
         sqlite3_str_appendall(out, "0");
-        for (size_t number = 0; number < plan->sql->matched_count; number++)
-            if (plan->sql->matched[number] != 0) sqlite3_str_appendf(out, ",%d", (int)number);
+        for (size_t number = 0; number < plan->sql->matches->count; number++)
+            if (plan->sql->matches->by_number[number] != 0) sqlite3_str_appendf(out, ",%d", (int)number);
     } else {
         add_facets(out, "SELECT number FROM facet f WHERE", plan->rare);
         add_facets(out, " UNION ALL SELECT a.number FROM facet f CROSS JOIN alias a WHERE a.alias = f.number AND",
@@ -101,7 +69,7 @@ static void add_selection(sqlite3_str *out, const struct plan *plan, const char 
         sqlite3_str_appendf(out, " FROM study s INDEXED BY by_%s", order);
     sqlite3_str_appendf(out, " WHERE presence = %d", plan->query->is_removed ? EVD_SQL_REMOVED : EVD_SQL_PRESENT);
     if (has_candidates) add_candidates(out, plan);
-    if (plan->has_text) sqlite3_str_appendall(out, " AND matched(s.number) = revision");
+    if (plan->has_text) sqlite3_str_appendall(out, " AND matched(s.number)");
     for (size_t i = 0; i < plan->query->condition_count; i++) {
         const struct evd_facet_condition *condition = &plan->query->conditions[i];
         sqlite3_str_appendall(out, condition->is_negated ? " AND NOT" : " AND");
@@ -123,16 +91,13 @@ static sqlite3_stmt *prepare(struct evd_sql *sql, sqlite3_str *text) {
     return statement;
 }
 
-/* Nearly every study is present and in its first revision, so it is cheaper to subtract the others. */
+/* Nearly every study is present, so it is cheaper to subtract the others. */
 static int64_t count_unfiltered(const struct plan *plan) {
     if (!plan->has_text)
         return evd_sql_run(
             plan->sql, "SELECT (SELECT max(number) FROM study) - count(*) FROM study WHERE presence IN (0, 2)", NULL);
-    return plan->matches - evd_sql_run(plan->sql,
-                                       "SELECT count(*) FROM study INDEXED BY irregular"
-                                       " WHERE (presence <> 1 OR revision > 1) AND matched(number) > 0"
-                                       " AND NOT (presence = 1 AND matched(number) = revision)",
-                                       NULL);
+    return plan->sql->matches->total -
+           evd_sql_run(plan->sql, "SELECT count(*) FROM study WHERE presence IN (0, 2) AND matched(number)", NULL);
 }
 
 static int64_t count(const struct plan *plan) {
@@ -186,23 +151,18 @@ static void read_page(const struct plan *plan, struct evd_index_result *result) 
     (void)sqlite3_finalize(select);
 }
 
-static int is_late(void *deadline_ms) {
-    return evd_clock_monotonic_ms(evd_clock_system()) >= *(const int64_t *)deadline_ms;
-}
-
-void evd_sql_query(struct evd_sql *sql, const struct evd_index_query *query, int64_t deadline_ms,
-                   struct evd_index_result *result) {
-    assert(query->condition_count <= EVD_INDEX_CONDITIONS && sql->matched == NULL);
+void evd_sql_query(struct evd_sql *sql, const struct evd_index_query *query, const struct evd_sql_matches *matches,
+                   int64_t deadline_ms, struct evd_index_result *result) {
+    assert(query->condition_count <= EVD_INDEX_CONDITIONS && sql->matches == NULL);
     if (sql->error != SQLITE_OK) return;
     struct plan plan = {.sql = sql, .query = query, .has_text = query->match.bytes != NULL};
-    sqlite3_progress_handler(sql->connection, STEPS_PER_CLOCK_CHECK, is_late, &deadline_ms);
-    if (plan.has_text) match_text(&plan);
+    sql->matches = matches;
+    evd_sql_set_deadline(sql, deadline_ms);
+    plan.has_few_matches = plan.has_text && has_few_matches(query, matches);
     if (!plan.has_few_matches) plan.rare = find_rare(&plan);
     read_page(&plan, result);
     bool is_whole = evd_uuid_is_nil(query->after.id) && result->count < query->limit;
     if (query->counts) result->total = is_whole ? (int64_t)result->count : count(&plan);
-    sqlite3_progress_handler(sql->connection, 0, NULL, NULL);
-    free(sql->matched);
-    sql->matched = NULL;
-    sql->matched_count = 0;
+    evd_sql_set_deadline(sql, 0);
+    sql->matches = NULL;
 }

@@ -67,7 +67,7 @@ static enum evd_sql_presence presence_of(const struct evd_study *study) {
 }
 
 /* Covers the sort keys too: `added` never changes. */
-static int64_t text_hash_of(const struct evd_study *study, struct evd_arena *scratch) {
+int64_t evd_sql_text_hash(const struct evd_study *study, struct evd_arena *scratch) {
     struct evd_text parts[EVD_SEARCH_FIELDS];
     for (enum evd_search_field field = EVD_SEARCH_TITLE; field <= EVD_SEARCH_CODES; field++)
         parts[field] = evd_search_field_text(study, field, scratch);
@@ -106,7 +106,7 @@ static int64_t write_study(struct evd_sql *sql, const struct evd_index_change *c
     const struct evd_sql_study stored = evd_sql_study_read(sql, change->id);
     struct evd_sql_study row = {.number = stored.number,
                                 .revision = stored.revision + 1,
-                                .text_hash = text_hash_of(change->study, scratch),
+                                .text_hash = evd_sql_text_hash(change->study, scratch),
                                 .facet_hash = facet_hash_of(change)};
     bool has_new_text = row.text_hash != stored.text_hash;
     if (!has_new_text && row.facet_hash == stored.facet_hash) return 0;
@@ -132,18 +132,17 @@ static int compare_rowids(const void *a, const void *b) {
     return (first->rowid > second->rowid) - (first->rowid < second->rowid);
 }
 
-static void write_words(struct evd_sql *sql, const struct new_text *text, struct evd_arena *scratch) {
+void evd_sql_words_write(struct evd_sql *sql, const char *literal, int64_t rowid, const struct evd_study *study,
+                         struct evd_arena *scratch) {
     _Static_assert(EVD_SEARCH_FIELDS == 6, "a parameter for each");
-    sqlite3_stmt *insert =
-        evd_sql_statement(sql, "INSERT INTO words (rowid, " EVD_SEARCH_COLUMN_NAMES ") VALUES (?, ?, ?, ?, ?, ?, ?)");
-    evd_sql_bind_number(sql, insert, 1, text->rowid);
+    sqlite3_stmt *insert = evd_sql_statement(sql, literal);
+    evd_sql_bind_number(sql, insert, 1, rowid);
     for (int column = 0; column < EVD_SEARCH_FIELDS; column++)
-        evd_sql_bind_text(sql, insert, column + 2,
-                          evd_search_column(text->study, (enum evd_search_field)column, scratch));
+        evd_sql_bind_text(sql, insert, column + 2, evd_search_column(study, (enum evd_search_field)column, scratch));
     evd_sql_step(sql, insert);
 }
 
-void evd_sql_changes_write(struct evd_sql *sql, const struct evd_index_changes *changes) {
+void evd_sql_changes_write(struct evd_sql *sql, const struct evd_index_changes *changes, bool has_words) {
     if (changes->count == 0 || sql->error != SQLITE_OK) return;
     struct evd_arena scratch;
     evd_arena_init(&scratch, EVD_LIMIT_CALL_ARENA_BYTES);
@@ -159,8 +158,9 @@ void evd_sql_changes_write(struct evd_sql *sql, const struct evd_index_changes *
     }
     /* Last and in order: FTS5 starts a new segment at a lower rowid, and at statements on other tables. */
     qsort(texts, changes->count, sizeof *texts, compare_rowids);
-    for (size_t i = 0; i < changes->count; i++) {
-        if (texts[i].rowid != 0) write_words(sql, &texts[i], &scratch);
+    for (size_t i = 0; has_words && i < changes->count; i++) {
+        if (texts[i].rowid != 0)
+            evd_sql_words_write(sql, "INSERT INTO words " EVD_SQL_WORDS_ROW, texts[i].rowid, texts[i].study, &scratch);
         evd_arena_rewind(&scratch, mark);
     }
     evd_arena_done(&scratch);

@@ -26,6 +26,7 @@ struct slot {
     uint64_t used_at; /* the number of its last turn; 0: free */
     bool is_taken;
     struct evd_sql sql;
+    struct evd_sql *matcher; /* an idle connection for match.c, or NULL; a query takes it along */
     size_t uncommitted;
 };
 
@@ -50,6 +51,35 @@ static void path_of(struct evd_index_access access, const char *suffix, char ret
     (void)snprintf(ret_path, FILE_PATH_BYTES, "%s/%s.sqlite%s", access.index->directory, name, suffix);
 }
 
+static struct evd_sql *matcher_new(struct evd_index_access access) {
+    char path[FILE_PATH_BYTES];
+    struct evd_sql *matcher = calloc(1, sizeof *matcher);
+    if (matcher == NULL) abort();
+    path_of(access, "", path);
+    evd_sql_open(matcher, path, false);
+    evd_sql_use_for_matching(matcher);
+    return matcher;
+}
+
+static void matcher_free(struct evd_sql *matcher) {
+    if (matcher != NULL) evd_sql_close(matcher);
+    free(matcher);
+}
+
+/* The writer closes last, which empties the log. */
+static void close_slot(struct slot *slot) {
+    matcher_free(slot->matcher);
+    slot->matcher = NULL;
+    evd_sql_close(&slot->sql);
+}
+
+static bool is_deleted(const struct evd_sql *sql) {
+    int has_moved = 0;
+    if (sql->connection != NULL)
+        (void)sqlite3_file_control(sql->connection, "main", SQLITE_FCNTL_HAS_MOVED, &has_moved);
+    return has_moved != 0;
+}
+
 static void commit(struct slot *slot) {
     if (slot->sql.connection != NULL && !sqlite3_get_autocommit(slot->sql.connection))
         evd_sql_run(&slot->sql, "COMMIT", NULL);
@@ -61,7 +91,7 @@ static void evict_locked(struct evd_study_index *index, struct slot *slot) {
     slot->is_taken = true;
     (void)pthread_mutex_unlock(&index->mutex);
     commit(slot);
-    evd_sql_close(&slot->sql);
+    close_slot(slot);
     (void)pthread_mutex_lock(&index->mutex);
     *slot = (struct slot){0};
     (void)pthread_cond_broadcast(&index->released);
@@ -104,7 +134,7 @@ static struct slot *take(struct evd_index_access access) {
 static void delete_file(struct evd_index_access access, struct slot *slot) {
     static const char *const suffixes[] = {"", "-wal", "-journal"};
     char path[FILE_PATH_BYTES];
-    evd_sql_close(&slot->sql);
+    close_slot(slot);
     for (size_t i = 0; i < sizeof suffixes / sizeof *suffixes; i++) {
         path_of(access, suffixes[i], path);
         (void)unlink(path);
@@ -122,7 +152,7 @@ static enum evd_index_status release(struct evd_index_access access, struct slot
     int error = slot->sql.error;
     bool is_damaged = error == SQLITE_CORRUPT || error == SQLITE_NOTADB || error == SQLITE_IOERR ||
                       error == SQLITE_CONSTRAINT || error == SQLITE_READONLY;
-    if (error != SQLITE_OK) evd_sql_close(&slot->sql);
+    if (error != SQLITE_OK) close_slot(slot);
     if (is_damaged) {
         delete_file(access, slot);
         access.index->damaged_files++;
@@ -137,10 +167,7 @@ static enum evd_index_status release(struct evd_index_access access, struct slot
 /* Opens the file if necessary. One that was deleted while it was open counts as missing. */
 static struct evd_feed_progress read_progress(struct evd_index_access access, struct slot *slot) {
     char path[FILE_PATH_BYTES];
-    int has_moved = 0;
-    if (slot->sql.connection != NULL)
-        (void)sqlite3_file_control(slot->sql.connection, "main", SQLITE_FCNTL_HAS_MOVED, &has_moved);
-    if (has_moved) delete_file(access, slot);
+    if (is_deleted(&slot->sql)) delete_file(access, slot);
     if (slot->sql.connection == NULL) {
         path_of(access, "", path);
         evd_sql_open(&slot->sql, path, false);
@@ -185,7 +212,7 @@ enum evd_index_status evd_study_index_progress(struct evd_index_access access, s
 }
 
 enum evd_index_status evd_study_index_update(struct evd_index_access access, const struct evd_index_changes *changes,
-                                             const struct evd_feed_progress *progress, bool is_last) {
+                                             const struct evd_feed_progress *progress) {
     struct statvfs disk;
     struct slot *slot = NULL;
     (void)mkdir(access.index->directory, S_IRWXU);
@@ -197,40 +224,98 @@ enum evd_index_status evd_study_index_update(struct evd_index_access access, con
     if (status != EVD_INDEXED_OK) return status;
     if (slot->sql.error == SQLITE_OK && sqlite3_get_autocommit(slot->sql.connection))
         evd_sql_run(&slot->sql, "BEGIN", NULL);
-    evd_sql_changes_write(&slot->sql, changes);
+    evd_sql_changes_write(&slot->sql, changes, true);
     evd_sql_progress_write(&slot->sql, progress);
     slot->uncommitted += changes->count;
-    if (is_last || slot->uncommitted >= CHANGES_PER_COMMIT) commit(slot);
+    if (slot->uncommitted >= CHANGES_PER_COMMIT) commit(slot);
     if (slot->sql.error == SQLITE_OK) access.index->indexed_records += changes->count;
     return release(access, slot);
 }
 
-static void query_with(struct evd_sql *sql, const struct evd_index_changes *changes,
-                       const struct evd_index_query *query, int64_t deadline_ms, struct evd_index_result *result) {
+enum evd_index_status evd_study_index_commit(struct evd_index_access access) {
+    struct slot *slot = take(access);
+    if (slot == NULL) return EVD_INDEXED_TIMEOUT;
+    commit(slot);
+    return release(access, slot);
+}
+
+struct search {
+    struct evd_index_access access;
+    const struct evd_index_changes *changes;
+    const struct evd_index_query *query;
+    int64_t deadline_ms;
+    struct evd_sql_matches matches;
+    struct evd_sql *matcher; /* owned; may be NULL */
+};
+
+static void query_with_changes(struct evd_sql *sql, struct search *search, struct evd_index_result *result) {
+    const struct evd_index_changes *changes = search->changes;
     if (changes->count > 0) evd_sql_run(sql, "SAVEPOINT recent", NULL);
-    evd_sql_changes_write(sql, changes);
-    evd_sql_query(sql, query, deadline_ms, result);
+    evd_sql_changes_write(sql, changes, false);
+    if (search->query->match.bytes != NULL)
+        evd_sql_matches_resolve(sql, changes, search->query->also, &search->matches);
+    evd_sql_query(sql, search->query, &search->matches, search->deadline_ms, result);
     if (changes->count == 0) return;
     evd_sql_run(sql, "ROLLBACK TO recent", NULL);
     evd_sql_run(sql, "RELEASE recent", NULL);
 }
 
+static enum evd_index_status find_without_file(struct search *search, struct evd_index_result *result) {
+    struct evd_sql empty = {0};
+    evd_sql_open(&empty, ":memory:", true);
+    if (search->query->match.size_bytes > 0) {
+        evd_sql_use_for_matching(&empty);
+        evd_sql_match_begin(&empty, &search->matches);
+        evd_sql_match(&empty, search->changes, search->query->match, search->deadline_ms, &search->matches);
+    }
+    query_with_changes(&empty, search, result);
+    int error = empty.error;
+    evd_sql_close(&empty);
+    return status_of(error);
+}
+
+/* Takes a turn only to begin its snapshot. An error other than a timeout is left in the matcher. */
+static enum evd_index_status match_text(struct search *search) {
+    struct slot *slot = NULL;
+    enum evd_index_status status = take_covering(search->access, &search->changes->base, &slot);
+    if (status != EVD_INDEXED_OK) return status;
+    if (!search->changes->has_gap) commit(slot);
+    search->matcher = slot->matcher == NULL ? matcher_new(search->access) : slot->matcher;
+    slot->matcher = NULL;
+    evd_sql_match_begin(search->matcher, &search->matches);
+    status = release(search->access, slot);
+    if (status != EVD_INDEXED_OK) return status;
+    evd_sql_match(search->matcher, search->changes, search->query->match, search->deadline_ms, &search->matches);
+    return search->matcher->error == SQLITE_INTERRUPT ? EVD_INDEXED_TIMEOUT : EVD_INDEXED_OK;
+}
+
+static enum evd_index_status find_in_file(struct search *search, struct evd_index_result *result) {
+    struct slot *slot = NULL;
+    enum evd_index_status status = search->query->match.size_bytes > 0 ? match_text(search) : EVD_INDEXED_OK;
+    if (status == EVD_INDEXED_OK) status = take_covering(search->access, &search->changes->base, &slot);
+    if (status != EVD_INDEXED_OK) return status;
+    if (search->matcher != NULL && is_deleted(search->matcher)) { /* the new file numbers its studies differently */
+        (void)release(search->access, slot);
+        return EVD_INDEXED_OUTDATED;
+    }
+    if (search->matcher != NULL && evd_sql_check(&slot->sql, search->matcher->error) && slot->matcher == NULL) {
+        slot->matcher = search->matcher;
+        search->matcher = NULL;
+    }
+    search->deadline_ms = now_ms() + search->access.timeout_ms; /* do not discard a match that has finished */
+    query_with_changes(&slot->sql, search, result);
+    return release(search->access, slot);
+}
+
 enum evd_index_status evd_study_index_find(struct evd_index_access access, const struct evd_index_changes *changes,
                                            const struct evd_index_query *query, struct evd_index_result *result) {
-    int64_t deadline_ms = now_ms() + access.timeout_ms;
-    if (evd_uuid_is_nil(changes->base.generation)) {
-        struct evd_sql empty = {0};
-        evd_sql_open(&empty, ":memory:", true);
-        query_with(&empty, changes, query, deadline_ms, result);
-        int error = empty.error;
-        evd_sql_close(&empty);
-        return status_of(error);
-    }
-    struct slot *slot = NULL;
-    enum evd_index_status status = take_covering(access, &changes->base, &slot);
-    if (status != EVD_INDEXED_OK) return status;
-    query_with(&slot->sql, changes, query, deadline_ms, result);
-    return release(access, slot);
+    struct search search = {
+        .access = access, .changes = changes, .query = query, .deadline_ms = now_ms() + access.timeout_ms};
+    enum evd_index_status status =
+        evd_uuid_is_nil(changes->base.generation) ? find_without_file(&search, result) : find_in_file(&search, result);
+    matcher_free(search.matcher);
+    evd_sql_matches_done(&search.matches);
+    return status;
 }
 
 void evd_study_index_remove(struct evd_index_access access) {

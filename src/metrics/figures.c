@@ -55,6 +55,7 @@
     X(FILES_FREED, "evidenced_file_bytes_freed_total", "Bytes of deleted or abandoned files removed from the store.")  \
     X(INDEXED, "evidenced_index_records_total", "Changed studies, tags and citations taken into the study index.")     \
     X(INDEX_DAMAGED, "evidenced_index_damaged_total", "Study index files deleted because they were damaged.")          \
+    X(CACHE_HITS, "evidenced_report_cache_hits_total", "Results reused because their project had not changed.")        \
     X(LOG_DROPPED, "evidenced_log_lines_dropped_total", "Log lines dropped because the reader was too slow.")
 
 enum source {
@@ -127,6 +128,7 @@ static double read_runtime(struct evd_runtime *runtime, enum source source) {
     if (source == SOURCE_FILES_FREED) return (double)now.file_bytes_freed;
     if (source == SOURCE_INDEX_BYTES) return (double)now.index_bytes;
     if (source == SOURCE_INDEXED) return (double)now.indexed_records;
+    if (source == SOURCE_CACHE_HITS) return (double)now.cache_hits;
     if (source == SOURCE_INDEX_DAMAGED) return (double)now.damaged_indexes;
     return (double)(source == SOURCE_LANES ? now.lanes : now.in_flight);
 }
@@ -184,6 +186,7 @@ static double read_source(const struct evd_figures *figures, enum source source)
     case SOURCE_FILES_FREED:
     case SOURCE_INDEX_BYTES:
     case SOURCE_INDEXED:
+    case SOURCE_CACHE_HITS:
     case SOURCE_INDEX_DAMAGED:
     case SOURCE_ATTEMPTS: return read_runtime(atomic_load(&figures->runtime), source);
     case SOURCE_EXCHANGES:

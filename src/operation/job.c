@@ -3,7 +3,7 @@
  * joins the backlog, whose entries take turns between the rounds. So no project waits for another to finish.
  */
 #include "evidenced/base/clock.h"
-#include "evidenced/runtime/runtime.h"
+#include "evidenced/runtime/activity.h"
 #include "operation/private.h"
 
 #include <assert.h>
@@ -56,6 +56,10 @@ static void resume_earliest(struct evd_scheduled_job *scheduled) {
 
 /* Rounds. */
 
+static enum evd_activity_scope scope_of(const struct evd_scheduled_job *scheduled) {
+    return scheduled->job->follows_fleet ? EVD_ACTIVITY_FLEET : EVD_ACTIVITY_LOCAL;
+}
+
 static bool is_idle(const struct evd_scheduled_job *scheduled, int64_t last_commit_ms) {
     unsigned rounds = scheduled->job->idle_rounds;
     return rounds > 0 && scheduled->round % rounds != 0 && last_commit_ms < scheduled->active_since_ms;
@@ -64,7 +68,8 @@ static bool is_idle(const struct evd_scheduled_job *scheduled, int64_t last_comm
 static bool needs_visit(const struct evd_scheduled_job *scheduled, evd_uuid project) {
     for (size_t i = 0; i < scheduled->backlog_count; i++)
         if (evd_uuid_equal(scheduled->backlog[i].project, project)) return false;
-    return !is_idle(scheduled, evd_runtime_last_commit_ms(scheduled->hand.driver->options.runtime, project));
+    return !is_idle(scheduled,
+                    evd_activity_project_ms(scheduled->hand.driver->options.runtime, scope_of(scheduled), project));
 }
 
 static void end_round(struct evd_scheduled_job *scheduled) {
@@ -88,7 +93,8 @@ bool evd_job_is_due(struct evd_scheduled_job *scheduled, int64_t at_ms) {
     struct evd_project_batch *batch = &scheduled->projects;
     if (scheduled->round_due_ms <= at_ms && batch->next == batch->count) {
         if (scheduled->job->per_project) {
-            batch->is_last = is_idle(scheduled, evd_runtime_last_activity_ms(scheduled->hand.driver->options.runtime));
+            batch->is_last =
+                is_idle(scheduled, evd_activity_any_ms(scheduled->hand.driver->options.runtime, scope_of(scheduled)));
         } else {
             *batch = (struct evd_project_batch){.count = needs_visit(scheduled, evd_uuid_nil()), .is_last = true};
         }
@@ -101,6 +107,7 @@ bool evd_job_is_due(struct evd_scheduled_job *scheduled, int64_t at_ms) {
 void evd_job_begin(struct evd_scheduled_job *scheduled) {
     struct evd_project_batch *batch = &scheduled->projects;
     struct evd_ids ids = {.project = evd_uuid_nil()};
+    scheduled->hand.uses_worker = scheduled->job->uses_worker && scheduled->hand.driver->options.has_thread;
     if (!scheduled->is_in_round) {
         resume_earliest(scheduled);
     } else if (batch->next < batch->count) {

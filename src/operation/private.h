@@ -29,6 +29,8 @@ struct evd_hand {
     struct evd_driver *driver;
     struct evd_call call;
     struct evd_arena arena;
+    struct evd_task task;
+    bool uses_worker;   /* `task` starts the call */
     bool busy;          /* it is run, or parked, or was not taken up yet */
     bool answered;      /* and can be taken up */
     bool is_background; /* see struct evd_call */

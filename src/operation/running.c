@@ -14,6 +14,11 @@ static int64_t now_ms(const struct evd_driver *driver) {
     return evd_clock_monotonic_ms(driver->options.clock);
 }
 
+static void start_call(struct evd_task *task) {
+    struct evd_hand *hand = (struct evd_hand *)((char *)task - offsetof(struct evd_hand, task));
+    evd_runtime_run(hand->driver->options.runtime, &hand->call);
+}
+
 void evd_hand_run(struct evd_hand *hand, const struct evd_command *command, struct evd_ids ids, evd_uuid caller,
                   evd_uuid command_id, void *request) {
     hand->call = (struct evd_call){.command = command,
@@ -28,7 +33,11 @@ void evd_hand_run(struct evd_hand *hand, const struct evd_command *command, stru
                                    .owner = hand};
     evd_arena_init(&hand->arena, EVD_LIMIT_CALL_ARENA_BYTES);
     evd_arena_init(&hand->call.attempt_arena, EVD_LIMIT_CALL_ARENA_BYTES);
-    evd_runtime_run(hand->driver->options.runtime, &hand->call);
+    hand->task = (struct evd_task){.run = start_call};
+    if (hand->uses_worker)
+        evd_runtime_go_on(hand->driver->options.runtime, &hand->task);
+    else
+        start_call(&hand->task);
 }
 
 void evd_hand_free(struct evd_hand *hand) {

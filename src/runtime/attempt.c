@@ -212,24 +212,6 @@ static void write_ledger(struct evd_call *call) {
     EVD_INSERT_RECORD(call, command_ledger, ledger);
 }
 
-static size_t activity_bucket(evd_uuid project) {
-    return ((size_t)project.bytes[14] << 8U | project.bytes[15]) % EVD_ACTIVITY_BUCKETS;
-}
-
-int64_t evd_runtime_last_commit_ms(const struct evd_runtime *runtime, evd_uuid project) {
-    return runtime->last_commit_ms[activity_bucket(project)];
-}
-
-int64_t evd_runtime_last_activity_ms(const struct evd_runtime *runtime) {
-    return runtime->last_activity_ms;
-}
-
-void evd_call_wake_jobs(struct evd_call *call) {
-    int64_t now_ms = evd_clock_monotonic_ms(call->runtime->options.clock);
-    call->runtime->last_commit_ms[activity_bucket(call->ids.project)] = now_ms;
-    if (!evd_uuid_is_nil(call->ids.project)) call->runtime->last_activity_ms = now_ms;
-}
-
 static bool is_late(const struct evd_call *call) {
     return evd_clock_monotonic_ms(call->runtime->options.clock) >= call->deadline_ms;
 }
@@ -370,7 +352,9 @@ static bool show(struct evd_call *call) {
 
 static bool attempt(struct evd_call *call) {
     evd_attempt_want_admission(call);
+    call->reads->may_read_revision = call->command->commit == EVD_COMMIT_READ && !evd_call_is_alone(call);
     if (call->command->read != NULL) call->command->read(call);
+    call->reads->may_read_revision = false;
     evd_reader_fetch(call);
     if (call->long_read.is_open) evd_long_read_end(call);
     EVD_CALL_CRASH_POINT(call, SNAPSHOT_READ);

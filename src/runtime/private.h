@@ -2,6 +2,7 @@
 #ifndef EVIDENCED_SRC_RUNTIME_PRIVATE_H
 #define EVIDENCED_SRC_RUNTIME_PRIVATE_H
 
+#include "evidenced/runtime/activity.h"
 #include "evidenced/runtime/reader.h"
 #include "evidenced/runtime/result_cache.h"
 #include "evidenced/runtime/runtime.h"
@@ -19,8 +20,6 @@
 
 #include <pthread.h>
 
-enum { EVD_ACTIVITY_BUCKETS = 4096 };
-
 struct evd_runtime {
     struct evd_runtime_options options;
     struct evd_lanes *lanes;
@@ -33,9 +32,11 @@ struct evd_runtime {
     struct evd_share long_reads, read_steps;
     _Atomic bool is_gate_lifted, stops_long_reads;
     _Atomic evd_stamp watermark;
-    _Atomic int64_t last_commit_ms[EVD_ACTIVITY_BUCKETS]; /* by a hash of the project */
-    _Atomic int64_t last_activity_ms;
-    _Atomic uint64_t file_bytes_stored, file_bytes_freed;
+    struct evd_activity {
+        _Atomic int64_t project_ms[EVD_ACTIVITY_BUCKETS]; /* by a hash of the project */
+        _Atomic int64_t any_ms;
+    } activity[EVD_ACTIVITY_SCOPES];
+    _Atomic uint64_t file_bytes_stored, file_bytes_freed, cache_hits;
 
     pthread_mutex_t mutex; /* of all below */
     pthread_cond_t work, timer;
@@ -85,6 +86,8 @@ struct evd_reads {
     size_t definition_count;
     uint64_t revision;                     /* of the project before the snapshot; 0 unless the call is a view */
     struct evd_commit_counter *committing; /* the counter that this attempt has begun a commit in, or NULL */
+    uint64_t stored_revision;              /* 0 until it is read */
+    bool may_read_revision;                /* in the read hook of a view, beside other daemons */
     evd_stamp largest;
     bool met_unknown_name, admitted;
     const struct evd_membership *membership;

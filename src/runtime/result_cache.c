@@ -102,7 +102,7 @@ void evd_result_cache_put_current(struct evd_call *call, evd_uuid id, struct evd
 }
 
 /* Returns the result's size, or 0 after a miss. Copies it if that is `room_bytes`. */
-static size_t copy_current(const struct evd_call *call, evd_uuid id, size_t room_bytes, char *ret_bytes) {
+static size_t copy_current(struct evd_call *call, evd_uuid id, size_t room_bytes, char *ret_bytes) {
     struct evd_result_cache *cache = call->runtime->results;
     uint64_t revision = evd_call_revision(call);
     if (revision == 0) return 0;
@@ -118,7 +118,9 @@ struct evd_text evd_result_cache_get_current(struct evd_call *call, evd_uuid id,
     size_t size_bytes = copy_current(call, id, 0, NULL);
     if (size_bytes == 0) return EVD_TEXT("");
     char *bytes = evd_arena_alloc(arena, size_bytes); /* may jump, so not under the mutex */
-    return (struct evd_text){bytes, copy_current(call, id, size_bytes, bytes) == size_bytes ? size_bytes : 0};
+    if (copy_current(call, id, size_bytes, bytes) != size_bytes) return EVD_TEXT("");
+    call->runtime->cache_hits++;
+    return (struct evd_text){bytes, size_bytes};
 }
 
 struct evd_text evd_result_cache_get(struct evd_call *call, evd_uuid id, size_t offset_bytes, size_t most_bytes) {

@@ -7,7 +7,7 @@
 #include <stdatomic.h>
 
 static size_t bucket_of(evd_uuid project) {
-    return ((size_t)project.bytes[14] << 8U | project.bytes[15]) % EVD_REVISION_BUCKETS;
+    return ((size_t)project.bytes[14] << 8U | project.bytes[15]) % EVD_REVISION_SHARED;
 }
 
 /* No cached result depends on these, unless the command says so. Most are written while people merely type or look at
@@ -18,23 +18,27 @@ static bool is_ignored(evd_collection in) {
            in == EVD_IN_STAGE_TOTALS;
 }
 
-static struct evd_commit_counter *counter_of_writes(const struct evd_call *call) {
-    struct evd_revisions *revisions = &call->runtime->revisions;
-    struct evd_commit_counter *counter = NULL;
+/* EVD_REVISION_BUCKETS: they affect no cached result. */
+static size_t bucket_of_writes(const struct evd_call *call) {
+    size_t bucket = EVD_REVISION_BUCKETS;
     for (size_t i = 0; i < call->writes->count; i++) {
         const struct evd_key *key = &call->writes->items[i].key;
-        if (key->in == EVD_IN_PERSON) return &revisions->shared; /* the checks compare names */
+        if (key->in == EVD_IN_PERSON) return EVD_REVISION_SHARED; /* the checks compare names */
         if (is_ignored(key->in) && !call->writes->raises_revision) continue;
-        if (!evd_uuid_equal(key->project, call->ids.project)) return &revisions->shared;
-        counter = &revisions->projects[bucket_of(key->project)];
+        if (!evd_uuid_equal(key->project, call->ids.project)) return EVD_REVISION_SHARED;
+        bucket = bucket_of(key->project);
     }
-    return counter;
+    return bucket;
 }
 
 void evd_revision_begin_commit(struct evd_call *call) {
     assert(call->reads->committing == NULL);
-    call->reads->committing = counter_of_writes(call);
-    if (call->reads->committing != NULL) call->reads->committing->begun++;
+    size_t bucket = bucket_of_writes(call);
+    if (bucket == EVD_REVISION_BUCKETS) return;
+    /* Also when alone: a daemon may join and read before this commit lands. */
+    if (call->runtime->options.fleet != NULL) evd_stored_revision_raise(call, bucket);
+    call->reads->committing = &call->runtime->revisions.counters[bucket];
+    call->reads->committing->begun++;
 }
 
 void evd_revision_end_attempt(struct evd_call *call) {
@@ -61,13 +65,18 @@ uint64_t evd_revision_get(const struct evd_runtime *runtime, evd_uuid project) {
     const struct evd_revisions *revisions = &runtime->revisions;
     if (fleet != NULL && !fleet->is_alone(fleet->self)) return 0;
     int64_t now_ms = evd_clock_monotonic_ms(runtime->options.clock);
-    uint64_t own = revision_of(&revisions->projects[bucket_of(project)], now_ms);
-    uint64_t shared = revision_of(&revisions->shared, now_ms);
+    uint64_t own = revision_of(&revisions->counters[bucket_of(project)], now_ms);
+    uint64_t shared = revision_of(&revisions->counters[EVD_REVISION_SHARED], now_ms);
     /* All three only rise. The epoch accounts for a daemon that joined, wrote and left. */
     return own == 0 || shared == 0 ? 0 : own + shared + (uint64_t)revisions->epoch;
 }
 
-uint64_t evd_call_revision(const struct evd_call *call) {
-    uint64_t revision = call->reads->revision;
-    return revision == evd_revision_get(call->runtime, call->ids.project) ? revision : 0;
+uint64_t evd_call_revision(struct evd_call *call) {
+    struct evd_reads *reads = call->reads;
+    if (reads->may_read_revision) {
+        reads->may_read_revision = false;
+        reads->stored_revision = evd_stored_revision_read(call, bucket_of(call->ids.project));
+    }
+    if (reads->stored_revision != 0) return reads->stored_revision;
+    return reads->revision == evd_revision_get(call->runtime, call->ids.project) ? reads->revision : 0;
 }

@@ -152,7 +152,10 @@ static void finish(struct evd_runtime *runtime, struct evd_call *call) {
     tell_begun(runtime, call);
     bool awaits = done && call->command->awaits_earlier_attempts && !call->takes_nothing_away;
     if (done && evd_watermark_finish(call)) awaits = true;
-    if (!awaits || is_drained(runtime, call)) answer(call);
+    if (!awaits)
+        answer(call);
+    else if (is_drained(runtime, call))
+        evd_runtime_answer(call, true);
 }
 
 void evd_runtime_finish(struct evd_call *call) {
@@ -199,6 +202,12 @@ static void retry(struct evd_runtime *runtime, struct evd_call *call) {
     wait_for_due(runtime, call);
 }
 
+static void task_stores_seal(struct evd_task *task) {
+    struct evd_call *call = call_of_task(task);
+    evd_watermark_store_seal(call);
+    answer(call);
+}
+
 /* It is stored, whatever it is told: who asks again is given the receipt, once all is over. */
 void evd_runtime_answer(struct evd_call *call, bool is_over) {
     static const struct evd_text not_yet = EVD_TEXT_INIT("The change is stored, but earlier requests are still "
@@ -207,7 +216,10 @@ void evd_runtime_answer(struct evd_call *call, bool is_over) {
         call->cut.is_sealed = false;
     else if (!is_over)
         call->outcome = (struct evd_outcome){.code = EVD_OUTCOME_UNKNOWN, .detail = not_yet};
-    answer(call);
+    if (call->cut.is_sealed && call->runtime->options.fleet != NULL)
+        post_again(call->runtime, call, task_stores_seal);
+    else
+        answer(call);
 }
 
 static void answer_waiting(struct evd_call *waiting) {
@@ -480,6 +492,7 @@ void evd_runtime_figures(struct evd_runtime *runtime, struct evd_runtime_figures
     ret_figures->reads_waiting = evd_share_waiting(&runtime->long_reads) + evd_share_waiting(&runtime->read_steps);
     ret_figures->file_bytes_stored = runtime->file_bytes_stored;
     ret_figures->file_bytes_freed = runtime->file_bytes_freed;
+    ret_figures->cache_hits = runtime->cache_hits;
     struct evd_index_metrics index = evd_study_index_metrics(runtime->study_index);
     ret_figures->index_bytes = index.size_bytes;
     ret_figures->indexed_records = index.indexed_records;

@@ -8,6 +8,7 @@
 #include "evidenced/records/level.h"
 #include "runtime/private.h"
 
+#include <assert.h>
 #include <stdatomic.h>
 
 /* Well above any permitted clock skew. A stamp older than this plus the longest transaction is final already. */
@@ -28,80 +29,162 @@ void evd_watermark_raise(struct evd_runtime *runtime, evd_stamp stamp, int64_t n
         if (atomic_compare_exchange_weak(&runtime->watermark, &known, stamp)) return;
 }
 
-/* One compare-and-set. A stamp of 0 only reads. */
-static enum evd_store_status swap(struct evd_runtime *runtime, evd_stamp stamp, int64_t deadline_ms,
-                                  struct evd_arena *arena, struct evd_txn **txn) {
-    struct evd_write write = {.kind = EVD_REPLACE, .key = {.id = evd_service_id(), .in = EVD_IN_SERVICE}};
-    struct evd_service service = {0};
-    enum evd_store_status status =
-        evd_txn_open(runtime->options.store, EVD_READ_LATEST, deadline_ms, arena, txn).status;
-    if (status == EVD_STORE_OK) status = evd_txn_get(*txn, &write.key, 1, &write.before).status;
-    evd_txn_close(*txn);
-    *txn = NULL;
-    if (status != EVD_STORE_OK) return status;
-    if (write.before.size_bytes == 0) {
-        write.kind = EVD_INSERT;
-        service =
-            (struct evd_service){.base = {.id = write.key.id, .stamp = stamp}, .floor = EVD_RECORDS_FLOOR, .epoch = 1};
-    } else if (evd_bson_decode(&evd_type_service, write.before.bson, write.before.size_bytes, arena, &service) !=
-               EVD_DECODED) {
-        return EVD_STORE_CORRUPT;
-    }
-    int64_t now_ms = evd_clock_wall_ms(runtime->options.clock);
-    bool is_covered = stamp == 0 || (service.watermark >= stamp && is_plausible(service.watermark, now_ms));
-    if (!is_covered) service.watermark = stamp;
-    evd_watermark_raise(runtime, service.watermark, now_ms);
-    if (is_covered) return EVD_STORE_OK;
-    service.base.version++;
-    write.after = evd_bson_encode(&evd_type_service, &service, arena);
-    return evd_store_swap(runtime->options.store, &write, deadline_ms).status;
+static evd_stamp final_by_age(const struct evd_call *call) {
+    int64_t final_ms = call->now_ms - LAG_MS - evd_store_lands_within_ms(call->runtime->options.store) - 1;
+    return final_ms > 0 ? evd_as_of_time(final_ms) : 0;
 }
 
-static enum evd_store_status swap_guarded(struct evd_runtime *runtime, evd_stamp stamp, int64_t deadline_ms,
-                                          struct evd_arena *arena, struct evd_txn **txn) {
+/* A seal made under a wrong date holds no longer than its watermark. */
+static evd_stamp stored_seal(const struct evd_service *service, const struct evd_known_project *project,
+                             int64_t now_ms) {
+    if (service == NULL || project == NULL) return 0;
+    return project->sealed <= service->watermark && is_plausible(project->sealed, now_ms) ? project->sealed : 0;
+}
+
+evd_stamp evd_call_sealed(const struct evd_call *call, const struct evd_service *service,
+                          const struct evd_known_project *project) {
+    if (call->runtime->options.fleet == NULL) return 0;
+    evd_stamp stored = stored_seal(service, project, call->now_ms), aged = final_by_age(call);
+    return stored > aged ? stored : aged;
+}
+
+/* One compare-and-set, outside any attempt. */
+struct swap {
+    enum evd_store_status (*write)(struct swap *swap);
+    struct evd_runtime *runtime;
+    evd_uuid project_id; /* nil: its seal is not read */
+    evd_stamp stamp;
+    int64_t deadline_ms;
+    bool may_write;
+
+    struct evd_arena arena;
+    struct evd_txn *txn;
+    struct evd_image service_image, project_image;
+    struct evd_service service;
+    struct evd_known_project project;
+    int64_t now_ms;
+    bool was_sealed;
+};
+
+static bool decode(struct swap *swap, const struct evd_type *type, struct evd_image image, void *ret_record) {
+    memset(ret_record, 0, type->size_bytes);
+    return image.size_bytes == 0 ||
+           evd_bson_decode(type, image.bson, image.size_bytes, &swap->arena, ret_record) == EVD_DECODED;
+}
+
+static enum evd_store_status read_records(struct swap *swap) {
+    const struct evd_runtime_options *options = &swap->runtime->options;
+    const struct evd_key keys[] = {{.id = evd_service_id(), .in = EVD_IN_SERVICE},
+                                   {.id = swap->project_id, .in = EVD_IN_KNOWN_PROJECT}};
+    struct evd_image images[2] = {0};
+    enum evd_store_status status =
+        evd_txn_open(options->store, EVD_READ_LATEST, swap->deadline_ms, &swap->arena, &swap->txn).status;
+    if (status == EVD_STORE_OK)
+        status = evd_txn_get(swap->txn, keys, evd_uuid_is_nil(swap->project_id) ? 1 : 2, images).status;
+    evd_txn_close(swap->txn);
+    swap->txn = NULL;
+    if (status != EVD_STORE_OK) return status;
+    swap->service_image = images[0];
+    swap->project_image = images[1];
+    if (!decode(swap, &evd_type_service, images[0], &swap->service) ||
+        !decode(swap, &evd_type_known_project, images[1], &swap->project))
+        return EVD_STORE_CORRUPT;
+    swap->now_ms = evd_clock_wall_ms(options->clock);
+    swap->was_sealed = swap->stamp <= stored_seal(&swap->service, &swap->project, swap->now_ms);
+    return EVD_STORE_OK;
+}
+
+static enum evd_store_status write_record(struct swap *swap, const struct evd_type *type, struct evd_image before,
+                                          struct evd_record *record) {
+    record->version++;
+    const struct evd_write write = {.kind = before.size_bytes == 0 ? EVD_INSERT : EVD_REPLACE,
+                                    .key = {.id = record->id, .in = type->in},
+                                    .before = before,
+                                    .after = evd_bson_encode(type, record, &swap->arena)};
+    return evd_store_swap(swap->runtime->options.store, &write, swap->deadline_ms).status;
+}
+
+static enum evd_store_status write_watermark(struct swap *swap) {
+    struct evd_service *service = &swap->service;
+    if (!swap->was_sealed && !swap->may_write) return EVD_STORE_UNAVAILABLE;
+    if (swap->service_image.size_bytes == 0)
+        *service = (struct evd_service){
+            .base = {.id = evd_service_id(), .stamp = swap->stamp}, .floor = EVD_RECORDS_FLOOR, .epoch = 1};
+    bool is_covered =
+        swap->was_sealed || (service->watermark >= swap->stamp && is_plausible(service->watermark, swap->now_ms));
+    if (!is_covered) service->watermark = swap->stamp;
+    evd_watermark_raise(swap->runtime, service->watermark, swap->now_ms);
+    return is_covered ? EVD_STORE_OK : write_record(swap, &evd_type_service, swap->service_image, &service->base);
+}
+
+static enum evd_store_status write_seal(struct swap *swap) {
+    if (swap->was_sealed || swap->project_image.size_bytes == 0) return EVD_STORE_OK;
+    swap->project.sealed = swap->stamp;
+    return write_record(swap, &evd_type_known_project, swap->project_image, &swap->project.base);
+}
+
+static enum evd_store_status swap_guarded(struct swap *swap) {
     jmp_buf escape;
     volatile enum evd_store_status status = EVD_STORE_UNAVAILABLE;
-    arena->escape = &escape;
-    if (setjmp(escape) == 0) status = swap(runtime, stamp, deadline_ms, arena, txn);
-    arena->escape = NULL;
+    swap->arena.escape = &escape;
+    if (setjmp(escape) == 0) {
+        enum evd_store_status read = read_records(swap);
+        status = read == EVD_STORE_OK ? swap->write(swap) : read;
+    }
+    swap->arena.escape = NULL;
     return status;
 }
 
-static bool store(struct evd_runtime *runtime, evd_stamp stamp, int64_t deadline_ms) {
+static bool store(struct swap *swap) {
     for (unsigned attempt = 0; attempt < EVD_LIMIT_ATTEMPTS; attempt++) {
-        struct evd_arena arena;
-        struct evd_txn *txn = NULL;
-        evd_arena_init(&arena, EVD_MIB);
+        swap->txn = NULL;
+        evd_arena_init(&swap->arena, EVD_MIB);
         evd_crash_points_mute(true);
-        enum evd_store_status status = swap_guarded(runtime, stamp, deadline_ms, &arena, &txn);
+        enum evd_store_status status = swap_guarded(swap);
         evd_crash_points_mute(false);
-        evd_txn_close(txn);
-        evd_arena_done(&arena);
+        evd_txn_close(swap->txn);
+        evd_arena_done(&swap->arena);
         if (status != EVD_STORE_CONFLICT && status != EVD_STORE_DUPLICATE) return status == EVD_STORE_OK;
     }
     return false;
 }
 
+/* The stamp 0 is always sealed, so this only reads. */
 void evd_watermark_load(struct evd_runtime *runtime) {
-    if (runtime->options.fleet == NULL)
-        (void)store(runtime, 0, evd_clock_monotonic_ms(runtime->options.clock) + EVD_LIMIT_DEADLINE_MS);
+    struct swap swap = {.write = write_watermark,
+                        .runtime = runtime,
+                        .deadline_ms = evd_clock_monotonic_ms(runtime->options.clock) + EVD_LIMIT_DEADLINE_MS};
+    if (runtime->options.fleet == NULL) (void)store(&swap);
 }
 
 void evd_call_seal(struct evd_call *call, evd_stamp stamp) {
     call->cut = (struct evd_call_cut){.stamp = stamp, .is_requested = true};
 }
 
+/* Covers the cut's whole millisecond, because studies record only the time at which they were added. */
+static struct swap swap_of(const struct evd_call *call, enum evd_store_status (*write)(struct swap *swap)) {
+    const struct evd_runtime_fleet *fleet = call->runtime->options.fleet;
+    return (struct swap){.write = write,
+                         .runtime = call->runtime,
+                         .project_id = fleet == NULL ? evd_uuid_nil() : call->ids.project,
+                         .stamp = evd_as_of_time(evd_stamp_ms(call->cut.stamp)),
+                         .deadline_ms = call->deadline_ms,
+                         .may_write = fleet == NULL || fleet->may_write(fleet->self, call->place).code == EVD_OK};
+}
+
 bool evd_watermark_finish(struct evd_call *call) {
     struct evd_call_cut *cut = &call->cut;
     if (!cut->is_requested) return false;
-    const struct evd_runtime_options *options = &call->runtime->options;
-    const struct evd_runtime_fleet *fleet = options->fleet;
     cut->is_requested = false;
-    cut->is_sealed = call->now_ms - evd_stamp_ms(cut->stamp) > LAG_MS + evd_store_lands_within_ms(options->store);
-    if (cut->is_sealed) return fleet == NULL; /* a commit to the embedded store has no time limit */
-    evd_stamp whole_ms = evd_as_of_time(evd_stamp_ms(cut->stamp)); /* studies record only when they were added */
-    bool may_write = fleet == NULL || fleet->may_write(fleet->self, call->place).code == EVD_OK;
-    cut->is_sealed =
-        may_write && is_plausible(cut->stamp, call->now_ms) && store(call->runtime, whole_ms, call->deadline_ms);
-    return cut->is_sealed;
+    cut->is_sealed = cut->stamp <= final_by_age(call);
+    if (cut->is_sealed) return call->runtime->options.fleet == NULL; /* an embedded commit has no time limit */
+    struct swap swap = swap_of(call, write_watermark);
+    cut->is_sealed = is_plausible(cut->stamp, call->now_ms) && store(&swap);
+    return cut->is_sealed && !swap.was_sealed;
+}
+
+void evd_watermark_store_seal(struct evd_call *call) {
+    assert(call->cut.is_sealed && call->runtime->options.fleet != NULL);
+    struct swap swap = swap_of(call, write_seal);
+    (void)store(&swap);
 }

@@ -80,7 +80,7 @@ void evd_feed_changes_add(struct evd_index_changes *changes, struct evd_feed_pag
 static void add_recent(struct evd_study_finder *finder, struct evd_call *call, enum evd_feed feed) {
     struct evd_feed_page page = evd_feed_read(call, feed, &finder->recent.base.cursors[feed], MOST_RECENT + 1);
     if (page.count > MOST_RECENT) {
-        finder->indexing = true;
+        finder->indexing = finder->recent.has_gap = true;
         page = evd_feed_read(call, feed, NULL, NEWEST_WHILE_INDEXING);
     }
     evd_feed_changes_add(&finder->recent, page, finder->workflow, evd_call_arena(call));
@@ -93,7 +93,7 @@ static void read_recent(struct evd_study_finder *finder, struct evd_call *call) 
     add_recent(finder, call, finder->workflow == NULL ? EVD_FEED_STUDIES : EVD_FEED_STAGES);
     if (finder->by_tag) add_recent(finder, call, EVD_FEED_TAGS);
     if (finder->by_import) add_recent(finder, call, EVD_FEED_CITATIONS);
-    if (finder->recent.count > 0) evd_call_wake_jobs(call); /* the changes may be another daemon's */
+    if (finder->recent.count > 0) evd_call_wake_jobs(call); /* in case it missed a heartbeat */
 }
 
 struct evd_index_result evd_study_finder_find(struct evd_study_finder *finder, struct evd_call *call,

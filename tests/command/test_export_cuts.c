@@ -3,6 +3,7 @@
 #include "../support/scripted_store.h"
 #include "../support/street.h"
 
+#include "evidenced/records/level.h"
 #include "evidenced/runtime/watermark.h"
 
 enum { SKEW_MS = 20000, HOUR_MS = 3600000, MAX_PARAMETERS = 8 };
@@ -159,6 +160,7 @@ START_TEST(a_cut_holds_across_daemons_with_skewed_clocks) {
     expect_same(first, export(slow, &evd_command_export_review, as_of_ms));
     expect(export(slow, lines, as_of_ms + 1), EVD_AS_OF_TOO_RECENT, 0, false);
 
+    street_pass(&street, SKEW_MS);
     street_kill(&street, 2);
     expect(export(exact, lines, as_of_ms - HOUR_MS), EVD_OK, 0, true);
     expect(export(exact, lines, exact->clock.wall_ms), EVD_STORE_IS_UNAVAILABLE, 0, false);
@@ -167,8 +169,31 @@ START_TEST(a_cut_holds_across_daemons_with_skewed_clocks) {
 }
 END_TEST
 
-EVD_TEST_MAIN("commands: export cuts", work_during_an_export_is_not_in_it,
-              a_restart_with_the_clock_set_back_writes_nothing_into_a_cut,
+START_TEST(a_sealed_time_needs_no_further_wait_even_after_a_kill) {
+    for (unsigned daemons = 1; daemons <= 2; daemons++) {
+        street_open(&street);
+        street_fill(&street, daemons);
+        struct house *first = &street.houses[0].house, *other = &street.houses[1].house;
+        furnish(first);
+        (void)review_complete(first, 1, first->study, answers);
+        int64_t as_of_ms = first->clock.wall_ms;
+        expect(export(first, lines, as_of_ms), EVD_OK, 1, true);
+        street_kill(&street, 0);
+        if (daemons == 1) street_move_in(&street, 1, EVD_RECORDS_LEVEL, EVD_RECORDS_FLOOR);
+        house_know(other, first);
+        street_pass(&street, 10);
+        int64_t passed_ms = street.passed_ms;
+        expect(export(other, lines, as_of_ms), EVD_OK, 1, true);
+        expect(export(other, lines, 0), EVD_OK, 1, true);
+        ck_assert_int_eq(street.passed_ms, passed_ms);
+        expect(export(other, lines, as_of_ms + 1), EVD_STORE_IS_UNAVAILABLE, 0, false);
+        street_close(&street);
+    }
+}
+END_TEST
+
+EVD_TEST_MAIN("commands: export cuts", a_sealed_time_needs_no_further_wait_even_after_a_kill,
+              work_during_an_export_is_not_in_it, a_restart_with_the_clock_set_back_writes_nothing_into_a_cut,
               an_export_under_a_wrong_date_does_not_stop_writes,
               an_export_waits_for_a_commit_that_was_stamped_before_its_cut,
               a_cut_holds_across_daemons_with_skewed_clocks)

@@ -2,7 +2,6 @@
 #include "../support/extraction.h"
 #include "../support/imports.h"
 #include "../support/scripted_store.h"
-#include "evidenced/workflow/indexing.h"
 
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/search/query.h"
@@ -207,30 +206,20 @@ START_TEST(a_paced_indexer_takes_its_backlog_in_parts_and_misses_no_study) {
 }
 END_TEST
 
-START_TEST(indexing_takes_one_batch_a_round_until_an_operation_has_stood_still_for_a_minute) {
-    begin();
-    add_numbered(0, 301);
-    post(&evd_command_find_duplicates, json_of("{}"));
-    run_indexer();
-    ck_assert_uint_eq(unindexed(), 101);
-    run_job(&evd_job_index_studies, EVD_INDEXING_DELAY_MS);
-    ck_assert_uint_eq(unindexed(), 0);
-    end();
-}
-END_TEST
-
-START_TEST(a_long_operation_keeps_its_priority_over_indexing_while_it_takes_steps) {
+START_TEST(an_import_is_indexed_while_it_runs) {
     struct imports imports;
     char *csv = imports_csv(1000, 1500);
     begin();
     add_numbered(0, 301);
     imports_open(&imports, &house);
     imports_begin(&imports, key++, &(struct import_file){.content = csv});
-    house.clock.wall_ms += 2 * EVD_INDEXING_DELAY_MS;
     ck_assert(imports_step_until(&imports, &evd_command_apply_import_batch));
-    ck_assert_uint_eq(run_job(&evd_job_index_studies, 2000), 2); /* the seal and one batch */
+    run_indexer();
+    ck_assert_uint_eq(unindexed(), 0);
     imports_run(&imports);
-    ck_assert_uint_gt(run_job(&evd_job_index_studies, 2000), 2);
+    ck_assert_uint_gt(unindexed(), 0);
+    run_indexer();
+    ck_assert_uint_eq(unindexed(), 0);
     imports_close(&imports);
     free(csv);
     end();
@@ -321,7 +310,6 @@ EVD_TEST_MAIN("commands: search", a_change_under_a_clock_that_was_set_back_is_fo
               the_indexer_waits_for_a_slow_commit, a_restore_or_a_load_outdates_the_file_and_a_deletion_removes_it,
               the_index_records_of_earlier_releases_are_deleted, only_an_identifier_finds_a_merged_study,
               words_match_whatever_their_case_accents_and_markup, identifiers_come_first_and_corrections_show_at_once,
-              indexing_takes_one_batch_a_round_until_an_operation_has_stood_still_for_a_minute,
-              a_long_operation_keeps_its_priority_over_indexing_while_it_takes_steps,
-              a_paced_indexer_takes_its_backlog_in_parts_and_misses_no_study,
+
+              an_import_is_indexed_while_it_runs, a_paced_indexer_takes_its_backlog_in_parts_and_misses_no_study,
               pages_merge_index_and_backlog_and_a_rare_word_bounds_the_reads)

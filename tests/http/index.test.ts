@@ -101,6 +101,7 @@ class Model {
       const url = `${this.review.path}/studies?query=${encodeURIComponent(query)}${filter}&sort=${sort}&descending=${descending}&limit=3`;
       const pages: Schemas['StudyPage'][] = [await body(this.ada.get(url))];
       if (pages[0]!.next) pages.push(await body(this.ada.get(`${url}&cursor=${pages[0]!.next}`)));
+      if (pages[0]!.indexing) assert.equal(pages[0]!.total, undefined);
       if (pages.some(page => page.indexing)) return false;
       assert.deepEqual([pages[0]!.total, pages.flatMap(page => page.items.map(({ id }) => id))], [expected.length, expected.slice(0, 6)], url);
     }

@@ -36,7 +36,8 @@ void sim_oracle_end(struct sim *sim) {
 
 static bool is_only_copies(const struct simulated_commit *commit) {
     for (size_t i = 0; i < commit->count; i++)
-        if (commit->writes[i].key.in != EVD_IN_DRAFT_COPY) return false;
+        if (commit->writes[i].key.in != EVD_IN_DRAFT_COPY && commit->writes[i].key.in != EVD_IN_CHANGE_MARKER)
+            return false;
     return true;
 }
 

@@ -4,7 +4,8 @@
  * It is derived from the store, and workflow/study_feed.h says how it follows it. One job writes it. A query brings the
  * changes that the file lacks, which apply to that query alone. A damaged file is deleted and then counts as empty.
  *
- * Thread-safe: callers take turns at a project's file. Nothing here allocates from a caller's arena, so nothing jumps.
+ * Thread-safe: callers take turns at a project's file, except to match a query's text, which can take seconds.
+ * Nothing here allocates from a caller's arena, so nothing jumps.
  */
 #ifndef EVIDENCED_INDEX_STUDY_INDEX_H
 #define EVIDENCED_INDEX_STUDY_INDEX_H
@@ -41,6 +42,7 @@ struct evd_index_changes {
     struct evd_feed_progress base; /* what the file must have; a nil generation stands for an empty file */
     struct evd_index_change *items;
     size_t count;
+    bool has_gap; /* for a query: some changes are missing, so it need not see all of `base` either */
 };
 
 enum { EVD_INDEX_CONDITIONS = 10 };
@@ -77,9 +79,10 @@ bool evd_study_index_has_files(const struct evd_study_index *index);
 /** All zero for a file that is missing or unreadable. Fails only by a timeout. */
 enum evd_index_status evd_study_index_progress(struct evd_index_access access, struct evd_feed_progress *ret_progress);
 
-/** Stores the changes together with the progress. Unless `is_last`, the commit may wait for later updates. */
+/** Stores the changes together with the progress. The commit may wait for later updates. */
 enum evd_index_status evd_study_index_update(struct evd_index_access access, const struct evd_index_changes *changes,
-                                             const struct evd_feed_progress *progress, bool is_last);
+                                             const struct evd_feed_progress *progress);
+enum evd_index_status evd_study_index_commit(struct evd_index_access access);
 
 /** Runs the query as if the changes were stored. */
 enum evd_index_status evd_study_index_find(struct evd_index_access access, const struct evd_index_changes *changes,

@@ -13,7 +13,9 @@ struct evd_job {
     int64_t period_ms; /* between rounds; 0: one round at start-up */
     bool per_project;  /* once for each project; otherwise once, with the nil project */
     unsigned
-        idle_rounds; /* above 0: a project without recent commits by this daemon is visited once in so many rounds */
+        idle_rounds;    /* above 0: a project without recent commits by this daemon is visited once in so many rounds */
+    bool follows_fleet; /* commits by other daemons count too */
+    bool uses_worker;   /* runs beside the driver's other work, instead of on its thread */
 };
 
 /* The members that every job's command has. It may write any record of its project. */

@@ -17,9 +17,12 @@ struct evd_text evd_result_cache_get(struct evd_call *call, evd_uuid id, size_t 
 
 /**
  * A number for the state of the project that a view's snapshot shows. It ignores first drafts, notices and statistics.
- * 0 if the project may have changed since, beside other daemons, inside a reader scope, and for commands that write.
+ * 0 if that state is uncertain, inside a reader scope, and for commands that write. Only compare it for equality.
+ *
+ * Beside other daemons, the first use in an attempt fetches. It must be in the read hook, where a reader scope could
+ * begin, or the result is 0. The same holds for the two functions below.
  */
-uint64_t evd_call_revision(const struct evd_call *call);
+uint64_t evd_call_revision(struct evd_call *call);
 
 /** Copies a result of the call's revision, in place of that of an earlier one. Does nothing without a revision. */
 void evd_result_cache_put_current(struct evd_call *call, evd_uuid id, struct evd_text result);

@@ -93,18 +93,12 @@ void evd_runtime_see(struct evd_runtime *runtime, int64_t epoch);
 /** Every attempt of this process that did not know of this epoch has ended. */
 int64_t evd_runtime_settled(struct evd_runtime *runtime);
 
-/** Monotonic time of this runtime's last commit in the project, or later: projects share hash buckets. 0: never. */
-int64_t evd_runtime_last_commit_ms(const struct evd_runtime *runtime, evd_uuid project);
-
-/** The same for any project. */
-int64_t evd_runtime_last_activity_ms(const struct evd_runtime *runtime);
-
 /** Answer a call that waited. is_over: all it waited for has ended; else it is told that it must ask again. */
 void evd_runtime_answer(struct evd_call *call, bool is_over);
 
 struct evd_runtime_figures {
     size_t queued, running, parked, lanes, in_flight, reads_waiting;
-    uint64_t file_bytes_stored, file_bytes_freed; /* since the start */
+    uint64_t file_bytes_stored, file_bytes_freed, cache_hits; /* since the start */
     uint64_t index_bytes, indexed_records, damaged_indexes;
 };
 void evd_runtime_figures(struct evd_runtime *runtime, struct evd_runtime_figures *ret_figures);

@@ -5,6 +5,9 @@
  * attempt knows it: other daemons read that record together with the epoch that the drain waits for, and a restarted
  * daemon reads it before it writes. No two clocks are compared.
  *
+ * With a fleet the wait takes a second and needs every daemon, so the stamp is then stored in the project's list entry.
+ * No daemon waits for it, or for an earlier one, again.
+ *
  * A watermark more than EVD_LIMIT_CLOCK_AHEAD_MS ahead of the clock is ignored. Otherwise one export made under a wrong
  * date would stop all writes in all projects.
  */
@@ -13,11 +16,18 @@
 
 #include "evidenced/runtime/call.h"
 
+/* Beside other daemons, a project is sealed again once so many of its studies have changed. */
+enum { EVD_UNSEALED_STUDIES = 16 };
+
 /** Is this the store's only daemon? Otherwise a seal waits for the others, for about a second. */
 bool evd_call_is_alone(const struct evd_call *call);
 
 /** In the derive of a streamed view or a job: seal `stamp` before the next run. call->cut.is_sealed is the result. */
 void evd_call_seal(struct evd_call *call, evd_stamp stamp);
+
+/** The project's records up to this stamp are final in the snapshot that showed these two, which may be NULL. */
+evd_stamp evd_call_sealed(const struct evd_call *call, const struct evd_service *service,
+                          const struct evd_known_project *project);
 
 /** The stamp that new stamps must exceed, or 0. */
 evd_stamp evd_watermark_get(const struct evd_runtime *runtime, int64_t now_ms);
@@ -30,5 +40,8 @@ void evd_watermark_load(struct evd_runtime *runtime);
 
 /** For the runtime, after an attempt: store the seal that it requested. True if the call must now wait for a drain. */
 bool evd_watermark_finish(struct evd_call *call);
+
+/** For the runtime, on a worker, after that drain. If this fails, the next seal waits again. */
+void evd_watermark_store_seal(struct evd_call *call);
 
 #endif

@@ -119,7 +119,7 @@ types:
   study_page:
     description: One page of studies.
     members:
-      indexing: The index is catching up, so some matches may be missing and `total` may be wrong.
+      indexing: The index is catching up, so some matches may be missing and there is no `total`. Repeat the request.
       total: How many studies all pages hold for this caller. Only on the first page of a request with `query`.
   study_stage_view:
     description: Where a study stands in one stage.

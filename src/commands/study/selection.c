@@ -218,6 +218,7 @@ struct evd_selection evd_selection_read(struct evd_call *call, const struct evd_
         is_search(call) ? evd_search_read(call, &state.finder, state.query) : find_sorted(&state);
     result->next = found.next;
     result->indexing = state.finder.indexing;
+    if (result->indexing) result->has_total = false;
     result->studies = evd_study_filter_read(call, &state.filter, found.ids);
     for (size_t i = 0; i < found.ids.count; i++)
         if (result->studies[i] != NULL) result->studies[result->count++] = result->studies[i];
