@@ -11,9 +11,13 @@ static size_t tag_bytes(struct evd_text text) {
     if (char_at(text, size - 1) != '>') return 0;
     (void)consume(&inside, "/");
     struct evd_text name = until(inside, " /"), attributes = tail(inside, name.size_bytes);
-    bool is_known = is_listed(name, "i|b|em|strong|italic|bold|sub|sup|inf|sc|scp|span|p|br") ||
+    bool is_known = is_listed(name, "i|b|em|strong|italic|bold|sub|sup|inf|sc|scp|span|p|br|h1|h2|h3|h4|h5|h6") ||
                     begins(name, "jats:") || begins(name, "mml:");
     return is_known && (span(attributes, " /") == attributes.size_bytes || contains(attributes, "=\"")) ? size : 0;
+}
+
+static bool ends_line(struct evd_text tag) {
+    return begins(tag, "<br") || begins(tag, "</h") || is_listed(until(tag, ">"), "</p|</jats:p|</jats:title");
 }
 
 void evd_markup_remove(struct evd_text text, struct evd_buffer *out) {
@@ -29,7 +33,7 @@ void evd_markup_remove(struct evd_text text, struct evd_buffer *out) {
         else if (begins(text, "<sup>") && is_digit(before) &&
                  find_any(until(after, "<"), "0123456789") < find_any(after, "<"))
             evd_buffer_add_byte(out, '^');
-        else if ((begins(text, "<br") || begins(text, "</p>")) && before != ' ' && !begins(after, " "))
+        else if (ends_line(text) && before != ' ' && !begins(after, " "))
             evd_buffer_add_byte(out, ' ');
         text = after;
     }

@@ -2,6 +2,10 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { judgementOf } from '../../web/src/rules/bias-warning.js';
+import { foldName } from '../../web/src/rules/folding.js';
+import { withoutMarkup } from '../../web/src/rules/markup.js';
+import { wordsOf } from '../../web/src/rules/terms.js';
 import { readNumber } from '../../web/src/rules/numbers.js';
 import { FormTree, type Value } from '../../web/src/rules/tree.js';
 import { placeOf } from '../http/support/corrections.js';
@@ -24,4 +28,13 @@ test('conditions apply as in the daemon', () => {
     const answers = Object.entries<Value>(row.answers).map(([path, value]) => ({ ...placeOf(path), value }));
     assert.equal(new FormTree(questions, answers).asks(placeOf(row.path)), row.asked, JSON.stringify(row));
   }
+});
+
+test('texts are read as in the daemon', () => {
+  const { names, words, markup, judgements } = table('text');
+  for (const [text, expected] of names) assert.equal(foldName(text), expected);
+  for (const [text, expected] of words) assert.equal(wordsOf(text).map(word => word.folded).join(' '), expected);
+  // The daemon strips only titles, which are one line.
+  for (const [text, expected] of markup) assert.equal(withoutMarkup(text).replaceAll('\n', ' '), expected);
+  for (const [label, expected] of judgements) assert.equal(judgementOf({ label }), expected.replace(' ', '').toLowerCase());
 });

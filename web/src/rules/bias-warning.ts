@@ -17,18 +17,18 @@ const SEVERITY = new Map(
   }),
 );
 
-const severityNamed = (name = '') =>
-  SEVERITY.get(
-    name
-      .toLowerCase()
-      .replace(/[ _-]/g, '')
-      .replace(/risk(ofbias)?$/, ''),
-  );
-const optionOf = ({ question, answer }: Judged) => question.options?.find(({ id }) => id === answer.value);
+const lettersOf = (name: string) =>
+  name
+    .toLowerCase()
+    .replace(/[ _-]/g, '')
+    .replace(/risk(ofbias)?$/, '');
 
-/** By label and then by id, as the exports read a judgement. */
-const severityOf = (judged: Judged): number =>
-  severityNamed(optionOf(judged)?.label) ?? severityNamed(optionOf(judged)?.id) ?? NaN;
+/** By label and then by id, as the exports read it (tests/fixtures/text.json). Empty if it is no judgement. */
+export const judgementOf = ({ label = '', id = '' } = {}): string =>
+  [label, id].map(lettersOf).find((name) => SEVERITY.has(name)) ?? '';
+
+const optionOf = ({ question, answer }: Judged) => question.options?.find(({ id }) => id === answer.value);
+const severityOf = (judged: Judged): number => SEVERITY.get(judgementOf(optionOf(judged))) ?? NaN;
 
 export function biasWarning(overall: Judged, beside: Judged[]): string | undefined {
   const [worst] = beside

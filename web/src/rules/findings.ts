@@ -39,6 +39,8 @@ export function remedyOf({ kind, studies, studyCount }: Finding, stage?: string)
     case 'doubtfulMerge':
     case 'duplicates':
       return { label: 'Check the pairs', path: ['duplicates'], needsAdmin: true };
+    case 'duplicatesNotSearched':
+      return { label: 'Search for duplicates', path: ['duplicates'], needsAdmin: true };
     case 'sameName':
       return { label: 'Open the team', path: ['team'], needsAdmin: true };
     default:

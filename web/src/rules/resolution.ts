@@ -13,20 +13,12 @@ export const candidateLabel = (index: number): string =>
 export const decidedKeys = ({ answers, withdrawn }: Resolution): Set<string> =>
   new Set([...answers, ...(withdrawn ?? [])].map(keyOf));
 
-/** The reviewers now all say what was chosen, so the server publishes it without a confirmation. */
-function isUnanimous(row: Row, { answers }: Resolution): boolean {
-  const key = keyOf(row);
-  const chosen = answers.find((answer) => keyOf(answer) === key);
-  if (!chosen) return row.values.length === 0;
-  return row.agreed && row.values.some(({ value }) => JSON.stringify(value) === JSON.stringify(chosen.value));
-}
-
 /** The rows that are still to decide: differences without a choice, and choices made before a correction. */
 export function openKeys(rows: Row[], resolution: Resolution): Set<string> {
   const decided = decidedKeys(resolution);
   const confirmed = new Set(resolution.confirmed?.map(keyOf));
   const isOpen = (row: Row) =>
-    decided.has(keyOf(row)) ? row.changed && !confirmed.has(keyOf(row)) && !isUnanimous(row, resolution) : !row.agreed;
+    decided.has(keyOf(row)) ? row.changed && !confirmed.has(keyOf(row)) && !row.choiceUnanimous : !row.agreed;
   return new Set(rows.filter(isOpen).map(keyOf));
 }
 

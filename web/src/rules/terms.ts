@@ -1,4 +1,5 @@
 // Finds include and exclude terms in a text. Pure: it knows nothing of how the text is shown.
+import { foldWord } from './folding';
 
 export type TermKind = 'include' | 'exclude';
 export type Terms = Record<TermKind, string[]>;
@@ -7,25 +8,22 @@ export type TermMatch = { start: number; end: number; kind: TermKind };
 
 type Word = { start: number; end: number; folded: string; followsPause: boolean };
 
-// Chinese and Japanese have no spaces, so each character is a word.
-const UNSPACED = String.raw`\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}`;
-const wordPattern = (extra: string) =>
-  new RegExp(String.raw`[${UNSPACED}]|(?:(?![${UNSPACED}])[\p{L}\p{N}\p{M}${extra}])+`, 'gu');
+// As in the search, each Chinese, Japanese, Korean or Thai character is a word.
+const UNSPACED = String.raw`[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{sc=Hangul}\p{sc=Thai}]`;
+const INVISIBLE = String.raw`(?:\xad[\r\n]+|[\p{M}\p{Cf}])*`;
+function wordPattern(extra: string): RegExp {
+  const letter = String.raw`[\p{L}\p{N}${extra}]${INVISIBLE}`;
+  return new RegExp(`(?=${UNSPACED})${letter}|(?:(?!${UNSPACED})${letter})+`, 'gu');
+}
 const TEXT_WORD = wordPattern('');
 const TERM_WORD = wordPattern('*');
 
-const fold = (word: string): string =>
-  word
-    .normalize('NFKD')
-    .replace(/[\u0300-\u036f]/g, '')
-    .toLowerCase();
-
-function wordsOf(text: string, pattern: RegExp): Word[] {
+export function wordsOf(text: string, pattern = TEXT_WORD): Word[] {
   let end = 0;
   return Array.from(text.matchAll(pattern), ({ 0: word, index: start = 0 }) => {
     const followsPause = /[.,;:!?]\s|[。、，]/.test(text.slice(end, start));
     end = start + word.length;
-    return { start, end, folded: fold(word), followsPause };
+    return { start, end, folded: foldWord(word), followsPause };
   });
 }
 
@@ -57,7 +55,7 @@ export function termMatcher(terms: Terms): (text: string) => TermMatch[] {
     .sort((a, b) => b.words.length - a.words.length);
 
   return (text) => {
-    const words = wordsOf(text, TEXT_WORD);
+    const words = wordsOf(text);
     const matches: TermMatch[] = [];
     for (let at = 0; at < words.length; at++) {
       const phrase = phrases.find((candidate) =>

@@ -1,6 +1,10 @@
 /* Rules that the console has too. tests/console/shared_cases.test.ts runs the same tables. */
 #include "../forms.h"
+#include "domain/reconciliation/alignment.h"
 #include "evidenced/domain/forms/number.h"
+#include "evidenced/domain/results/measure.h"
+#include "evidenced/domain/search/words.h"
+#include "formats/markup.h"
 
 static const char *text_in(const json_t *object, const char *name) {
     return json_string_value(json_object_get(object, name));
@@ -61,5 +65,46 @@ START_TEST(conditions_apply_as_in_the_console) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: cases shared with the console", numbers_are_read_as_in_the_console,
-              conditions_apply_as_in_the_console)
+static struct evd_text folded_name(struct evd_text text) {
+    return evd_name_folded(evd_text_trim(text), &arena);
+}
+
+static struct evd_text folded_words(struct evd_text text) {
+    return evd_search_column(&(struct evd_study){.title = text}, EVD_SEARCH_TITLE, &arena);
+}
+
+static struct evd_text without_markup(struct evd_text text) {
+    struct evd_buffer plain;
+    evd_buffer_init(&plain, &arena, text.size_bytes);
+    evd_markup_remove(text, &plain);
+    return evd_text_trim(evd_buffer_text(&plain));
+}
+
+static struct evd_text judgement(struct evd_text text) {
+    return evd_text_from(evd_judgement_name(evd_judgement_of(&(struct evd_question_option){.label = text})));
+}
+
+static void check_texts(const json_t *rows, struct evd_text (*rule)(struct evd_text)) {
+    ck_assert_uint_gt(json_array_size(rows), 0);
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const char *given, *expected;
+        ck_assert_int_eq(json_unpack(json_array_get(rows, i), "[ss]", &given, &expected), 0);
+        struct evd_text found = rule(evd_text_from(given));
+        ck_assert_msg(evd_text_equal(found, evd_text_from(expected)), "%s: " EVD_TEXT_FMT, given, EVD_TEXT_ARG(found));
+    }
+}
+
+START_TEST(texts_are_read_as_in_the_console) {
+    json_t *table = json_load_file("tests/fixtures/text.json", 0, NULL);
+    begin();
+    check_texts(json_object_get(table, "names"), folded_name);
+    check_texts(json_object_get(table, "words"), folded_words);
+    check_texts(json_object_get(table, "markup"), without_markup);
+    check_texts(json_object_get(table, "judgements"), judgement);
+    end();
+    json_decref(table);
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: cases shared with the console", texts_are_read_as_in_the_console,
+              numbers_are_read_as_in_the_console, conditions_apply_as_in_the_console)

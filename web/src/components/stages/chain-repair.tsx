@@ -2,7 +2,6 @@ import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../api/context';
 import { Button } from '../../ui/controls';
 import { Note } from '../../ui/layout';
-import { brokenChains } from '../../rules/chain';
 
 type Stage = Schemas['StageView'];
 
@@ -10,6 +9,10 @@ type Stage = Schemas['StageView'];
 export function ChainRepair() {
   const { api, stages, hasRole } = useProject();
   if (!hasRole('admin')) return null;
+  const bypasses = stages.flatMap((stage) => {
+    const last = stages.find(({ profileId }) => profileId && profileId === stage.bypassedProfileId);
+    return last ? [{ stage, last }] : [];
+  });
 
   async function repair(stage: Stage, last: Stage) {
     const settings = { baseVersion: stage.settingsVersion, requiresInclude: last.profileId! };
@@ -19,7 +22,7 @@ export function ChainRepair() {
 
   return (
     <>
-      {brokenChains(stages).map(({ stage, last }) => (
+      {bypasses.map(({ stage, last }) => (
         <Note tone="warn" key={stage.id}>
           <span class="grow">
             “{stage.name}” also takes studies that “{last.name}” excludes, so they can reach your results.

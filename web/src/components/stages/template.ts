@@ -1,9 +1,7 @@
 // The workflow of a new project: two screening stages and an extraction form.
 import type { Schemas } from '@evidenced/client';
-import type { ProjectApi } from '../../api/project-api';
 import { agreementOf, TEAM_SIZES, type TeamSize } from '../../rules/team-size';
-
-const options = (labels: Record<string, string>) => Object.entries(labels).map(([id, label]) => ({ id, label }));
+import { options } from '../../templates/template';
 
 const REASONS = options({
   population: 'Wrong population',
@@ -66,40 +64,19 @@ export const SAMPLE_QUESTIONS: Schemas['QuestionInput'][] = [
   { id: 'biasSupport', label: 'Support for the judgement', kind: 'text', parent: { questionId: 'bias' } },
 ];
 
-type Definition = { id: string; version: number; publishedVersion?: number | null };
-
-/** Skips what already exists by name, so it can be repeated after a failure. */
-export async function applyTemplate(api: ProjectApi, size: TeamSize, criteria: string): Promise<void> {
+export function projectSetup(size: TeamSize, criteria?: string): Schemas['SetupRequest'] {
   const { reviewers, consensus } = TEAM_SIZES[size];
-  const [profiles, forms, stages] = await Promise.all([
-    api.all('/profiles', {}),
-    api.all('/forms', {}),
-    api.all('/stages', {}),
-  ]);
-  const named = (name: string) => (item: { name: string }) => item.name === name;
-  const addStage = async (stage: Schemas['CreateStageRequest']) =>
-    stages.some(named(stage.name)) || api.post('/stages', {}, stage);
-
-  let requiresInclude: string | undefined;
-  for (const name of ['Title and abstract', 'Full text']) {
-    const definition: Schemas['ProfileDefinitionInput'] = {
-      criteria: criteria || undefined,
-      agreement: { ...agreementOf(size), unsureIsConflict: name === 'Full text' },
-      exclusionReasons: REASONS,
-      reasonRequired: name === 'Full text',
-    };
-    const profile: Definition = profiles.find(named(name)) ?? (await api.post('/profiles', {}, { name, definition }));
-    if (!profile.publishedVersion)
-      await api.post('/profiles/{profile}/publications', { profile: profile.id }, { baseVersion: profile.version });
-    await addStage({ name, profileId: profile.id, requiresInclude });
-    requiresInclude = profile.id;
-  }
-
-  const name = 'Data extraction';
-  const form: Definition =
-    forms.find(named(name)) ??
-    (await api.post('/forms', {}, { name, capacity: { target: reviewers }, consensus, questions: SAMPLE_QUESTIONS }));
-  await addStage({ name, formId: form.id, requiresInclude });
-  const { version, publishedVersion } = await api.get('/forms/{form}', { form: form.id });
-  if (!publishedVersion) await api.post('/forms/{form}/publications', { form: form.id }, { baseVersion: version });
+  const profile = (isFullText: boolean) => ({
+    criteria: criteria || undefined,
+    agreement: { ...agreementOf(size), unsureIsConflict: isFullText },
+    exclusionReasons: REASONS,
+    reasonRequired: isFullText,
+  });
+  return {
+    stages: [
+      { name: 'Title and abstract', profile: profile(false) },
+      { name: 'Full text', profile: profile(true) },
+      { name: 'Data extraction', form: { capacity: { target: reviewers }, consensus, questions: SAMPLE_QUESTIONS } },
+    ],
+  };
 }

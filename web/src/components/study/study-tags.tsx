@@ -22,9 +22,14 @@ export function StudyTags({ study }: { study: string }) {
     const data = new FormData(form);
     const field = form.elements.namedItem('name') as HTMLInputElement;
     return send(async () => {
-      await api.post('/studies/{study}/tags', { study }, { name: textOf(data, 'name'), shared: data.has('shared') });
+      const name = textOf(data, 'name');
       field.value = '';
-      field.blur(); // so that the keys for voting work again
+      try {
+        await api.post('/studies/{study}/tags', { study }, { name, shared: data.has('shared') });
+      } catch (error) {
+        field.value ||= name;
+        throw error;
+      }
     });
   }
 
@@ -65,6 +70,7 @@ export function StudyTags({ study }: { study: string }) {
             autocomplete="off"
             required
             maxLength={33}
+            onKeyDown={(event) => event.key === 'Escape' && event.currentTarget.blur()}
           />
           <datalist id={suggestions}>
             {known.value?.tags.map(({ name }) => (

@@ -52,6 +52,7 @@ export function useBallot(options: BallotOptions): Ballot {
   const notes = entered.notes || undefined;
   const action = useActionOn(subject);
   const fields = useRef<HTMLFieldSetElement>(null);
+  const advancesAtOnce = useRef(false);
 
   async function decide(choice: VoteChoice) {
     if (choice === 'exclude' && reasonRequired && !chosen) {
@@ -67,6 +68,7 @@ export function useBallot(options: BallotOptions): Ballot {
       ...(choice === 'exclude' && chosen && { reason: chosen.id, subReasons: entered.subReasons }),
       ...(choice === 'exclude' && { quotes: entered.quotes }),
     });
+    advancesAtOnce.current = !(sent instanceof Promise);
     if (sent instanceof Promise) {
       setSentSubject(subject);
       await sent.finally(() => setSentSubject(undefined));
@@ -88,18 +90,18 @@ export function useBallot(options: BallotOptions): Ballot {
     skip: onSkip && skip,
     undo: onUndo,
   };
-  useShortcuts({
-    ...Object.fromEntries(
-      Object.entries(commands).map(([name, command]) => [name[0], command && (() => action.run(command))]),
-    ),
-    ...Object.fromEntries(
-      exclusionReasons.map(({ id }, index) => [
-        index + 1,
-        () => enter({ reason: id === chosen?.id ? undefined : id, subReasons: [] }),
-      ]),
-    ),
-    n: () => fields.current?.querySelector('textarea')?.focus(),
-    q: () => fields.current?.querySelector<HTMLElement>('.add-quote')?.click(),
-  });
+  const decisionKeys = Object.entries(commands).map(([name, command]) => [
+    name[0],
+    command && (() => action.run(command)),
+  ]);
+  const reasonKeys = exclusionReasons.map(({ id }, index) => [
+    index + 1,
+    () => enter({ reason: id === chosen?.id ? undefined : id, subReasons: [] }),
+  ]);
+  const focusNote = () => fields.current?.querySelector('textarea')?.focus();
+  // After a wait for the server, an early key may be an impatient repeat that was meant for the previous subject.
+  useShortcuts(Object.fromEntries(decisionKeys), { isBusy: action.busy && !advancesAtOnce.current });
+  useShortcuts({ ...Object.fromEntries(reasonKeys), n: focusNote }, { isImmediate: true });
+  useShortcuts({ q: () => fields.current?.querySelector<HTMLElement>('.add-quote')?.click() });
   return { profile, subject, action, isSending, entered, enter, commands, fields };
 }

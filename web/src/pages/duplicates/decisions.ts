@@ -20,7 +20,9 @@ export async function readPair(api: Api, cursor?: string): Promise<Pair | null> 
 }
 
 export async function merge(api: Api, { id: pair, studies }: Pair, kept: Side): Promise<Decision> {
-  await api.succeeded((await api.post('/duplicates/{pair}/confirm', { pair }, { keep: studies[kept].id })).id);
+  await api.succeeded(
+    (await api.post('/duplicates/{pair}/confirm', { pair }, { keep: studies[kept].id }, { refresh: false })).id,
+  );
   async function undo() {
     await api.succeeded((await api.post('/studies/{study}/split', { study: studies[1 - kept]!.id }, {})).id);
     // A pair that was found through an alias has another id after the split, and is listed as kept apart.

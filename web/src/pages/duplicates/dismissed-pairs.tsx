@@ -4,9 +4,9 @@ import { Button } from '../../ui/controls';
 import { titleOf } from '../../rules/format';
 import { Card, PagedList } from '../../ui/layout';
 
-type Props = { version: unknown; onReopen: (pair: string) => Promise<void> };
+type Props = { onReopen: (pair: string) => Promise<void> };
 
-export function DismissedPairs({ version, onReopen }: Props) {
+export function DismissedPairs({ onReopen }: Props) {
   const { api, link } = useProject();
   return (
     <Card title="Kept apart">

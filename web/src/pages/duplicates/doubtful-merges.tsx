@@ -6,14 +6,14 @@ import { Button } from '../../ui/controls';
 import { count } from '../../rules/format';
 import { useActionOn } from '../../ui/hooks';
 import { Card, ErrorNote } from '../../ui/layout';
-import { useRead } from '../../api/query';
+import { useGet } from '../../api/query';
 
 const ADDING =
   'An import matched record B, so it cannot be split off. If you add it, PRISMA counts it once more as identified and still as a duplicate. To avoid that, undo that import and import the file again.';
 
-export function DoubtfulMerges({ onChanged }: { onChanged: () => void }) {
+export function DoubtfulMerges() {
   const { api, link } = useProject();
-  const list = useRead(['doubtful merges'], () => api.get('/doubtful-merges', {}));
+  const list = useGet('/doubtful-merges', {}, undefined, { meta: { isSnapshot: true } });
   const action = useActionOn(list.value?.total ?? 0);
   const approve = (mergeId: string) => api.post('/doubtful-merges/approval', {}, { mergeId });
   async function separate({ id, aliasId, hidden }: Schemas['DoubtfulMergeView']) {
@@ -23,7 +23,6 @@ export function DoubtfulMerges({ onChanged }: { onChanged: () => void }) {
       await api.post('/studies/batch', {}, { studies: [hidden] });
       await approve(id);
     }
-    onChanged();
   }
   if (!list.value?.total) return <ErrorNote error={list.error} />;
   return (

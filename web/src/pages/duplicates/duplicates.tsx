@@ -10,9 +10,7 @@ import { PairQueue } from './pair-queue';
 export function DuplicatesPage() {
   const { api } = useProject();
   const search = useDuplicateSearch();
-  const [changes, setChanges] = useState(0);
   const [reopened, setReopened] = useState(0);
-  const noteChange = () => setChanges((count) => count + 1);
   async function reopen(pair: string) {
     await api.post('/duplicates/{pair}/reopen', { pair }, {});
     setReopened((count) => count + 1);
@@ -24,9 +22,9 @@ export function DuplicatesPage() {
       actions={<Button onClick={search.start}>Find duplicates</Button>}
     >
       {search.status}
-      <PairQueue key={reopened} version={search.found} onChanged={noteChange} />
-      <DoubtfulMerges onChanged={noteChange} />
-      <DismissedPairs version={changes + reopened} onReopen={reopen} />
+      <PairQueue key={reopened} />
+      <DoubtfulMerges />
+      <DismissedPairs onReopen={reopen} />
     </Page>
   );
 }

@@ -13,7 +13,7 @@ type Props = {
 
 /** A button that a letter key presses too. */
 export function KeyButton({ letter, action, onPress, kind, children }: Props) {
-  useShortcuts({ [letter.toLowerCase()]: () => action.run(onPress) });
+  useShortcuts({ [letter.toLowerCase()]: () => action.run(onPress) }, { isBusy: action.busy });
   return (
     <Button kind={kind} action={action} onClick={onPress}>
       {children} <kbd aria-hidden>{letter}</kbd>

@@ -5,11 +5,11 @@ import { ComparisonTable } from '../../components/study/comparison-table';
 import { count } from '../../rules/format';
 import { useActionOn } from '../../ui/hooks';
 import { Card, Empty, ErrorNote, Loaded, Note } from '../../ui/layout';
-import { useRead } from '../../api/query';
+import { useGet, useRead } from '../../api/query';
 import { dismiss, linkReports, merge, readPair, type Decision, type Pair } from './decisions';
 import { KeyButton } from './key-button';
 
-export function PairQueue({ version, onChanged }: { version: unknown; onChanged: () => void }) {
+export function PairQueue() {
   const { api } = useProject();
   const [cursor, setCursor] = useState<string>();
   const [last, setLast] = useState<Decision & { pair?: Pair | null }>();
@@ -17,9 +17,9 @@ export function PairQueue({ version, onChanged }: { version: unknown; onChanged:
   const [undone, setUndone] = useState<Pair | null>();
   const [linking, setLinking] = useState<string>();
   const [decided, setDecided] = useState(0);
-  const next = useRead(['duplicate pair', cursor, version], () => readPair(api, cursor));
+  const next = useRead(['duplicate pair', cursor], () => readPair(api, cursor));
   const shown = undone ? { ...next, value: undone } : next;
-  const size = useRead(['duplicate count', version], () => api.get('/duplicates/count', {}));
+  const size = useGet('/duplicates/count', {});
   // Each decision moves other buttons or another pair under the pointer.
   const action = useActionOn(`${shown.value?.id} ${linking} ${decided}`);
   async function decide(request: Promise<Decision | undefined>) {
@@ -29,10 +29,10 @@ export function PairQueue({ version, onChanged }: { version: unknown; onChanged:
       if (!decision) returned = last?.pair;
       setLast(decision && { ...decision, pair: shown.value });
       setLinking(undefined);
+    } catch (error) {
+      await next.reload(); // a colleague may have decided this pair
+      throw error;
     } finally {
-      void size.reload();
-      onChanged();
-      await next.reload();
       setUndone(returned);
       setDecided(decided + 1);
     }

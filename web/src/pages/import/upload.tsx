@@ -3,6 +3,7 @@ import type { ImportOptions, OperationResult, OperationView } from '@evidenced/c
 import type { ComponentChildren, FunctionComponent } from 'preact';
 import { useState } from 'preact/hooks';
 import { ok } from '../../api/project-api';
+import { tracked } from '../../api/commands';
 import { useProject } from '../../api/context';
 import { FIELD_NAMES, readingOptions } from '../../rules/file-options';
 import { ImportSource } from './import-source';
@@ -14,6 +15,8 @@ import { Button, Field, Form } from '../../ui/controls';
 import { count, dateTime, words } from '../../rules/format';
 import { useAction } from '../../ui/hooks';
 import { Badge, Card, ErrorNote, Note, Page, PagedList, Table, Totals } from '../../ui/layout';
+import { useUnsent } from '../../ui/unsent';
+import { MissingFiles, type ExpectedFile } from './missing-files';
 import { UploadResult } from './upload-result';
 
 export type UploadProps = {
@@ -25,7 +28,7 @@ export type UploadProps = {
   Report: FunctionComponent<{ operation: OperationView }>;
   /** Called after a file was applied or undone. */
   onChanged?: () => void;
-  onApplied?: () => void;
+  onApplied?: (operations: OperationView[]) => void;
   /** Several files are sent one after another, and one that fails does not stop the others. */
   fileCount?: number;
   undoQuestion?: string;
@@ -43,6 +46,12 @@ function nameOf({ source, undoes, kind, result }: OperationView): string {
 
 /** A chosen file and its latest operation, or an operation from the history. */
 type Entry = { file?: File; operation?: OperationView; error?: unknown };
+
+const expectedFileOf = ({ file, operation }: Entry): ExpectedFile => ({
+  name: file!.name,
+  digest: operation!.report?.fileDigest,
+  checkedAt: operation!.requestedAt,
+});
 
 function headingOf({ file, operation }: Entry, isOneOfSeveral: boolean): string {
   const status = operation?.dryRun ? 'Preview: nothing has changed yet' : operation ? statusOf(operation) : 'Failed';
@@ -65,6 +74,7 @@ export function Upload({
     action = useAction();
   const [checked, setChecked] = useState<FormData>(),
     [entries, setEntries] = useState<Entry[]>([]);
+  const [expected, setExpected] = useUnsent<ExpectedFile[]>(`${kind} files`);
   const setOperation = (operation: OperationView) => setEntries([{ operation }]);
   const labelOf = ({ operation }: Entry) =>
     operation?.dryRun && operation.status === 'succeeded' && applyLabel(operation);
@@ -83,12 +93,12 @@ export function Upload({
     };
     show({});
     try {
-      ok(await send(file!, data, options, previewed));
-      return true;
+      const upload = (patience = {}) => send(file!, data, { ...options, ...patience }, previewed);
+      return ok(await (previewed ? tracked(`Import ${file!.name}`, upload) : upload())).operation;
     } catch (error) {
       show(fileCount > 1 ? { error } : {});
       if (fileCount === 1) throw error;
-      return false;
+      return undefined;
     }
   }
 
@@ -100,11 +110,18 @@ export function Upload({
   }
 
   async function apply() {
-    let isApplied = false;
-    for (const entry of ready) isApplied = (await sendEntry(entry, entries.indexOf(entry), checked!)) || isApplied;
-    if (!isApplied) return;
+    const files = ready.map(expectedFileOf);
+    const earlier = (expected ?? []).filter(({ name }) => !files.some((file) => file.name === name));
+    if (kind === 'import') setExpected([...earlier, ...files]);
+    const applied: OperationView[] = [];
+    for (const entry of ready) {
+      const operation = await sendEntry(entry, entries.indexOf(entry), checked!);
+      if (operation) applied.push(operation);
+    }
+    if (applied.length === ready.length) setExpected(earlier.length > 0 ? earlier : undefined);
+    if (applied.length === 0) return;
     onChanged?.();
-    onApplied?.();
+    onApplied?.(applied);
   }
 
   async function undo(id: string) {
@@ -122,6 +139,7 @@ export function Upload({
 
   return (
     <>
+      {expected && !action.busy && <MissingFiles expected={expected} onSettled={() => setExpected(undefined)} />}
       <Card>
         <fieldset disabled={action.busy}>
           <Form
@@ -270,7 +288,7 @@ export function ImportPage() {
   const send: UploadProps['send'] = (file, data, options) => {
     const { source = file.name, sourceType } = sourceOf(data, data.getAll('file').indexOf(file));
     return api.client.operations
-      .importFile(api.project, file, { ...options, ...readingOptions(data), source, sourceType })
+      .importFile(api.project, file, { ...options, ...readingOptions(data), source, sourceType, findDuplicates: true })
       .then(learn);
   };
   const applyLabel = ({ counts: { added, matched, refused } }: OperationView) =>
@@ -289,7 +307,7 @@ export function ImportPage() {
         Report={ImportReport}
         beforeHistory={duplicates.status}
         fileCount={names.length || 1}
-        onApplied={() => void duplicates.start()}
+        onApplied={(imports) => duplicates.watch(imports.flatMap((each) => each.duplicateSearchId ?? []))}
       >
         <Field
           label="File"

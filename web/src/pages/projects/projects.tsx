@@ -1,9 +1,11 @@
 // Choosing, creating and joining a project.
-import { useRef, useState } from 'preact/hooks';
+import type { Schemas } from '@evidenced/client';
+import { useState } from 'preact/hooks';
 import { NameField, saveName, type User } from '../../components/account/user';
 import { ROLES } from '../../rules/roles';
-import { applyTemplate } from '../../components/stages/template';
-import { ok, ProjectApi } from '../../api/project-api';
+import { projectSetup } from '../../components/stages/template';
+import { command, tracked } from '../../api/commands';
+import { ok } from '../../api/project-api';
 import { projectLink } from '../../api/context';
 import type { TeamSize } from '../../rules/team-size';
 import { TeamSizePicker } from '../../components/stages/team-size-picker';
@@ -51,25 +53,18 @@ export function ProjectsPage({ client, me }: User) {
 }
 
 export function NewProjectPage(user: User) {
-  const project = useRef<string>(),
-    navigate = useNavigate();
+  const navigate = useNavigate();
   const [size, setSize] = useState<TeamSize>('team');
   const [alsoReviews, setAlsoReviews] = useState(false);
   async function create(data: FormData) {
     await saveName(user, data);
-    project.current ??= ok(
-      await user.client.commands.send(
-        'post',
-        '/v1/projects',
-        { body: { name: textOf(data, 'name') } },
-        { intent: 'new project' },
-      ),
-    ).receipt.id;
-    const api = new ProjectApi(user.client, project.current);
-    await applyTemplate(api, size, textOf(data, 'criteria'));
-    if (size !== 'team' || alsoReviews)
-      await api.post('/members', {}, { investigatorId: user.me.id, roles: ['admin', 'reviewer'] });
-    navigate(projectLink(project.current));
+    const body: Schemas['CreateProjectRequest'] = {
+      name: textOf(data, 'name'),
+      roles: size !== 'team' || alsoReviews ? ['admin', 'reviewer'] : ['admin'],
+      setup: projectSetup(size, textOf(data, 'criteria')),
+    };
+    const { id } = await command<{ id: string }>({ label: `Create “${body.name}”`, path: '/v1/projects', body });
+    navigate(projectLink(id));
   }
   return (
     <Page
@@ -104,7 +99,7 @@ export function JoinPage({ project, secret, ...user }: User & { project: string;
   const navigate = useNavigate();
   async function join(data: FormData, refuseNamesake: boolean) {
     await saveName(user, data);
-    ok(await user.client.people.join(project, secret, { refuseNamesake }));
+    ok(await tracked('Join a project', () => user.client.people.join(project, secret, { refuseNamesake })));
     navigate(projectLink(project), 'replace');
   }
   return (

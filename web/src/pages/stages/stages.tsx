@@ -11,7 +11,7 @@ import { Badge, Card, Empty, Loaded, Note, Page, Table } from '../../ui/layout';
 import { AbandonedWork, hasLeft } from './abandoned-work';
 import { ChainRepair } from '../../components/stages/chain-repair';
 import { OperationProgress } from '../../ui/operation';
-import { applyTemplate } from '../../components/stages/template';
+import { projectSetup } from '../../components/stages/template';
 
 type Props = { stage: Schemas['StageView']; members: Schemas['MemberView'][] };
 
@@ -183,7 +183,7 @@ export function StagesPage() {
         <Card>
           <Empty>This project has no stages yet.</Empty>
           <div class="row centered">
-            <Button kind="primary" onClick={() => applyTemplate(api, 'team', '')}>
+            <Button kind="primary" onClick={() => api.post('/setup', {}, projectSetup('team'))}>
               Add screening and extraction
             </Button>
           </div>

@@ -3,26 +3,12 @@ import type { Schemas } from '@evidenced/client';
 
 type Member = Schemas['MemberView'];
 
-/** As `evd_person_name_key`: without case, accents and spaces. */
-const keyOf = ({ name = '' }: Member): string =>
-  name
-    .normalize('NFKD')
-    .replace(/[\p{M}\p{Default_Ignorable_Code_Point}\s]/gu, '')
-    .toLowerCase()
-    .toUpperCase();
-
-export const hasNamesake = (member: Member, members: Member[]): boolean =>
-  keyOf(member) !== '' &&
-  members.some((other) => other.investigatorId !== member.investigatorId && keyOf(other) === keyOf(member));
+export const hasNamesake = ({ investigatorId, nameKey }: Member, members: Member[]): boolean =>
+  members.some((other) => nameKey && other.nameKey === nameKey && other.investigatorId !== investigatorId);
 
 /** Each name that several current members have, once. */
 export function sharedNames(members: Member[]): string[] {
-  const seen = new Set<string>(),
-    shared = new Map<string, string>();
-  for (const member of members) {
-    if (!member.name || member.roles.length === 0) continue;
-    if (seen.has(keyOf(member))) shared.set(keyOf(member), member.name);
-    seen.add(keyOf(member));
-  }
-  return [...shared.values()];
+  const current = members.filter(({ roles }) => roles.length > 0);
+  const namesakes = current.filter((member) => hasNamesake(member, current));
+  return [...new Map(namesakes.map(({ nameKey, name }) => [nameKey, name!])).values()];
 }

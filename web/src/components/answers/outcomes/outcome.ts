@@ -1,4 +1,5 @@
 // An outcome as its table shows it, however the form nests its questions. Pure.
+import { foldName } from '../../../rules/folding';
 import type { Row } from '../table/cells';
 import {
   compareNames,
@@ -47,7 +48,7 @@ export const measuring = (nodes: Node[], measure: Question['measures']): Node | 
 
 export const nameOf = ({ value }: Answer): string => String(value) || 'Unnamed';
 
-export const folded = (name: string): string => name.trim().normalize().toLowerCase();
+export const folded = foldName;
 
 export const joined = (...names: (string | undefined)[]): string => names.filter(Boolean).join(', ');
 
