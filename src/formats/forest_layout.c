@@ -7,7 +7,7 @@
 enum {
     USUAL_WIDTH = 1050,
     MIN_LABEL_WIDTH = 150,
-    MAX_LABEL_WIDTH = 240,
+    MAX_LABEL_WIDTH = 220,
     MAX_ARM_NAME_WIDTH = 140,
     MIN_AXIS_LENGTH = 250,
     MAX_AXIS_LENGTH = 420,
@@ -111,8 +111,9 @@ static struct evd_forest_line total_line(const struct evd_meta_result *result, c
             evd_meta_data_add(&sum, &result->rows[i].data, added++ == 0);
     }
     fill_arms(&line, format, &sum, true);
-    line.label = EVD_META_PRINT(format->arena, "%s (%s)", subgroup != NULL ? "Subtotal" : "Total",
-                                evd_meta_count(fit, format->arena));
+    line.label = subgroup != NULL ? "Subtotal" : "Total";
+    if (fit->row_count == fit->study_count) /* a count of comparisons is longer, and gets a line of its own */
+        line.label = EVD_META_PRINT(format->arena, "%s (%s)", line.label, evd_meta_count(fit, format->arena));
     line.effect = fit->status == EVD_META_NOT_CONVERGED ? "Did not converge" : "Not estimable";
     if (fit->status != EVD_META_FITTED) return line;
     line.effect = format_effect(format, fit->estimate, fit->interval);

@@ -42,6 +42,10 @@ static void draw_model(struct notes *notes, const struct evd_meta_report *report
               EVD_META_PRINT(arena, "Weights and totals are from a %s, with %s intervals.",
                              evd_meta_model_name(result->settings.model),
                              result->overall.is_hartung_knapp ? "Hartung-Knapp" : "Wald"));
+    if (result->settings.model == EVD_META_MANTEL_HAENSZEL && result->overall.status == EVD_META_FITTED &&
+        result->overall.heterogeneity.df + 1 != result->overall.row_count)
+        draw_note(notes, "",
+                  "Q and I² count each experiment, except those in which nobody or everybody had the event.");
     if (result->is_model_replaced)
         draw_note(notes, "", "Mantel-Haenszel was not used, because it needs both arms' counts from every study.");
     if (result->subgroup_count > 0 && report->subgroup_by.size_bytes > 0)

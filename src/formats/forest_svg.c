@@ -163,6 +163,7 @@ static void draw_total(struct drawing *drawing, const struct evd_forest_line *li
         drawing->y += draw_cells(
             drawing, &(struct evd_forest_line){.label = "Prediction interval", .effect = line->prediction}, false);
     }
+    if (fit->row_count > fit->study_count) draw_remark(drawing, "", evd_meta_count(fit, drawing->out->arena));
     if (fit->status == EVD_META_FITTED) draw_statistics(drawing, fit);
 }
 

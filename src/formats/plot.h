@@ -7,7 +7,7 @@
 #define EVD_PLOT_BOLD   " font-weight=\"bold\""
 #define EVD_PLOT_MIDDLE " text-anchor=\"middle\""
 #define EVD_PLOT_END    " text-anchor=\"end\""
-#define EVD_PLOT_COLOUR "#3a6ea5"
+#define EVD_PLOT_COLOUR "#5b8fc7"
 
 /** One line, escaped. */
 void evd_plot_text(struct evd_buffer *out, double x, int y, const char *attributes, const char *text);
