@@ -49,11 +49,16 @@ check-kappa: $(CLIENT)/compiled $(PROGRAMS)
 # The exports for analysis, in the real R and metafor. The tests are bundled because they use the console's templates.
 
 ANALYSIS = $(BUILD)/analysis
+META_DRIVER = $(O)/tests/analysis/meta_driver
+
+$(META_DRIVER): $(META_DRIVER).o $(LIB)
+	@$(CC) $(ALL_LDFLAGS) -o $@ $^ $(ALL_LIBS)
+-include $(META_DRIVER).d
 
 .PHONY: check-metafor
 
-# check-metafor: pool published data sets from effects.csv with metafor (PROFILE=test)
-check-metafor: $(PROGRAMS) $(NPM_PACKAGES)
+# check-metafor: compare effects.csv, the analyses and their scripts with metafor (PROFILE=test)
+check-metafor: $(PROGRAMS) $(META_DRIVER) $(NPM_PACKAGES)
 	@$(ESBUILD) --platform=node --packages=external --sourcemap --outdir=$(ANALYSIS) $(wildcard tests/analysis/*.test.ts)
 	@$(RUN_NODE) $(ANALYSIS)
 
