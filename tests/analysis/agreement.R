@@ -1,4 +1,4 @@
-# agreement.R published | FIRST_SEED LAST_SEED
+# agreement.R published | bimodal | FIRST_SEED LAST_SEED
 #
 # Compares the C statistics with metafor, and prints each disagreement and then what the cases covered.
 # Each case is fitted under every model. Its exported script, which adds subgroups and leave-one-out, runs under one.
@@ -128,8 +128,8 @@ plan_of <- function(case, number) {
 }
 
 given <- commandArgs(TRUE)
-cases <- if (given[1] == "published") published_cases() else lapply(given[1]:given[2], random_case)
-plans <- Map(plan_of, cases, if (given[1] == "published") seq_along(cases) else given[1]:given[2])
+cases <- switch(given[1], published = published_cases(), bimodal = bimodal_cases(), lapply(given[1]:given[2], random_case))
+plans <- Map(plan_of, cases, if (length(given) == 1) seq_along(cases) else given[1]:given[2])
 json <- Map(function(case, plan) as_json(case, plan$model, plan$knha), cases, plans)
 scripted <- mapply(function(lines, plan) lines[plan$scripted], json, plans)
 numbers <- split(drive("numbers", unlist(json)), rep(seq_along(json), lengths(json)))

@@ -21,6 +21,10 @@ describe('every model and statistic agrees with metafor to four decimals', { ski
     t.diagnostic(await agree(['published'], { sets: 30, scripts: 30, egger_tests: 20, subgroup_tests: 3 }));
   });
 
+  test('where the likelihood has two maxima', async (t) => {
+    t.diagnostic(await agree(['bimodal'], { local_maxima: 1 }));
+  });
+
   for (const seeds of [['1', '500'], ['501', '1000']]) {
     test(`on random sets ${seeds.join(' to ')}`, async (t) => {
       const kinds = ['one_study', 'two_studies', 'zero_cells', 'zero_tau2', 'extreme_weights', 'combined', 'egger_tests', 'subgroup_tests'];

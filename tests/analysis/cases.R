@@ -69,6 +69,13 @@ random_case <- function(seed) {
   new_case(paste("seed", seed), measure, d)
 }
 
+# Precise studies that nearly agree, and an imprecise outlier: the restricted likelihood has two maxima.
+bimodal_cases <- function() {
+  lapply(seq(3, 7.75, by = 0.25), function(outlier) {
+    new_case(paste("outlier", outlier), "MD", data.frame(estimate = c(0, 0.1, outlier), se = c(0.01, 0.01, 1.2)))
+  })
+}
+
 json_members <- function(values) {
   encode <- function(x) {
     if (is.character(x)) return(paste0('"', gsub("\n", "\\\\n", gsub('(["\\\\])', "\\\\\\1", x)), '"'))
