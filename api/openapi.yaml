@@ -109,6 +109,8 @@ tags:
     description: Health probes and problem pages. No token is needed.
   - name: Adoption
     description: Moving a review in progress from another tool. See docs/api/adoption.md.
+  - name: Analyses
+    description: Meta-analyses of the final answers. See docs/api/analyses.md.
   - name: Bulk updates
     description: Changing many studies from a spreadsheet, all or nothing. See docs/api/bulk-updates.md.
   - name: Checks
@@ -27914,6 +27916,611 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+  /v1/projects/{project}/analyses:
+    get:
+      operationId: listAnalyses
+      tags:
+        - Analyses
+      summary: List the stored analyses
+      description: |-
+        Returns their definitions, and reads no study.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AnalysisList"
+              example:
+                items:
+                  - id: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                    version: 1
+                    definition:
+                      name: Pain at 6 weeks
+                      formId: 3d2c1b0a-9f8e-8d7c-8b6a-594837261504
+                      interventionId: drug
+                      comparatorId: placebo
+                      outcomes:
+                        - Pain
+                      times:
+                        - 6 weeks
+                      measure: MD
+                      unit: mm
+                      better: lower
+                    actorId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4e
+                    at: 2026-03-01T09:30:00.000Z
+                sorting:
+                  version: 0
+                  interventions:
+                    - id: drug
+                      name: Ibuprofen
+                    - id: placebo
+                      name: Placebo
+                  arms:
+                    - arm: Ibuprofen 400 mg
+                      interventionId: drug
+                    - arm: Placebo
+                      interventionId: placebo
+                    - arm: Sham
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListAnalyses
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+    post:
+      operationId: createAnalysis
+      tags:
+        - Analyses
+      summary: Store an analysis
+      description: |-
+        Stores the definition, and the sorting of arms if one is sent. Start from a proposal of ProposeAnalyses.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CreateAnalysisRequest"
+            example:
+              definition:
+                name: Pain at 6 weeks
+                formId: 3d2c1b0a-9f8e-8d7c-8b6a-594837261504
+                interventionId: drug
+                comparatorId: placebo
+                outcomes:
+                  - Pain
+                times:
+                  - 6 weeks
+                measure: MD
+                unit: mm
+                better: lower
+              sorting:
+                version: 0
+                interventions:
+                  - id: drug
+                    name: Ibuprofen
+                  - id: placebo
+                    name: Placebo
+                arms:
+                  - arm: Ibuprofen 400 mg
+                    interventionId: drug
+                  - arm: Placebo
+                    interventionId: placebo
+                  - arm: Sham
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: The content is not valid.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: CreateAnalysis
+      x-capability: export
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/analyses/{analysis}:
+    post:
+      operationId: updateAnalysis
+      tags:
+        - Analyses
+      summary: Replace an analysis's definition
+      description: |-
+        Results as of an earlier time keep the earlier definition.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Analysis"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/UpdateAnalysisRequest"
+            example:
+              baseVersion: 1
+              definition:
+                name: Pain at 6 weeks
+                formId: 3d2c1b0a-9f8e-8d7c-8b6a-594837261504
+                interventionId: drug
+                comparatorId: placebo
+                outcomes:
+                  - Pain
+                times:
+                  - 6 weeks
+                measure: MD
+                unit: mm
+                better: lower
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: The content is not valid.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: UpdateAnalysis
+      x-capability: export
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/analyses/{analysis}/delete:
+    post:
+      operationId: deleteAnalysis
+      tags:
+        - Analyses
+      summary: Delete an analysis
+      description: |-
+        Results as of an earlier time remain available.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Analysis"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DeleteAnalysisRequest"
+            example:
+              baseVersion: 1
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: DeleteAnalysis
+      x-capability: export
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/interventions:
+    post:
+      operationId: sortArms
+      tags:
+        - Analyses
+      summary: Sort the review's arms into interventions
+      description: |-
+        Replaces the sorting for all analyses. The receipt has its new version.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SortArmsRequest"
+            example:
+              sorting:
+                version: 0
+                interventions:
+                  - id: drug
+                    name: Ibuprofen
+                  - id: placebo
+                    name: Placebo
+                arms:
+                  - arm: Ibuprofen 400 mg
+                    interventionId: drug
+                  - arm: Placebo
+                    interventionId: placebo
+                  - arm: Sham
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: The content is not valid.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: SortArms
+      x-capability: export
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
   /v1/projects/{project}/stages/{stage}/change-requests:
     post:
       operationId: requestChange
@@ -34634,6 +35241,771 @@ paths:
         - StoreUnavailable
         - StoreCorrupt
         - OutOfMemory
+  /v1/projects/{project}/analysis-proposals:
+    get:
+      operationId: proposeAnalyses
+      tags:
+        - Analyses
+      summary: Propose analyses from the final answers
+      description: |-
+        Lists the arms, outcomes, times and units that the studies report, and suggests how to combine them. It stores nothing.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AnalysisProposals"
+              example:
+                proposals:
+                  - definition:
+                      name: Pain at 6 weeks
+                      formId: 3d2c1b0a-9f8e-8d7c-8b6a-594837261504
+                      interventionId: drug
+                      comparatorId: placebo
+                      outcomes:
+                        - Pain
+                      times:
+                        - 6 weeks
+                      measure: MD
+                      unit: mm
+                      better: lower
+                    studyCount: 4
+                    times:
+                      - name: 6 weeks
+                        studyCount: 4
+                    units:
+                      - name: mm
+                        studyCount: 4
+                sorting:
+                  version: 0
+                  interventions:
+                    - id: drug
+                      name: Ibuprofen
+                    - id: placebo
+                      name: Placebo
+                  arms:
+                    - arm: Ibuprofen 400 mg
+                      interventionId: drug
+                    - arm: Placebo
+                      interventionId: placebo
+                    - arm: Sham
+                arms: []
+                forms: []
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ProposeAnalyses
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/analyses/{analysis}/result:
+    get:
+      operationId: getAnalysisResult
+      tags:
+        - Analyses
+      summary: Pool an analysis
+      description: |-
+        Returns the rows with their sources, the pooled effect and the plots, all from one cut.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Analysis"
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AnalysisResult"
+              example:
+                analysis:
+                  id: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                  version: 1
+                  definition:
+                    name: Pain at 6 weeks
+                    formId: 3d2c1b0a-9f8e-8d7c-8b6a-594837261504
+                    interventionId: drug
+                    comparatorId: placebo
+                    outcomes:
+                      - Pain
+                    times:
+                      - 6 weeks
+                    measure: MD
+                    unit: mm
+                    better: lower
+                  actorId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4e
+                  at: 2026-03-01T09:30:00.000Z
+                studies:
+                  - id: 6f5e4d3c-2b1a-8f0e-9d8c-7b6a59483726
+                    label: Lee 2020
+                    reason: notReported
+                    explanation: Does not report this outcome.
+                    needsAttention: false
+                    options: []
+                    obstacles: []
+                rows: []
+                subgroups: []
+                suggestsHartungKnapp: false
+                methods: No study could be pooled.
+                forestSvg: <svg xmlns="http://www.w3.org/2000/svg"/>
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetAnalysisResult
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/analyses/{analysis}/exports/forest.svg:
+    get:
+      operationId: exportAnalysisForest
+      tags:
+        - Analyses
+      summary: Download the forest plot
+      description: |-
+        Studies without a row are listed under it, with the reason.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Analysis"
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+          content:
+            image/svg+xml:
+              schema:
+                type: string
+              example: <svg xmlns="http://www.w3.org/2000/svg"/>
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportAnalysisForest
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/analyses/{analysis}/exports/funnel.svg:
+    get:
+      operationId: exportAnalysisFunnel
+      tags:
+        - Analyses
+      summary: Download the funnel plot
+      description: |-
+        With fewer than ten studies, the figure only says so.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Analysis"
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+          content:
+            image/svg+xml:
+              schema:
+                type: string
+              example: <svg xmlns="http://www.w3.org/2000/svg"/>
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportAnalysisFunnel
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/analyses/{analysis}/exports/rows.csv:
+    get:
+      operationId: exportAnalysisRows
+      tags:
+        - Analyses
+      summary: Download an analysis's rows
+      description: |-
+        Has a line for each row, each experiment of a combined row, and each study that is left out.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Analysis"
+        - name: bom
+          in: query
+          description: Start the file with a byte order mark, which Excel needs to recognise UTF-8.
+          schema:
+            type: boolean
+            default: false
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+          content:
+            text/csv:
+              schema:
+                type: string
+              example: study,study_id
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportAnalysisRows
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/analyses/{analysis}/exports/methods.txt:
+    get:
+      operationId: exportAnalysisMethods
+      tags:
+        - Analyses
+      summary: Download an analysis's methods paragraph
+      description: |-
+        Names the measure, the model and the adjustments that were applied.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Analysis"
+        - name: bom
+          in: query
+          description: Start the file with a byte order mark, which Excel needs to recognise UTF-8.
+          schema:
+            type: boolean
+            default: false
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+          content:
+            text/plain:
+              schema:
+                type: string
+              example: We pooled mean differences.
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportAnalysisMethods
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/analyses/{analysis}/exports/metafor.R:
+    get:
+      operationId: exportAnalysisMetafor
+      tags:
+        - Analyses
+      summary: Download a script that reproduces the analysis
+      description: |-
+        The R script holds the numbers, and needs only metafor.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Analysis"
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+          content:
+            text/plain:
+              schema:
+                type: string
+              example: library(metafor)
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportAnalysisMetafor
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
   /v1/projects/{project}/verification:
     get:
       operationId: verifyProject
@@ -35770,6 +37142,918 @@ components:
           outcome: AlreadyDecided
           retryable: false
           commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    AnalysedForm:
+      type: object
+      description: What the included studies of one form report.
+      required:
+        - id
+        - name
+        - studyCount
+        - hasResults
+        - judgesBias
+        - outcomes
+        - questions
+        - biasResults
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: The form.
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its name.
+        studyCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Its included studies, with or without final answers.
+        hasResults:
+          type: boolean
+          description: It asks for results.
+        judgesBias:
+          type: boolean
+          description: It judges the risk of bias.
+        outcomes:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/ReportedOutcome"
+          description: Its outcomes, the most frequent first.
+        questions:
+          type: array
+          maxItems: 5000
+          items:
+            $ref: "#/components/schemas/SubgroupQuestion"
+          description: Its choice and yes-or-no questions about the study.
+        biasResults:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/ReportedName"
+          description: The results whose risk of bias it judges.
+    Analysis:
+      type: object
+      description: A stored analysis.
+      required:
+        - id
+        - version
+        - definition
+        - actorId
+        - at
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: Its id.
+        version:
+          type: integer
+          format: int64
+          minimum: 1
+          description: Rises with each update.
+        definition:
+          $ref: "#/components/schemas/AnalysisDefinition"
+          description: What it pools.
+        actorId:
+          type: string
+          format: uuid
+          description: Who stored this version.
+        at:
+          type: string
+          format: date-time
+          description: When it was stored.
+    AnalysisArm:
+      type: object
+      description: "One side's numbers as they are pooled: combined, converted, and divided by any design effect."
+      properties:
+        events:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The events.
+        mean:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The mean.
+        sd:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The standard deviation.
+        n:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The participants.
+        personTime:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The person-time.
+    AnalysisChoice:
+      type: object
+      description: Which of a study's results count.
+      required:
+        - studyId
+        - results
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: The study.
+        results:
+          type: array
+          maxItems: 500
+          items:
+            type: string
+            maxLength: 2000
+            x-max-bytes: 2000
+          description: From the study's `options`. Several must be subgroups that share no participant.
+    AnalysisChoiceInput:
+      type: object
+      description: Which of a study's results count.
+      required:
+        - studyId
+        - results
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: The study.
+        results:
+          type: array
+          maxItems: 500
+          items:
+            type: string
+            maxLength: 2000
+            x-max-bytes: 2000
+          description: From the study's `options`. Several must be subgroups that share no participant.
+      additionalProperties: false
+    AnalysisDefinition:
+      type: object
+      description: What one meta-analysis pools, and how.
+      required:
+        - name
+        - formId
+        - outcomes
+        - times
+        - measure
+      properties:
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The title of its plots.
+        formId:
+          type: string
+          format: uuid
+          description: The form whose final answers it reads.
+        interventionId:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The intervention. Absent for a proportion, a rate or a correlation.
+        comparatorId:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The comparator, likewise.
+        outcomes:
+          type: array
+          maxItems: 500
+          items:
+            type: string
+            maxLength: 2000
+            x-max-bytes: 2000
+          description: The names that mean this outcome.
+        times:
+          type: array
+          maxItems: 500
+          items:
+            type: string
+            maxLength: 2000
+            x-max-bytes: 2000
+          description: The times that count, in order of preference. An empty string stands for results without a time.
+        measure:
+          $ref: "#/components/schemas/EffectMeasure"
+          description: The effect measure.
+        unit:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The unit of a mean difference or a rate. For an SMD, the scale to which `better` refers.
+        better:
+          $ref: "#/components/schemas/BenefitDirection"
+          description: The direction of benefit. By default, that of the first study that states one in this unit.
+        scales:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/AnalysisScale"
+          description: Other units and scales.
+        score:
+          $ref: "#/components/schemas/ScoreType"
+          description: An SMD pools only these, by default final scores. A mean difference prefers them where a study has both.
+        model:
+          $ref: "#/components/schemas/PoolingModel"
+          description: By default `reml`.
+        hartungKnapp:
+          type: boolean
+          description: Use the Hartung-Knapp interval instead of Wald's.
+        experimentsApart:
+          type: boolean
+          description: Give each independent experiment of a paper a row.
+        subgroupQuestionId:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: Form subgroups by this question about the study.
+        subgroupsByBias:
+          type: boolean
+          description: Form subgroups by the overall risk of bias.
+        biasFormId:
+          type: string
+          format: uuid
+          description: The form that judges the risk of bias.
+        biasResults:
+          type: array
+          maxItems: 500
+          items:
+            type: string
+            maxLength: 2000
+            x-max-bytes: 2000
+          description: The judged results that apply, beside those that are named like the outcome.
+        withoutHighRisk:
+          type: boolean
+          description: Leave out studies at high, serious or critical risk of bias.
+        exclusions:
+          type: array
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/AnalysisExclusion"
+          description: Studies to leave out.
+        choices:
+          type: array
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/AnalysisChoice"
+          description: Settles studies with several results for the same participants.
+    AnalysisDefinitionInput:
+      type: object
+      description: What one meta-analysis pools, and how.
+      required:
+        - name
+        - formId
+        - outcomes
+        - times
+        - measure
+      properties:
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The title of its plots.
+        formId:
+          type: string
+          format: uuid
+          description: The form whose final answers it reads.
+        interventionId:
+          type:
+            - string
+            - "null"
+          maxLength: 100
+          x-max-bytes: 100
+          description: The intervention. Absent for a proportion, a rate or a correlation.
+        comparatorId:
+          type:
+            - string
+            - "null"
+          maxLength: 100
+          x-max-bytes: 100
+          description: The comparator, likewise.
+        outcomes:
+          type: array
+          maxItems: 500
+          items:
+            type: string
+            maxLength: 2000
+            x-max-bytes: 2000
+          description: The names that mean this outcome.
+        times:
+          type: array
+          maxItems: 500
+          items:
+            type: string
+            maxLength: 2000
+            x-max-bytes: 2000
+          description: The times that count, in order of preference. An empty string stands for results without a time.
+        measure:
+          $ref: "#/components/schemas/EffectMeasure"
+          description: The effect measure.
+        unit:
+          type:
+            - string
+            - "null"
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The unit of a mean difference or a rate. For an SMD, the scale to which `better` refers.
+        better:
+          $ref: "#/components/schemas/BenefitDirectionOrNull"
+          description: The direction of benefit. By default, that of the first study that states one in this unit.
+        scales:
+          type:
+            - array
+            - "null"
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/AnalysisScaleInput"
+          description: Other units and scales.
+        score:
+          $ref: "#/components/schemas/ScoreTypeOrNull"
+          description: An SMD pools only these, by default final scores. A mean difference prefers them where a study has both.
+        model:
+          $ref: "#/components/schemas/PoolingModelOrNull"
+          description: By default `reml`.
+        hartungKnapp:
+          type:
+            - boolean
+            - "null"
+          description: Use the Hartung-Knapp interval instead of Wald's.
+        experimentsApart:
+          type:
+            - boolean
+            - "null"
+          description: Give each independent experiment of a paper a row.
+        subgroupQuestionId:
+          type:
+            - string
+            - "null"
+          maxLength: 100
+          x-max-bytes: 100
+          description: Form subgroups by this question about the study.
+        subgroupsByBias:
+          type:
+            - boolean
+            - "null"
+          description: Form subgroups by the overall risk of bias.
+        biasFormId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The form that judges the risk of bias.
+        biasResults:
+          type:
+            - array
+            - "null"
+          maxItems: 500
+          items:
+            type: string
+            maxLength: 2000
+            x-max-bytes: 2000
+          description: The judged results that apply, beside those that are named like the outcome.
+        withoutHighRisk:
+          type:
+            - boolean
+            - "null"
+          description: Leave out studies at high, serious or critical risk of bias.
+        exclusions:
+          type:
+            - array
+            - "null"
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/AnalysisExclusionInput"
+          description: Studies to leave out.
+        choices:
+          type:
+            - array
+            - "null"
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/AnalysisChoiceInput"
+          description: Settles studies with several results for the same participants.
+      additionalProperties: false
+    AnalysisExclusion:
+      type: object
+      description: A study that is left out on purpose.
+      required:
+        - studyId
+        - reason
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: The study.
+        reason:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Printed under the plot.
+    AnalysisExclusionInput:
+      type: object
+      description: A study that is left out on purpose.
+      required:
+        - studyId
+        - reason
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: The study.
+        reason:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Printed under the plot.
+      additionalProperties: false
+    AnalysisFit:
+      type: object
+      description: A pooled effect, as a ratio, proportion, rate or correlation where it is one. Numbers are strings with up
+        to 10 significant digits, and may have an exponent.
+      required:
+        - rowCount
+        - studyCount
+        - estimate
+        - interval
+        - p
+      properties:
+        rowCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The estimable rows.
+        studyCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The studies among them.
+        estimate:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The effect.
+        interval:
+          $ref: "#/components/schemas/AnalysisInterval"
+          description: Its confidence interval.
+        p:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: Its two-sided p value.
+        heterogeneity:
+          $ref: "#/components/schemas/AnalysisTest"
+          description: Cochran's Q, from two rows.
+        i2:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: I², in percent.
+        tau2:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The variance between studies, on the scale of the model. Only for random effects.
+        tau2Interval:
+          $ref: "#/components/schemas/AnalysisInterval"
+          description: Its Q-profile interval. Not for leave-one-out.
+        prediction:
+          $ref: "#/components/schemas/AnalysisInterval"
+          description: The prediction interval, for random effects.
+    AnalysisInterval:
+      type: object
+      description: A 95 % interval.
+      required:
+        - lower
+        - upper
+      properties:
+        lower:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The lower limit.
+        upper:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The upper limit.
+    AnalysisList:
+      type: object
+      description: A project's analyses.
+      required:
+        - items
+        - sorting
+      properties:
+        items:
+          type: array
+          maxItems: 200
+          items:
+            $ref: "#/components/schemas/Analysis"
+          description: All of them, in the order of their creation.
+        sorting:
+          $ref: "#/components/schemas/ArmSorting"
+          description: The interventions that they compare.
+    AnalysisNumber:
+      type: object
+      description: One final answer that a row uses.
+      required:
+        - label
+        - value
+        - questionId
+        - path
+        - quotes
+      properties:
+        label:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: What it is, such as Mean.
+        value:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: As it was entered.
+        questionId:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: Its question.
+        path:
+          type: array
+          maxItems: 10
+          items:
+            $ref: "#/components/schemas/PathStep"
+          description: Its answer path.
+        quotes:
+          type: array
+          maxItems: 10
+          items:
+            $ref: "#/components/schemas/Quote"
+          description: Where the paper reports it.
+    AnalysisObstacle:
+      type: object
+      description: A name that the definition or the sorting lacks.
+      required:
+        - reason
+        - name
+      properties:
+        reason:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: "`unsortedArm`, `otherTime`, `otherUnit` or `unknownDirection`."
+        name:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The arm, time or unit. Empty where the study states none.
+    AnalysisProposal:
+      type: object
+      description: An analysis that the data allow, and that is not stored yet.
+      required:
+        - definition
+        - studyCount
+        - times
+        - units
+      properties:
+        definition:
+          $ref: "#/components/schemas/AnalysisDefinition"
+          description: For CreateAnalysis, with the suggested sorting.
+        studyCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The studies that report this comparison and outcome, at any time.
+        times:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/ReportedName"
+          description: All times of these results. The definition has the first.
+        units:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/ReportedName"
+          description: All their units or scales, the most frequent first.
+    AnalysisProposals:
+      type: object
+      description: What the final answers offer for analysis.
+      required:
+        - proposals
+        - sorting
+        - arms
+        - forms
+      properties:
+        proposals:
+          type: array
+          maxItems: 200
+          items:
+            $ref: "#/components/schemas/AnalysisProposal"
+          description: Those with the most studies.
+        sorting:
+          $ref: "#/components/schemas/ArmSorting"
+          description: The stored sorting, with a suggestion for each new name.
+        arms:
+          type: array
+          maxItems: 5000
+          items:
+            $ref: "#/components/schemas/ReportedArm"
+          description: The arms' names.
+        forms:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/AnalysedForm"
+          description: The forms that have included studies and ask for results or judgements.
+    AnalysisResult:
+      type: object
+      description: An analysis, derived from the final answers.
+      required:
+        - analysis
+        - studies
+        - rows
+        - subgroups
+        - suggestsHartungKnapp
+        - methods
+        - forestSvg
+      properties:
+        analysis:
+          $ref: "#/components/schemas/Analysis"
+          description: The version that was used.
+        intervention:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The intervention's name.
+        comparator:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The comparator's name.
+        studies:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/AnalysisStudy"
+          description: Every included study of the form. Each has either rows or a reason.
+        rows:
+          type: array
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/AnalysisRow"
+          description: The rows, numbered from 0 by the plots' `data-row`.
+        pooled:
+          $ref: "#/components/schemas/AnalysisFit"
+          description: Absent if nothing can be pooled.
+        subgroups:
+          type: array
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/AnalysisSubgroup"
+          description: The subgroups, if the definition asks for them.
+        subgroupTest:
+          $ref: "#/components/schemas/AnalysisTest"
+          description: The test for differences between them.
+        egger:
+          $ref: "#/components/schemas/AnalysisTest"
+          description: Egger's test, from ten studies.
+        suggestsHartungKnapp:
+          type: boolean
+          description: τ² is above 0 with more than two studies, so the Wald interval may be too narrow.
+        warning:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: What is wrong with the analysis as a whole.
+        methods:
+          type: string
+          maxLength: 1048576
+          x-max-bytes: 1048576
+          description: A paragraph for the methods section.
+        forestSvg:
+          type: string
+          maxLength: 67108864
+          x-max-bytes: 67108864
+          description: The forest plot.
+        funnelSvg:
+          type: string
+          maxLength: 67108864
+          x-max-bytes: 67108864
+          description: The funnel plot, from ten studies.
+    AnalysisRow:
+      type: object
+      description: A row of the forest plot.
+      required:
+        - studyId
+        - label
+        - sources
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: Its study.
+        label:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The study's label, with the experiment where those are shown apart.
+        subgroup:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its subgroup.
+        intervention:
+          $ref: "#/components/schemas/AnalysisArm"
+          description: The intervention, or the single group.
+        comparator:
+          $ref: "#/components/schemas/AnalysisArm"
+          description: The comparator.
+        estimate:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: Its effect.
+        interval:
+          $ref: "#/components/schemas/AnalysisInterval"
+          description: The confidence interval.
+        weight:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: In percent.
+        notEstimable:
+          type: string
+          maxLength: 200
+          x-max-bytes: 200
+          description: Why it has no effect.
+        riskOfBias:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The overall judgement.
+        leaveOneOut:
+          $ref: "#/components/schemas/AnalysisFit"
+          description: The result without this row.
+        sources:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/AnalysisSource"
+          description: Where its numbers come from.
+    AnalysisScale:
+      type: object
+      description: How results in one unit or scale join the analysis.
+      properties:
+        unit:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Absent for results without a unit.
+        factor:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: For a mean difference or a rate, one of this unit in the unit of the analysis, such as 7 for weeks in days.
+        better:
+          $ref: "#/components/schemas/BenefitDirection"
+          description: The scale's direction, for studies that do not state it.
+    AnalysisScaleInput:
+      type: object
+      description: How results in one unit or scale join the analysis.
+      properties:
+        unit:
+          type:
+            - string
+            - "null"
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Absent for results without a unit.
+        factor:
+          type:
+            - string
+            - "null"
+          maxLength: 40
+          x-max-bytes: 40
+          description: For a mean difference or a rate, one of this unit in the unit of the analysis, such as 7 for weeks in days.
+        better:
+          $ref: "#/components/schemas/BenefitDirectionOrNull"
+          description: The scale's direction, for studies that do not state it.
+      additionalProperties: false
+    AnalysisSource:
+      type: object
+      description: One reported result that a row uses.
+      required:
+        - part
+        - result
+        - numbers
+      properties:
+        part:
+          type: string
+          maxLength: 20
+          x-max-bytes: 20
+          description: "`intervention`, `comparator`, or `effect` for a reported estimate."
+        arm:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The name of its arm.
+        result:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its outcome, time and subgroup.
+        numbers:
+          type: array
+          maxItems: 20
+          items:
+            $ref: "#/components/schemas/AnalysisNumber"
+          description: The numbers, before any conversion.
+    AnalysisStudy:
+      type: object
+      description: An included study, and its part in the analysis.
+      required:
+        - id
+        - label
+        - needsAttention
+        - options
+        - obstacles
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: The study.
+        label:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its label.
+        reason:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: "Why it has no row: one of the reasons in docs/api/analyses.md. Later releases may add reasons."
+        explanation:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The reason in words. For a study with rows, what was converted or could not be used.
+        needsAttention:
+          type: boolean
+          description: Nobody chose to leave the study or a part of it out, so the checks list it.
+        options:
+          type: array
+          maxItems: 1000
+          items:
+            type: string
+            maxLength: 2000
+            x-max-bytes: 2000
+          description: Results that describe the same participants, for `choices`.
+        obstacles:
+          type: array
+          maxItems: 100
+          items:
+            $ref: "#/components/schemas/AnalysisObstacle"
+          description: The first few additions that would bring the study, or more of it, into the analysis.
+    AnalysisSubgroup:
+      type: object
+      description: A subgroup of the rows.
+      required:
+        - name
+      properties:
+        name:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The answer or judgement that its studies share.
+        pooled:
+          $ref: "#/components/schemas/AnalysisFit"
+          description: Its subtotal.
+    AnalysisTest:
+      type: object
+      description: A significance test.
+      required:
+        - statistic
+        - df
+        - p
+      properties:
+        statistic:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: Q, or t for Egger's test.
+        df:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Its degrees of freedom.
+        p:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The p value.
     AnswerChange:
       type: object
       description: One changed answer.
@@ -36123,6 +38407,146 @@ components:
             - "null"
           description: Count without publishing.
       additionalProperties: false
+    ArmAssignment:
+      type: object
+      description: The intervention of the arms with one name.
+      required:
+        - arm
+      properties:
+        arm:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The name. Case and outer spaces are ignored.
+        studyId:
+          type: string
+          format: uuid
+          description: Makes this an exception for one study.
+        interventionId:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: Absent for an arm that is not analysed, such as a sham.
+    ArmAssignmentInput:
+      type: object
+      description: The intervention of the arms with one name.
+      required:
+        - arm
+      properties:
+        arm:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The name. Case and outer spaces are ignored.
+        studyId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: Makes this an exception for one study.
+        interventionId:
+          type:
+            - string
+            - "null"
+          maxLength: 100
+          x-max-bytes: 100
+          description: Absent for an arm that is not analysed, such as a sham.
+      additionalProperties: false
+    ArmSorting:
+      type: object
+      description: How the review's arms are sorted into interventions.
+      required:
+        - version
+        - interventions
+        - arms
+      properties:
+        version:
+          type: integer
+          format: int64
+          minimum: 0
+          description: 0 before the first sorting. In a request, the version that you saw.
+        interventions:
+          type: array
+          maxItems: 5000
+          items:
+            $ref: "#/components/schemas/Intervention"
+          description: The interventions.
+        arms:
+          type: array
+          maxItems: 5000
+          items:
+            $ref: "#/components/schemas/ArmAssignment"
+          description: The sorted names. A study with results for any other name waits.
+    ArmSortingInput:
+      type: object
+      description: How the review's arms are sorted into interventions.
+      required:
+        - version
+        - interventions
+        - arms
+      properties:
+        version:
+          type: integer
+          format: int64
+          minimum: 0
+          description: 0 before the first sorting. In a request, the version that you saw.
+        interventions:
+          type: array
+          maxItems: 5000
+          items:
+            $ref: "#/components/schemas/InterventionInput"
+          description: The interventions.
+        arms:
+          type: array
+          maxItems: 5000
+          items:
+            $ref: "#/components/schemas/ArmAssignmentInput"
+          description: The sorted names. A study with results for any other name waits.
+      additionalProperties: false
+    ArmSortingInputOrNull:
+      type:
+        - object
+        - "null"
+      description: How the review's arms are sorted into interventions.
+      required:
+        - version
+        - interventions
+        - arms
+      properties:
+        version:
+          type: integer
+          format: int64
+          minimum: 0
+          description: 0 before the first sorting. In a request, the version that you saw.
+        interventions:
+          type: array
+          maxItems: 5000
+          items:
+            $ref: "#/components/schemas/InterventionInput"
+          description: The interventions.
+        arms:
+          type: array
+          maxItems: 5000
+          items:
+            $ref: "#/components/schemas/ArmAssignmentInput"
+          description: The sorted names. A study with results for any other name waits.
+      additionalProperties: false
+    ArmStudy:
+      type: object
+      description: A study that has an arm of this name.
+      required:
+        - id
+        - label
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: The study.
+        label:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its label.
     AsOfTooRecent:
       type: object
       description: That time is too recent. The data for that time is not final yet.
@@ -37947,6 +40371,19 @@ components:
           format: int64
           minimum: 0
           description: Writes that were not recorded.
+    CreateAnalysisRequest:
+      type: object
+      description: A new analysis.
+      required:
+        - definition
+      properties:
+        definition:
+          $ref: "#/components/schemas/AnalysisDefinitionInput"
+          description: What it pools.
+        sorting:
+          $ref: "#/components/schemas/ArmSortingInputOrNull"
+          description: Replaces the review's sorting in the same command.
+      additionalProperties: false
     CreateFormRequest:
       type: object
       description: A form and its draft definition.
@@ -38577,6 +41014,18 @@ components:
           format: int64
           minimum: 0
           description: The version of the form's stage bindings.
+    DeleteAnalysisRequest:
+      type: object
+      description: The analysis to delete.
+      required:
+        - baseVersion
+      properties:
+        baseVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The version that you saw.
+      additionalProperties: false
     DiscontinuityView:
       type: object
       description: A restore. Any changes with stamps between `lastStamp` and `lostUntilStamp` are lost.
@@ -39453,6 +41902,21 @@ components:
           minimum: 0
           description: Renew the claim of this generation. Leave it out for a new claim.
       additionalProperties: false
+    EffectMeasure:
+      type: string
+      description: Risk ratio, odds ratio, risk difference, mean difference, Hedges' g, hazard ratio or rate ratio; or a
+        measure of one group.
+      enum:
+        - RR
+        - OR
+        - RD
+        - MD
+        - SMD
+        - HR
+        - IRR
+        - proportion
+        - rate
+        - correlation
     EmptyReason:
       type: string
       description: |-
@@ -42565,6 +45029,41 @@ components:
           items:
             $ref: "#/components/schemas/DiscontinuityView"
           description: The latest 500 restores, newest first.
+    Intervention:
+      type: object
+      description: What an analysis compares.
+      required:
+        - id
+        - name
+      properties:
+        id:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: Any text that is unique in the review.
+        name:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its name in the plots.
+    InterventionInput:
+      type: object
+      description: What an analysis compares.
+      required:
+        - id
+        - name
+      properties:
+        id:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: Any text that is unique in the review.
+        name:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its name in the plots.
+      additionalProperties: false
     InvitationPage:
       type: object
       description: One page of invitations.
@@ -45475,6 +47974,25 @@ components:
         - untouched
         - inProgress
         - ready
+    PoolingModel:
+      type: string
+      description: Random effects by REML or DerSimonian-Laird, or a common effect by inverse variance or Mantel-Haenszel.
+      enum:
+        - reml
+        - derSimonianLaird
+        - inverseVariance
+        - mantelHaenszel
+    PoolingModelOrNull:
+      type:
+        - string
+        - "null"
+      description: Random effects by REML or DerSimonian-Laird, or a common effect by inverse variance or Mantel-Haenszel.
+      enum:
+        - reml
+        - derSimonianLaird
+        - inverseVariance
+        - mantelHaenszel
+        - null
     PreconditionFailed:
       type: object
       description: Precondition failed. The resource has changed.
@@ -47441,6 +49959,83 @@ components:
           format: uuid
           description: The study's main report.
       additionalProperties: false
+    ReportedArm:
+      type: object
+      description: An arm's name in the final answers.
+      required:
+        - name
+        - control
+        - new
+        - studies
+      properties:
+        name:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its first spelling, which `sorting` uses too.
+        control:
+          type: boolean
+          description: Most of these arms are marked as controls.
+        new:
+          type: boolean
+          description: Nobody has sorted it, so its intervention is only a suggestion.
+        studies:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/ArmStudy"
+          description: The studies that use it.
+    ReportedName:
+      type: object
+      description: A name in the final answers.
+      required:
+        - name
+        - studyCount
+      properties:
+        name:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its first spelling. Empty where none was entered.
+        studyCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The studies that use it.
+        better:
+          $ref: "#/components/schemas/BenefitDirection"
+          description: For a unit, the direction that its studies agree on.
+    ReportedOutcome:
+      type: object
+      description: An outcome in the final answers.
+      required:
+        - name
+        - studyCount
+        - times
+        - units
+      properties:
+        name:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its first spelling.
+        studyCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The studies that report it.
+        times:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/ReportedName"
+          description: Its times, the most frequent first.
+        units:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/ReportedName"
+          description: Its units or scales, likewise.
     RequestChangeRequest:
       type: object
       description: A change and its reason.
@@ -47925,6 +50520,10 @@ components:
           type: string
           format: uuid
           description: The form that it concerns.
+        analysisId:
+          type: string
+          format: uuid
+          description: The analysis that it concerns.
         studyCount:
           type: integer
           format: int64
@@ -48156,6 +50755,21 @@ components:
           description: Other reviewers' revisions shown since `baseVersion`. Ids that are not revisions of this study are ignored.
             An empty list declares that none were shown.
       additionalProperties: false
+    ScoreType:
+      type: string
+      description: A final score, or a change from baseline.
+      enum:
+        - final
+        - change
+    ScoreTypeOrNull:
+      type:
+        - string
+        - "null"
+      description: A final score, or a change from baseline.
+      enum:
+        - final
+        - change
+        - null
     ScreeningEntryView:
       type: object
       description: The screening of a study under one profile.
@@ -49116,6 +51730,16 @@ components:
       enum:
         - formSlot
         - profileSlot
+    SortArmsRequest:
+      type: object
+      description: The next sorting.
+      required:
+        - sorting
+      properties:
+        sorting:
+          $ref: "#/components/schemas/ArmSortingInput"
+          description: All interventions and arms.
+      additionalProperties: false
     SourceType:
       type: string
       description: Where records came from. An `update` is a file that only completes existing studies.
@@ -49805,6 +52429,8 @@ components:
             - settings
             - metadata
             - highlights
+            - analysis
+            - sorting
           description: Which base changed.
         reason:
           type: string
@@ -50766,6 +53392,23 @@ components:
             $ref: "#/components/schemas/QueryHit"
           description: In a list with `query` and `details`, the first 50 places in each field that match a term which is not
             negated.
+    SubgroupQuestion:
+      type: object
+      description: A question about the study that can form subgroups.
+      required:
+        - id
+        - label
+      properties:
+        id:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: Its id.
+        label:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Its label.
     TagList:
       type: object
       description: Tags, sorted by name.
@@ -51289,6 +53932,25 @@ components:
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: UnsupportedMediaType
           retryable: false
+    UpdateAnalysisRequest:
+      type: object
+      description: The next version of an analysis.
+      required:
+        - baseVersion
+        - definition
+      properties:
+        baseVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The version that you saw.
+        definition:
+          $ref: "#/components/schemas/AnalysisDefinitionInput"
+          description: What it pools.
+        sorting:
+          $ref: "#/components/schemas/ArmSortingInputOrNull"
+          description: Replaces the review's sorting in the same command.
+      additionalProperties: false
     UpgradeRequest:
       type: object
       description: The form version to upgrade to.
@@ -51927,6 +54589,14 @@ components:
           type: boolean
           description: A publication requires it to be updated.
   parameters:
+    Analysis:
+      name: analysis
+      in: path
+      required: true
+      description: The analysis's id.
+      schema:
+        type: string
+        format: uuid
     Change:
       name: change
       in: path

@@ -1,6 +1,7 @@
 /*
  * Exports, as a stream: nothing of it is kept in memory.
  */
+#include "definition.h"
 #include "file.h"
 #include "left_out.h"
 #include "progress.h"
@@ -40,7 +41,7 @@ static enum evd_ctl_exit stream(struct evd_ctl *ctl, enum evd_ctl_path what, con
     const char *path = evd_ctl_value(ctl, EVD_CTL_OPTION_OUTPUT);
     bool mixes =
         (path == NULL || strcmp(path, "-") == 0) && isatty(STDOUT_FILENO) == 1; /* a bar in the middle of the answers */
-    struct evd_ctl_call call = evd_ctl_call_of(ctl, what, NULL, NULL);
+    struct evd_ctl_call call = evd_ctl_call_of(ctl, what, ctl->verb->least > 0 ? evd_ctl_operand_id(ctl) : NULL, NULL);
     struct evd_ctl_progress progress;
     struct evd_ctl_output output;
     struct evd_ctl_answer answer;
@@ -207,6 +208,18 @@ ANALYSIS_VERB(analysis_script, "script", ANALYSIS_SCRIPT, stream_figure, DRAWING
               "Export analysis.R, which draws forest plots.");
 ANALYSIS_VERB(bias_summary, "bias-summary", BIAS_SUMMARY, stream_figure, DRAWING,
               "Draw the risk-of-bias summary as SVG.");
+
+#define POOLED_VERB(id, path, text)                                                                                    \
+    static enum evd_ctl_exit id(struct evd_ctl *ctl) {                                                                 \
+        return stream_figure(ctl, EVD_CTL_PATH_ANALYSIS_##path);                                                       \
+    }                                                                                                                  \
+    const struct evd_ctl_verb evd_ctl_verb_export_##id = {                                                             \
+        EVD_CTL_PROJECT_VERB("export " #id, "ANALYSIS", ID, 1, DRAWING, 0), .summary = (text), .run = (id)}
+
+POOLED_VERB(forest, FOREST, "Draw an analysis's forest plot as SVG.");
+POOLED_VERB(funnel, FUNNEL, "Draw an analysis's funnel plot as SVG.");
+POOLED_VERB(rows, ROWS, "Export an analysis's rows as CSV.");
+POOLED_VERB(metafor, METAFOR, "Export an R script that repeats an analysis.");
 
 static enum evd_ctl_exit stream_references(struct evd_ctl *ctl, enum evd_ctl_path csv, enum evd_ctl_path xlsx,
                                            enum evd_ctl_path ris) {

@@ -3,6 +3,7 @@
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/records/json.h"
 #include "evidenced/workflow/discontinuity.h"
+#include "export/analyses.h"
 #include "export/coverage.h"
 #include "export/export.h"
 
@@ -171,6 +172,7 @@ static const struct data_set project_sets[] = {
     {"outcomes.csv", &evd_source_outcomes, "versioned", 0},
     {"screening.csv", &evd_source_screening, "versioned", 0},
     {"links.csv", &evd_source_links, "versioned", SINCE_FORMAT_2},
+    {"analyses.csv", &evd_source_analysis_definitions, "versioned", SINCE_FORMAT_3},
     {"references.csv", &evd_source_references, "currentOnly", 0},
     {"sources.csv", &evd_source_import_sources, "currentOnly", SINCE_FORMAT_2},
     {"retrieval.csv", &evd_source_retrieval, "currentOnly", SINCE_FORMAT_2},
@@ -256,7 +258,7 @@ struct evd_zip *evd_archive_zip(const struct evd_export_stream *stream) {
 }
 
 static bool needs_a_row(const struct evd_export_part *part) {
-    return part->source == &evd_source_links;
+    return part->source == &evd_source_links || part->source == &evd_source_analysis_definitions;
 }
 
 static void add_page(struct evd_export_stream *stream, struct evd_text page) {
@@ -297,6 +299,7 @@ static void continue_file(struct evd_call *call, struct evd_export_stream *strea
 void evd_archive_send(struct evd_call *call, struct evd_export_stream *stream, struct evd_text page, bool has_more) {
     struct evd_export_archive *archive = stream->archive;
     if (archive->begun > 0) continue_file(call, stream, page, has_more);
+    if (!has_more) archive->withheld = (struct evd_text){0};
     call->stream.more = has_more || archive->begun < archive->count;
     if (!call->stream.more) {
         evd_zip_finish(archive->zip);

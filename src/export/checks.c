@@ -11,7 +11,8 @@ static void checks_read(struct evd_call *call, const struct evd_export_stream *s
     struct checked *state = EVD_CALL_STATE(call, checked);
     struct evd_report *report = NULL;
     (void)stream;
-    state->outcome = evd_export_report_read(call, EVD_REPORT_RESULTS | EVD_REPORT_CHECKS, &report);
+    state->outcome =
+        evd_export_report_read(call, EVD_REPORT_RESULTS | EVD_REPORT_ANALYSES | EVD_REPORT_CHECKS, &report);
     for (size_t i = 0; state->outcome.code == EVD_OK && i < report->form_count; i++)
         state->outcome = evd_report_visit(call, report, &report->forms[i], (struct evd_study_visitor){0});
     if (state->outcome.code == EVD_OK) state->view = evd_report_findings(call, report);

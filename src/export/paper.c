@@ -2,6 +2,7 @@
 #include "export/paper.h"
 
 #include "evidenced/formats/flow_write.h"
+#include "export/analyses.h"
 #include "export/manuscript.h"
 #include "export/results.h"
 
@@ -153,12 +154,14 @@ static void add_files(struct evd_paper *paper, bool is_earlier) {
         paper->folder = folder_of(report, i, paper->arena);
         add_form(paper, &report->forms[i]);
     }
+    if (paper->outcome.code == EVD_OK) evd_paper_add_analyses(paper);
 }
 
 static void paper_read(struct evd_call *call, const struct evd_export_stream *stream) {
     struct evd_paper *paper = EVD_CALL_STATE(call, evd_paper);
     bool is_earlier = evd_call_argument(call, &evd_parameter_as_of).count > 0;
-    unsigned parts = EVD_REPORT_RESULTS | EVD_REPORT_LISTS | EVD_REPORT_METHODS | (is_earlier ? 0 : EVD_REPORT_CHECKS);
+    unsigned parts = EVD_REPORT_RESULTS | EVD_REPORT_ANALYSES | EVD_REPORT_LISTS | EVD_REPORT_METHODS |
+                     (is_earlier ? 0 : EVD_REPORT_CHECKS);
     struct evd_report *report = NULL;
     (void)stream;
     paper->outcome = evd_export_report_read(call, parts, &report);

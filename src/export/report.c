@@ -5,6 +5,7 @@
 #include "evidenced/workflow/flow_profiles.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/screening_history.h"
+#include "export/analyses.h"
 #include "export/report_checks.h"
 
 #include <assert.h>
@@ -190,16 +191,20 @@ struct evd_outcome evd_report_read(struct evd_call *call, struct evd_report_requ
     struct evd_outcome outcome = read_rules(call, report);
     if (outcome.code == EVD_OK && has_any(report, EVD_REPORT_RESULTS | EVD_REPORT_METHODS))
         outcome = evd_report_forms_read(call, report);
+    if (outcome.code == EVD_OK && has_any(report, EVD_REPORT_ANALYSES))
+        outcome = evd_report_analyses_read(call, report);
     if (outcome.code == EVD_OK && is_long) outcome = read_records(call, report);
     if (outcome.code == EVD_OK) *ret_report = report;
     return outcome;
 }
 
-static void visit_batch(struct evd_arena *arena, const struct evd_report_form *form, const struct evd_gold_batch *batch,
-                        struct evd_study_visitor visitor) {
-    for (size_t i = 0; visitor.visit != NULL && i < batch->count; i++) {
+static void visit_batch(struct evd_arena *arena, const struct evd_report *report, const struct evd_report_form *form,
+                        const struct evd_gold_batch *batch, struct evd_study_visitor visitor) {
+    bool is_analysed = evd_report_analyses_need(report, &form->results);
+    for (size_t i = 0; i < batch->count; i++) {
         struct evd_arena_mark mark = evd_arena_mark(arena);
-        visitor.visit(visitor.self, &form->results, &batch->studies[i]);
+        if (is_analysed) evd_review_data_add(&report->analyses->data, &form->results, &batch->studies[i], arena);
+        if (visitor.visit != NULL) visitor.visit(visitor.self, &form->results, &batch->studies[i]);
         evd_arena_rewind(arena, mark);
     }
 }
@@ -213,22 +218,10 @@ struct evd_outcome evd_report_visit(struct evd_call *call, const struct evd_repo
         struct evd_reader_scope scope = evd_reader_scope_inherit(call);
         batch = evd_gold_batch_read(call, report, form, batch.after);
         if (checks != NULL) evd_gold_checks_add(call, checks, &batch);
-        visit_batch(evd_call_arena(call), form, &batch, visitor);
+        visit_batch(evd_call_arena(call), report, form, &batch, visitor);
         evd_reader_scope_end(call, &scope);
     }
     if (checks != NULL) evd_form_checks_finish(&checks->results);
     evd_reader_scope_end(call, &whole);
     return batch.outcome;
-}
-
-struct evd_outcome evd_form_studies_read(struct evd_call *call, struct evd_uuids forms, evd_stamp stamp,
-                                         struct evd_study_visitor visitor) {
-    const struct evd_report_request request = {
-        .parts = EVD_REPORT_RESULTS, .stamp = stamp, .forms = forms, .arena = &call->parts.arenas[1]};
-    struct evd_report *report = NULL;
-    if (forms.count == 0) return evd_ok();
-    struct evd_outcome outcome = evd_report_read(call, request, &report);
-    for (size_t i = 0; outcome.code == EVD_OK && i < report->form_count; i++)
-        outcome = evd_report_visit(call, report, &report->forms[i], visitor);
-    return outcome;
 }

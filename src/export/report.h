@@ -11,8 +11,8 @@
 #define EVIDENCED_SRC_EXPORT_REPORT_H
 
 #include "evidenced/domain/results/cut_study.h"
+#include "evidenced/domain/results/form_study.h"
 #include "evidenced/domain/results/methods.h"
-#include "evidenced/export/report.h"
 #include "evidenced/export/views.h"
 #include "evidenced/workflow/flow_count.h"
 
@@ -24,7 +24,10 @@ enum evd_report_part {
     EVD_REPORT_RESULTS = EVD_REPORT_COLUMNS | EVD_REPORT_STUDIES,
     EVD_REPORT_LISTS = 4,
     EVD_REPORT_METHODS = 8,
-    EVD_REPORT_CHECKS = 16 /* only with the results, and for the present */
+    EVD_REPORT_CHECKS = 16,       /* only with the results and the analyses, and for the present */
+    EVD_REPORT_ANALYSES = 32,     /* only with the results; the next two only with this */
+    EVD_REPORT_ONE_ANALYSIS = 64, /* the one in the path, with the sources of its numbers */
+    EVD_REPORT_PROPOSALS = 128    /* every result, whether an analysis uses it or not */
 };
 
 struct evd_report_request {
@@ -76,6 +79,7 @@ struct evd_report {
     struct evd_flow_reads counted;      /* for the methods, the checks, and the lists of an update */
     struct evd_methods methods;
     struct evd_report_checks *checks;
+    struct evd_report_analyses *analyses;
 };
 
 /**
@@ -84,6 +88,12 @@ struct evd_report {
  */
 struct evd_outcome evd_report_read(struct evd_call *call, struct evd_report_request request,
                                    struct evd_report **ret_report);
+
+/* The study, and what `visit` allocates in the attempt's arena, are freed when it returns. The form outlasts it. */
+struct evd_study_visitor {
+    void (*visit)(void *self, const struct evd_result_form *form, const struct evd_result_study *study);
+    void *self;
+};
 
 /** In the same attempt: read all of a form's gold, check it if the report has checks, and visit it unless `visit` is
  * NULL. */

@@ -1,6 +1,7 @@
 /* Reads what the checks of the project and its studies take, and shows the findings. */
 #include "export/report_checks.h"
 
+#include "evidenced/domain/checks/analyses.h"
 #include "evidenced/domain/checks/project.h"
 #include "evidenced/domain/references/duplicate.h"
 #include "evidenced/domain/stages/summary.h"
@@ -8,6 +9,7 @@
 #include "evidenced/workflow/duplicate_search.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/study_update.h"
+#include "export/analyses.h"
 
 #include <assert.h>
 
@@ -195,6 +197,7 @@ static struct evd_review_finding show_finding(const struct evd_uuid_map *shown, 
                                       .detail = finding->detail,
                                       .stage = finding->stage,
                                       .form = finding->form,
+                                      .analysis = finding->analysis,
                                       .study_count = finding->study_count,
                                       .studies.items =
                                           EVD_NEW_ARRAY(arena, struct evd_finding_study, finding->studies.count)};
@@ -231,6 +234,7 @@ struct evd_review_checks evd_report_findings(struct evd_call *call, const struct
     assert(reading != NULL);
     const struct evd_checklist *checklist = reading->checks.checklist;
     evd_study_checks_finish(&reading->studies);
+    evd_check_analyses(&reading->checks, report->analyses->plan, &report->analyses->data);
     evd_check_flow(&reading->checks, report->counted.flow);
     const struct evd_uuid_map shown = read_named(call, reading);
     size_t count = 0;

@@ -1,4 +1,5 @@
 /* The export routes. Each differs only in its source, content type and parameters. */
+#include "export/analyses.h"
 #include "export/export.h"
 #include "export/manuscript.h"
 #include "export/results.h"
@@ -84,3 +85,19 @@ EXPORT(characteristics_csv, "ExportCharacteristicsCsv", FORM("characteristics.cs
 EXPORT(characteristics_xlsx, "ExportCharacteristicsXlsx", FORM("characteristics.xlsx"), characteristics,
        XLSX(&evd_parameter_as_of));
 EXPORT(paper, "ExportPaper", "exports/paper.zip", paper, .content_type = "application/zip", .query = EVD_QUERY(UPDATE));
+
+#define ANALYSIS(file) "analyses/{analysis}/exports/" file
+#define PLAIN_TEXT     "text/plain; charset=utf-8"
+
+EXPORT(analysis_proposals, "ProposeAnalyses", "analysis-proposals", analysis_proposals,
+       .query = EVD_QUERY(&evd_parameter_as_of), .answer = &evd_type_analysis_proposals);
+EXPORT(analysis_result, "GetAnalysisResult", "analyses/{analysis}/result", analysis_result,
+       .query = EVD_QUERY(&evd_parameter_as_of), .answer = &evd_type_analysis_result);
+EXPORT(analysis_forest, "ExportAnalysisForest", ANALYSIS("forest.svg"), analysis_forest, SVG(&evd_parameter_as_of));
+EXPORT(analysis_funnel, "ExportAnalysisFunnel", ANALYSIS("funnel.svg"), analysis_funnel, SVG(&evd_parameter_as_of));
+EXPORT(analysis_rows, "ExportAnalysisRows", ANALYSIS("rows.csv"), analysis_csv, .content_type = EVD_EXPORT_CSV_TYPE,
+       .query = EVD_QUERY(&evd_parameter_bom, &evd_parameter_as_of));
+EXPORT(analysis_methods, "ExportAnalysisMethods", ANALYSIS("methods.txt"), analysis_methods, .content_type = PLAIN_TEXT,
+       .query = EVD_QUERY(&evd_parameter_bom, &evd_parameter_as_of));
+EXPORT(analysis_metafor, "ExportAnalysisMetafor", ANALYSIS("metafor.R"), analysis_metafor, .content_type = PLAIN_TEXT,
+       .query = EVD_QUERY(&evd_parameter_as_of));

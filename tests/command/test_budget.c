@@ -526,7 +526,7 @@ static void pin_exports(void) {
         if (strstr(table[i]->path, "/exports/study-list.") != NULL)
             pin_view(table[i], session_ids(&house), house.admin,
                      "get membership 1\nscan study 2\n" TWO_STAGES "get form 2\nget studyTags 2\n");
-        else if (strstr(table[i]->path, "/exports/") != NULL || table[i] == &evd_command_export_checks)
+        else if (strstr(table[i]->path, "/exports/") != NULL || table[i]->refuse == evd_command_export_checks.refuse)
             pin_view(table[i], session_ids(&house), house.admin,
                      "get membership 1\nscan study 2\nscan form 2\nscan profile 0\nscan stage 2\nscan "
                      "deletedDefinition 0\n");

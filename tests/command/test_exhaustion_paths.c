@@ -333,6 +333,9 @@ static void analyse(void) {
     (void)create(&evd_command_create_stage, ids.project, 930003, body);
     free(body);
     ask_for(&evd_command_publish_form, ids, house.admin, 930004, "{\"baseVersion\":2}");
+    body = json_of("{'definition':{'name':'A','formId':'%s','outcomes':['E'],'times':[''],'measure':'rate'}}", form);
+    ids.analysis = create(&evd_command_create_analysis, ids.project, 930006, body);
+    free(body);
     ask_for(&evd_command_add_studies, ids, house.admin, 930005, "{\"studies\":[{\"title\":\"First\"}]}");
     evd_test_clock_advance(&house.clock, 600000); /* an old cut needs no watermark */
     view(&evd_command_export_effects, ids, house.admin);
@@ -345,6 +348,13 @@ static void analyse(void) {
     view(&evd_command_export_bias_summary, ids, house.admin);
     view(&evd_command_export_bias_robvis, ids, house.admin);
     view(&evd_command_export_analysis_script, ids, house.admin);
+    view(&evd_command_export_analysis_proposals, ids, house.admin);
+    view(&evd_command_export_analysis_result, ids, house.admin);
+    view(&evd_command_export_analysis_forest, ids, house.admin);
+    view(&evd_command_export_analysis_funnel, ids, house.admin);
+    view(&evd_command_export_analysis_rows, ids, house.admin);
+    view(&evd_command_export_analysis_methods, ids, house.admin);
+    view(&evd_command_export_analysis_metafor, ids, house.admin);
 }
 
 static void delete (void) {

@@ -95,6 +95,10 @@ const rights: [Role[], string[]][] = [
   ]],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['listWork', 'listProfiles', 'getProfile', 'getProfileVersion', 'getScreening']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['listOwnVotes', 'getHighlights']],
+  [['admin', 'reconciler'], [
+    'listAnalyses', 'createAnalysis', 'updateAnalysis', 'deleteAnalysis', 'sortArms', 'proposeAnalyses', 'getAnalysisResult',
+    'exportAnalysisForest', 'exportAnalysisFunnel', 'exportAnalysisRows', 'exportAnalysisMethods', 'exportAnalysisMetafor',
+  ]],
   [['admin'], ['setHighlights']],
   [['admin'], ['acceptFinding', 'reopenFinding']],
   [['admin', 'reconciler'], ['getChecks', 'exportCodebookXlsx', 'exportEffectsXlsx', 'exportLeftOutXlsx', 'exportBiasTableXlsx']],

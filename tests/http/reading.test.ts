@@ -193,6 +193,8 @@ test('every read answers 304 to its own ETag, 200 after a change, and HEAD like 
   const measured = await Review.create(daemon);
   await measured.addForm({ target: 1 }, questions);
   await measured.admin.post(`${measured.path}/members`, { investigatorId: anna.id, roles: ['admin'] });
+  const definition = { name: 'Prevalence', formId: review.form, outcomes: ['Pain'], times: [''], measure: 'proportion' };
+  ids['analysis'] = (await anna.post(`${review.path}/analyses`, { definition })).json.id;
   for (const { path, operation } of operations.filter(one => one.method === 'get' && one.path.startsWith('/v1/') && one.operation.responses['304'] !== undefined)) {
     if (path.startsWith('/v1/operator/')) continue; // served only on the control socket
     if (path.startsWith('/v1/server')) continue; // needs a server administrator: server.test.ts

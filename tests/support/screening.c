@@ -94,6 +94,18 @@ static void set_up(struct run *run) {
     step(run, &evd_command_publish_form, 0, 0, json_of("{'baseVersion':2}"));
 }
 
+#define ANALYSIS "'definition':{'name':'A','formId':%s,'outcomes':['O'],'times':[''],'measure':'proportion'}"
+
+static void run_analyses(struct run *run) {
+    step(run, &evd_command_sort_arms, 0, 6, json_of("{'sorting':{'version':0,'interventions':[],'arms':[]}}"));
+    step(run, &evd_command_create_analysis, 0, 8, json_of("{" ANALYSIS "}", quote(run->ids.form).text));
+    run->ids.analysis = imports_id(&run->last, "id");
+    step(run, &evd_command_update_analysis, 0, 8, json_of("{'baseVersion':1," ANALYSIS "}", quote(run->ids.form).text));
+    step(run, &evd_command_list_analyses, 0, 3, NULL);
+    step(run, &evd_command_delete_analysis, 0, 7, json_of("{'baseVersion':2}"));
+    run->ids.analysis = evd_uuid_nil();
+}
+
 static void run_reports(struct run *run) {
     struct evd_operation import = {.base = {.id = person(9), .project_id = run->ids.project},
                                    .kind = evd_name_of(EVD_OPERATION_IMPORT),
@@ -211,6 +223,7 @@ struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const str
     step(&run, &evd_command_reopen_finding, 0, 5, screening_body(&evd_command_reopen_finding));
     step(&run, &evd_command_withdraw_vote, 2, 17, json_of("{'baseDecision':%s}", first.text));
     run_reports(&run);
+    run_analyses(&run);
     step(&run, &evd_command_get_progress, 0, 9, NULL);
     step(&run, &evd_command_rebuild_progress, 0, 5, NULL);
     json_t *notice = json_array_get(json_object_get(step(&run, &evd_command_list_inbox, 2, 4, NULL)->body, "items"), 0);

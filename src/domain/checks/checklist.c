@@ -33,7 +33,8 @@ void evd_checklist_add_fact(evd_uuid *digest, struct evd_text fact) {
 
 static evd_uuid digest_of(const struct evd_checklist_case *observed, bool is_of_group) {
     const struct evd_text detail = observed->is_detail_by_role ? EVD_TEXT("") : observed->detail;
-    const struct evd_text parts[] = {evd_uuid_part(&observed->stage), evd_uuid_part(&observed->form), detail,
+    const evd_uuid *place = evd_uuid_is_nil(observed->analysis) ? &observed->form : &observed->analysis;
+    const struct evd_text parts[] = {evd_uuid_part(&observed->stage), evd_uuid_part(place), detail,
                                      evd_uuid_part(&observed->study), evd_uuid_part(&observed->facts)};
     return evd_uuid_derive(evd_checklist_kinds[observed->kind].name, parts, is_of_group ? 3 : 5);
 }
@@ -56,6 +57,7 @@ static struct evd_checklist_finding *finding_of(struct evd_checklist *checklist,
     }
     finding->stage = observed->stage;
     finding->form = observed->form;
+    finding->analysis = observed->analysis;
     if (observed->detail.size_bytes > 0) finding->detail = evd_text_copy(arena, observed->detail);
     evd_uuid_map_put(&checklist->by_key, key, finding);
     return finding;

@@ -1,0 +1,82 @@
+/* What analyses need of a form's included studies: a summary of their gold that outlives the reader's batches. Pure. */
+#ifndef EVIDENCED_DOMAIN_ANALYSIS_FORM_DATA_H
+#define EVIDENCED_DOMAIN_ANALYSIS_FORM_DATA_H
+
+#include "evidenced/domain/analysis/plan.h"
+#include "evidenced/domain/analysis/views.h"
+#include "evidenced/domain/results/form_study.h"
+
+/* The list of the two arms that stand in for those that an estimate does not name. */
+#define EVD_UNNAMED_ARMS SIZE_MAX
+
+struct evd_study_arm {
+    struct evd_term name;
+    struct evd_term experiment;          /* empty: the study as a whole */
+    size_t list;                         /* only arms of one list are compared */
+    const struct evd_study_arm *control; /* the one that it names, or NULL */
+    bool is_control;
+};
+
+struct evd_study_result {
+    enum evd_result_type type;
+    enum evd_omission_reason reason;
+    bool is_blank;                          /* nothing is entered, so `type` means nothing */
+    const struct evd_study_arm *arm;        /* of an estimate: its treatment. NULL for a single group */
+    const struct evd_study_arm *comparator; /* of an estimate */
+    struct evd_term outcome, time, subgroup, unit;
+    int estimate_type, score, better; /* effect_measure, score_type and benefit_direction; 0: unknown */
+    bool states_better;               /* a reviewer answered it, so it is not only the outcome list's */
+    bool is_crossover;
+    double design_effect; /* 1 without clusters; NaN if their size or ICC is missing */
+    double value, spread; /* of an estimate: on the scale of the analysis, and its SE */
+    double participants, person_time;
+    struct evd_analysis_number *numbers; /* with `keeps_sources` */
+    size_t number_count;
+};
+
+struct evd_study_data {
+    struct evd_study_data *next;
+    evd_uuid id;
+    struct evd_text label;
+    enum evd_omission_reason reason; /* why it has no gold to analyse */
+    struct evd_study_arm *arms;
+    struct evd_study_result *results;
+    struct evd_bias_row *bias_rows;
+    size_t arm_count, result_count, bias_count;
+    struct evd_text *traits; /* its answers to the form's `questions`; NULL with a reason */
+};
+
+struct evd_form_data {
+    struct evd_form_data *next;
+    evd_uuid id;
+    struct evd_text name;
+    struct evd_study_data *studies, *last_study; /* in the order of their labels */
+    struct evd_uuid_map by_study;
+    struct evd_subgroup_question *questions;
+    struct evd_text *bias_columns; /* the domains, then the overall judgement if there is one */
+    size_t study_count, question_count, bias_column_count;
+    bool has_results, has_overall_bias;
+};
+
+struct evd_review_data {
+    struct evd_arena *arena;
+    struct evd_form_data *forms;
+    struct evd_uuid_map outcomes; /* those to keep; without an arena: all */
+    bool keeps_sources;
+    size_t item_count; /* past EVD_MOST_ANALYSED_ITEMS nothing more is added, and the data must not be used */
+};
+
+/** Keep the results of these analyses' outcomes only. Call it before adding studies. */
+void evd_review_data_restrict(struct evd_review_data *data, const struct evd_analysis *analyses, size_t count);
+
+/** Copies the study's summary to the data's arena, if it is included. */
+void evd_review_data_add(struct evd_review_data *data, const struct evd_result_form *form,
+                         const struct evd_result_study *study, struct evd_arena *scratch);
+
+/** SizeLimitExceeded if the data are incomplete. */
+struct evd_outcome evd_review_data_refuse(const struct evd_review_data *data, struct evd_arena *arena);
+
+/** NULL if the form has no included study. */
+struct evd_form_data *evd_review_data_form(const struct evd_review_data *data, evd_uuid form);
+
+#endif

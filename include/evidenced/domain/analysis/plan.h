@@ -1,0 +1,56 @@
+/* The rules of stored analyses, and of the sorting of arms into interventions. Pure. */
+#ifndef EVIDENCED_DOMAIN_ANALYSIS_PLAN_H
+#define EVIDENCED_DOMAIN_ANALYSIS_PLAN_H
+
+#include "evidenced/base/uuid_map.h"
+#include "evidenced/domain/outcome.h"
+#include "evidenced/records/dictionary.h"
+
+evd_uuid evd_analysis_plan_id(evd_uuid project, int64_t seq);
+
+/** These return NULL if there is none. */
+const struct evd_analysis *evd_analysis_find(const struct evd_analysis_plan *plan, evd_uuid id);
+const struct evd_intervention *evd_intervention_find(const struct evd_arm_sorting *sorting, struct evd_text id);
+
+/** Does the measure compare two interventions? */
+static inline bool evd_effect_measure_compares(struct evd_name measure) {
+    return measure.value < EVD_EFFECT_PROPORTION;
+}
+
+/* A name as it was entered, with a key that ignores case and outer spaces. The empty name has the nil key. */
+struct evd_term {
+    struct evd_text name;
+    evd_uuid key;
+};
+
+/** Borrows the name, trimmed and cut to EVD_LIMIT_RESULT_NAME_BYTES. The keys of times also ignore a number's zeros. */
+struct evd_term evd_term_of(struct evd_text name, struct evd_arena *scratch);
+struct evd_term evd_term_of_time(struct evd_text name, struct evd_arena *scratch);
+
+static inline bool evd_terms_equal(struct evd_term a, struct evd_term b) {
+    return evd_uuid_equal(a.key, b.key);
+}
+
+static inline bool evd_term_is_empty(struct evd_term term) {
+    return term.name.size_bytes == 0;
+}
+
+/** Both texts with the separator between them, or the one that is not empty. Cut to EVD_LIMIT_RESULT_NAME_BYTES. */
+struct evd_text evd_names_join(struct evd_text first, const char *separator, struct evd_text second,
+                               struct evd_arena *arena);
+
+/** The assignments, for evd_arm_assignment_find. Borrows the sorting. */
+struct evd_uuid_map evd_arm_sorting_index(const struct evd_arm_sorting *sorting, struct evd_arena *arena);
+
+/** The study's exception, or else the rule for the name. NULL: nobody has sorted this arm. */
+const struct evd_arm_assignment *evd_arm_assignment_find(const struct evd_uuid_map *index, evd_uuid study,
+                                                         struct evd_term arm);
+
+/** Notes under `/sorting` what is wrong with the plan's sorting, such as the lack of an intervention in use. */
+void evd_arm_sorting_check(const struct evd_analysis_plan *plan, struct evd_errors *errors);
+
+/** Notes under `/definition` what is wrong with it. */
+void evd_analysis_definition_check(const struct evd_analysis_definition *definition,
+                                   const struct evd_arm_sorting *sorting, struct evd_errors *errors);
+
+#endif

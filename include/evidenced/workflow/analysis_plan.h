@@ -1,0 +1,19 @@
+/* Reading a project's stored analyses. */
+#ifndef EVIDENCED_WORKFLOW_ANALYSIS_PLAN_H
+#define EVIDENCED_WORKFLOW_ANALYSIS_PLAN_H
+
+#include "evidenced/domain/analysis/plan.h"
+#include "evidenced/runtime/reader.h"
+
+/**
+ * The newest plan whose stamp is at most `cut`, or an empty one with seq 0. NULL if the store has lost it.
+ *
+ * head    of the call's project; NULL if it has none
+ */
+const struct evd_analysis_plan *evd_analysis_plan_at(struct evd_call *call, const struct evd_analysis_head *head,
+                                                     evd_stamp cut);
+
+/** The same, after fetching the head. */
+const struct evd_analysis_plan *evd_analysis_plan_read(struct evd_call *call, evd_stamp cut);
+
+#endif

@@ -1,0 +1,316 @@
+tags:
+  Analyses: Meta-analyses of the final answers. See docs/api/analyses.md.
+
+parameters:
+  analysis: The analysis's id.
+
+enums:
+  effect_measure: Risk ratio, odds ratio, risk difference, mean difference, Hedges' g, hazard ratio or rate ratio; or a measure of one group.
+  pooling_model: Random effects by REML or DerSimonian-Laird, or a common effect by inverse variance or Mantel-Haenszel.
+  score_type: A final score, or a change from baseline.
+
+operations:
+  CreateAnalysis:
+    tag: Analyses
+    summary: Store an analysis
+    description: Stores the definition, and the sorting of arms if one is sent. Start from a proposal of ProposeAnalyses.
+    request:
+      definition: &definition {name: Pain at 6 weeks, formId: 3d2c1b0a-9f8e-8d7c-8b6a-594837261504, interventionId: drug, comparatorId: placebo, outcomes: [Pain], times: [6 weeks], measure: MD, unit: mm, better: lower}
+      sorting: &sorting {version: 0, interventions: [{id: drug, name: Ibuprofen}, {id: placebo, name: Placebo}], arms: [{arm: Ibuprofen 400 mg, interventionId: drug}, {arm: Placebo, interventionId: placebo}, {arm: Sham}]}
+    response: &stored {commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d, stamp: "117203451199488002", id: &id 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f, version: 1}
+  UpdateAnalysis:
+    tag: Analyses
+    summary: Replace an analysis's definition
+    description: Results as of an earlier time keep the earlier definition.
+    request: {baseVersion: 1, definition: *definition}
+    response: *stored
+  DeleteAnalysis:
+    tag: Analyses
+    summary: Delete an analysis
+    description: Results as of an earlier time remain available.
+    request: {baseVersion: 1}
+    response: *stored
+  SortArms:
+    tag: Analyses
+    summary: Sort the review's arms into interventions
+    description: Replaces the sorting for all analyses. The receipt has its new version.
+    request: {sorting: *sorting}
+    response: *stored
+  ListAnalyses:
+    tag: Analyses
+    summary: List the stored analyses
+    description: Returns their definitions, and reads no study.
+    response:
+      items: [&analysis {id: *id, version: 1, definition: *definition, actorId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4e, at: "2026-03-01T09:30:00.000Z"}]
+      sorting: *sorting
+  ProposeAnalyses:
+    tag: Analyses
+    summary: Propose analyses from the final answers
+    description: Lists the arms, outcomes, times and units that the studies report, and suggests how to combine them. It stores nothing.
+    response: {proposals: [{definition: *definition, studyCount: 4, times: [{name: 6 weeks, studyCount: 4}], units: [{name: mm, studyCount: 4}]}], sorting: *sorting, arms: [], forms: []}
+  GetAnalysisResult:
+    tag: Analyses
+    summary: Pool an analysis
+    description: Returns the rows with their sources, the pooled effect and the plots, all from one cut.
+    response:
+      analysis: *analysis
+      studies: [{id: 6f5e4d3c-2b1a-8f0e-9d8c-7b6a59483726, label: Lee 2020, reason: notReported, explanation: Does not report this outcome., needsAttention: false, options: [], obstacles: []}]
+      rows: []
+      subgroups: []
+      suggestsHartungKnapp: false
+      methods: No study could be pooled.
+      forestSvg: <svg xmlns="http://www.w3.org/2000/svg"/>
+  ExportAnalysisForest:
+    tag: Analyses
+    summary: Download the forest plot
+    description: Studies without a row are listed under it, with the reason.
+    response: <svg xmlns="http://www.w3.org/2000/svg"/>
+  ExportAnalysisFunnel:
+    tag: Analyses
+    summary: Download the funnel plot
+    description: With fewer than ten studies, the figure only says so.
+    response: <svg xmlns="http://www.w3.org/2000/svg"/>
+  ExportAnalysisRows:
+    tag: Analyses
+    summary: Download an analysis's rows
+    description: Has a line for each row, each experiment of a combined row, and each study that is left out.
+    response: "study,study_id\r\n"
+  ExportAnalysisMethods:
+    tag: Analyses
+    summary: Download an analysis's methods paragraph
+    description: Names the measure, the model and the adjustments that were applied.
+    response: We pooled mean differences.
+  ExportAnalysisMetafor:
+    tag: Analyses
+    summary: Download a script that reproduces the analysis
+    description: The R script holds the numbers, and needs only metafor.
+    response: library(metafor)
+
+types:
+  create_analysis_request:
+    description: A new analysis.
+    members: {definition: What it pools., sorting: Replaces the review's sorting in the same command.}
+  update_analysis_request:
+    description: The next version of an analysis.
+    members: {baseVersion: The version that you saw., definition: What it pools., sorting: Replaces the review's sorting in the same command.}
+  delete_analysis_request:
+    description: The analysis to delete.
+    members: {baseVersion: The version that you saw.}
+  sort_arms_request:
+    description: The next sorting.
+    members: {sorting: All interventions and arms.}
+  intervention:
+    description: What an analysis compares.
+    members: {id: Any text that is unique in the review., name: Its name in the plots.}
+  arm_assignment:
+    description: The intervention of the arms with one name.
+    members:
+      arm: The name. Case and outer spaces are ignored.
+      studyId: Makes this an exception for one study.
+      interventionId: Absent for an arm that is not analysed, such as a sham.
+  arm_sorting:
+    description: How the review's arms are sorted into interventions.
+    members:
+      version: 0 before the first sorting. In a request, the version that you saw.
+      interventions: The interventions.
+      arms: The sorted names. A study with results for any other name waits.
+  analysis_scale:
+    description: How results in one unit or scale join the analysis.
+    members:
+      unit: Absent for results without a unit.
+      factor: For a mean difference or a rate, one of this unit in the unit of the analysis, such as 7 for weeks in days.
+      better: The scale's direction, for studies that do not state it.
+  analysis_exclusion:
+    description: A study that is left out on purpose.
+    members: {studyId: The study., reason: Printed under the plot.}
+  analysis_choice:
+    description: Which of a study's results count.
+    members:
+      studyId: The study.
+      results: From the study's `options`. Several must be subgroups that share no participant.
+  analysis_definition:
+    description: What one meta-analysis pools, and how.
+    members:
+      name: The title of its plots.
+      formId: The form whose final answers it reads.
+      interventionId: The intervention. Absent for a proportion, a rate or a correlation.
+      comparatorId: The comparator, likewise.
+      outcomes: The names that mean this outcome.
+      times: The times that count, in order of preference. An empty string stands for results without a time.
+      measure: The effect measure.
+      unit: The unit of a mean difference or a rate. For an SMD, the scale to which `better` refers.
+      better: The direction of benefit. By default, that of the first study that states one in this unit.
+      scales: Other units and scales.
+      score: An SMD pools only these, by default final scores. A mean difference prefers them where a study has both.
+      model: By default `reml`.
+      hartungKnapp: Use the Hartung-Knapp interval instead of Wald's.
+      experimentsApart: Give each independent experiment of a paper a row.
+      subgroupQuestionId: Form subgroups by this question about the study.
+      subgroupsByBias: Form subgroups by the overall risk of bias.
+      biasFormId: The form that judges the risk of bias.
+      biasResults: The judged results that apply, beside those that are named like the outcome.
+      withoutHighRisk: Leave out studies at high, serious or critical risk of bias.
+      exclusions: Studies to leave out.
+      choices: Settles studies with several results for the same participants.
+  analysis:
+    description: A stored analysis.
+    members: {id: Its id., version: Rises with each update., definition: What it pools., actorId: Who stored this version., at: When it was stored.}
+  analysis_list:
+    description: A project's analyses.
+    members:
+      items: All of them, in the order of their creation.
+      sorting: The interventions that they compare.
+  analysis_number:
+    description: One final answer that a row uses.
+    members:
+      label: What it is, such as Mean.
+      value: As it was entered.
+      questionId: Its question.
+      path: Its answer path.
+      quotes: Where the paper reports it.
+  analysis_source:
+    description: One reported result that a row uses.
+    members:
+      part: "`intervention`, `comparator`, or `effect` for a reported estimate."
+      arm: The name of its arm.
+      result: Its outcome, time and subgroup.
+      numbers: The numbers, before any conversion.
+  analysis_interval:
+    description: A 95 % interval.
+    members:
+      lower: The lower limit.
+      upper: The upper limit.
+  analysis_test:
+    description: A significance test.
+    members:
+      statistic: Q, or t for Egger's test.
+      df: Its degrees of freedom.
+      p: The p value.
+  analysis_fit:
+    description: A pooled effect, as a ratio, proportion, rate or correlation where it is one. Numbers are strings with up to 10 significant digits, and may have an exponent.
+    members:
+      rowCount: The estimable rows.
+      studyCount: The studies among them.
+      estimate: The effect.
+      interval: Its confidence interval.
+      p: Its two-sided p value.
+      heterogeneity: Cochran's Q, from two rows.
+      i2: I², in percent.
+      tau2: The variance between studies, on the scale of the model. Only for random effects.
+      tau2Interval: Its Q-profile interval. Not for leave-one-out.
+      prediction: The prediction interval, for random effects.
+  analysis_arm:
+    description: "One side's numbers as they are pooled: combined, converted, and divided by any design effect."
+    members:
+      events: The events.
+      mean: The mean.
+      sd: The standard deviation.
+      n: The participants.
+      personTime: The person-time.
+  analysis_row:
+    description: A row of the forest plot.
+    members:
+      studyId: Its study.
+      label: The study's label, with the experiment where those are shown apart.
+      subgroup: Its subgroup.
+      intervention: The intervention, or the single group.
+      comparator: The comparator.
+      estimate: Its effect.
+      interval: The confidence interval.
+      weight: In percent.
+      notEstimable: Why it has no effect.
+      riskOfBias: The overall judgement.
+      leaveOneOut: The result without this row.
+      sources: Where its numbers come from.
+  analysis_study:
+    description: An included study, and its part in the analysis.
+    members:
+      id: The study.
+      label: Its label.
+      reason: "Why it has no row: one of the reasons in docs/api/analyses.md. Later releases may add reasons."
+      explanation: The reason in words. For a study with rows, what was converted or could not be used.
+      needsAttention: Nobody chose to leave the study or a part of it out, so the checks list it.
+      options: Results that describe the same participants, for `choices`.
+      obstacles: The first few additions that would bring the study, or more of it, into the analysis.
+  analysis_obstacle:
+    description: A name that the definition or the sorting lacks.
+    members:
+      reason: "`unsortedArm`, `otherTime`, `otherUnit` or `unknownDirection`."
+      name: The arm, time or unit. Empty where the study states none.
+  analysis_subgroup:
+    description: A subgroup of the rows.
+    members:
+      name: The answer or judgement that its studies share.
+      pooled: Its subtotal.
+  analysis_result:
+    description: An analysis, derived from the final answers.
+    members:
+      analysis: The version that was used.
+      intervention: The intervention's name.
+      comparator: The comparator's name.
+      studies: Every included study of the form. Each has either rows or a reason.
+      rows: The rows, numbered from 0 by the plots' `data-row`.
+      pooled: Absent if nothing can be pooled.
+      subgroups: The subgroups, if the definition asks for them.
+      subgroupTest: The test for differences between them.
+      egger: Egger's test, from ten studies.
+      suggestsHartungKnapp: τ² is above 0 with more than two studies, so the Wald interval may be too narrow.
+      warning: What is wrong with the analysis as a whole.
+      methods: A paragraph for the methods section.
+      forestSvg: The forest plot.
+      funnelSvg: The funnel plot, from ten studies.
+  reported_name:
+    description: A name in the final answers.
+    members:
+      name: Its first spelling. Empty where none was entered.
+      studyCount: The studies that use it.
+      better: For a unit, the direction that its studies agree on.
+  reported_outcome:
+    description: An outcome in the final answers.
+    members:
+      name: Its first spelling.
+      studyCount: The studies that report it.
+      times: Its times, the most frequent first.
+      units: Its units or scales, likewise.
+  arm_study:
+    description: A study that has an arm of this name.
+    members:
+      id: The study.
+      label: Its label.
+  reported_arm:
+    description: An arm's name in the final answers.
+    members:
+      name: Its first spelling, which `sorting` uses too.
+      control: Most of these arms are marked as controls.
+      new: Nobody has sorted it, so its intervention is only a suggestion.
+      studies: The studies that use it.
+  subgroup_question:
+    description: A question about the study that can form subgroups.
+    members:
+      id: Its id.
+      label: Its label.
+  analysed_form:
+    description: What the included studies of one form report.
+    members:
+      id: The form.
+      name: Its name.
+      studyCount: Its included studies, with or without final answers.
+      hasResults: It asks for results.
+      judgesBias: It judges the risk of bias.
+      outcomes: Its outcomes, the most frequent first.
+      questions: Its choice and yes-or-no questions about the study.
+      biasResults: The results whose risk of bias it judges.
+  analysis_proposal:
+    description: An analysis that the data allow, and that is not stored yet.
+    members:
+      definition: For CreateAnalysis, with the suggested sorting.
+      studyCount: The studies that report this comparison and outcome, at any time.
+      times: All times of these results. The definition has the first.
+      units: All their units or scales, the most frequent first.
+  analysis_proposals:
+    description: What the final answers offer for analysis.
+    members:
+      proposals: Those with the most studies.
+      sorting: The stored sorting, with a suggestion for each new name.
+      arms: The arms' names.
+      forms: The forms that have included studies and ask for results or judgements.

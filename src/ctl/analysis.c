@@ -1,0 +1,170 @@
+/* Stored analyses. export.c downloads their files. */
+#include "definition.h"
+#include "file.h"
+
+#include "evidenced/base/limits.h"
+
+static enum evd_ctl_exit get(struct evd_ctl *ctl, enum evd_ctl_path path, const char *id,
+                             enum evd_ctl_exit (*show)(struct evd_ctl *, json_t *)) {
+    const struct evd_ctl_call call = evd_ctl_call_of(ctl, path, id, NULL);
+    struct evd_ctl_answer response;
+    enum evd_ctl_exit status = evd_ctl_ask(ctl, &call, &response);
+    if (status != EVD_CTL_DONE) return status;
+    if (!evd_ctl_print_json(ctl, &response)) status = show(ctl, response.json);
+    evd_ctl_answer_done(&response);
+    return status;
+}
+
+static enum evd_ctl_exit show_list(struct evd_ctl *ctl, json_t *view) {
+    static const struct evd_ctl_column columns[] = {
+        {"ID", "id"}, {"VERSION", "version"}, {"MEASURE", "definition.measure"}, {"NAME", "definition.name"}};
+    evd_ctl_show_table(ctl, json_object_get(view, "items"), columns, sizeof columns / sizeof *columns);
+    return EVD_CTL_DONE;
+}
+
+static enum evd_ctl_exit list(struct evd_ctl *ctl) {
+    return get(ctl, EVD_CTL_PATH_ANALYSES, NULL, show_list);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_analysis_list = {
+    EVD_CTL_PROJECT_VERB("analysis list", "", TEXT, 0, EVD_CTL_READING, 0),
+    .summary = "List the stored analyses.",
+    .run = list,
+};
+
+static void name_intervention(json_t *proposal, const char *member, const json_t *interventions) {
+    const json_t *id = json_object_get(json_object_get(proposal, "definition"), member);
+    for (size_t i = 0; i < json_array_size(interventions); i++)
+        if (json_equal(json_object_get(json_array_get(interventions, i), "id"), id))
+            (void)json_object_set(proposal, member, json_object_get(json_array_get(interventions, i), "name"));
+}
+
+static enum evd_ctl_exit show_proposals(struct evd_ctl *ctl, json_t *view) {
+    static const struct evd_ctl_column columns[] = {{"N", "number"},
+                                                    {"STUDIES", "studyCount"},
+                                                    {"MEASURE", "definition.measure"},
+                                                    {"INTERVENTION", "interventionId"},
+                                                    {"COMPARATOR", "comparatorId"},
+                                                    {"NAME", "definition.name"}};
+    const json_t *proposals = json_object_get(view, "proposals");
+    const json_t *interventions = json_object_get(json_object_get(view, "sorting"), "interventions");
+    for (size_t i = 0; i < json_array_size(proposals); i++) {
+        json_t *proposal = json_array_get(proposals, i);
+        (void)json_object_set_new(proposal, "number", json_integer((json_int_t)i + 1));
+        name_intervention(proposal, "interventionId", interventions);
+        name_intervention(proposal, "comparatorId", interventions);
+    }
+    evd_ctl_show_table(ctl, proposals, columns, sizeof columns / sizeof *columns);
+    return EVD_CTL_DONE;
+}
+
+static enum evd_ctl_exit list_proposals(struct evd_ctl *ctl) {
+    return get(ctl, EVD_CTL_PATH_ANALYSIS_PROPOSALS, NULL, show_proposals);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_analysis_proposals = {
+    EVD_CTL_PROJECT_VERB("analysis proposals", "", TEXT, 0, EVD_CTL_READING, 0),
+    .summary = "List the analyses that the final answers suggest.",
+    .run = list_proposals,
+};
+
+static enum evd_ctl_exit show_draft(struct evd_ctl *ctl, json_t *view) {
+    const json_t *proposals = json_object_get(view, "proposals");
+    uint64_t number;
+    if (!evd_text_to_u64(evd_text_from(ctl->operands[0]), &number) || number < 1 || number > json_array_size(proposals))
+        return evd_ctl_misuse(ctl, "N must be a number that analysis proposals lists.");
+    json_t *request =
+        json_pack("{sOsO}", "definition", json_object_get(json_array_get(proposals, number - 1), "definition"),
+                  "sorting", json_object_get(view, "sorting"));
+    int failed = json_dumpf(request, stdout, JSON_INDENT(2));
+    json_decref(request);
+    evd_ctl_print_line("");
+    return failed != 0 ? EVD_CTL_FAIL(ctl, "The proposal could not be written.") : EVD_CTL_DONE;
+}
+
+static enum evd_ctl_exit draft(struct evd_ctl *ctl) {
+    return get(ctl, EVD_CTL_PATH_ANALYSIS_PROPOSALS, NULL, show_draft);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_analysis_draft = {
+    EVD_CTL_PROJECT_VERB("analysis draft", "N", TEXT, 1, EVD_CTL_ASKING, 0),
+    .summary = "Print a proposal as a file to check, edit and create.",
+    .example = "evidencectl analysis draft 1 >pain.json",
+    .run = draft,
+};
+
+static enum evd_ctl_exit send_file(struct evd_ctl *ctl, enum evd_ctl_path path, const char *id, const char *file) {
+    struct evd_text text;
+    enum evd_ctl_exit status = evd_ctl_file_read_json(ctl, file, EVD_LIMIT_COMMAND_BODY_BYTES, &text);
+    return status == EVD_CTL_DONE
+               ? evd_ctl_post(ctl, path, id, json_loadb(text.bytes, text.size_bytes, JSON_DECODE_ANY, NULL))
+               : status;
+}
+
+static enum evd_ctl_exit create(struct evd_ctl *ctl) {
+    return send_file(ctl, EVD_CTL_PATH_CREATE_ANALYSIS, NULL, ctl->operands[0]);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_analysis_create = {
+    EVD_CTL_PROJECT_VERB("analysis create", "FILE", FILE, 1, EVD_CTL_CHANGING, 0),
+    .summary = "Store an analysis, and print its id.",
+    .details = "FILE is JSON with a definition, and optionally the sorting of arms, as analysis draft prints it.",
+    .run = create,
+};
+
+static enum evd_ctl_exit update(struct evd_ctl *ctl) {
+    evd_uuid id;
+    if (!evd_uuid_parse(evd_text_from(ctl->operands[0]), &id)) return evd_ctl_misuse(ctl, "ANALYSIS must be an id.");
+    return send_file(ctl, EVD_CTL_PATH_UPDATE_ANALYSIS, evd_ctl_operand_id(ctl), ctl->operands[1]);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_analysis_update = {
+    EVD_CTL_PROJECT_VERB("analysis update", "ANALYSIS FILE", FILE, 2, EVD_CTL_CHANGING, 0),
+    .summary = "Replace an analysis's definition.",
+    .details = "FILE is JSON with baseVersion and a definition, and optionally the sorting of arms. analysis list "
+               "--json has the current ones.",
+    .run = update,
+};
+
+static enum evd_ctl_exit delete_analysis(struct evd_ctl *ctl) {
+    json_int_t base;
+    enum evd_ctl_exit status = evd_ctl_base(ctl, EVD_CTL_PATH_ANALYSES, NULL, "version", &base);
+    if (status != EVD_CTL_DONE) return status;
+    return evd_ctl_post(ctl, EVD_CTL_PATH_DELETE_ANALYSIS, evd_ctl_operand_id(ctl),
+                        json_pack("{sI}", "baseVersion", base));
+}
+
+const struct evd_ctl_verb evd_ctl_verb_analysis_delete = {
+    EVD_CTL_PROJECT_VERB("analysis delete", "ANALYSIS", ID, 1, EVD_CTL_CHANGING, EVD_CTL_TAKES(BASE_VERSION)),
+    .summary = "Delete an analysis.",
+    .run = delete_analysis,
+};
+
+static enum evd_ctl_exit show_result(struct evd_ctl *ctl, json_t *view) {
+    static const struct evd_ctl_column columns[] = {
+        {"STUDY", "label"},          {"SUBGROUP", "subgroup"},    {"EFFECT", "estimate|notEstimable"},
+        {"LOWER", "interval.lower"}, {"UPPER", "interval.upper"}, {"WEIGHT", "weight"}};
+    const json_t *studies = json_object_get(view, "studies"), *pooled = json_object_get(view, "pooled");
+    evd_ctl_show_table(ctl, json_object_get(view, "rows"), columns, sizeof columns / sizeof *columns);
+    if (pooled != NULL) {
+        evd_ctl_print_line("");
+        evd_ctl_show_object(ctl, pooled, NULL);
+    }
+    for (size_t i = 0; i < json_array_size(studies); i++) {
+        const json_t *study = json_array_get(studies, i);
+        if (json_object_get(study, "explanation") != NULL)
+            evd_ctl_complain(ctl, "%s: %s", evd_ctl_member(study, "label"), evd_ctl_member(study, "explanation"));
+    }
+    if (json_object_get(view, "warning") != NULL) evd_ctl_complain(ctl, "Warning: %s", evd_ctl_member(view, "warning"));
+    return EVD_CTL_DONE;
+}
+
+static enum evd_ctl_exit show(struct evd_ctl *ctl) {
+    return get(ctl, EVD_CTL_PATH_ANALYSIS_RESULT, evd_ctl_operand_id(ctl), show_result);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_analysis_show = {
+    EVD_CTL_PROJECT_VERB("analysis show", "ANALYSIS", ID, 1, EVD_CTL_READING, 0),
+    .summary = "Pool an analysis, and name the studies that it leaves out.",
+    .run = show,
+};

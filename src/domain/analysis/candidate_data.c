@@ -1,0 +1,182 @@
+#include "domain/analysis/candidate.h"
+
+#include <assert.h>
+#include <math.h>
+#include <stdlib.h>
+
+static struct evd_obstacle obstacle(enum evd_unpooled reason, struct evd_text detail) {
+    return (struct evd_obstacle){.reason = reason, .detail = detail};
+}
+
+static struct evd_obstacle plain(enum evd_unpooled reason) {
+    return (struct evd_obstacle){.reason = reason};
+}
+
+static struct evd_obstacle unusable(enum evd_omission_reason reason) {
+    return obstacle(EVD_UNPOOLED_UNUSABLE, evd_text_from(evd_omission_sentence(reason)));
+}
+
+static struct evd_obstacle naming(enum evd_unpooled reason, struct evd_term name, struct evd_arena *arena) {
+    struct evd_obstacle named = plain(reason);
+    evd_obstacle_add_name(&named, name, arena);
+    return named;
+}
+
+static struct evd_obstacle check_time(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
+    struct evd_obstacle other = plain(EVD_UNPOOLED_OTHER_TIME);
+    if (candidate->rank != EVD_OTHER_TIME) return plain(EVD_POOLED);
+    for (const struct evd_candidate_member *each = candidate->members; each != NULL; each = each->next)
+        evd_obstacle_add_name(&other, each->result->time, rules->arena);
+    return other;
+}
+
+bool evd_study_result_gives(const struct evd_study_result *result, int measure) {
+    switch (result->type) {
+    case EVD_RESULT_DICHOTOMOUS:
+        return measure == EVD_EFFECT_RR || measure == EVD_EFFECT_OR || measure == EVD_EFFECT_RD;
+    case EVD_RESULT_CONTINUOUS: return measure == EVD_EFFECT_MD || measure == EVD_EFFECT_SMD;
+    case EVD_RESULT_RATE: return measure == EVD_EFFECT_IRR;
+    case EVD_RESULT_ESTIMATE: return measure == result->estimate_type;
+    case EVD_RESULT_PROPORTION: return measure == EVD_EFFECT_PROPORTION;
+    case EVD_RESULT_INCIDENCE: return measure == EVD_EFFECT_RATE;
+    case EVD_RESULT_CORRELATION: return measure == EVD_EFFECT_CORRELATION;
+    case EVD_RESULT_MEDIAN:
+    case EVD_RESULT_DIAGNOSTIC: break;
+    }
+    return false;
+}
+
+static struct evd_obstacle check_kind(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
+    const struct evd_study_result *result = candidate->first;
+    const struct evd_analysis_definition *definition = rules->definition;
+    if (result->reason == EVD_OMITTED_NO_ESTIMATE_TYPE) return unusable(result->reason);
+    if (!evd_study_result_gives(result, definition->measure.value))
+        return obstacle(EVD_UNPOOLED_OTHER_MEASURE, evd_study_result_kind(result, rules->arena));
+    if (rules->measure == EVD_META_SMD &&
+        (result->score == EVD_SCORE_CHANGE) != (definition->score.value == EVD_SCORE_CHANGE))
+        return plain(EVD_UNPOOLED_OTHER_SCORE);
+    return plain(result->is_crossover && result->type < EVD_RESULT_ESTIMATE ? EVD_UNPOOLED_CROSSOVER : EVD_POOLED);
+}
+
+static struct evd_obstacle check_members(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
+    struct evd_obstacle lack = plain(EVD_UNPOOLED_ONE_SIDE);
+    bool has_side[2] = {false};
+    (void)rules;
+    for (struct evd_candidate_member **link = &candidate->members; *link != NULL;) {
+        const struct evd_study_result *result = (*link)->result;
+        if (result->reason != EVD_NOT_OMITTED) {
+            lack = unusable(result->reason);
+            *link = (*link)->next;
+            continue;
+        }
+        for (const struct evd_candidate_member *other = (*link)->next; other != NULL; other = other->next)
+            if (other->result->arm == result->arm && other->result->reason == EVD_NOT_OMITTED)
+                return unusable(EVD_OMITTED_REPEATED);
+        if (result->type != EVD_RESULT_ESTIMATE && isnan(result->design_effect)) return plain(EVD_UNPOOLED_CLUSTER);
+        has_side[(*link)->side] = true;
+        link = &(*link)->next;
+    }
+    bool is_complete =
+        candidate->first->type < EVD_RESULT_ESTIMATE ? has_side[0] && has_side[1] : candidate->members != NULL;
+    return is_complete ? plain(EVD_POOLED) : lack;
+}
+
+/* Cochrane Handbook, table 6.5.a. The design effect reduces the counts afterwards, and leaves mean and SD alone. */
+static struct evd_meta_arm combine_arms(struct evd_candidate *candidate, enum evd_side side) {
+    enum evd_meta_kind kind = candidate->data.kind;
+    struct evd_meta_arm arm = {0};
+    double participants = 0, squares = 0;
+    size_t count = 0;
+    for (const struct evd_candidate_member *each = candidate->members; each != NULL; each = each->next) {
+        const struct evd_study_result *result = each->result;
+        if (each->side != side) continue;
+        candidate->data.has_combined_arms |= count++ > 0;
+        if (result->design_effect > 1) candidate->data.design_effect = result->design_effect;
+        if (kind == EVD_META_EVENTS || kind == EVD_META_PERSON_TIME)
+            arm.events += result->value / result->design_effect;
+        if (kind == EVD_META_PERSON_TIME)
+            arm.time += result->person_time / result->design_effect;
+        else
+            arm.n += result->participants / result->design_effect;
+        if (kind != EVD_META_MEANS) continue;
+        double difference = result->value - arm.mean,
+               share = result->participants / (participants + result->participants);
+        squares += (result->participants - 1) * result->spread * result->spread +
+                   participants * share * difference * difference;
+        participants += result->participants;
+        arm.mean += share * difference;
+        arm.sd = count == 1 ? result->spread : sqrt(squares / (participants - 1));
+    }
+    return arm;
+}
+
+static struct evd_obstacle take_numbers(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
+    const struct evd_study_result *result = candidate->members->result;
+    struct evd_meta_data *data = &candidate->data;
+    if (result->type == EVD_RESULT_ESTIMATE) {
+        bool is_inverted = candidate->members->side == EVD_SIDE_COMPARATOR;
+        *data = (struct evd_meta_data){
+            .kind = EVD_META_ESTIMATE, .estimate = is_inverted ? -result->value : result->value, .se = result->spread};
+        if (is_inverted) candidate->conversion = EVD_TEXT("Inverted: the paper compares the arms the other way round.");
+        return plain(EVD_POOLED);
+    }
+    data->kind = evd_meta_measure_info(rules->measure)->kind;
+    data->intervention = combine_arms(candidate, EVD_SIDE_INTERVENTION);
+    data->comparator = combine_arms(candidate, EVD_SIDE_COMPARATOR);
+    if (data->kind == EVD_META_R) data->r = result->value;
+    return plain(EVD_POOLED);
+}
+
+static struct evd_obstacle convert_unit(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
+    struct evd_term unit = candidate->first->unit;
+    struct evd_meta_data *data = &candidate->data;
+    const struct evd_analysis_scale *scale = evd_uuid_map_get(&rules->scales, unit.key);
+    bool has_unit = rules->measure == EVD_META_MD || rules->measure == EVD_META_RATE;
+    if (!has_unit || evd_terms_equal(unit, rules->unit)) return plain(EVD_POOLED);
+    if (scale == NULL || scale->factor.size_bytes == 0) return naming(EVD_UNPOOLED_OTHER_UNIT, unit, rules->arena);
+    double factor = strtod(evd_text_copy(rules->arena, scale->factor).bytes, NULL);
+    double *numbers[] = {&data->estimate,          &data->se,
+                         &data->intervention.mean, &data->intervention.sd,
+                         &data->comparator.mean,   &data->comparator.sd,
+                         &data->intervention.time};
+    for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++)
+        *numbers[i] *= factor;
+    struct evd_text from = evd_term_is_empty(unit) ? EVD_TEXT("an unstated unit") : unit.name;
+    struct evd_text sentence =
+        evd_text_print(rules->arena, "Converted from " EVD_TEXT_FMT " by a factor of " EVD_TEXT_FMT ".",
+                       EVD_TEXT_ARG(from), EVD_TEXT_ARG(scale->factor));
+    if (factor != 1) candidate->conversion = evd_names_join(candidate->conversion, " ", sentence, rules->arena);
+    return plain(EVD_POOLED);
+}
+
+/* A reviewer's answer comes first, then the lead's word on the scale, then the review's list of outcomes. */
+static struct evd_obstacle align_direction(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
+    const struct evd_study_result *result = candidate->first;
+    const struct evd_analysis_scale *scale = evd_uuid_map_get(&rules->scales, result->unit.key);
+    bool is_main_scale = evd_terms_equal(result->unit, rules->unit), is_smd = rules->measure == EVD_META_SMD;
+    int stated = is_main_scale ? rules->definition->better.value : scale == NULL ? 0 : scale->better.value;
+    /* Two listed outcomes, such as death and survival, may share a unit and run in opposite directions. */
+    bool may_override = !result->states_better && (!is_main_scale || rules->definition->outcomes.count == 1);
+    int better = stated != 0 && may_override ? stated : result->better;
+    if (better == 0 || rules->better == 0)
+        return is_smd && !is_main_scale
+                   ? naming(EVD_UNPOOLED_UNKNOWN_DIRECTION, better == 0 ? result->unit : rules->unit, rules->arena)
+                   : plain(EVD_POOLED);
+    candidate->data.is_reversed = better != rules->better;
+    return plain(candidate->data.is_reversed && !is_smd ? EVD_UNPOOLED_OTHER_DIRECTION : EVD_POOLED);
+}
+
+static struct evd_obstacle check_effect(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
+    const struct evd_meta_row row = {.data = candidate->data};
+    if (evd_meta_row_effect(&row, rules->measure).estimability != EVD_META_UNUSABLE) return plain(EVD_POOLED);
+    return obstacle(EVD_UNPOOLED_UNUSABLE,
+                    EVD_TEXT("Its numbers give no standard error, as with SDs of 0 or too few participants."));
+}
+
+void evd_candidate_derive(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
+    static struct evd_obstacle (*const steps[])(struct evd_candidate *, const struct evd_analysis_rules *) = {
+        check_time, check_kind, check_members, take_numbers, convert_unit, align_direction, check_effect};
+    assert(candidate->members != NULL);
+    for (size_t i = 0; i < sizeof steps / sizeof *steps && candidate->obstacle.reason == EVD_POOLED; i++)
+        candidate->obstacle = steps[i](candidate, rules);
+}

@@ -1,0 +1,230 @@
+#include "domain/analysis/candidate.h"
+
+#include <assert.h>
+
+/* An arm's part in the comparison. */
+struct placement {
+    enum evd_side side;
+    const struct evd_study_arm *stratum;
+    bool is_matched; /* the other side has an arm in its stratum */
+    bool is_apart;   /* it belongs to an experiment that does not make this comparison */
+};
+
+struct search {
+    const struct evd_analysis_rules *rules;
+    const struct evd_study_data *study;
+    struct placement *placements; /* by arm */
+    struct evd_uuid_map by_key;
+    struct evd_candidates found;
+};
+
+static struct placement *placement_of(const struct search *search, const struct evd_study_arm *arm) {
+    assert(arm >= search->study->arms && arm < search->study->arms + search->study->arm_count);
+    return &search->placements[arm - search->study->arms];
+}
+
+static enum evd_side side_of(const struct search *search, const struct evd_study_arm *arm) {
+    const struct evd_analysis_definition *definition = search->rules->definition;
+    const struct evd_arm_assignment *sorted =
+        evd_arm_assignment_find(&search->rules->arms, search->study->id, arm->name);
+    if (sorted == NULL) return EVD_SIDE_UNSORTED;
+    if (evd_text_equal(sorted->intervention, definition->intervention)) return EVD_SIDE_INTERVENTION;
+    return evd_text_equal(sorted->intervention, definition->comparator) ? EVD_SIDE_COMPARATOR : EVD_SIDE_NEITHER;
+}
+
+static bool is_compared(const struct placement *placement) {
+    return placement->side < EVD_SIDE_NEITHER;
+}
+
+static bool are_opposite(const struct placement *a, const struct placement *b) {
+    return is_compared(a) && is_compared(b) && a->side != b->side;
+}
+
+/*
+ * One list of arms holds several experiments if they name different controls. A control and the arms that name it are
+ * a stratum. The strata are kept only if they account for every compared arm: otherwise the list is one experiment.
+ */
+static void place_arms(const struct search *search) {
+    const struct evd_study_arm *arms = search->study->arms;
+    struct placement *of = search->placements;
+    size_t count = search->study->arm_count;
+    for (size_t i = 0; i < count; i++)
+        of[i] = (struct placement){.side = side_of(search, &arms[i]), .stratum = arms[i].control};
+    for (size_t i = 0; i < count; i++) {
+        if (arms[i].control == NULL) continue;
+        struct placement *named = placement_of(search, arms[i].control);
+        if (named->stratum == NULL || are_opposite(&of[i], named)) named->stratum = arms[i].control;
+    }
+    for (size_t i = 0; i < count; i++)
+        for (size_t j = 0; j < count; j++)
+            of[i].is_matched |=
+                arms[i].list == arms[j].list && of[i].stratum == of[j].stratum && are_opposite(&of[i], &of[j]);
+    const struct placement *before = evd_arena_copy(search->rules->arena, of, count * sizeof *of);
+    for (size_t i = 0; i < count; i++) {
+        bool has_match = false, has_other = false, has_stray = false;
+        for (size_t j = 0; j < count; j++) {
+            if (arms[i].list != arms[j].list || !is_compared(&before[j])) continue;
+            has_match |= before[j].is_matched;
+            has_other |= before[j].is_matched && before[j].stratum != before[i].stratum;
+            has_stray |= !before[j].is_matched && before[j].stratum == NULL;
+        }
+        of[i].is_apart = has_match && !of[i].is_matched && of[i].stratum != NULL;
+        if (has_stray || !has_other) of[i].stratum = NULL;
+    }
+}
+
+static bool is_of_outcome(const struct search *search, const struct evd_study_result *result) {
+    return !result->is_blank && evd_uuid_map_get(&search->rules->outcomes, result->outcome.key) != NULL;
+}
+
+static struct evd_obstacle obstacle_of_study(const struct search *search) {
+    const struct evd_study_data *study = search->study;
+    struct evd_obstacle unsorted = {.reason = EVD_UNPOOLED_UNSORTED_ARM};
+    bool reports = false, lacks_arm = false, has_side[EVD_SIDE_UNSORTED + 1] = {0};
+    for (size_t i = 0; i < study->result_count; i++) {
+        const struct evd_study_arm *arms[] = {study->results[i].arm, study->results[i].comparator};
+        if (!is_of_outcome(search, &study->results[i])) continue;
+        reports = true;
+        lacks_arm |= arms[0] == NULL;
+        for (size_t at = 0; at < 2 && search->placements != NULL; at++)
+            if (arms[at] != NULL && placement_of(search, arms[at])->side == EVD_SIDE_UNSORTED)
+                evd_obstacle_add_name(&unsorted, arms[at]->name, search->rules->arena);
+    }
+    if (unsorted.name_count > 0) return unsorted;
+    if (!reports) return (struct evd_obstacle){.reason = EVD_UNPOOLED_NOT_REPORTED};
+    if (search->placements == NULL || lacks_arm) return (struct evd_obstacle){0};
+    for (size_t i = 0; i < study->arm_count; i++)
+        has_side[search->placements[i].side] = true;
+    bool may_compare =
+        (has_side[EVD_SIDE_INTERVENTION] && has_side[EVD_SIDE_COMPARATOR]) || has_side[EVD_SIDE_UNSORTED];
+    return (struct evd_obstacle){.reason = may_compare ? EVD_POOLED : EVD_UNPOOLED_OTHER_COMPARISON};
+}
+
+/* The results at other times are one candidate for each experiment, which only names those times. */
+static evd_uuid key_of(const struct evd_candidate *candidate) {
+    const struct evd_study_result *result = candidate->first;
+    const uintptr_t experiment[] = {candidate->spans_study ? SIZE_MAX : result->arm->list,
+                                    (uintptr_t)candidate->stratum};
+    const uintptr_t kind[] = {result->type, (uintptr_t)result->score, (uintptr_t)result->estimate_type,
+                              (uintptr_t)result->comparator, result->comparator == NULL ? 0 : (uintptr_t)result->arm};
+    const struct evd_text parts[] = {{(const char *)experiment, sizeof experiment}, {(const char *)kind, sizeof kind},
+                                     evd_uuid_part(&result->outcome.key),           evd_uuid_part(&result->time.key),
+                                     evd_uuid_part(&result->subgroup.key),          evd_uuid_part(&result->unit.key)};
+    return evd_uuid_derive("candidate", parts, candidate->rank == EVD_OTHER_TIME ? 1 : sizeof parts / sizeof *parts);
+}
+
+static void add_result(struct search *search, const struct evd_study_result *result) {
+    const struct evd_analysis_rules *rules = search->rules;
+    const struct evd_text *time = evd_uuid_map_get(&rules->times, result->time.key);
+    struct evd_candidate_member member = {.result = result, .side = EVD_SIDE_INTERVENTION};
+    struct evd_candidate wanted = {.first = result,
+                                   .spans_study = result->arm == NULL || search->placements == NULL,
+                                   .rank =
+                                       time == NULL ? EVD_OTHER_TIME : (size_t)(time - rules->definition->times.items)};
+    if (!wanted.spans_study) {
+        const struct placement *own = placement_of(search, result->arm);
+        const struct placement *other = result->comparator == NULL ? NULL : placement_of(search, result->comparator);
+        if (other == NULL ? !is_compared(own) || own->is_apart : !are_opposite(own, other)) return;
+        member.side = own->side;
+        wanted.stratum = own->stratum;
+        wanted.spans_study =
+            other != NULL && (other->stratum != own->stratum || result->arm->list == EVD_UNNAMED_ARMS ||
+                              result->arm->list != result->comparator->list);
+    }
+    evd_uuid key = key_of(&wanted);
+    struct evd_candidate *candidate = evd_uuid_map_get(&search->by_key, key);
+    if (candidate == NULL) {
+        candidate = search->found.items[search->found.count++] = evd_arena_copy(rules->arena, &wanted, sizeof wanted);
+        evd_uuid_map_put(&search->by_key, key, candidate);
+    }
+    struct evd_candidate_member **end =
+        candidate->members == NULL ? &candidate->members : &candidate->last_member->next;
+    candidate->last_member = *end = evd_arena_copy(rules->arena, &member, sizeof member);
+}
+
+struct evd_text evd_study_result_kind(const struct evd_study_result *result, struct evd_arena *arena) {
+    static const char *const kinds[] = {[EVD_RESULT_DICHOTOMOUS] = "events",
+                                        [EVD_RESULT_CONTINUOUS] = "means",
+                                        [EVD_RESULT_MEDIAN] = "medians",
+                                        [EVD_RESULT_RATE] = "events per person-time",
+                                        [EVD_RESULT_ESTIMATE] = "reported",
+                                        [EVD_RESULT_PROPORTION] = "proportion in one group",
+                                        [EVD_RESULT_INCIDENCE] = "rate in one group",
+                                        [EVD_RESULT_CORRELATION] = "correlation",
+                                        [EVD_RESULT_DIAGNOSTIC] = "diagnostic counts"};
+    return evd_names_join(evd_text_from(kinds[result->type]), " ",
+                          evd_name_text(&evd_names_effect_measure, evd_name_of(result->estimate_type)), arena);
+}
+
+/* Stored choices name a candidate by its label, so this wording is part of the stored format. */
+static void describe(struct evd_candidate *candidate, struct evd_arena *arena) {
+    const struct evd_study_result *result = candidate->first;
+    const struct evd_text none = EVD_TEXT("");
+    candidate->name = evd_names_join(result->subgroup.name, ", ",
+                                     candidate->stratum == NULL ? none : candidate->stratum->name.name, arena);
+    const struct evd_text parts[] = {result->outcome.name,
+                                     result->time.name,
+                                     candidate->name,
+                                     evd_study_result_kind(result, arena),
+                                     result->comparator == NULL ? none
+                                                                : evd_names_join(result->arm->name.name, " v ",
+                                                                                 result->comparator->name.name, arena),
+                                     result->unit.name,
+                                     evd_name_text(&evd_names_score_type, evd_name_of(result->score))};
+    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
+        candidate->label = evd_names_join(candidate->label, ", ", parts[i], arena);
+}
+
+static void find_missing_arms(const struct search *search, struct evd_candidate *candidate) {
+    if (candidate->spans_study || candidate->first->comparator != NULL) return;
+    for (size_t i = 0; i < search->study->arm_count; i++) {
+        const struct evd_study_arm *arm = &search->study->arms[i];
+        const struct placement *placement = &search->placements[i];
+        if (!is_compared(placement) || arm->list != candidate->first->arm->list) continue;
+        bool is_missing =
+            placement->is_apart ? placement->side == EVD_SIDE_INTERVENTION : placement->stratum == candidate->stratum;
+        for (const struct evd_candidate_member *member = candidate->members; member != NULL; member = member->next)
+            is_missing &= member->result->arm != arm;
+        if (is_missing)
+            candidate->missing_arms =
+                evd_names_join(candidate->missing_arms, ", ", arm->name.name, search->rules->arena);
+    }
+}
+
+/* An experiment that only shares the comparator, such as another drug against its vehicle, is not missed. */
+static bool is_other_experiment(const struct search *search, const struct evd_candidate *candidate) {
+    if (candidate->spans_study) return false;
+    const struct evd_study_arm *arm = candidate->first->arm;
+    for (size_t i = 0; i < search->study->arm_count; i++)
+        if (search->study->arms[i].list == arm->list && are_opposite(&search->placements[i], placement_of(search, arm)))
+            return false;
+    return true;
+}
+
+struct evd_candidates evd_candidates_find(const struct evd_analysis_rules *rules, const struct evd_study_data *study) {
+    struct search search = {.rules = rules, .study = study};
+    assert(study->reason == EVD_NOT_OMITTED);
+    if (evd_effect_measure_compares(rules->definition->measure)) {
+        search.placements = EVD_NEW_ARRAY(rules->arena, struct placement, study->arm_count);
+        place_arms(&search);
+    }
+    search.found.obstacle = obstacle_of_study(&search);
+    if (search.found.obstacle.reason != EVD_POOLED) return search.found;
+    search.found.items = EVD_NEW_ARRAY(rules->arena, struct evd_candidate *, study->result_count);
+    evd_uuid_map_init(&search.by_key, rules->arena, study->result_count);
+    for (size_t i = 0; i < study->result_count; i++)
+        if (is_of_outcome(&search, &study->results[i])) add_result(&search, &study->results[i]);
+    if (search.found.count > EVD_LIMIT_ANALYSIS_ROWS)
+        return (struct evd_candidates){.obstacle.reason = EVD_UNPOOLED_TOO_MANY};
+    struct evd_candidates kept = {.items = search.found.items};
+    for (size_t i = 0; i < search.found.count; i++) {
+        struct evd_candidate *candidate = search.found.items[i];
+        if (is_other_experiment(&search, candidate)) continue;
+        describe(candidate, rules->arena);
+        evd_candidate_derive(candidate, rules);
+        if (candidate->obstacle.reason == EVD_POOLED) find_missing_arms(&search, candidate);
+        kept.items[kept.count++] = candidate;
+    }
+    if (kept.count == 0) kept.obstacle.reason = EVD_UNPOOLED_ONE_SIDE;
+    return kept;
+}

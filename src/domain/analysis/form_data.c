@@ -1,0 +1,318 @@
+#include "evidenced/domain/analysis/form_data.h"
+
+#include "domain/results/arm_results.h"
+#include "domain/results/reported.h"
+#include "evidenced/records/bson.h"
+
+#include <assert.h>
+#include <math.h>
+#include <stdlib.h>
+
+enum { EXPECTED_STUDIES = 1024, UNNAMED_ARM_COUNT = 2 };
+
+#define NAMING (EVD_MEASURES(OUTCOME) | EVD_MEASURES(TIME) | EVD_MEASURES(SUBGROUP))
+
+struct copying {
+    const struct evd_review_data *data;
+    const struct evd_elements *elements;
+    struct evd_study_data *study;
+    struct evd_study_arm **arm_of; /* by element; NULL for one that is no arm */
+    struct evd_arena *arena, *scratch;
+};
+
+static struct evd_term copy_term(const struct copying *copying, struct evd_term term) {
+    if (!evd_term_is_empty(term)) term.name = evd_text_copy(copying->arena, term.name);
+    return term;
+}
+
+static struct evd_term copy_name(const struct copying *copying, struct evd_text name) {
+    return copy_term(copying, evd_term_of(name, copying->scratch));
+}
+
+/* Arms. */
+
+/* Arms that are listed again for each outcome, time or subgroup may hold the same participants. */
+static bool is_experiment(const struct evd_element *element) {
+    for (size_t i = 0; i < element->answer_count; i++)
+        if (evd_measure_is_in(element->answers[i].question->measure, NAMING)) return false;
+    return element->question->measure == EVD_NONE_OF_measure;
+}
+
+static struct evd_text experiment_of(const struct evd_element *arm, struct evd_arena *arena) {
+    struct evd_text name = EVD_TEXT("");
+    for (const struct evd_element *above = arm->parent; above->parent != NULL; above = above->parent)
+        if (is_experiment(above)) name = evd_names_join(above->name, ", ", name, arena);
+    return name;
+}
+
+static struct evd_study_arm *arm_of(const struct copying *copying, const struct evd_element *element) {
+    return element == NULL ? NULL : copying->arm_of[element - copying->elements->items];
+}
+
+static const struct evd_study_arm *referenced_arm(const struct copying *copying, const struct evd_answer_value *value) {
+    if (value->kind != EVD_ANSWER_TEXTS || value->texts.count != 1) return NULL;
+    return arm_of(copying, evd_elements_find(copying->elements, value->texts.items[0]));
+}
+
+static void copy_arms(struct copying *copying) {
+    const struct evd_elements *elements = copying->elements;
+    struct evd_study_data *study = copying->study;
+    size_t count = 0;
+    for (size_t i = 0; i < elements->count; i++)
+        count += evd_element_is_arm(&elements->items[i]);
+    study->arms = EVD_NEW_ARRAY(copying->arena, struct evd_study_arm, count + UNNAMED_ARM_COUNT);
+    copying->arm_of = EVD_NEW_ARRAY(copying->scratch, struct evd_study_arm *, elements->count);
+    for (size_t i = 0; i < elements->count; i++)
+        if (evd_element_is_arm(&elements->items[i])) copying->arm_of[i] = &study->arms[study->arm_count++];
+    for (const struct evd_element *element = elements->items; element < elements->items + elements->count; element++) {
+        struct evd_study_arm *arm = arm_of(copying, element);
+        const struct evd_answer_value *value = NULL;
+        if (arm == NULL) continue;
+        arm->name = copy_name(copying, element->name);
+        arm->experiment = copy_name(copying, experiment_of(element, copying->scratch));
+        arm->list = (size_t)(element->parent - elements->items);
+        if (evd_element_measured(element, EVD_MEASURE_CONTROL, EVD_ANSWER_BOOLEAN, &value) == 1)
+            arm->is_control = value->boolean;
+        if (evd_element_measured(element, EVD_MEASURE_CONTROL, EVD_ANSWER_TEXTS, &value) == 1)
+            arm->control = referenced_arm(copying, value);
+    }
+}
+
+/* The study's only control, or its only other arm. If there is no such one, an arm for the lead to sort. */
+static const struct evd_study_arm *implied_arm(const struct copying *copying, bool is_control) {
+    struct evd_study_data *study = copying->study;
+    const struct evd_study_arm *found = NULL;
+    size_t count = 0;
+    for (size_t i = 0; i < study->arm_count; i++) {
+        if (study->arms[i].is_control != is_control) continue;
+        found = &study->arms[i];
+        if (found->list == EVD_UNNAMED_ARMS) return found;
+        count++;
+    }
+    if (count == 1) return found;
+    study->arms[study->arm_count] = (struct evd_study_arm){
+        .name = copy_name(copying, is_control ? EVD_TEXT("Unnamed control") : EVD_TEXT("Unnamed treatment")),
+        .list = EVD_UNNAMED_ARMS,
+        .is_control = is_control};
+    return &study->arms[study->arm_count++];
+}
+
+static void find_compared_arms(const struct copying *copying, const struct evd_result *from,
+                               struct evd_study_result *result) {
+    const struct evd_dataset_answer *treatment = from->reported->answers[EVD_MEASURE_TREATMENT],
+                                    *comparator = from->reported->answers[EVD_MEASURE_COMPARATOR];
+    if (treatment != NULL) result->arm = referenced_arm(copying, &treatment->revision->value);
+    if (comparator != NULL) result->comparator = referenced_arm(copying, &comparator->revision->value);
+    /* An estimate may be asked in its arm. */
+    for (size_t i = 0; treatment == NULL && result->arm == NULL && i < copying->study->arm_count; i++)
+        if (evd_text_equal(copying->study->arms[i].name.name, evd_text_trim(from->subject.arm)))
+            result->arm = &copying->study->arms[i];
+    if (result->arm == NULL) result->arm = implied_arm(copying, false);
+    if (result->comparator == NULL) result->comparator = result->arm->control;
+    if (result->comparator == NULL) result->comparator = implied_arm(copying, true);
+    if (result->arm != result->comparator) return;
+    result->arm = result->comparator = NULL;
+    result->reason = EVD_OMITTED_NO_CONTROL;
+}
+
+/* Results. */
+
+static void add_number(const struct copying *copying, const struct evd_dataset_answer *answer, struct evd_text value,
+                       struct evd_analysis_number *ret_number) {
+    const struct evd_annotation_revision *revision = answer->revision;
+    const struct evd_analysis_number borrowed = {.label = answer->question->label,
+                                                 .value = value,
+                                                 .question = revision->question,
+                                                 .path = {revision->path.items, revision->path.count},
+                                                 .quotes = {revision->quotes.items, revision->quotes.count}};
+    /* The codec makes the deep copy. */
+    struct evd_image image = evd_bson_encode(&evd_type_analysis_number, &borrowed, copying->scratch);
+    enum evd_decoded decoded =
+        evd_bson_decode(&evd_type_analysis_number, evd_arena_copy(copying->arena, image.bson, image.size_bytes),
+                        image.size_bytes, copying->arena, ret_number);
+    assert(decoded == EVD_DECODED);
+}
+
+static void copy_numbers(const struct copying *copying, const struct evd_result *from,
+                         struct evd_study_result *result) {
+    static const enum evd_measure beside[] = {
+        EVD_MEASURE_SD,           EVD_MEASURE_SE,          EVD_MEASURE_CI_LOWER,     EVD_MEASURE_CI_UPPER,
+        EVD_MEASURE_PARTICIPANTS, EVD_MEASURE_PERSON_TIME, EVD_MEASURE_CLUSTER_SIZE, EVD_MEASURE_ICC};
+    struct evd_analysis_number numbers[1 + sizeof beside / sizeof *beside] = {0};
+    assert(from->answer != NULL);
+    add_number(copying, from->answer, from->value, &numbers[result->number_count++]);
+    for (size_t i = 0; i < sizeof beside / sizeof *beside; i++) {
+        bool is_of_point = beside[i] == from->point_measure;
+        struct evd_text value = evd_result_reported(from, beside[i]);
+        if (value.size_bytes == 0) continue;
+        struct evd_analysis_number *number = &numbers[result->number_count++];
+        add_number(copying, is_of_point ? from->answer : from->reported->answers[beside[i]], value, number);
+        if (is_of_point) number->label = beside[i] == EVD_MEASURE_SD ? EVD_TEXT("SD") : EVD_TEXT("SE");
+    }
+    result->numbers = evd_arena_copy(copying->arena, numbers, result->number_count * sizeof *numbers);
+}
+
+static double number_of(struct evd_text text, struct evd_arena *scratch) {
+    return text.size_bytes == 0 ? NAN : strtod(evd_text_copy(scratch, text).bytes, NULL);
+}
+
+/* Cochrane Handbook, section 23.1.4. */
+static double design_effect_of(const struct evd_text *values, struct evd_arena *scratch) {
+    if (!evd_text_equal(values[EVD_MEASURE_DESIGN], EVD_TEXT("cluster"))) return 1;
+    double size = number_of(values[EVD_MEASURE_CLUSTER_SIZE], scratch),
+           icc = number_of(values[EVD_MEASURE_ICC], scratch);
+    return size >= 1 && icc >= 0 && icc <= 1 ? 1 + (size - 1) * icc : NAN;
+}
+
+static struct evd_study_result copy_result(const struct copying *copying, const struct evd_found_result *found) {
+    const struct evd_result *from = &found->result;
+    const struct evd_text *values = from->reported->values;
+    struct evd_arena *scratch = copying->scratch;
+    bool is_estimate = from->type == EVD_RESULT_ESTIMATE;
+    struct evd_text group = from->type > EVD_RESULT_ESTIMATE ? from->subject.arm : EVD_TEXT("");
+    struct evd_study_result result = {
+        .type = from->type,
+        .reason = found->reason,
+        .is_blank = from->value.size_bytes == 0,
+        .arm = arm_of(copying, found->arm),
+        .outcome = copy_name(copying, from->subject.outcome),
+        .time = copy_term(copying, evd_term_of_time(from->subject.time, scratch)),
+        .subgroup = copy_name(copying, evd_names_join(from->subject.subgroup, ", ", group, scratch)),
+        .unit = copy_name(copying, values[EVD_MEASURE_SCALE]),
+        .estimate_type =
+            evd_names_find(&evd_names_effect_measure, evd_result_reported(from, EVD_MEASURE_ESTIMATE_TYPE)),
+        .score = evd_names_find(&evd_names_score_type, values[EVD_MEASURE_SCORE]),
+        .better = evd_result_direction_is_known(from)
+                      ? evd_names_find(&evd_names_benefit_direction, values[EVD_MEASURE_DIRECTION])
+                      : 0,
+        .states_better = from->reported->answers[EVD_MEASURE_DIRECTION] != NULL,
+        .is_crossover = evd_text_equal(values[EVD_MEASURE_DESIGN], EVD_TEXT("crossover")),
+        .design_effect = design_effect_of(values, scratch),
+        .value = number_of(is_estimate ? from->effect : from->value, scratch),
+        .spread = number_of(from->spread, scratch),
+        .participants = number_of(values[EVD_MEASURE_PARTICIPANTS], scratch),
+        .person_time = number_of(values[EVD_MEASURE_PERSON_TIME], scratch)};
+    if (is_estimate) find_compared_arms(copying, from, &result);
+    if (copying->data->keeps_sources && result.reason == EVD_NOT_OMITTED) copy_numbers(copying, from, &result);
+    return result;
+}
+
+static void copy_results(const struct copying *copying, const struct evd_effect_form *form) {
+    const struct evd_uuid_map *outcomes = &copying->data->outcomes;
+    struct evd_study_data *study = copying->study;
+    struct evd_found_result *found;
+    size_t count = evd_arm_results_find(form, copying->elements, copying->scratch, &found);
+    for (size_t i = 0; i < count; i++)
+        if (outcomes->arena == NULL ||
+            evd_uuid_map_get(outcomes, evd_term_of(found[i].result.subject.outcome, copying->scratch).key) != NULL)
+            found[study->result_count++] = found[i];
+    if (copying->data->item_count + study->result_count > EVD_MOST_ANALYSED_ITEMS) return;
+    study->results = EVD_NEW_ARRAY(copying->arena, struct evd_study_result, study->result_count);
+    for (size_t i = 0; i < study->result_count; i++)
+        study->results[i] = copy_result(copying, &found[i]);
+}
+
+/* Studies and forms. */
+
+static void copy_traits(const struct copying *copying, const struct evd_form_data *form) {
+    const struct evd_element *root = &copying->elements->items[0];
+    struct evd_text *traits = copying->study->traits =
+        EVD_NEW_ARRAY(copying->arena, struct evd_text, form->question_count);
+    for (const struct evd_dataset_answer *answer = root->answers; answer < root->answers + root->answer_count; answer++)
+        for (size_t i = 0; i < form->question_count; i++) {
+            const struct evd_answer_value *value = &answer->revision->value;
+            if (!evd_text_equal(form->questions[i].id, answer->question->id)) continue;
+            if (value->kind == EVD_ANSWER_BOOLEAN)
+                traits[i] = value->boolean ? EVD_TEXT("Yes") : EVD_TEXT("No");
+            else
+                traits[i] =
+                    copy_name(copying, evd_elements_answer_text(copying->elements, answer, copying->scratch)).name;
+        }
+}
+
+static void copy_bias(const struct copying *copying, const struct evd_result_study *from, size_t column_count) {
+    struct evd_study_data *study = copying->study;
+    study->bias_rows = EVD_NEW_ARRAY(copying->arena, struct evd_bias_row, from->bias_count);
+    for (size_t i = 0; i < from->bias_count; i++) {
+        struct evd_bias_row row = from->bias_rows[i];
+        if (!row.is_complete) continue;
+        row.name = copy_name(copying, row.name).name;
+        row.judgements = evd_arena_copy(copying->arena, row.judgements, column_count * sizeof *row.judgements);
+        study->bias_rows[study->bias_count++] = row;
+    }
+}
+
+static struct evd_form_data *add_form(struct evd_review_data *data, const struct evd_result_form *from) {
+    const struct evd_form_version *version = evd_definition_version(from->definition);
+    struct evd_arena *arena = data->arena;
+    struct evd_form_data *form = EVD_NEW(arena, struct evd_form_data);
+    *form = (struct evd_form_data){.next = data->forms,
+                                   .id = from->id,
+                                   .name = evd_text_copy(arena, from->name),
+                                   .questions =
+                                       EVD_NEW_ARRAY(arena, struct evd_subgroup_question, version->questions.count),
+                                   .bias_columns = EVD_NEW_ARRAY(arena, struct evd_text, from->bias.count),
+                                   .bias_column_count = from->bias.count,
+                                   .has_results = from->effects.has_results,
+                                   .has_overall_bias = from->bias.has_overall};
+    evd_uuid_map_init(&form->by_study, arena, EXPECTED_STUDIES);
+    for (size_t i = 0; i < from->bias.count; i++)
+        form->bias_columns[i] = evd_text_copy(arena, from->bias.columns[i]->label);
+    for (size_t i = 0; form->has_results && i < version->questions.count; i++) {
+        const struct evd_question *question = &version->questions.items[i];
+        bool is_choice = question->kind.value == EVD_QUESTION_CHOICE || question->kind.value == EVD_QUESTION_BOOLEAN;
+        if (is_choice && evd_question_within(from->definition, question) == NULL)
+            form->questions[form->question_count++] = (struct evd_subgroup_question){
+                .id = evd_text_copy(arena, question->id), .label = evd_text_copy(arena, question->label)};
+    }
+    data->forms = form;
+    return form;
+}
+
+struct evd_form_data *evd_review_data_form(const struct evd_review_data *data, evd_uuid form) {
+    struct evd_form_data *each = data->forms;
+    while (each != NULL && !evd_uuid_equal(each->id, form))
+        each = each->next;
+    return each;
+}
+
+void evd_review_data_restrict(struct evd_review_data *data, const struct evd_analysis *analyses, size_t count) {
+    assert(data->forms == NULL);
+    evd_uuid_map_init(&data->outcomes, data->arena, count + 1);
+    for (size_t i = 0; i < count; i++)
+        for (size_t at = 0; at < analyses[i].definition->outcomes.count; at++)
+            evd_uuid_map_put(&data->outcomes, evd_term_of(analyses[i].definition->outcomes.items[at], data->arena).key,
+                             data);
+}
+
+void evd_review_data_add(struct evd_review_data *data, const struct evd_result_form *form,
+                         const struct evd_result_study *study, struct evd_arena *scratch) {
+    if (!study->is_included || data->item_count > EVD_MOST_ANALYSED_ITEMS) return;
+    struct evd_form_data *to = evd_review_data_form(data, form->id);
+    if (to == NULL) to = add_form(data, form);
+    struct evd_study_data *copy = EVD_NEW(data->arena, struct evd_study_data);
+    struct copying copying = {
+        .data = data, .elements = &study->elements, .study = copy, .arena = data->arena, .scratch = scratch};
+    copy->id = study->labelled->id;
+    copy->label = evd_text_copy(data->arena, study->labelled->label);
+    copy->reason = study->reason;
+    if (copy->reason == EVD_NOT_OMITTED) {
+        copy_bias(&copying, study, form->bias.count);
+        if (evd_reported_is_superseded(form->definition, &study->elements)) copy->reason = EVD_OMITTED_FORM_CHANGED;
+    }
+    if (copy->reason == EVD_NOT_OMITTED && to->has_results) {
+        copy_arms(&copying);
+        copy_results(&copying, &form->effects);
+        copy_traits(&copying, to);
+    }
+    *(to->last_study == NULL ? &to->studies : &to->last_study->next) = copy;
+    to->last_study = copy;
+    to->study_count++;
+    evd_uuid_map_put(&to->by_study, copy->id, copy);
+    data->item_count += 1 + copy->arm_count + copy->result_count;
+}
+
+struct evd_outcome evd_review_data_refuse(const struct evd_review_data *data, struct evd_arena *arena) {
+    if (data->item_count <= EVD_MOST_ANALYSED_ITEMS) return evd_ok();
+    return evd_size_exceeded(arena, EVD_MOST_ANALYSED_ITEMS, "studies, arms and results for analysis");
+}

@@ -1,0 +1,208 @@
+#include "evidenced/domain/analysis/proposals.h"
+
+#include "domain/analysis/candidate.h"
+#include "domain/analysis/suggested_arms.h"
+#include "domain/analysis/tally.h"
+
+#include <assert.h>
+
+/* The results of one outcome, in a whole form or in one comparison. */
+struct group {
+    const struct evd_form_data *form;
+    struct evd_text intervention, comparator;
+    struct evd_name_tally times, units;
+    size_t giving[EVD_END_OF_effect_measure], scores[EVD_END_OF_score_type];
+};
+
+struct survey {
+    struct evd_uuid_map arms;
+    struct evd_name_tally comparisons; /* named by their outcomes, each with a group */
+    struct evd_arena *arena;
+};
+
+static struct group *add_to_group(struct evd_name_tally *tally, struct evd_term term,
+                                  const struct evd_study_data *study, const struct evd_study_result *result,
+                                  struct evd_arena *arena) {
+    struct evd_name_count *count = evd_name_tally_add(tally, term, study, arena);
+    if (count->extra == NULL) count->extra = EVD_NEW(arena, struct group);
+    struct group *group = count->extra;
+    evd_name_tally_add(&group->times, result->time, study, arena);
+    evd_name_tally_add(&group->units, result->unit, study, arena)->is_better[result->better] = true;
+    group->scores[result->score]++;
+    for (int measure = EVD_EFFECT_RR; measure < EVD_END_OF_effect_measure; measure++)
+        group->giving[measure] += evd_study_result_gives(result, measure);
+    return group;
+}
+
+/* Measures that the same arms' numbers give share a proposal. */
+static evd_uuid comparison_key(const struct evd_analysis_definition *definition, struct evd_term outcome) {
+    int family = definition->measure.value;
+    if (family == EVD_EFFECT_OR || family == EVD_EFFECT_RD) family = EVD_EFFECT_RR;
+    if (family == EVD_EFFECT_SMD) family = EVD_EFFECT_MD;
+    const struct evd_text parts[] = {evd_uuid_part(&definition->form),
+                                     evd_uuid_part(&outcome.key),
+                                     definition->intervention,
+                                     definition->comparator,
+                                     {(const char *)&family, sizeof family}};
+    return evd_uuid_derive("comparison", parts, sizeof parts / sizeof *parts);
+}
+
+static struct evd_text intervention_of(const struct survey *survey, const struct evd_study_data *study,
+                                       const struct evd_study_arm *arm) {
+    const struct evd_arm_assignment *sorted =
+        arm == NULL ? NULL : evd_arm_assignment_find(&survey->arms, study->id, arm->name);
+    return sorted == NULL ? (struct evd_text){0} : sorted->intervention;
+}
+
+static void add_comparison(struct survey *survey, const struct evd_form_data *form, const struct evd_study_data *study,
+                           const struct evd_study_result *result, const struct evd_study_arm *control) {
+    bool is_inverted = result->comparator != NULL && result->arm->is_control && !result->comparator->is_control;
+    struct evd_analysis_definition wanted = {
+        .form = form->id,
+        .intervention = intervention_of(survey, study, is_inverted ? control : result->arm),
+        .comparator = intervention_of(survey, study, is_inverted ? result->arm : control),
+        .measure.value = EVD_EFFECT_RR};
+    while (!evd_study_result_gives(result, wanted.measure.value))
+        if (++wanted.measure.value == EVD_END_OF_effect_measure) return;
+    if (control != NULL && (wanted.intervention.size_bytes == 0 || wanted.comparator.size_bytes == 0 ||
+                            evd_text_equal(wanted.intervention, wanted.comparator)))
+        return;
+    const struct evd_term term = {.name = result->outcome.name, .key = comparison_key(&wanted, result->outcome)};
+    struct group *group = add_to_group(&survey->comparisons, term, study, result, survey->arena);
+    group->form = form;
+    group->intervention = wanted.intervention;
+    group->comparator = wanted.comparator;
+}
+
+static void add_comparisons(struct survey *survey, const struct evd_form_data *form, const struct evd_study_data *study,
+                            const struct evd_study_result *result) {
+    const struct evd_study_arm *arm = result->arm;
+    if (result->reason != EVD_NOT_OMITTED) return;
+    if (result->type >= EVD_RESULT_ESTIMATE) {
+        add_comparison(survey, form, study, result, result->comparator);
+        return;
+    }
+    assert(arm != NULL);
+    for (const struct evd_study_arm *other = study->arms; other < study->arms + study->arm_count; other++)
+        if (arm->control != NULL ? other == arm->control
+                                 : !arm->is_control && other->is_control && other->list == arm->list)
+            add_comparison(survey, form, study, result, other);
+}
+
+static struct evd_analysed_form survey_form(struct survey *survey, const struct evd_form_data *form) {
+    struct evd_arena *arena = survey->arena;
+    struct evd_name_tally outcomes = {0}, judged = {0};
+    for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next) {
+        for (size_t i = 0; i < study->result_count; i++) {
+            const struct evd_study_result *result = &study->results[i];
+            if (result->is_blank || evd_term_is_empty(result->outcome)) continue;
+            add_to_group(&outcomes, result->outcome, study, result, arena);
+            add_comparisons(survey, form, study, result);
+        }
+        for (size_t i = 0; i < study->bias_count; i++)
+            if (study->bias_rows[i].name.size_bytes > 0)
+                evd_name_tally_add(&judged, evd_term_of(study->bias_rows[i].name, arena), study, arena);
+    }
+    struct evd_analysed_form view = {
+        .id = form->id,
+        .name = form->name,
+        .study_count = (int64_t)form->study_count,
+        .has_results = form->has_results,
+        .judges_bias = form->bias_column_count > 0,
+        .outcomes = {EVD_NEW_ARRAY(arena, struct evd_reported_outcome, outcomes.count), outcomes.count},
+        .questions = {form->questions, form->question_count},
+        .bias_results = {evd_name_tally_show(&judged, arena), judged.count}};
+    evd_name_tally_sort(&outcomes);
+    for (size_t i = 0; i < outcomes.count; i++) {
+        struct group *group = outcomes.items[i]->extra;
+        view.outcomes.items[i] =
+            (struct evd_reported_outcome){.name = outcomes.items[i]->term.name,
+                                          .study_count = (int64_t)outcomes.items[i]->study_count,
+                                          .times = {evd_name_tally_show(&group->times, arena), group->times.count},
+                                          .units = {evd_name_tally_show(&group->units, arena), group->units.count}};
+    }
+    return view;
+}
+
+/* The form itself, or else the only one that judges bias. */
+static evd_uuid bias_form_for(const struct evd_form_data *form, const struct evd_review_data *data) {
+    evd_uuid found = evd_uuid_nil();
+    if (form->bias_column_count > 0) return form->id;
+    for (const struct evd_form_data *each = data->forms; each != NULL; each = each->next) {
+        if (each->bias_column_count == 0) continue;
+        if (!evd_uuid_is_nil(found)) return evd_uuid_nil();
+        found = each->id;
+    }
+    return found;
+}
+
+/* The measure that most results give, at the time and in the unit that most studies use. */
+static struct evd_analysis_proposal proposal_of(struct evd_name_count *comparison, const struct evd_review_data *data,
+                                                struct evd_arena *arena) {
+    struct group *group = comparison->extra;
+    struct evd_reported_name *time = evd_name_tally_show(&group->times, arena),
+                             *unit = evd_name_tally_show(&group->units, arena);
+    const bool *is_better = group->units.items[0]->is_better;
+    bool has_scales = group->units.count > 1 || (is_better[EVD_BENEFIT_LOWER] && is_better[EVD_BENEFIT_HIGHER]);
+    int measure = EVD_EFFECT_RR;
+    for (int other = measure; other < EVD_END_OF_effect_measure; other++)
+        if (group->giving[other] > group->giving[measure]) measure = other;
+    if (measure == EVD_EFFECT_MD && has_scales && group->giving[EVD_EFFECT_SMD] > 0) measure = EVD_EFFECT_SMD;
+    bool has_time = !evd_text_equal(time->name, EVD_TEXT("Not specified")); /* the outcomes template's word for none */
+    struct evd_analysis_definition definition = {
+        .name = evd_text_cut(evd_names_join(comparison->term.name, " at ", has_time ? time->name : EVD_TEXT(""), arena),
+                             EVD_LIMIT_NAME_BYTES),
+        .form = group->form->id,
+        .intervention = group->intervention,
+        .comparator = group->comparator,
+        .outcomes = {&comparison->term.name, 1},
+        .times = {&time->name, 1},
+        .measure = evd_name_of(measure),
+        .unit = unit->name,
+        .better = unit->better,
+        .model = evd_name_of(EVD_POOLING_REML),
+        .bias_form = bias_form_for(group->form, data)};
+    if (measure == EVD_EFFECT_SMD &&
+        group->scores[EVD_SCORE_CHANGE] > group->scores[EVD_SCORE_FINAL] + group->scores[EVD_NONE_OF_score_type])
+        definition.score = evd_name_of(EVD_SCORE_CHANGE);
+    return (struct evd_analysis_proposal){.definition = evd_arena_copy(arena, &definition, sizeof definition),
+                                          .study_count = (int64_t)comparison->study_count,
+                                          .times = {time, group->times.count},
+                                          .units = {unit, group->units.count}};
+}
+
+static void drop_stored(struct survey *survey, const struct evd_analysis_plan *plan) {
+    for (size_t i = 0; survey->comparisons.count > 0 && i < plan->analyses.count; i++) {
+        const struct evd_analysis_definition *stored = plan->analyses.items[i].definition;
+        for (size_t at = 0; at < stored->outcomes.count; at++) {
+            struct evd_name_count *same =
+                evd_uuid_map_get(&survey->comparisons.by_key,
+                                 comparison_key(stored, evd_term_of(stored->outcomes.items[at], survey->arena)));
+            if (same != NULL) same->study_count = 0;
+        }
+    }
+}
+
+struct evd_analysis_proposals evd_analyses_propose(const struct evd_analysis_plan *plan,
+                                                   const struct evd_review_data *data, struct evd_arena *arena) {
+    struct evd_analysis_proposals view = {.proposals.items =
+                                              EVD_NEW_ARRAY(arena, struct evd_analysis_proposal, EVD_LIMIT_ANALYSES)};
+    size_t form_count = 0;
+    assert(data->item_count <= EVD_MOST_ANALYSED_ITEMS);
+    evd_arms_suggest(plan->sorting, data, &view, arena);
+    struct survey survey = {.arms = evd_arm_sorting_index(view.sorting, arena), .arena = arena};
+    for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next)
+        form_count++;
+    view.forms.items = EVD_NEW_ARRAY(arena, struct evd_analysed_form, form_count);
+    for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next)
+        if (form->has_results || form->bias_column_count > 0)
+            view.forms.items[view.forms.count++] = survey_form(&survey, form);
+    drop_stored(&survey, plan);
+    evd_name_tally_sort(&survey.comparisons);
+    for (size_t i = 0; i < survey.comparisons.count && i < EVD_LIMIT_ANALYSES; i++) {
+        struct evd_name_count *each = survey.comparisons.items[i];
+        if (each->study_count == 0) break;
+        view.proposals.items[view.proposals.count++] = proposal_of(each, data, arena);
+    }
+    return view;
+}

@@ -1,0 +1,32 @@
+/* Counting the studies that use each name. Pure. */
+#ifndef DOMAIN_ANALYSIS_TALLY_H
+#define DOMAIN_ANALYSIS_TALLY_H
+
+#include "evidenced/domain/analysis/form_data.h"
+
+struct evd_name_count {
+    struct evd_term term; /* its first spelling */
+    size_t order, study_count;
+    const struct evd_study_data *last_study;
+    bool is_better[EVD_END_OF_benefit_direction]; /* the directions that were seen with a unit */
+    void *extra;                                  /* the caller's */
+};
+
+/* Starts zeroed. */
+struct evd_name_tally {
+    struct evd_uuid_map by_key;
+    struct evd_name_count **items;
+    size_t count, capacity;
+};
+
+/** A study's names must be added one after another. */
+struct evd_name_count *evd_name_tally_add(struct evd_name_tally *tally, struct evd_term term,
+                                          const struct evd_study_data *study, struct evd_arena *arena);
+
+/** The most frequent first, then in the order of arrival. */
+void evd_name_tally_sort(struct evd_name_tally *tally);
+
+/** Sorts the tally, and returns its `count` names. */
+struct evd_reported_name *evd_name_tally_show(struct evd_name_tally *tally, struct evd_arena *arena);
+
+#endif

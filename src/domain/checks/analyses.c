@@ -1,0 +1,38 @@
+#include "evidenced/domain/checks/analyses.h"
+
+#include "evidenced/domain/analysis/pooling.h"
+
+static void note(struct evd_checks *checks, const struct evd_analysis *analysis, evd_uuid study,
+                 struct evd_text sentence) {
+    evd_checklist_add(checks->checklist,
+                      (struct evd_checklist_case){
+                          .kind = EVD_CHECKLIST_ANALYSIS,
+                          .form = analysis->definition->form,
+                          .analysis = analysis->id,
+                          .study = study,
+                          .detail = evd_names_join(analysis->definition->name, ": ", sentence, checks->scratch)});
+}
+
+static void check_result(struct evd_checks *checks, const struct evd_analysis_result *result) {
+    if (result->warning.size_bytes > 0) note(checks, result->analysis, evd_uuid_nil(), result->warning);
+    for (size_t i = 0; i < result->studies.count; i++) {
+        const struct evd_analysis_study *study = &result->studies.items[i];
+        /* Missing gold has a finding of its own, which every analysis would repeat. */
+        if (study->is_finding && !evd_text_equal(study->reason, EVD_TEXT("noGold")))
+            note(checks, result->analysis, study->id, study->explanation);
+    }
+}
+
+void evd_check_analyses(struct evd_checks *checks, const struct evd_analysis_plan *plan,
+                        const struct evd_review_data *data) {
+    const struct evd_outcome refusal = evd_review_data_refuse(data, checks->scratch);
+    for (size_t i = 0; i < plan->analyses.count; i++) {
+        const struct evd_analysis *analysis = &plan->analyses.items[i];
+        struct evd_arena_mark mark = evd_arena_mark(checks->scratch);
+        if (refusal.code == EVD_OK)
+            check_result(checks, &evd_analysis_pool(analysis, plan->sorting, data, checks->scratch)->view);
+        else
+            note(checks, analysis, evd_uuid_nil(), refusal.detail);
+        evd_arena_rewind(checks->scratch, mark);
+    }
+}

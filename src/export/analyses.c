@@ -1,0 +1,204 @@
+/* An analysis's result and files, alone and in the archives. */
+#include "export/analyses.h"
+
+#include "evidenced/domain/analysis/proposals.h"
+#include "evidenced/formats/meta_write.h"
+#include "evidenced/records/json.h"
+#include "evidenced/workflow/analysis_plan.h"
+
+typedef void meta_writer(const struct evd_meta_report *report, struct evd_buffer *out);
+
+static struct evd_text written(meta_writer *write, const struct evd_pooling *pooling, struct evd_arena *arena) {
+    static const enum evd_meta_direction directions[] = {
+        [EVD_BENEFIT_LOWER] = EVD_META_LOWER_IS_BETTER, [EVD_BENEFIT_HIGHER] = EVD_META_HIGHER_IS_BETTER};
+    const struct evd_analysis_result *view = &pooling->view;
+    const struct evd_analysis_definition *definition = view->analysis->definition;
+    bool has_unit = definition->measure.value == EVD_EFFECT_MD || definition->measure.value == EVD_EFFECT_RATE;
+    struct evd_meta_omission *omissions = EVD_NEW_ARRAY(arena, struct evd_meta_omission, view->studies.count),
+                             *notes = EVD_NEW_ARRAY(arena, struct evd_meta_omission, view->rows.count);
+    struct evd_meta_report report = {.result = &pooling->meta,
+                                     .title = definition->name,
+                                     .intervention = view->intervention,
+                                     .comparator = view->comparator,
+                                     .unit = has_unit ? definition->unit : EVD_TEXT(""),
+                                     .subgroup_by = pooling->subgroup_by,
+                                     .direction = directions[pooling->better],
+                                     .bias_columns = pooling->bias_columns,
+                                     .bias_column_count = pooling->bias_column_count,
+                                     .omissions = omissions,
+                                     .notes = notes};
+    struct evd_buffer out;
+    for (size_t i = 0; i < definition->outcomes.count; i++)
+        report.outcome = evd_names_join(report.outcome, " or ", definition->outcomes.items[i], arena);
+    for (size_t i = 0; i < view->studies.count; i++) {
+        const struct evd_analysis_study *study = &view->studies.items[i];
+        const struct evd_meta_omission line = {.label = study->label, .reason = study->explanation};
+        if (study->reason.size_bytes > 0)
+            omissions[report.omission_count++] = line;
+        else if (study->explanation.size_bytes > 0)
+            notes[report.note_count++] = line;
+    }
+    evd_buffer_init(&out, arena, 16 * EVD_KIB);
+    write(&report, &out);
+    return evd_buffer_text(&out);
+}
+
+static struct evd_pooling *pool(const struct evd_report_analyses *analyses, size_t at, struct evd_arena *arena) {
+    return evd_analysis_pool(&analyses->items[at], analyses->plan->sorting, &analyses->data, arena);
+}
+
+/* Single files. They are made in the read hook, which as a long read has no deadline. */
+
+struct file {
+    struct evd_outcome outcome;
+    struct evd_text content;
+    const struct evd_analysis_plan *plan;
+};
+
+/* NULL after a refusal. */
+static const struct evd_report_analyses *read_analyses(struct evd_call *call, unsigned parts, struct file *file) {
+    struct evd_report *report = NULL;
+    file->outcome = evd_export_report_read(call, EVD_REPORT_RESULTS | EVD_REPORT_ANALYSES | parts, &report);
+    for (size_t i = 0; file->outcome.code == EVD_OK && i < report->form_count; i++)
+        if (evd_report_analyses_need(report, &report->forms[i].results))
+            file->outcome = evd_report_visit(call, report, &report->forms[i], (struct evd_study_visitor){0});
+    if (file->outcome.code == EVD_OK)
+        file->outcome = evd_review_data_refuse(&report->analyses->data, evd_call_arena(call));
+    return file->outcome.code == EVD_OK ? report->analyses : NULL;
+}
+
+static struct evd_text json_of(const struct evd_type *type, const void *view, struct evd_arena *arena) {
+    struct evd_buffer out;
+    evd_buffer_init(&out, arena, EVD_KIB);
+    evd_json_write(type, view, &out);
+    return evd_buffer_text(&out);
+}
+
+static struct evd_text result_json(struct evd_pooling *pooling, struct evd_arena *arena) {
+    evd_pooling_show_numbers(pooling, arena);
+    pooling->view.methods = written(evd_meta_write_methods, pooling, arena);
+    pooling->view.forest = written(evd_meta_write_forest, pooling, arena);
+    if (pooling->meta.has_funnel) pooling->view.funnel = written(evd_meta_write_funnel, pooling, arena);
+    return json_of(&evd_type_analysis_result, &pooling->view, arena);
+}
+
+/* Without a writer: the whole result, as JSON. */
+static void read_file(struct evd_call *call, meta_writer *write) {
+    struct file *file = EVD_CALL_STATE(call, file);
+    struct evd_arena *arena = evd_call_arena(call);
+    const struct evd_report_analyses *analyses = read_analyses(call, EVD_REPORT_ONE_ANALYSIS, file);
+    if (analyses == NULL) return;
+    struct evd_pooling *pooling = pool(analyses, 0, arena);
+    file->content = write == NULL ? result_json(pooling, arena) : written(write, pooling, arena);
+}
+
+static void proposals_read(struct evd_call *call, const struct evd_export_stream *stream) {
+    struct file *file = EVD_CALL_STATE(call, file);
+    struct evd_arena *arena = evd_call_arena(call);
+    const struct evd_report_analyses *analyses = read_analyses(call, EVD_REPORT_PROPOSALS, file);
+    (void)stream;
+    if (analyses == NULL) return;
+    const struct evd_analysis_proposals view = evd_analyses_propose(analyses->plan, &analyses->data, arena);
+    if (view.sorting->arms.count > EVD_LIMIT_ARM_NAMES)
+        file->outcome = evd_size_exceeded(arena, EVD_LIMIT_ARM_NAMES, "names of arms in a review's analyses");
+    else
+        file->content = json_of(&evd_type_analysis_proposals, &view, arena);
+}
+
+static struct evd_outcome file_refuse(struct evd_call *call, struct evd_export_stream *stream) {
+    const struct file *file = call->state;
+    (void)stream;
+    return file->outcome;
+}
+
+static bool file_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
+    const struct file *file = call->state;
+    evd_sheet_start(&stream->sheet, out);
+    evd_buffer_add_text(out, file->content);
+    return false;
+}
+
+#define SOURCE(name)                                                                                                   \
+    const struct evd_export_source evd_source_analysis_##name = {                                                      \
+        .read = name##_read, .refuse = file_refuse, .write = file_write, .is_report = true}
+#define FILE_SOURCE(name, writer)                                                                                      \
+    static void name##_read(struct evd_call *call, const struct evd_export_stream *stream) {                           \
+        (void)stream;                                                                                                  \
+        read_file(call, (writer));                                                                                     \
+    }                                                                                                                  \
+    SOURCE(name)
+
+SOURCE(proposals);
+FILE_SOURCE(result, NULL);
+FILE_SOURCE(forest, evd_meta_write_forest);
+FILE_SOURCE(funnel, evd_meta_write_funnel);
+FILE_SOURCE(csv, evd_meta_write_csv);
+FILE_SOURCE(methods, evd_meta_write_methods);
+FILE_SOURCE(metafor, evd_meta_write_script);
+
+/* analyses.csv of review.zip: each setting as JSON, in a row of its own. */
+
+static void definitions_read(struct evd_call *call, const struct evd_export_stream *stream) {
+    struct file *file = EVD_CALL_STATE(call, file);
+    (void)stream;
+    file->plan = evd_analysis_plan_read(call, call->cut.stamp);
+    if (file->plan == NULL) file->outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT);
+}
+
+static int64_t add_rows(struct evd_sheet_writer *writer, const struct evd_type *type, const void *items, size_t count,
+                        struct evd_arena *arena) {
+    for (size_t i = 0; i < count; i++) {
+        evd_sheet_text(writer, evd_text_from(type->name));
+        evd_sheet_text(writer, json_of(type, (const char *)items + i * type->size_bytes, arena));
+        evd_sheet_end_row(writer);
+    }
+    return (int64_t)count;
+}
+
+static bool definitions_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
+    const struct evd_analysis_plan *plan = ((const struct file *)call->state)->plan;
+    const struct evd_arm_sorting *sorting = plan->sorting;
+    struct evd_sheet_writer writer = evd_export_page_start(stream, out, "kind,json");
+    int64_t *rows = &stream->part.records;
+    *rows += add_rows(&writer, &evd_type_analysis, plan->analyses.items, plan->analyses.count, out->arena);
+    *rows += add_rows(&writer, &evd_type_intervention, sorting->interventions.items, sorting->interventions.count,
+                      out->arena);
+    *rows += add_rows(&writer, &evd_type_arm_assignment, sorting->arms.items, sorting->arms.count, out->arena);
+    return false;
+}
+
+const struct evd_export_source evd_source_analysis_definitions = {
+    .read = definitions_read, .refuse = file_refuse, .write = definitions_write};
+
+/* paper.zip */
+
+void evd_paper_add_analyses(struct evd_paper *paper) {
+    static const struct {
+        meta_writer *write;
+        struct evd_paper_file file;
+    } files[] = {
+        {evd_meta_write_forest,
+         {.name = "forest.svg", .about = "The forest plot, with the studies that it leaves out."}},
+        {evd_meta_write_funnel, {.name = "funnel.svg", .about = "The funnel plot, with Egger's test."}},
+        {evd_meta_write_methods, {.name = "methods.txt", .about = "How this analysis was pooled.", .has_bom = true}},
+        {evd_meta_write_csv, {.name = "rows.csv", .about = "The numbers, effect and weight of each row."}},
+        {evd_meta_write_script, {.name = "metafor.R", .about = "Repeats this analysis with metafor."}},
+    };
+    const struct evd_report_analyses *analyses = paper->report->analyses;
+    struct evd_arena *arena = evd_call_arena(paper->call);
+    struct evd_outcome refusal = evd_review_data_refuse(&analyses->data, arena);
+    if (refusal.code != EVD_OK)
+        evd_buffer_print(&paper->left_out, "The analyses are left out. " EVD_TEXT_FMT "\n\n",
+                         EVD_TEXT_ARG(refusal.detail));
+    for (size_t i = 0; refusal.code == EVD_OK && i < analyses->count; i++) {
+        struct evd_arena_mark mark = evd_arena_mark(arena);
+        const struct evd_pooling *pooling = pool(analyses, i, arena);
+        struct evd_text name = evd_paper_safe_name(analyses->items[i].definition->name, arena);
+        paper->folder =
+            evd_text_print(paper->arena, "Analyses/%zu%s%s/", i + 1, name.size_bytes > 0 ? " " : "", name.bytes);
+        for (size_t at = 0; at < sizeof files / sizeof *files; at++)
+            if (files[at].write != evd_meta_write_funnel || pooling->meta.has_funnel)
+                evd_paper_add(paper, files[at].file, written(files[at].write, pooling, arena));
+        evd_arena_rewind(arena, mark);
+    }
+}

@@ -1,0 +1,177 @@
+// Stored analyses, from the final answers to the files. The rules for one study are in tests/unit/domain/analysis.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+import { confirm, pooled, proposed } from './support/analyses.js';
+import { archive } from './support/archive.js';
+import { newKey, type Schemas } from './support/caller.js';
+import { Daemon } from './support/daemon.js';
+import { deleteProject, dump, load } from './support/dump.js';
+import { approve, reconcile, taskPath } from './support/gold.js';
+import { ctl, dataOf } from './support/integrity.js';
+import { CASES, means } from './support/pooling.js';
+import { complete, type Tree } from './support/results.js';
+import { Review } from './support/review.js';
+import { body } from './support/screening.js';
+import { verified } from './support/upgrade.js';
+
+let daemon: Daemon;
+before(async () => { daemon = await Daemon.start(); });
+after(() => daemon.done());
+
+const ask = (id: string, kind: string, unit?: string, more = {}) => ({ id, label: id, kind, unit, measures: id, ...more });
+const choice = (id: string, unit: string | undefined, ...ids: string[]) => ask(id, 'choice', unit, { options: ids.map(id => ({ id, label: id })) });
+const QUESTIONS = [
+  choice('design', undefined, 'parallel'), choice('biasOverall', undefined, 'Low', 'High'), { id: 'children', label: 'In children', kind: 'boolean' },
+  ask('arm', 'unit'), ask('control', 'boolean', 'arm'), ask('outcome', 'unit'),
+  ask('listed', 'choice', 'outcome', { measures: 'listedOutcome', options: [{ id: 'pain', label: 'Pain', outcome: { type: 'meanSd', unit: 'VAS', direction: 'lower' } }] }),
+  choice('format', 'outcome', 'events', 'meanSd', 'estimate'), ask('scale', 'text', 'outcome'), choice('direction', 'outcome', 'lower', 'higher'),
+  choice('estimateType', 'outcome', 'HR', 'MD', 'RD'), ask('time', 'unit', 'outcome'), { id: 'result', label: 'Results', kind: 'unit', unit: 'time' },
+  ...Object.entries({ resultArm: 'arm', treatmentArm: 'treatment', controlArm: 'comparator' }).map(([id, measures]) => ask(id, 'reference', 'result', { measures, target: 'arm' })),
+  ...['events', 'participants'].map(id => ask(id, 'integer', 'result')), ...['mean', 'sd', 'estimate', 'ciLower', 'ciUpper'].map(id => ask(id, 'decimal', 'result')),
+] as Schemas['QuestionInput'][];
+
+async function add(review: Review, studies: (() => Tree)[]): Promise<Review> {
+  const person = await review.member('reviewer');
+  for (const study of studies) {
+    await review.addStudies([{ customId: `S${review.studies.length}` }]);
+    await complete(review, person, review.studies.at(-1)!, study());
+  }
+  await approve(review);
+  return review;
+}
+
+async function extracted(studies: (() => Tree)[], questions = QUESTIONS): Promise<Review> {
+  const review = await Review.create(daemon);
+  await review.addForm({ target: 1 }, questions);
+  return add(review, studies);
+}
+
+const summary = ({ intervention, comparator, analysis, pooled, studies }: Schemas['AnalysisResult']) =>
+  [intervention, comparator, analysis.definition.measure, pooled && Number(pooled.estimate).toFixed(2), ...new Set(studies.flatMap(({ reason }) => reason ?? []))].join(' ');
+const findings = async (review: Review): Promise<Schemas['ReviewFinding'][]> =>
+  (await body(review.admin.get(`${review.path}/checks`))).findings.filter(({ kind }: { kind: string }) => /analysis|mixedComparison|unclearDirection/.test(kind));
+
+const PROPOSED: Record<string, string[]> = {
+  'placebo and morphine are two comparisons': ['Drug Morphine MD 10.00 otherComparison', 'Drug Placebo MD -10.00 otherComparison'],
+  'a sham is not the drug': ['Drug Vehicle MD -10.00', 'Sham Vehicle MD -38.00'],
+  'a scale that runs the other way is reversed': ['Drug Placebo SMD -0.70'],
+  'another scale does not inherit the listed direction': ['Drug Placebo SMD -0.70 unknownDirection'],
+  'mean differences with opposite directions stay apart': ['Drug Placebo SMD -0.70'],
+  'trials without events say nothing about a ratio': ['Drug Placebo RR 3.29'],
+  'doses are combined before a zero cell is corrected': ['Drug Placebo RR 9.32'],
+  'an arm with two comparators counts once in each plot': ['Drug Placebo HR 0.80', 'Drug Usual care HR 0.80'],
+  'an estimate at 3 months is named beside means at 12 weeks': ['Drug Placebo MD -10.00 otherTime'],
+  'a risk difference in percent is converted, or left out without its unit': ['Drug Placebo RD -0.08 unusable'],
+};
+
+for (const [name, expected] of Object.entries(PROPOSED))
+  test(`proposals: ${name}`, async () => {
+    const review = await extracted(CASES.find(each => each.name === name)!.studies), results = [];
+    while (results.length < expected.length) results.push(await pooled(review, await confirm(review)));
+    assert.deepEqual(results.map(summary).sort(), expected);
+    assert.deepEqual((await proposed(review)).proposals, []);
+    const doubtful = results.filter(({ studies }) => studies.some(study => study.needsAttention));
+    assert.deepEqual((await findings(review)).map(finding => finding.analysisId), doubtful.map(({ analysis }) => analysis.id));
+  });
+
+test('a new name waits until it is sorted, and an earlier time keeps its definition and plot', async () => {
+  const review = await extracted([means({ Drug: 30, Placebo: 40 })]), { admin, path } = review;
+  const id = await confirm(review), asOf = `?asOf=${(await archive(review)).manifest.cut.asOf}`, first = await pooled(review, id);
+  await add(review, [means({ 'Drug 5 mg': 20, Placebo: 40 })]);
+  assert.equal(summary(await pooled(review, id)), 'Drug Placebo MD -10.00 unsortedArm');
+  assert.match((await findings(review))[0]!.detail!, /^Pain at 12 weeks: Waits .*: Drug 5 mg\.$/);
+  const { sorting, arms } = await proposed(review);
+  assert.deepEqual(arms.filter(arm => arm.new).map(({ name }) => name), ['Drug 5 mg']);
+  await body(admin.post(`${path}/interventions`, { sorting }));
+  assert.deepEqual([summary(await pooled(review, id)), await findings(review)], ['Drug Placebo MD -15.00', []]);
+  await body(admin.post(`${path}/interventions`, { sorting: { ...sorting, version: 2, arms: [...sorting.arms, { arm: 'PLACEBO', studyId: review.studies[0] }] } }));
+  assert.equal(summary(await pooled(review, id)), 'Drug Placebo MD -20.00 otherComparison');
+  await body(admin.post(`${path}/analyses/${id}/delete`, { baseVersion: 1 }));
+  await admin.refused('NotFound', 'GET', `${path}/analyses/${id}/result`);
+  assert.deepEqual(await pooled(review, id, asOf), first);
+  await verified(review);
+});
+
+test('an edit takes effect once, overwrites nobody, and names what is wrong', async () => {
+  const review = await extracted([means({ Drug: 30, Placebo: 40 })]), { admin } = review, path = `${review.path}/analyses`, key = newKey();
+  const { proposals: [{ definition }], sorting }: any = await proposed(review);
+  const made = await body(admin.post(path, { definition, sorting }, key));
+  assert.deepEqual(await body(admin.post(path, { definition, sorting }, key)), made);
+  assert.equal((await admin.refused('StaleBase', 'POST', path, { body: { definition, sorting } }))['base'], 'sorting');
+  const replies = await Promise.all([
+    ...['A', 'B'].map(name => admin.post(`${path}/${made.id}`, { baseVersion: 1, definition: { ...definition, name } })), admin.post(path, { definition })]);
+  assert.deepEqual(replies.map(({ json }) => json.outcome ?? 'OK').sort(), ['OK', 'OK', 'StaleBase']);
+  await admin.refused('StaleBase', 'POST', `${path}/${made.id}/delete`, { body: { baseVersion: 1 } });
+  const wrong = { name: ' ', formId: newKey(), comparatorId: definition.interventionId, times: [], model: 'mantelHaenszel', measure: 'rate', scales: [{ factor: '0' }] };
+  for (const [member, value] of Object.entries(wrong)) {
+    const { errors }: any = await admin.refused('ValidationFailed', 'POST', path, { body: { definition: { ...definition, [member]: value } } });
+    assert.deepEqual(errors.map(({ pointer }: { pointer: string }) => pointer.split('/')[2]), [member]);
+  }
+  await admin.refused('ValidationFailed', 'POST', `${review.path}/interventions`, { body: { sorting: { version: 1, interventions: [], arms: [] } } });
+  assert.deepEqual((await body(admin.get(path))).items.map(({ version }: { version: number }) => version), [2, 1]);
+  assert.match((await admin.get(`${review.path}/audit-log`)).text, /UpdateAnalysis/);
+});
+
+test('a row leads to its answers, follows their correction, and goes with retracted gold', async () => {
+  const review = await extracted([means({ Drug: 30, Placebo: 40 })]), id = await confirm(review);
+  const { numbers } = (await pooled(review, id)).rows[0]!.sources.find(({ part }) => part === 'intervention')!;
+  assert.deepEqual(numbers.map(({ label, value }) => `${label} ${value}`), ['mean 30', 'sd 10', 'participants 100']);
+  const gold = await reconcile(review.admin, taskPath(review), { answers: [{ question: 'mean', path: numbers[0]!.path, value: '33', baseRevision: null }] });
+  assert.equal(summary(await pooled(review, id)), 'Drug Placebo MD -7.00');
+  await body(review.admin.post(`${taskPath(review)}/gold/retract`, { baseGold: gold.goldId, reason: 'Wrong paper' }));
+  assert.equal(summary(await pooled(review, id)), 'Drug Placebo MD  noGold');
+});
+
+test('subgroups and exclusions follow a question, the risk of bias or a choice', async () => {
+  const traits: Tree[] = [{ children: true, biasOverall: 'Low' }, { children: false, biasOverall: 'High' }, { children: true }];
+  const review = await extracted(traits.map((trait, at) => () => ({ ...means({ Drug: 30 + 2 * at, Placebo: 40 })(), ...trait })));
+  const { analysis: { definition } } = await pooled(review, await confirm(review));
+  const copy = async (changes: object) => pooled(review, (await body(review.admin.post(`${review.path}/analyses`, { definition: { ...definition, ...changes } }))).id);
+  const subtotals = async (changes: object) => (await copy(changes)).subgroups.map(({ name, pooled }) => `${name} ${pooled!.estimate}`);
+  assert.deepEqual(await subtotals({ subgroupQuestionId: 'children' }), ['Yes -8', 'No -8']);
+  assert.deepEqual(await subtotals({ subgroupsByBias: true }), ['Low -10', 'High -8', 'Not stated -6']);
+  assert.equal(summary(await copy({ withoutHighRisk: true })), 'Drug Placebo MD -10.00 highRisk notJudged');
+  const without = await copy({ exclusions: [{ studyId: review.studies[0], reason: '<b>Fraud' }] });
+  assert.equal(summary(without), 'Drug Placebo MD -7.00 excluded');
+  assert.match(without.forestSvg, /&lt;b&gt;Fraud/);
+});
+
+test('the experiments of a paper are one row, or are counted apart from its studies', async () => {
+  const experiment = (name: string, average: string): Tree => ({ experiment: name, arm: { instances: [true, false].map(control =>
+    ({ arm: control ? 'Vehicle' : 'Drug', control, participants: 4, se: [{ time: '1.0', average: control ? '0' : average, error: '1' }] })) } });
+  const review = await extracted([() => ({ experiment: { instances: [experiment('Rats', '2'), experiment('Mice', '4')] } }), () => ({ experiment: { instances: [experiment('Rats', '3')] } })],
+    [{ id: 'experiment', label: 'Experiments', kind: 'unit' }, ask('arm', 'unit', 'experiment'), ask('control', 'boolean', 'arm'), ask('participants', 'integer', 'arm'), ask('se', 'series', 'arm')] as typeof QUESTIONS);
+  const id = await confirm(review, { times: ['1'] }), combined = await pooled(review, id);
+  assert.deepEqual(combined.rows.map(row => `${row.estimate} ${row.intervention!.n}`), ['3 8', '3 4']);
+  await body(review.admin.post(`${review.path}/analyses/${id}`, { baseVersion: 1, definition: { ...combined.analysis.definition, experimentsApart: true } }));
+  const apart = await pooled(review, id);
+  assert.deepEqual(apart.rows.map(row => `${row.label} ${row.intervention!.sd}`).sort(), ['S0 n.d., Mice 2', 'S0 n.d., Rats 2', 'S1 n.d. 2']);
+  assert.match(apart.forestSvg, /3 comparisons from 2 studies/);
+});
+
+test('evidencectl stores and pools an analysis, which the archives and a dump then hold', async () => {
+  const review = await extracted([means({ Drug: 30, Placebo: 40 }), means({ Drug: 30, Morphine: 20 })]);
+  const [token, file, zip] = ['token', 'pain.json', 'paper.zip'].map(name => `${dataOf(daemon)}/${name}`) as [string, string, string];
+  writeFileSync(token, review.admin.token, { mode: 0o600 });
+  const run = (...words: string[]) => ctl([...words, '--token-file', token, '--server', daemon.api, '--project', review.project]);
+  assert.match(run('analysis', 'proposals'), /1 +1 +MD +Drug +Placebo +Pain at 12 weeks/);
+  const draft = JSON.parse(run('analysis', 'draft', '1'));
+  writeFileSync(file, JSON.stringify(draft));
+  const id = run('analysis', 'create', file).trim();
+  writeFileSync(file, JSON.stringify({ baseVersion: 1, definition: { ...draft.definition, name: '../Pain' } }));
+  run('analysis', 'update', id, file);
+  assert.match(run('analysis', 'show', id), /estimate +-10\n.*S1 n\.d\.: Does not make this comparison/s);
+  const forest = run('export', 'forest', id);
+  run('export', 'paper', '-o', zip);
+  const zipped = (name: string) => execFileSync('unzip', ['-p', zip, `Analyses/1 .. Pain/${name}`], { encoding: 'utf8' });
+  assert.deepEqual(['forest.svg', 'for-R/rows.csv', 'for-R/metafor.R'].map(zipped), [forest, run('export', 'rows', id), run('export', 'metafor', id)]);
+  assert.deepEqual([...new Set((await archive(review)).cells('analyses.csv', 'kind'))], ['analysis', 'arm_assignment', 'intervention']);
+  const dumped = dump(review);
+  deleteProject(review);
+  load(daemon, dumped, 0, '--keep-members');
+  assert.equal((await pooled(review, id)).forestSvg, forest);
+  run('analysis', 'delete', id, '--base-version', '2');
+  assert.equal(run('analysis', 'list'), '');
+});

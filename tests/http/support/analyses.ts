@@ -1,0 +1,19 @@
+import assert from 'node:assert/strict';
+import type { Schemas } from './caller.js';
+import type { Review } from './review.js';
+import { body } from './screening.js';
+
+export const proposed = (review: Review): Promise<Schemas['AnalysisProposals']> => body(review.admin.get(`${review.path}/analysis-proposals`));
+
+/** Also checks that every study has either rows or a reason. */
+export async function pooled(review: Review, id: string, query = ''): Promise<Schemas['AnalysisResult']> {
+  const result: Schemas['AnalysisResult'] = await body(review.admin.get(`${review.path}/analyses/${id}/result${query}`));
+  for (const study of result.studies) assert.equal(result.rows.some(row => row.studyId === study.id), study.reason === undefined, study.label);
+  return result;
+}
+
+/** Stores the first proposal with these changes, and returns its id. */
+export async function confirm(review: Review, changes: object = {}): Promise<string> {
+  const { proposals, sorting } = await proposed(review);
+  return (await body(review.admin.post(`${review.path}/analyses`, { definition: { ...proposals[0]!.definition, ...changes }, sorting }))).id;
+}
