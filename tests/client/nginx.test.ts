@@ -11,9 +11,9 @@ import { after, before, test } from 'node:test';
 import { promisify } from 'node:util';
 import { Exports, Wire } from '#client';
 import { newKey } from '../http/support/caller.js';
+import { testCompression, writeConsole } from '../http/support/compression.js';
 import { Daemon } from '../http/support/daemon.js';
 import { Review } from '../http/support/review.js';
-import { Tab } from '../http/support/tab.js';
 
 const env = { PATH: `${process.env['PATH'] ?? ''}:/usr/sbin` };
 const skip = spawnSync('nginx', ['-v'], { env }).status === 0 ? false : 'nginx is not installed';
@@ -75,7 +75,7 @@ async function startNginx(): Promise<void> {
 
 before(async () => {
   if (skip) return;
-  daemon = await Daemon.start();
+  daemon = await Daemon.start({ 'console-directory': writeConsole(`${directory}/console`) });
   review = await Review.create(daemon);
   await review.addForm({ target: 2 }, [{ id: 'notes', label: 'Notes', kind: 'text', maxLength: 20000 }]);
   await review.addStudies(Array.from({ length: 60 }, (_, i) => ({ title: `Study ${i}` })));
@@ -123,15 +123,7 @@ for (const [name, download] of Object.entries(downloads))
     await assert.rejects(download().finally(() => { truncateAfter = Infinity; }));
   });
 
-test('an ETag weakened by gzip works in If-Match', { skip }, async () => {
-  const tab = new Tab(review, await review.member('reviewer'));
-  await tab.put({ notes: 'first' });
-  const response = await fetch(urls.shipped + tab.at, { headers: { Authorization: `Bearer ${tab.person.token}` } });
-  await response.text();
-  assert.equal(response.headers.get('etag'), 'W/"1"');
-  await tab.person.ask('PUT', tab.at, { body: tab.body({ notes: 'second' }), headers: { 'If-Match': 'W/"1"' } });
-  assert.deepEqual(await tab.typed(), { notes: 'second' });
-});
+testCompression(skip, () => ({ url: urls.tls, certificate: `${directory}/fullchain.pem`, review }));
 
 test('large bodies reach the daemon, chunked or not, and its 413 names the limit', { skip }, async () => {
   writeFileSync(`${directory}/body`, `${' '.repeat(2 << 20)}{"studies":[{"title":"Large"}]}`);

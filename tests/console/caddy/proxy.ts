@@ -1,7 +1,8 @@
-// Caddy with HTTP/2 on loopback, and between it and the daemon a relay that can spoil downloads.
+// Caddy with deploy/Caddyfile and HTTP/2 on loopback, and between it and the daemon a relay that can spoil downloads.
+import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer, request, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
@@ -28,6 +29,13 @@ const relayTo = (upstream: string, fault: () => Fault) => createServer((incoming
   }).on('error', () => outgoing.destroy()));
 });
 
+function shippedSite(port: number, relayPort: number): string {
+  const site = readFileSync('deploy/Caddyfile', 'utf8').replace('{$UPSTREAM}', `127.0.0.1:${relayPort}`)
+    .replace('{$SITE} {', `https://127.0.0.1:${port} {\nbind 127.0.0.1\ntls certificate.pem key.pem`);
+  assert.doesNotMatch(site, /\{\$/);
+  return site;
+}
+
 const caddyfile = (port: number, relayPort: number) => `{
   admin off
   auto_https off
@@ -35,11 +43,7 @@ const caddyfile = (port: number, relayPort: number) => `{
     protocols h1 h2
   }
 }
-https://127.0.0.1:${port} {
-  bind 127.0.0.1
-  tls certificate.pem key.pem
-  reverse_proxy 127.0.0.1:${relayPort}
-}`;
+${shippedSite(port, relayPort)}`;
 
 /** Caddy keeps all its files in `directory`. */
 export async function startProxy(upstream: string, directory: string, fault: () => Fault) {
