@@ -57,9 +57,8 @@ static struct evd_value value_at(const struct evd_type *type, const uint8_t *hol
     }
 }
 
-/* Only a damaged record has a longer text, and that must not end the process. */
 static void keep_text(struct evd_walk *walk, struct evd_text *text) {
-    if (text->size_bytes > sizeof walk->text) text->size_bytes = sizeof walk->text;
+    assert(text->size_bytes <= sizeof walk->text); /* only names are indexed, and decoding checks their size */
     if (text->size_bytes > 0) memcpy(walk->text, text->bytes, text->size_bytes);
     text->bytes = NULL;
 }
