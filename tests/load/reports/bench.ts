@@ -172,6 +172,7 @@ async function measureReportAgain(review: Review): Promise<void> {
   const second = await review.admin.daemon.beside();
   const checksMs = () => elapsedMs(() => reads.checks(review));
   while (!(await fetch(`${second.admin}/readyz`)).ok) await setTimeout(100);
+  await reads.effects(review); // seals the earlier bursts of commands, after which results are cached
   const samples = await uncached(review, async () => ({ first: await checksMs(), again: await checksMs() }));
   report(
     'report-again',
