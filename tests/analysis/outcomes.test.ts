@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { OUTCOMES } from '../../web/src/templates/outcome-table.js';
+import { confirm, pooled as resultOf } from '../http/support/analyses.js';
 import { parseRecords } from '../http/support/csv.js';
 import { Daemon } from '../http/support/daemon.js';
 import { approve } from '../http/support/gold.js';
@@ -179,6 +180,12 @@ test('dat.curtis1998 is 102 experiments of 29 studies', { skip }, async () => {
     'd <- escalc("SMD", m1i = m1i, sd1i = sd1i, n1i = n1i, m2i = m2i, sd2i = sd2i, n2i = n2i, data = dat.curtis1998); ' +
     'cat(sprintf("%.4f", rma(yi, vi, data = aggregate(d, cluster = paper, struct = "ID"))$b))'), []]);
   assert.match(line!['notes']!, /^102 comparisons from 29 studies/);
+  const id = await confirm(review, { measure: 'SMD' }), stored = await resultOf(review, id), path = `${review.path}/analyses/${id}`;
+  assert.deepEqual([stored.rows.length, Number(stored.pooled!.estimate).toFixed(4)], [29, Number(line!['estimate']).toFixed(4)]);
+  await review.admin.post(path, { baseVersion: 1, definition: { ...stored.analysis.definition, experimentsApart: true } });
+  const apart = await resultOf(review, id), script = (await review.admin.get(`${path}/exports/metafor.R`)).text;
+  assert.match(apart.forestSvg, /102 comparisons from 29 studies/);
+  assert.ok(R('setwd(tempdir()); source(file("stdin"), print.eval = TRUE)', script).includes(Number(apart.pooled!.estimate).toFixed(4)));
 });
 
 test('analysis.R takes the dose from an arm’s name as the daemon does', { skip }, () => {

@@ -54,6 +54,12 @@ static void unbound_form(void) {
     CHANGE(form, damaged.house->form, record->bound_stages.count = 0);
 }
 
+static void no_analysis_plan(void) {
+    struct evd_analysis_head head = {.base = {.id = damaged.house->project, .project_id = damaged.house->project},
+                                     .seq = 1};
+    BEHIND_INSERT(damaged.house, analysis_head, &head);
+}
+
 static void no_settings(void) {
     behind_lose(damaged.house, EVD_IN_SETTINGS_VERSION,
                 evd_settings_version_id(damaged.house->project, damaged.house->stage, 1));
@@ -371,6 +377,7 @@ const struct damage damages[] = {
     {"unbound stage", unbound_stage, "binding", "form"},
     {"unbound form", unbound_form, "binding", "form"},
     {"no settings", no_settings, "binding", "settingsVersion"},
+    {"no plan of analyses", no_analysis_plan, "report", "analysisHead"},
     {"no identity", no_identity, "identity", "studyIdentity"},
     {"identity of another", identity_of_another, "identity", "studyIdentity"},
     {"identity left behind", identity_left_behind, "identity", "studyIdentity"},
