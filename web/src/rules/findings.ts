@@ -1,6 +1,5 @@
 // Findings by kind, where each is settled, and the list as text. Pure.
 import type { Schemas } from '@evidenced/client';
-import { count } from './format';
 
 export type Finding = Schemas['ReviewFinding'];
 type Remedy = { label: string; path: string[]; needsAdmin?: boolean };
@@ -47,25 +46,3 @@ export function remedyOf({ kind, studies, studyCount }: Finding, stage?: string)
       return ofStudy;
   }
 }
-
-type Named = { id: string; name: string };
-
-function linesOf({ title, effect, detail, studies, studyCount, accepted, ...ids }: Finding, named: Named[]): string {
-  const where = named.find(({ id }) => id === (ids.formId ?? ids.stageId));
-  const more = studyCount > studies.length ? ` and ${studyCount - studies.length} more` : '';
-  return [
-    `${accepted ? 'Accepted' : 'OPEN'}: ${title}${where ? ` (${where.name})` : ''}`,
-    effect,
-    studies.map(({ label }) => label).join(', ') + more,
-    detail,
-    accepted && `Reason: ${accepted.reason}`,
-  ]
-    .filter(Boolean)
-    .join('\n  ');
-}
-
-/** `named` has the project's forms and stages. */
-export const checksText = ({ open, findings }: Schemas['ReviewChecks'], named: Named[]): string =>
-  [`Checks before publishing: ${count(open, 'open finding')}.`, ...findings.map((each) => linesOf(each, named))].join(
-    '\n\n',
-  );

@@ -23,7 +23,7 @@ export type DownloadRow<Scope> = { title: string; about: string; files: Download
 
 export const extensionOf = (name: string): string => name.replace(/^.*\./, '');
 
-export const safeName = (part = ''): string => [...part.replace(/[\\/:*?"<>|\s]+/g, ' ')].slice(0, 50).join('').trim();
+const safeName = (part = ''): string => [...part.replace(/[\\/:*?"<>|\s]+/g, ' ')].slice(0, 50).join('').trim();
 
 /** What a download is saved as, such as `Extraction - Results table - Codebook.csv`. Safe on every file system. */
 export function savedName(parts: (string | undefined)[], name: string): string {

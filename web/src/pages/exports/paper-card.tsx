@@ -3,12 +3,15 @@ import { ChecksNote } from '../../components/checks/checks-note';
 import { useProject } from '../../api/context';
 import { Download } from '../../ui/controls';
 import { Card, Note } from '../../ui/layout';
-import { paperZip } from './paper';
+import { withPngs } from './with-pngs';
 
 export function PaperCard({ previous, day }: { previous?: string; day?: string }) {
   const { api } = useProject();
   const [progress, setProgress] = useState('');
-  const onProgress = (done: number, total: number) => setProgress(`File ${done + 1} of ${total}…`);
+  function load() {
+    setProgress('Preparing the files…');
+    return api.file('/exports/paper.zip', {}, { previous, asOf: day }).then(withPngs);
+  }
   return (
     <Card title="Everything for the paper">
       <p>
@@ -21,11 +24,7 @@ export function PaperCard({ previous, day }: { previous?: string; day?: string }
         <ChecksNote />
       )}
       <div class="row">
-        <Download
-          kind="primary"
-          name="For the paper.zip"
-          load={() => paperZip(api, { previous, day, onProgress }).finally(() => setProgress(''))}
-        >
+        <Download kind="primary" name="For the paper.zip" load={() => load().finally(() => setProgress(''))}>
           Download everything
         </Download>
         <small role="status">{progress}</small>
