@@ -133,10 +133,10 @@ const rights: [Role[], string[]][] = [
   [['admin', 'reconciler'], ['exportAnswersXlsx', 'exportSeriesXlsx', 'exportReferencesCsv', 'exportReferencesXlsx', 'exportReferencesRis']],
   [['admin', 'reconciler'], ['exportResultsCsv', 'exportResultsXlsx', 'exportCodebook', 'exportEffects', 'exportLeftOut', 'exportBiasTable', 'exportBiasRobvis', 'exportAnalysisScript', 'exportTrafficLight', 'exportBiasSummary']],
   [['admin', 'reconciler'], ['exportIncludedCsv', 'exportIncludedXlsx', 'exportIncludedRis', 'exportExcludedCsv', 'exportExcludedXlsx', 'exportMethods', 'exportCharacteristicsCsv', 'exportCharacteristicsXlsx']],
-  [['admin', 'reconciler'], ['exportAnswersLong', 'exportStudies', 'exportDecisions', 'exportOutcomes', 'exportScreening', 'exportReview', 'exportQuotes', 'exportExclusionQuotes']],
+  [['admin', 'reconciler'], ['exportAnswersLong', 'exportStudies', 'exportDecisions', 'exportOutcomes', 'exportScreening', 'exportReview', 'exportPaper', 'exportQuotes', 'exportExclusionQuotes']],
   [['admin', 'reconciler'], ['listMembers', 'exportAnswersCsv', 'exportAnswersNdjson', 'exportSeriesCsv', 'exportManifest']],
   [['admin'], [
-    'setMember', 'createForm', 'publishForm', 'createStage', 'addStudies', 'correctStudy', 'createImport', 'undoImport', 'listOperations', 'getOperation', 'listOperationRows',
+    'setUpProject', 'setMember', 'createForm', 'publishForm', 'createStage', 'addStudies', 'correctStudy', 'createImport', 'undoImport', 'listOperations', 'getOperation', 'listOperationRows',
     'getDraftLease', 'releaseDraft', 'releasePlace', 'verifyProject',
   ]],
 ];

@@ -67,7 +67,7 @@ test('findings lead to their remedy, and the paper’s files say which were acce
 
   await page.getByLabel('As of an earlier day').fill('2020-01-01');
   await sees(page, 'answers of that day');
-  assert.match(strFromU8((await paper())['README.txt']!), /effects\.xlsx is left out/);
+  assert.match(strFromU8((await paper())['README.txt']!), /as of 2020-01-01(?!.*effects\.xlsx)/s);
   await visit(page, 'Checks');
   await click(page, 'Reopen');
   await sees(page, '3 open findings');

@@ -60,14 +60,14 @@ function StudiesList({ title, lead, preset, listsReports }: Props) {
         <Card>
           <div class="row">
             <strong class="grow" role="status">
-              {list.total !== undefined && `${studiesIn(list.total)}${list.indexing ? ' so far' : ''}`}
+              {list.total !== undefined && studiesIn(list.total)}
             </strong>
             {isFiltered(chosen) && (
               <Button kind="quiet" onClick={() => choose(NO_FILTERS)}>
                 Clear the filters
               </Button>
             )}
-            <ResultActions filters={filters} stage={stage} isEmpty={!list.total} />
+            <ResultActions filters={filters} stage={stage} isEmpty={!list.indexing && !list.total} />
           </div>
           <Loaded from={{ value: list.studies, error: list.error, reload: list.reload }}>
             {(studies) =>
