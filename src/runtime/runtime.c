@@ -116,6 +116,10 @@ static void leave_lanes(struct evd_runtime *runtime, struct evd_call *call) {
 }
 
 static void answer(struct evd_call *call) {
+    if (call->parts.pause == evd_runtime_finish && call->outcome.code == EVD_OK) { /* see evd_reader_seal */
+        evd_call_resume(call);
+        return;
+    }
     EVD_CALL_CRASH_POINT(call, ANSWER_BEFORE);
     call->done(call);
 }

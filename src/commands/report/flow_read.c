@@ -1,6 +1,8 @@
 /* The read and refuse hooks of the views and commands that count the PRISMA flow. */
 #include "commands/report/report.h"
 #include "evidenced/domain/results/as_of.h"
+#include "evidenced/runtime/seal.h"
+#include "evidenced/runtime/watermark.h"
 
 const struct evd_parameter evd_parameter_flow_as_of = {.name = "asOf", .kind = EVD_PARAMETER_TEXT, .max = 40};
 
@@ -13,7 +15,8 @@ static struct evd_outcome read_as_of(struct evd_call *call, evd_stamp *ret_stamp
         return evd_flow_malformed(
             call, &evd_parameter_flow_as_of,
             "asOf must be a time with a zone (2026-03-01T09:30:00Z), a date (2026-03-01) or a stamp.");
-    if (given.count > 0 && evd_stamp_ms(stamp) > call->now_ms)
+    /* A faster clock may have chosen the cut of an export. */
+    if (given.count > 0 && evd_stamp_ms(stamp) > call->now_ms && stamp > evd_watermark_get(call->runtime, call->now_ms))
         return evd_flow_malformed(call, &evd_parameter_flow_as_of,
                                   "asOf is in the future. Leave it out for the current flow.");
     *ret_stamp = stamp;
@@ -29,6 +32,7 @@ void evd_flow_read(struct evd_call *call) {
     if (timely.code != EVD_OK) state->outcome = timely;
     /* The runtime checks the role only after this hook. */
     if (!evd_authority_has(call->membership, call->command->needs)) state->outcome = evd_outcome_of(EVD_REFUSED);
+    if (state->outcome.code == EVD_OK && as_of != NOW) state->outcome = evd_reader_seal(call, as_of);
     if (state->outcome.code != EVD_OK) return;
     *state = evd_flow_read_at(call, &rules, (struct evd_flow_time){.studies = as_of, .searches = as_of});
     if (state->outcome.code == EVD_OK && as_of != NOW) state->flow->as_of = evd_stamp_ms(as_of);

@@ -1,0 +1,16 @@
+/* Sealing a time for a call that is not streamed: see watermark.h. */
+#ifndef EVIDENCED_RUNTIME_SEAL_H
+#define EVIDENCED_RUNTIME_SEAL_H
+
+#include "evidenced/runtime/call.h"
+
+/**
+ * For a read hook that has checked the caller's role. The first call does not return: the runtime seals the stamp, and
+ * starts the attempt again. Then it returns StoreUnavailable if the stamp could not be sealed.
+ */
+struct evd_outcome evd_reader_seal(struct evd_call *call, evd_stamp stamp);
+
+/** That refusal. */
+struct evd_outcome evd_seal_failure(void);
+
+#endif

@@ -1,0 +1,24 @@
+#include "evidenced/runtime/seal.h"
+
+#include "evidenced/runtime/watermark.h"
+#include "runtime/private.h"
+
+#include <assert.h>
+
+struct evd_outcome evd_seal_failure(void) {
+    return (struct evd_outcome){.code = EVD_STORE_IS_UNAVAILABLE,
+                                .detail = EVD_TEXT("Commands from before asOf may still commit: a daemon is not "
+                                                   "responding, or the store takes no writes. Try again, or choose "
+                                                   "an earlier time.")};
+}
+
+struct evd_outcome evd_reader_seal(struct evd_call *call, evd_stamp stamp) {
+    assert(call->lane_count == 0 && call->reads->admitted);
+    if (stamp == 0) return evd_ok(); /* nothing is that old */
+    if (call->cut.stamp == stamp && !call->cut.is_requested) return call->cut.is_sealed ? evd_ok() : evd_seal_failure();
+    /* This part ends as a stream's run does, but the runtime then resumes the call instead of answering it. */
+    evd_call_seal(call, stamp);
+    evd_call_continue(call);
+    call->parts.pause = evd_runtime_finish;
+    evd_attempt_settle(call, evd_ok());
+}
