@@ -54,4 +54,4 @@ static void row(struct evd_results_page *page, const struct evd_result_study *st
     evd_sheet_end_row(&page->writer);
 }
 
-EVD_RESULT_SOURCE(characteristics, .needs_columns = true, .header = header, .study = row);
+EVD_RESULT_SOURCE(characteristics, .names_others = true, .needs_columns = true, .header = header, .study = row);

@@ -164,7 +164,7 @@ static struct evd_outcome read_records(struct evd_call *call, struct evd_report 
     if (has_any(report, EVD_REPORT_LISTS)) evd_report_lists_begin(report);
     if (has_any(report, EVD_REPORT_METHODS)) walk.methods = evd_report_methods_new(report);
     if (has_any(report, EVD_REPORT_CHECKS)) report->checks = evd_report_checks_new(call, report);
-    for (struct evd_batch batch = evd_batch_of(EVD_INDEX_all_studies); evd_batch_next(call, &batch);)
+    for (struct evd_batch batch = evd_report_study_batch(call, report); evd_batch_next(call, &batch);)
         add_studies(&walk, &batch);
     if (walk.listed_count > EVD_MOST_LABELLED_STUDIES && has_any(report, EVD_REPORT_STUDIES | EVD_REPORT_LISTS))
         return evd_size_exceeded(evd_call_arena(call), EVD_MOST_LABELLED_STUDIES, "included studies in this export");

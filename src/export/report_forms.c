@@ -127,6 +127,7 @@ static int reason_of(struct evd_call *call, const struct evd_report *report, con
     bool has_gold = evd_uuid_map_get(&form->gold, study->labelled.id) != NULL;
     enum evd_position position = evd_position_for_form(workflow, id, &study->facts, arena);
     if (evd_position_counts(position)) return has_gold ? EVD_NOT_OMITTED : EVD_OMITTED_NO_GOLD;
+    if ((report->request.parts & EVD_REPORT_INCLUDED_ONLY) != 0) return NOT_LISTED;
     if (study->facts.is_gone) {
         /* A merged record lives on in its primary. */
         if (!evd_study_exists(study->stored) || !evd_study_is_removed_at(call, study->stored, report->request.stamp))

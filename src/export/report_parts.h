@@ -20,6 +20,9 @@ void evd_study_labels_add(struct evd_study_labels *labels, struct evd_labelled_s
 /** Did the previous version of the review leave nothing to report about the study's screening? False without one. */
 bool evd_report_is_previous(const struct evd_report *report, evd_uuid study);
 
+/** The walk through the studies that the report needs, in the order they were added. */
+struct evd_batch evd_report_study_batch(struct evd_call *call, const struct evd_report *report);
+
 struct evd_outcome evd_report_forms_read(struct evd_call *call, struct evd_report *report);
 void evd_report_gold_heads_read(struct evd_call *call, struct evd_report *report);
 void evd_report_forms_add(struct evd_call *call, struct evd_report *report, struct evd_cut_studies studies);

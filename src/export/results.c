@@ -61,6 +61,7 @@ struct sending {
 
 static struct evd_outcome begin(struct evd_call *call, const struct evd_result_format *format, struct sending *state) {
     unsigned parts = format->study == NULL ? EVD_REPORT_COLUMNS : EVD_REPORT_RESULTS;
+    if (format->study != NULL && !format->names_others) parts |= EVD_REPORT_INCLUDED_ONLY;
     if (evd_uuid_is_nil(call->ids.form)) return evd_outcome_of(EVD_NOT_FOUND);
     struct evd_outcome outcome = evd_export_report_read(call, parts, &state->report);
     if (outcome.code != EVD_OK) return outcome;

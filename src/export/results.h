@@ -32,7 +32,8 @@ struct evd_results_page {
 
 struct evd_result_format {
     bool needs_columns, needs_effects, needs_judgements;
-    void (*header)(struct evd_results_page *page);                                      /* NULL: not a table */
+    bool names_others;                             /* than the included studies; their labels depend on every record */
+    void (*header)(struct evd_results_page *page); /* NULL: not a table */
     void (*study)(struct evd_results_page *page, const struct evd_result_study *study); /* NULL: reads no studies */
     void (*end)(struct evd_results_page *page);                                         /* may be NULL */
 };

@@ -187,4 +187,4 @@ static void left_out_rows(struct evd_results_page *page, const struct evd_result
         write_omission(page, study->labelled, omissions[i]);
 }
 
-EVD_RESULT_SOURCE(left_out, .header = left_out_header, .study = left_out_rows);
+EVD_RESULT_SOURCE(left_out, .names_others = true, .header = left_out_header, .study = left_out_rows);

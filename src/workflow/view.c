@@ -60,10 +60,6 @@ static struct evd_value value_in(const struct evd_record *record, const struct e
     return value;
 }
 
-struct evd_value evd_index_value(enum evd_index_number index, size_t path, const struct evd_record *record) {
-    return value_in(record, field_at(evd_index_of(index), path));
-}
-
 static struct evd_page_order order_of(const struct evd_list_view *list) {
     const struct evd_index *index = evd_index_of(list->index);
     struct evd_page_order order = {.index = list->index, .count = index->path_count - list->fixed};

@@ -406,6 +406,20 @@ END_TEST
 
 /* Exports. */
 
+START_TEST(an_unsealed_cut_and_unknown_omissions_are_announced_but_fail_no_export) {
+    SERVE({.status = 200,
+           .type = "text/csv",
+           .headers = "Read-Consistency: unsealed-cut\r\nAs-Of: 2026-03-01T09:30:00.000Z\r\n",
+           .body = "study\r\n"},
+          {.status = 503, .body = BUSY("StoreUnavailable")});
+    ck_assert_int_eq(evd_program_run(&ctl, "export effects --form " FORM), 0);
+    ck_assert_str_eq(ctl.out, "study\r\n");
+    ck_assert(evd_program_said(&ctl, "The cut as of 2026-03-01T09:30:00.000Z is unsealed"));
+    ck_assert(evd_program_said(&ctl, "Could not read what the effect table leaves out"));
+    stub_close(&stub);
+}
+END_TEST
+
 START_TEST(an_export_is_written_whole) {
     SERVE({.status = 200, .type = "text/csv", .manner = STUB_CHUNKED, .body = "a,b\r\n1,2\r\n"},
           {.status = 200, .type = "application/x-ndjson", .manner = STUB_CHUNKED, .body = "{\"a\":1}\n"},
@@ -606,6 +620,7 @@ EVD_TEST_MAIN("evidencectl: bad days", a_busy_service_is_asked_again_under_the_s
               a_refused_import_names_its_rows_and_exits_3, an_import_refused_at_the_door_lists_every_error,
               an_import_is_undone_and_looked_at_by_its_id, an_import_goes_on_when_its_watching_ends,
               a_run_that_gives_up_half_way_tells_the_key_of_what_it_did, an_export_is_written_whole,
+              an_unsealed_cut_and_unknown_omissions_are_announced_but_fail_no_export,
               an_export_cut_short_fails_and_leaves_no_file, an_export_that_was_not_begun_is_asked_for_again,
               verify_tells_what_it_finds_in_its_exit_status,
               a_backup_names_the_whole_path_and_is_not_repeated_when_its_answer_is_lost, a_draft_is_shown_and_released,

@@ -8,15 +8,15 @@
 #ifndef EVIDENCED_WORKFLOW_BATCH_H
 #define EVIDENCED_WORKFLOW_BATCH_H
 
-#include "evidenced/runtime/reader.h"
+#include "evidenced/runtime/walk.h"
 
 enum { EVD_BATCH_RECORDS = 250 };
 
 struct evd_batch {
-    struct evd_scan scan; /* the paths that it leaves open are plain fields, and no texts */
+    struct evd_scan scan;
     const void *const *records;
     size_t count;
-    struct evd_value after[EVD_STORE_INDEX_PATHS];
+    struct evd_walk walk;
     struct evd_reader_scope scope;
 };
 

@@ -49,7 +49,4 @@ struct evd_text evd_list_next(struct evd_call *call, const struct evd_list_view 
 void evd_view_page(struct evd_call *call, const struct evd_type *page_type, void *items, size_t count,
                    struct evd_text next);
 
-/** The record's value at one path of an index, which must be a plain field. Borrows a text. */
-struct evd_value evd_index_value(enum evd_index_number index, size_t path, const struct evd_record *record);
-
 #endif

@@ -1,0 +1,224 @@
+/* What reports cost in store calls and records, and the seal of a flow as of a time. */
+#include "../support/imports.h"
+#include "../support/reconciling.h"
+#include "../support/review.h"
+#include "../support/scripted_store.h"
+#include "../support/street.h"
+
+#include "evidenced/domain/results/as_of.h"
+#include "evidenced/domain/results/flow.h"
+#include "evidenced/workflow/batch.h"
+
+enum { SKEW_MS = 20000 };
+
+static struct house house;
+static struct reconciling run;
+
+static void must(const struct evd_command *command, unsigned who, const char *body) {
+    enum evd_outcome_code code = reconciling_ask(&run, command, who, body);
+    ck_assert_msg(code == EVD_OK, "%s: %s", command->name, evd_outcome_entry_of(code)->name);
+}
+
+static evd_uuid seen_id(const char *name) {
+    return imports_id(&(struct reply){.body = run.seen}, name);
+}
+
+/* A project in which one vote lets a study into a form that two reviewers complete. */
+static void begin(void) {
+    house_open(&house, 0);
+    run = (struct reconciling){.house = &house, .key = 90000, .seen = json_object()};
+    must(&evd_command_create_project, 0, "{'name':'P'}");
+    house.project = run.ids.project = seen_id("id");
+    house.admin = person(0);
+    review_roles(&house, 1, "['reviewer']");
+    review_roles(&house, 2, "['reviewer']");
+    must(&evd_command_create_profile, 0, "{'name':'P','definition':{'agreement':{'mode':'single'}}}");
+    run.ids.profile = seen_id("id");
+    json_object_set(run.seen, "profile", json_object_get(run.seen, "id"));
+    must(&evd_command_publish_profile, 0, "{'baseVersion':1}");
+    must(&evd_command_create_stage, 0, "{'name':'Screening','profileId':$profile}");
+    run.ids.stage = seen_id("id");
+    must(&evd_command_create_form, 0,
+         "{'name':'F','capacity':{'target':2},'questions':[{'id':'q2','label':'2','kind':'text'}]}");
+    run.ids.form = seen_id("id");
+    must(&evd_command_create_stage, 0, "{'name':'Extraction','formId':$id,'requiresInclude':$profile}");
+    json_object_set(run.seen, "extraction", json_object_get(run.seen, "id"));
+    must(&evd_command_publish_form, 0, "{'baseVersion':2}");
+}
+
+static void end(void) {
+    reconciling_close(&run);
+    house_close(&house);
+}
+
+static void add_included(void) {
+    must(&evd_command_add_studies, 0, "{'studies':[{'title':'T','authors':'Lee A','year':2020}]}");
+    run.ids.study = seen_id("studyId");
+    must(&evd_command_decide, 1, "{'profileVersion':1,'decision':'include'}");
+}
+
+static void add_reconciled(size_t count) {
+    for (size_t i = 0; i < count; i++) {
+        add_included();
+        for (unsigned who = 1; who <= 2; who++)
+            must(&evd_command_complete, who,
+                 "{'stage':$extraction,'formVersion':1,'baseVersion':null,'draft':null,"
+                 "'answers':[{'question':'q2','value':'agreed','baseRevision':null}]}");
+        must(&evd_command_start_task, 0, NULL);
+        must(&evd_command_get_comparison, 0, NULL);
+        must(&evd_command_complete_reconciliation, 0, NULL);
+    }
+}
+
+struct cost {
+    size_t calls, scanned_studies, gold_answers;
+};
+
+static void count_call(void *self, const char *call, evd_collection in, size_t records) {
+    struct cost *cost = self;
+    cost->calls += in < EVD_COLLECTION_OUTSIDE;
+    if (in == EVD_IN_STUDY && strcmp(call, "scan") == 0) cost->scanned_studies += records;
+    if (in == EVD_IN_ANNOTATION_REVISION) cost->gold_answers += records;
+}
+
+static struct cost cost_of(const struct evd_command *command) {
+    struct cost cost = {0};
+    struct evd_ids ids = {.project = run.ids.project};
+    if (strstr(command->path, "{form}") != NULL) ids.form = run.ids.form;
+    evd_store_observe(house.store, count_call, &cost);
+    struct streamed file = ask_streamed(&house, command, ids, house.admin, EVD_LIMIT_PAGE_DEFAULT);
+    evd_store_observe(house.store, NULL, NULL);
+    ck_assert_int_eq(file.code, EVD_OK);
+    streamed_done(&file);
+    return cost;
+}
+
+static const struct evd_command *const reports[] = {&evd_command_export_paper,       &evd_command_export_checks,
+                                                    &evd_command_export_methods,     &evd_command_export_included_csv,
+                                                    &evd_command_export_results_csv, &evd_command_export_left_out};
+enum { REPORTS = sizeof reports / sizeof(void *) };
+
+START_TEST(store_calls_grow_with_neither_votes_nor_studies_and_an_unchanged_project_takes_one) {
+    size_t calls[REPORTS];
+    begin();
+    add_reconciled(2);
+    for (size_t i = 0; i < REPORTS; i++)
+        calls[i] = cost_of(reports[i]).calls;
+    add_reconciled(20);
+    for (size_t i = 0; i < REPORTS; i++) {
+        size_t now = cost_of(reports[i]).calls;
+        ck_assert_msg(now == calls[i], "%s: %zu calls, and then %zu", reports[i]->name, calls[i], now);
+        ck_assert_uint_eq(cost_of(reports[i]).calls, 1);
+    }
+    end();
+}
+END_TEST
+
+START_TEST(the_paper_reads_each_record_once_and_results_read_no_unscreened_one) {
+    enum { EXTRACTED = 3, FOR_THE_CUT = 1 };
+    begin();
+    add_reconciled(EXTRACTED);
+    free(review_studies(&house, EVD_BATCH_RECORDS));
+    const struct cost paper = cost_of(&evd_command_export_paper);
+    ck_assert_uint_eq(paper.scanned_studies, FOR_THE_CUT + EXTRACTED + EVD_BATCH_RECORDS);
+    ck_assert_uint_eq(paper.gold_answers, EXTRACTED);
+    ck_assert_uint_eq(cost_of(&evd_command_export_results_csv).scanned_studies, FOR_THE_CUT + EXTRACTED);
+    end();
+}
+END_TEST
+
+START_TEST(a_namesake_that_is_excluded_after_the_cut_keeps_its_letter) {
+    begin();
+    add_reconciled(1);
+    add_included();
+    struct asked *asked =
+        asked_new(&house, &evd_command_export_results_csv, run.ids, house.admin, evd_uuid_nil(), NULL);
+    struct streamed file = {0};
+    ck_assert(asked_piece(asked, &file));
+    must(&evd_command_decide, 1, "{'profileVersion':1,'decision':'exclude','baseDecision':$decisionId}");
+    while (asked_piece(asked, &file)) {
+    }
+    ck_assert(strstr(file.bytes, "Lee 2020a,") != NULL || strstr(file.bytes, "Lee 2020b,") != NULL);
+    streamed_done(&file);
+    asked_drop(asked);
+    file = ask_streamed(&house, &evd_command_export_results_csv, run.ids, house.admin, EVD_LIMIT_PAGE_DEFAULT);
+    ck_assert_ptr_nonnull(strstr(file.bytes, "Lee 2020,"));
+    streamed_done(&file);
+    end();
+}
+END_TEST
+
+/* The flow as of a time. */
+
+static struct asked *flow_new(struct house *at, int64_t as_of_ms) {
+    const struct evd_command *command = &evd_command_get_flow;
+    struct asked *asked = asked_new(at, command, session_ids(at), at->admin, evd_uuid_nil(), NULL);
+    struct evd_call *call = asked_call(asked);
+    struct evd_argument *arguments = EVD_NEW_ARRAY(call->arena, struct evd_argument, EVD_LIMIT_QUERY_PARAMETERS);
+    struct evd_text *text = EVD_NEW(call->arena, struct evd_text);
+    *text = evd_text_print(call->arena, "%llu", (unsigned long long)evd_as_of_time(as_of_ms));
+    for (size_t i = 0; command->query[i] != NULL; i++)
+        if (strcmp(command->query[i]->name, "asOf") == 0)
+            arguments[i] = (struct evd_argument){.texts = text, .count = 1};
+    call->arguments = arguments;
+    return asked;
+}
+
+static void expect_records(struct asked *asked, enum evd_outcome_code code, json_int_t records) {
+    struct reply reply = asked_end(asked);
+    const json_t *counts = json_object_get(json_object_get(reply.body, "flow"), "counts");
+    ck_assert_int_eq(reply.code, code);
+    ck_assert_int_eq(json_integer_value(json_object_get(json_array_get(counts, EVD_FLOW_DATABASES), "n")), records);
+    reply_done(&reply);
+}
+
+static void expect_flow(struct house *at, int64_t as_of_ms, enum evd_outcome_code code, json_int_t records) {
+    struct asked *asked = flow_new(at, as_of_ms);
+    asked_go(asked);
+    expect_records(asked, code, records);
+}
+
+static void start_flow(void *self, const struct evd_write *writes, size_t count) {
+    (void)writes;
+    (void)count;
+    scripted_before_commit(house.script, NULL, NULL);
+    asked_go(self);
+    ck_assert_uint_eq(asked_order(self), 0);
+}
+
+START_TEST(a_flow_waits_for_a_commit_that_was_stamped_before_its_time) {
+    house_open_scripted(&house, 0);
+    house_furnish(&house, 1, 2);
+    struct asked *asked = flow_new(&house, house.clock.wall_ms);
+    scripted_before_commit(house.script, start_flow, asked);
+    free(review_studies(&house, 1));
+    expect_records(asked, EVD_OK, 3);
+    house_close(&house);
+}
+END_TEST
+
+START_TEST(a_slow_clock_cannot_change_a_flow_and_an_unsealed_time_is_refused) {
+    static struct street street;
+    street_open(&street);
+    street_fill(&street, STREET_HOUSES);
+    struct house *exact = &street.houses[0].house, *slow = &street.houses[1].house;
+    house_furnish(exact, 1, 2);
+    house_know(slow, exact);
+    exact->clock.wall_ms += SKEW_MS;
+    int64_t as_of_ms = exact->clock.wall_ms;
+    expect_flow(exact, as_of_ms, EVD_OK, 2);
+    free(review_studies(slow, 1));
+    expect_flow(slow, as_of_ms, EVD_OK, 2);
+    street_kill(&street, 2);
+    expect_flow(exact, as_of_ms, EVD_OK, 2);
+    expect_flow(exact, ++exact->clock.wall_ms, EVD_STORE_IS_UNAVAILABLE, 0);
+    street_close(&street);
+}
+END_TEST
+
+EVD_TEST_MAIN("commands: the report reader",
+              store_calls_grow_with_neither_votes_nor_studies_and_an_unchanged_project_takes_one,
+              the_paper_reads_each_record_once_and_results_read_no_unscreened_one,
+              a_namesake_that_is_excluded_after_the_cut_keeps_its_letter,
+              a_flow_waits_for_a_commit_that_was_stamped_before_its_time,
+              a_slow_clock_cannot_change_a_flow_and_an_unsealed_time_is_refused)
