@@ -57,12 +57,12 @@ testUpgrade('reads, exports, receipts and unfinished work survive the upgrade', 
 });
 
 if (!onMongoDB) {
-  testUpgrade('the store of a killed release is upgraded, and the release then refuses to open it', {}, async ({ daemon }) => {
+  testUpgrade('the store of a killed release is upgraded, and the release then refuses to open it', {}, async ({ daemon, release }) => {
     const review = await Review.ready(daemon, 200);
     const { released } = daemon;
     await daemon.kill();
     daemon.released = null;
-    await Promise.all([daemon.restart(), daemon.logged('index-built')]);
+    await Promise.all([daemon.restart(), release === '0.1.0' && daemon.logged('index-built')]);
     assert.equal((await verified(review))['studies'], 200);
     await stop(daemon);
     daemon.released = released;
