@@ -4,9 +4,11 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { skip as lacksMetafor } from '../../analysis/r.js';
 import { parseRecords } from '../../http/support/csv.js';
 import { Daemon } from '../../http/support/daemon.js';
 import { dataOf } from '../../http/support/integrity.js';
+import { timeAnalysis } from './analysis.js';
 import { addRecords, answersOf, dump, generate, load, screen, sessionPath, USUAL, type Review } from './review.js';
 
 type Row = {
@@ -21,6 +23,7 @@ type Work = () => Promise<unknown>;
 type Cost = { cpuMs: number; peakMib: number };
 
 const ROUNDS = 3;
+const ANALYSED_STUDIES = 100;
 const COMMANDS = 21;
 const [directory = '', scaleText = '1', only = ''] = process.argv.slice(2);
 const scale = Number(scaleText);
@@ -114,14 +117,36 @@ async function costsAt(size: number, wanted: Read[]): Promise<Map<Read, Cost>> {
   return costs;
 }
 
-async function measureEmbedded(): Promise<void> {
+async function measureScale(): Promise<void> {
   const scaled = (['dump', 'checks', 'paper'] as const).filter((read) => wants(`${read}-scale-memory`));
+  if (scaled.length === 0) return;
   const usual = await costsAt(scale, wants('paper') ? [...scaled, 'effects'] : scaled);
   if (wants('paper')) report('paper', usual.get('paper')!.cpuMs, 'CPU ms', 3, usual.get('effects')!.cpuMs);
   for (const [read, large] of await costsAt(10 * scale, scaled)) {
     report(`${read}-scale`, large.cpuMs, 'CPU ms', 12, usual.get(read)!.cpuMs);
     report(`${read}-scale-memory`, large.peakMib, 'MiB', 400);
   }
+}
+
+async function measureAnalysis(): Promise<void> {
+  if (lacksMetafor) return console.log(`skipped: analysis ${lacksMetafor}`);
+  const daemon = await Daemon.start();
+  const review = await generate(daemon, (scale * ANALYSED_STUDIES) / USUAL.included);
+  await awaitIdle(daemon);
+  const { ours, metafor } = await timeAnalysis(review);
+  report('analysis', median(ours), 'ms', 1, median(metafor));
+  await daemon.done();
+}
+
+async function measureEmbedded(): Promise<void> {
+  await measureScale();
+  if (wants('analysis')) await measureAnalysis();
+}
+
+/** The lowest count, because the daemon's counter includes the jobs that ran meanwhile. */
+function reportTrips(name: string, counts: number[], target: number): void {
+  console.log(name, counts.join(' '));
+  report(name, Math.min(...counts), 'round trips', target);
 }
 
 async function measureScreening(review: Review): Promise<void> {
@@ -140,8 +165,8 @@ async function measureScreening(review: Review): Promise<void> {
     nexts.push(await tripsOf(review, next));
     votes.push(await tripsOf(review, vote));
   }
-  report('trips-next', median(nexts), 'round trips', 7);
-  report('trips-vote', median(votes), 'round trips', 5);
+  reportTrips('trips-next', nexts, 7);
+  reportTrips('trips-vote', votes, 5);
 }
 
 /** Ten changed answers of 400, on a study that the other reviewer has completed. */
@@ -162,10 +187,10 @@ async function measureSaves(review: Review): Promise<void> {
     const answers = changed.map(({ question, path, revision }) => ({ question, path, value, baseRevision: revision }));
     return save({ baseVersion: receipt.versionId, answers });
   };
-  report('trips-save-first', await tripsOf(review, () => save({ answers: answersOf(0) })), 'round trips', null);
+  await save({ answers: answersOf(0) });
   const saves = [];
   for (let i = 0; i < COMMANDS; i++) saves.push(await tripsOf(review, () => change(i)));
-  report('trips-save', median(saves), 'round trips', 3);
+  reportTrips('trips-save', saves, 3);
 }
 
 async function measureReportAgain(review: Review): Promise<void> {
@@ -197,10 +222,11 @@ async function measureMongodb(): Promise<void> {
   ] as const) {
     if (!wants(`trips-${read}`)) continue;
     const samples = await uncached(review, () => tripsOf(review, () => reads[read](review)));
-    report(`trips-${read}`, median(samples), 'round trips', target);
+    reportTrips(`trips-${read}`, samples, target);
   }
+  if (wants('trips-idle')) report('trips-idle', (await tripsOf(review, () => setTimeout(4000))) / 4, '1/s', null);
   if (wants('trips-next') || wants('trips-vote')) await measureScreening(review);
-  if (wants('trips-save-first')) await measureSaves(review);
+  if (wants('trips-save')) await measureSaves(review);
   if (wants('report-again')) await measureReportAgain(review);
   await daemon.done();
 }
