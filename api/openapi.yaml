@@ -34921,7 +34921,8 @@ paths:
       summary: Export the table of study characteristics
       description: |-
         One row for each study in the form's stages, and a column of gold for each question that is asked once. `To check` says
-        why a study's gold is missing or in doubt. `NotFound` if the form was not published.
+        why a study's gold is missing or in doubt. The study's id and the answers about its arms follow.
+        `NotFound` if the form was not published.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -34963,9 +34964,9 @@ paths:
             text/csv:
               schema:
                 type: string
-              example: "Study,Design,Arms,To check\r
+              example: "Study,Design,Arms,To check,Study id\r
 
-                Aronson 1948,Randomised,BCG; Unvaccinated,"
+                Aronson 1948,Randomised,BCG; Unvaccinated,,5c5219cb-161d-87d4-9bfa-e377484bdd17"
         "304":
           $ref: "#/components/responses/NotModified"
         "400":

@@ -252,8 +252,9 @@ operations:
     summary: Export the table of study characteristics
     description: |
       One row for each study in the form's stages, and a column of gold for each question that is asked once. `To check` says
-      why a study's gold is missing or in doubt. `NotFound` if the form was not published.
-    response: "Study,Design,Arms,To check\r\nAronson 1948,Randomised,BCG; Unvaccinated,\r\n"
+      why a study's gold is missing or in doubt. The study's id and the answers about its arms follow.
+      `NotFound` if the form was not published.
+    response: "Study,Design,Arms,To check,Study id\r\nAronson 1948,Randomised,BCG; Unvaccinated,,5c5219cb-161d-87d4-9bfa-e377484bdd17\r\n"
   ExportCharacteristicsXlsx:
     tag: Exports
     summary: Export the table of study characteristics as a workbook

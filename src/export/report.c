@@ -221,7 +221,7 @@ struct evd_outcome evd_report_visit(struct evd_call *call, const struct evd_repo
         visit_batch(evd_call_arena(call), report, form, &batch, visitor);
         evd_reader_scope_end(call, &scope);
     }
-    if (checks != NULL) evd_form_checks_finish(&checks->results);
+    if (checks != NULL) evd_form_checks_finish(&checks->results, report->analyses->plan);
     evd_reader_scope_end(call, &whole);
     return batch.outcome;
 }

@@ -285,7 +285,7 @@ test('numbers are compared with their quotes, and left-out results are findings,
   await approve(review);
   const { findings } = await checks(review);
   assert.deepEqual(findings.map(({ kind, studyCount, studies }) => `${kind} ${studyCount} ${studies.length}`),
-    ['notInQuote 1 1', 'flowMismatch 130 100', 'undecided 130 100', 'noGold 109 100', 'leftOut 1 1']);
+    ['notInQuote 1 1', ...Array(19).fill('likelySlip 1 1'), 'flowMismatch 130 100', 'undecided 130 100', 'noGold 109 100', 'leftOut 1 1']);
   assert.equal(findings[0]!.detail, 'Deaths, Drug: 183 is not in “Three of 138 died”');
   assert.equal(cells(await exported(review, 'left-out.csv'), 'reason').length, 110);
   for (const name of ['effects', 'left-out', 'risk-of-bias', 'results-codebook']) assert.match(await exported(review, `${name}.xlsx`), /^PK/);

@@ -119,7 +119,8 @@ test('a form gives the table of characteristics, its sentences and readable head
   await approve(review);
   await made.vote(2, 'include');
   assert.deepEqual(parseCsv(await exported(review, 'characteristics.csv')).map(row => row.join()), [
-    'Study,Participants,Design,To check', '0 n.d.,100,rct,', '1 n.d.,100,rct,', '2 n.d.,,,The study has no final answers yet.']);
+    'Study,Participants,Design,To check,Study id',
+    ...['0 n.d.,100,rct,', '1 n.d.,100,rct,', '2 n.d.,,,The study has no final answers yet.'].map((row, at) => `${row},${review.studies[at]}`)]);
   assert.equal(asAdmin(review, 'characteristics', '--form', review.form), await exported(review, 'characteristics.csv'));
   assert.match(await exported(review, 'characteristics.xlsx'), /^PK/);
   assert.match(await methods(review), /from \[name the source\] \(n = 3\).*“Data” was filled in for each study by two reviewers \(n = 2\).*without changes \(n = 2\).*no final answers yet \(n = 1\)/s);

@@ -1,6 +1,7 @@
 #include "evidenced/domain/checks/gold.h"
 
 #include "evidenced/base/buffer.h"
+#include "evidenced/domain/checks/registrations.h"
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/quoted_number.h"
@@ -149,7 +150,7 @@ static void add_to_groups(struct evd_form_checks *results, const struct evd_resu
         const struct evd_result *result = study->effects.effects[i].treatment;
         const struct evd_result_subject subject =
             evd_spellings_apply(&results->spellings, result->subject, results->checks->arena, results->checks->scratch);
-        evd_analysis_groups_add(&results->groups, study->labelled->id, result->type, subject,
+        evd_analysis_groups_add(&results->groups, study->labelled->id, evd_result_pooled_type(result), subject,
                                 evd_result_effect_unit(result), results->checks->arena);
     }
 }
@@ -187,6 +188,12 @@ static void check_groups(struct evd_form_checks *results) {
 void evd_form_checks_add(struct evd_form_checks *results, const struct evd_result_study *study) {
     struct evd_omission *omissions = NULL;
     add_to_groups(results, study);
+    for (size_t i = 0; i < study->effects.effect_count; i++) {
+        evd_comparison_checks_add(&results->comparisons, results->checks, study->labelled->id,
+                                  &study->effects.effects[i]);
+        evd_slip_checks_add(&results->slips, results->checks, study->labelled, &study->effects.effects[i]);
+    }
+    evd_check_answered_registrations(results->checks, study->labelled->id, &study->elements);
     if (study->reason == EVD_OMITTED_OUTDATED || study->reason == EVD_OMITTED_QUERIED)
         note_doubt(results, study);
     else
@@ -199,6 +206,8 @@ void evd_form_checks_add(struct evd_form_checks *results, const struct evd_resul
             check_quotes(results, study, &study->elements.items[at], &study->elements.items[at].answers[i]);
 }
 
-void evd_form_checks_finish(struct evd_form_checks *results) {
+void evd_form_checks_finish(struct evd_form_checks *results, const struct evd_analysis_plan *plan) {
     check_groups(results);
+    evd_comparison_checks_finish(&results->comparisons, results->checks, results->form->id, plan);
+    evd_slip_checks_finish(&results->slips, results->checks, results->form->id);
 }

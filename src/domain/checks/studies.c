@@ -1,5 +1,6 @@
 #include "evidenced/domain/checks/studies.h"
 
+#include "evidenced/domain/checks/registrations.h"
 #include "evidenced/domain/people/authority.h"
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/references/study_fields.h"
@@ -191,6 +192,7 @@ static void add_included(struct evd_study_checks *studies, const struct evd_stud
     const struct evd_study_row row = evd_study_row_of(study);
     struct evd_included_study *included = EVD_NEW(studies->checks->arena, struct evd_included_study);
     included->id = study->base.id;
+    evd_check_record_registrations(studies->checks, study);
     if (evd_reference_is_retracted(&row)) included->retraction = "Its record says so.";
     *studies->next_included = included;
     studies->next_included = &included->next;

@@ -73,6 +73,7 @@ struct position {
 struct peers {
     size_t count;
     double median, spread, least, most; /* the spread is a robust SD */
+    double lower_quartile, upper_quartile;
 };
 
 /* NaN if the other row is not comparable with this one. */
@@ -93,6 +94,8 @@ static struct peers summary_of(double *values, size_t count) {
     struct peers peers = {.count = count, .median = sorted_median(values, count)};
     peers.least = values[0];
     peers.most = values[count - 1];
+    peers.lower_quartile = values[count / 4];
+    peers.upper_quartile = values[count - 1 - count / 4];
     for (size_t i = 0; i < count; i++)
         values[i] = fabs(values[i] - peers.median);
     peers.spread = MAD_TO_SD * sorted_median(values, count);
@@ -209,7 +212,10 @@ static enum evd_hint hint_of_effect(struct position position) {
     const struct evd_hint_row *row = position.rows[position.at];
     const struct effect effect = effect_of(row, row->scale), opposite = {-effect.value, effect.variance};
     const struct peers peers = peers_of(position, aligned_effect, FEWEST_PEERS);
-    double z = peers.count == 0 ? NAN : robust_z(effect, &peers);
+    /* Studies may fall into two groups, as with two comparators. A row that many others agree with is no outlier. */
+    double error = sqrt(effect.variance);
+    bool is_usual = effect.value + error > peers.lower_quartile && effect.value - error < peers.upper_quartile;
+    double z = peers.count == 0 || is_usual ? NAN : robust_z(effect, &peers);
     /* A rise where the others fall is evidence in itself, so less is needed. */
     if (z > FITTING_Z && has_lost_sign(position, &peers)) return EVD_HINT_SIGN;
     if (z > OUTLYING_Z && robust_z(opposite, &peers) < FITTING_Z) return EVD_HINT_SWAPPED;

@@ -75,7 +75,7 @@ export const CASES: Case[] = [{
   name: 'doses are combined before a zero cell is corrected',
   studies: [trial({ format: 'events' }, { 'Drug 1 mg': of(4, 100), 'Drug 2mg': of(5, 100), 'Drug (4 mg)': of(4, 100), 'Drug, high dose': of(5, 100), Placebo: of(0, 100) })],
   plots: ['|1|9.32'], note: /arms combined/,
-  findings: { mixedComparison: /Treatments: .*Drug 2mg/ },
+  findings: {},
 }, {
   name: 'an arm with two comparators counts once in each plot',
   studies: [estimated({ estimateType: 'HR' }, ['0.80', '0.60', '1.07'], ['Placebo', 'Usual care'])],

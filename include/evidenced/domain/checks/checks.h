@@ -19,6 +19,7 @@ struct evd_checks {
     struct evd_arena *scratch;           /* may be freed after each check */
     const struct evd_membership *viewer; /* findings show nothing that blinding hides from them */
     struct evd_uuid_map names;           /* struct evd_person_name by person */
+    struct evd_uuid_map registrations;   /* those seen so far; starts zeroed */
 };
 
 /** Borrows all three. */

@@ -3,6 +3,8 @@
 #define EVIDENCED_DOMAIN_CHECKS_GOLD_H
 
 #include "evidenced/domain/checks/checks.h"
+#include "evidenced/domain/checks/comparisons.h"
+#include "evidenced/domain/checks/slips.h"
 #include "evidenced/domain/reconciliation/rebase.h"
 #include "evidenced/domain/results/analysis_groups.h"
 #include "evidenced/domain/results/form_study.h"
@@ -16,10 +18,12 @@ struct evd_form_checks {
     const struct evd_result_form *form;
     struct evd_spellings spellings;
     struct evd_analysis_groups groups;
+    struct evd_comparison_checks comparisons;
+    struct evd_slip_checks slips;
 };
 
 /** Add the form's studies in the order of their labels, then finish. */
 void evd_form_checks_add(struct evd_form_checks *results, const struct evd_result_study *study);
-void evd_form_checks_finish(struct evd_form_checks *results);
+void evd_form_checks_finish(struct evd_form_checks *results, const struct evd_analysis_plan *plan);
 
 #endif

@@ -54,7 +54,8 @@ export class LiveForm<A extends Answer = Answer> {
     this.edited.add(nodeKeyOf(place));
     this.notify(nodeKeyOf(place));
     if (elementOf(place)) this.notify(place.question);
-    if (elementOf(place) || this.tree.questions.get(place.question)?.measures === 'control') this.notify(TABLES_TOPIC);
+    const measures = this.tree.questions.get(place.question)?.measures;
+    if (elementOf(place) || measures === 'control' || measures === 'scale') this.notify(TABLES_TOPIC);
     this.redraw();
   };
 

@@ -1,0 +1,22 @@
+/* Outcomes whose studies may not compare the same things, or measure in the same direction. Pure. */
+#ifndef EVIDENCED_DOMAIN_CHECKS_COMPARISONS_H
+#define EVIDENCED_DOMAIN_CHECKS_COMPARISONS_H
+
+#include "evidenced/domain/checks/checks.h"
+#include "evidenced/domain/results/effect_table.h"
+
+/* Of one form. Starts zeroed. */
+struct evd_comparison_checks {
+    struct evd_uuid_map by_key; /* the outcomes, and the names under each */
+    struct evd_compared_outcome *first, *last;
+};
+
+/** Copies the names that are new. */
+void evd_comparison_checks_add(struct evd_comparison_checks *comparisons, struct evd_checks *checks, evd_uuid study,
+                               const struct evd_effect *effect);
+
+/** An outcome that has a stored analysis gets no finding: a person has said what to pool. */
+void evd_comparison_checks_finish(const struct evd_comparison_checks *comparisons, struct evd_checks *checks,
+                                  evd_uuid form, const struct evd_analysis_plan *plan);
+
+#endif

@@ -1,0 +1,14 @@
+/* Included studies that name one trial registration, in their records or their final answers. Pure. */
+#ifndef EVIDENCED_DOMAIN_CHECKS_REGISTRATIONS_H
+#define EVIDENCED_DOMAIN_CHECKS_REGISTRATIONS_H
+
+#include "evidenced/domain/checks/checks.h"
+#include "evidenced/domain/forms/elements.h"
+
+/** A report that is linked to another is no study of its own, and is ignored. */
+void evd_check_record_registrations(struct evd_checks *checks, const struct evd_study *study);
+
+/** Reads the short texts that are asked once. A long one may well discuss other trials. */
+void evd_check_answered_registrations(struct evd_checks *checks, evd_uuid study, const struct evd_elements *elements);
+
+#endif

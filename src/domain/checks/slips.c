@@ -1,0 +1,164 @@
+#include "evidenced/domain/checks/slips.h"
+
+#include "evidenced/base/buffer.h"
+#include "evidenced/domain/results/hints.h"
+#include "evidenced/records/keys.h"
+
+#include <assert.h>
+#include <math.h>
+
+enum { SHOWN_NAME_BYTES = 100, MOST_ROWS = 20000 };
+
+struct evd_slip_row {
+    struct evd_hint_row numbers;
+    evd_uuid study;
+    struct evd_text label, description;
+    struct evd_slip_row *previous;
+};
+
+static bool says(const struct evd_result *result, enum evd_measure measure, const char *option) {
+    return evd_text_equal(evd_result_reported(result, measure), evd_text_from(option));
+}
+
+static struct evd_hint_arm arm_of(const struct evd_result *result, struct evd_arena *scratch) {
+    enum evd_measure size = result->type == EVD_RESULT_RATE ? EVD_MEASURE_PERSON_TIME : EVD_MEASURE_PARTICIPANTS;
+    return (struct evd_hint_arm){
+        .value = evd_result_number(result->value, scratch),
+        .sd = result->type == EVD_RESULT_CONTINUOUS ? evd_result_number(result->spread, scratch) : 0,
+        .size = evd_result_number(evd_result_reported(result, size), scratch)};
+}
+
+/* False for the types that have no hints. */
+static bool find_scale(const struct evd_result *result, enum evd_hint_scale *ret_scale) {
+    static const struct {
+        const char *estimate;
+        enum evd_result_type type;
+        enum evd_hint_scale scale;
+    } scales[] = {{"", EVD_RESULT_CONTINUOUS, EVD_ON_SMD},  {"", EVD_RESULT_DICHOTOMOUS, EVD_ON_OR},
+                  {"", EVD_RESULT_RATE, EVD_ON_IRR},        {"", EVD_RESULT_CORRELATION, EVD_ON_FISHER_Z},
+                  {"SMD", EVD_RESULT_ESTIMATE, EVD_ON_SMD}, {"MD", EVD_RESULT_ESTIMATE, EVD_ON_MD},
+                  {"OR", EVD_RESULT_ESTIMATE, EVD_ON_OR},   {"RR", EVD_RESULT_ESTIMATE, EVD_ON_RR},
+                  {"RD", EVD_RESULT_ESTIMATE, EVD_ON_RD},   {"IRR", EVD_RESULT_ESTIMATE, EVD_ON_IRR},
+                  {"HR", EVD_RESULT_ESTIMATE, EVD_ON_HR}};
+    for (size_t i = 0; i < sizeof scales / sizeof *scales; i++) {
+        if (scales[i].type != result->type || !says(result, EVD_MEASURE_ESTIMATE_TYPE, scales[i].estimate)) continue;
+        *ret_scale = scales[i].scale;
+        return true;
+    }
+    return false;
+}
+
+static struct evd_hint_row numbers_of(const struct evd_effect *effect, enum evd_hint_scale scale,
+                                      struct evd_arena *scratch) {
+    const struct evd_result *result = effect->treatment;
+    const evd_uuid unit =
+        evd_result_name_id(EVD_MEASURE_SCALE, evd_result_reported(result, EVD_MEASURE_SCALE), scratch);
+    struct evd_hint_row row = {
+        .outcome = evd_result_name_id(EVD_MEASURE_OUTCOME, result->subject.outcome, scratch),
+        .time = evd_result_name_id(EVD_MEASURE_TIME, result->subject.time, scratch),
+        .unit = evd_made_id("score", unit, evd_uuid_nil(), says(result, EVD_MEASURE_SCORE, "change")),
+        .type = effect->control == NULL ? EVD_RESULT_ESTIMATE : result->type,
+        .scale = scale,
+        .direction = says(result, EVD_MEASURE_DIRECTION, "higher") - says(result, EVD_MEASURE_DIRECTION, "lower"),
+        .hint = evd_hint_of_result(result, scratch)};
+    if (effect->control != NULL) {
+        row.arms[0] = arm_of(result, scratch);
+        row.arms[1] = arm_of(effect->control, scratch);
+        if (row.hint == EVD_NO_HINT) row.hint = evd_hint_of_result(effect->control, scratch);
+    } else if (result->type == EVD_RESULT_CORRELATION) {
+        const struct evd_hint_arm sample = arm_of(result, scratch);
+        row.estimate = log((1 + sample.value) / (1 - sample.value)) / 2;
+        row.variance = 1 / sample.size;
+    } else {
+        row.estimate = evd_result_number(result->effect, scratch);
+        row.variance = evd_result_number(result->variance, scratch);
+    }
+    return row;
+}
+
+static void add_part(struct evd_buffer *out, const char *before, struct evd_text text) {
+    if (text.size_bytes == 0) return;
+    evd_buffer_print(out, "%s", before);
+    evd_buffer_add_text(out, evd_text_cut(text, SHOWN_NAME_BYTES));
+}
+
+/* As it was entered: " Drug 4.1, SD 0.3, n 20". */
+static void add_result(struct evd_buffer *out, const struct evd_result *result) {
+    add_part(out, " ", result->subject.arm);
+    add_part(out, " against ", evd_result_reported(result, EVD_MEASURE_COMPARATOR));
+    add_part(out, " ", evd_result_reported(result, EVD_MEASURE_ESTIMATE_TYPE));
+    add_part(out, " ", result->value);
+    add_part(out, ", SD ", evd_result_reported(result, EVD_MEASURE_SD));
+    add_part(out, ", SE ", evd_result_reported(result, EVD_MEASURE_SE));
+    add_part(out, ", CI ", evd_result_reported(result, EVD_MEASURE_CI_LOWER));
+    add_part(out, " to ", evd_result_reported(result, EVD_MEASURE_CI_UPPER));
+    add_part(out, " in ", evd_result_reported(result, EVD_MEASURE_PERSON_TIME));
+    add_part(out, result->type == EVD_RESULT_DICHOTOMOUS ? " of " : ", n ",
+             evd_result_reported(result, EVD_MEASURE_PARTICIPANTS));
+}
+
+static struct evd_text description_of(const struct evd_effect *effect, struct evd_arena *scratch) {
+    const struct evd_result_subject *subject = &effect->treatment->subject;
+    struct evd_buffer out;
+    evd_buffer_init(&out, scratch, SHOWN_NAME_BYTES);
+    add_part(&out, "", subject->outcome);
+    add_part(&out, ", ", subject->time);
+    add_part(&out, ", ", subject->subgroup);
+    evd_buffer_print(&out, ":");
+    add_result(&out, effect->treatment);
+    if (effect->control != NULL) {
+        evd_buffer_print(&out, ";");
+        add_result(&out, effect->control);
+    }
+    return evd_buffer_text(&out);
+}
+
+void evd_slip_checks_add(struct evd_slip_checks *slips, struct evd_checks *checks,
+                         const struct evd_labelled_study *study, const struct evd_effect *effect) {
+    enum evd_hint_scale scale;
+    if (!find_scale(effect->treatment, &scale)) return;
+    if (slips->count == MOST_ROWS) {
+        slips->unchecked_count++;
+        return;
+    }
+    struct evd_slip_row *row = EVD_NEW(checks->arena, struct evd_slip_row), *last = slips->last;
+    bool is_same_study = last != NULL && evd_uuid_equal(last->study, study->id);
+    *row = (struct evd_slip_row){.numbers = numbers_of(effect, scale, checks->scratch),
+                                 .study = study->id,
+                                 .label = is_same_study ? last->label : evd_text_copy(checks->arena, study->label),
+                                 .description = evd_text_copy(checks->arena, description_of(effect, checks->scratch)),
+                                 .previous = last};
+    row->numbers.study = is_same_study ? last->numbers.study : slips->count; /* the number of its first row */
+    slips->last = row;
+    slips->count++;
+}
+
+void evd_slip_checks_finish(const struct evd_slip_checks *slips, struct evd_checks *checks, evd_uuid form) {
+    struct evd_slip_row **rows = EVD_NEW_ARRAY(checks->scratch, struct evd_slip_row *, slips->count);
+    struct evd_hint_row **numbers = EVD_NEW_ARRAY(checks->scratch, struct evd_hint_row *, slips->count);
+    size_t at = slips->count;
+    for (struct evd_slip_row *row = slips->last; row != NULL; row = row->previous) {
+        rows[--at] = row;
+        numbers[at] = &row->numbers;
+    }
+    assert(at == 0);
+    if (slips->unchecked_count > 0) {
+        const struct evd_text detail =
+            evd_text_print(checks->scratch, "Only the first %d results were checked, and %zu were not.", MOST_ROWS,
+                           slips->unchecked_count);
+        evd_checklist_add(checks->checklist, (struct evd_checklist_case){
+                                                 .kind = EVD_CHECKLIST_LIKELY_SLIP, .form = form, .detail = detail});
+    }
+    evd_hints_find(numbers, slips->count, checks->scratch);
+    for (size_t i = 0; i < slips->count; i++) {
+        const struct evd_hint_row *twin = numbers[i]->twin;
+        if (numbers[i]->hint == EVD_NO_HINT) continue;
+        const struct evd_text detail = evd_text_print(
+            checks->scratch, "%s%s%s. %s", rows[i]->description.bytes, twin == NULL ? "" : ". The same numbers are in ",
+            twin == NULL ? "" : rows[twin->study]->label.bytes, evd_hint_sentence(numbers[i]->hint));
+        evd_checklist_add(checks->checklist, (struct evd_checklist_case){.kind = EVD_CHECKLIST_LIKELY_SLIP,
+                                                                         .form = form,
+                                                                         .study = rows[i]->study,
+                                                                         .detail = detail});
+    }
+}
