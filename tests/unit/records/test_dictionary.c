@@ -142,6 +142,7 @@ static const struct {
     {117, EVD_IN_FILE_CONTENT, {"sizeBytes"}},
     {118, EVD_IN_FILE_CONTENT, {"sweepAt"}},
     {163, EVD_IN_FILE_CONTENT, {"usageChange"}},
+    {170, EVD_IN_OPERATION, {"kind", "requestedAt"}},
     {12, EVD_IN_OPEN_OPERATION, {"operationId"}},
     {13, EVD_IN_STUDY_IDENTITY, {"studyId"}},
     {14, EVD_IN_FORM_SESSION_VERSION, {"studyId", "authorId", "stamp"}},
