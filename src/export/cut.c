@@ -4,6 +4,7 @@
 #include "evidenced/domain/results/as_of.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/seal.h"
 #include "evidenced/runtime/watermark.h"
 
 const struct evd_parameter evd_parameter_as_of = {.name = "asOf", .kind = EVD_PARAMETER_TEXT, .max = 40};
@@ -88,10 +89,7 @@ static struct evd_outcome refuse_recent(struct evd_call *call, evd_stamp stamp) 
 struct evd_outcome evd_cut_refuse(struct evd_call *call) {
     if (call->cut.is_sealed || requested(call) == 0) return evd_ok();
     if (call->cut.stamp == 0) return refuse_recent(call, requested(call));
-    return (struct evd_outcome){.code = EVD_STORE_IS_UNAVAILABLE,
-                                .detail = EVD_TEXT("Commands from before asOf may still commit: a daemon is not "
-                                                   "responding, or the store takes no writes. Try again, or choose "
-                                                   "an earlier time.")};
+    return evd_seal_failure();
 }
 
 struct evd_export_cut *evd_cut_describe(struct evd_call *call) {
