@@ -58,7 +58,8 @@ struct file {
 /* NULL after a refusal. */
 static const struct evd_report_analyses *read_analyses(struct evd_call *call, unsigned parts, struct file *file) {
     struct evd_report *report = NULL;
-    file->outcome = evd_export_report_read(call, EVD_REPORT_RESULTS | EVD_REPORT_ANALYSES | parts, &report);
+    file->outcome = evd_export_report_read(
+        call, EVD_REPORT_RESULTS | EVD_REPORT_INCLUDED_ONLY | EVD_REPORT_ANALYSES | parts, &report);
     for (size_t i = 0; file->outcome.code == EVD_OK && i < report->form_count; i++)
         if (evd_report_analyses_need(report, &report->forms[i].results))
             file->outcome = evd_report_visit(call, report, &report->forms[i], (struct evd_study_visitor){0});
