@@ -2,6 +2,9 @@
 
 /** Null for a request that only prepares a page, such as a preview or a claim. It is neither stored nor sent later. */
 export const POST_LABELS = {
+  '/analyses': 'Create an analysis',
+  '/analyses/{analysis}': 'Change an analysis',
+  '/analyses/{analysis}/delete': 'Delete an analysis',
   '/bulk-updates/{operation}/undo': 'Undo a file’s changes',
   '/change-requests/{change}/approve': 'Approve a change request',
   '/change-requests/{change}/reject': 'Reject a change request',
@@ -23,6 +26,7 @@ export const POST_LABELS = {
   '/highlights': 'Save the terms to highlight',
   '/imports/{operation}/source': 'Change an import’s source',
   '/imports/{operation}/undo': 'Undo an import',
+  '/interventions': 'Sort the arms',
   '/invitations/{invitation}/revoke': 'Revoke an invitation',
   '/link-suggestions/dismissal': 'Decide on a suggested link',
   '/members': 'Change a member’s roles',

@@ -11,7 +11,7 @@ import { useRead } from '../api/query';
 import { Banner } from './banner';
 
 /** A paper and a form need the menu's room. */
-const WIDE_PAGES = /^(extract|reconcile)\//;
+const WIDE_PAGES = /^(extract|reconcile|sources)\//;
 
 const NotFound = () => (
   <Page title="Not found">

@@ -4,6 +4,11 @@ import type { ComponentType } from 'preact';
 import { DefinitionsPage } from '../pages/forms/definitions';
 import { DuplicatesPage } from '../pages/duplicates/duplicates';
 import { ExportsPage } from '../pages/exports/exports';
+import { AnalysesPage } from '../pages/analyses/analyses-page';
+import { ArmsPage } from '../pages/analyses/arms/arms-page';
+import { AnalysisEditorPage } from '../pages/analyses/editor/editor-page';
+import { ProposalsPage } from '../pages/analyses/proposals/proposals-page';
+import { SourcesPage } from '../pages/analyses/sources/sources-page';
 import { ChecksPage } from '../pages/checks/checks-page';
 import { PrismaPage } from '../pages/prisma/reports';
 import { StagesPage } from '../pages/stages/stages';
@@ -86,6 +91,13 @@ export const MENU: { group: string; roles?: Schemas['Role'][]; routes: PageRoute
       { path: 'links', page: LinkSuggestionsPage, parent: 'prisma', tab: 'Reports of one study', roles: ['admin'] },
       { path: 'steps', page: PrismaStepsPage, parent: 'prisma', tab: 'Steps done elsewhere', roles: ['admin'] },
       { path: 'included', page: IncludedPage, label: 'Included' },
+      { path: 'analyses', page: AnalysesPage, label: 'Analyses' },
+      { path: 'analyses/proposals', page: ProposalsPage, parent: 'analyses' },
+      { path: 'analyses/new', page: AnalysisEditorPage, parent: 'analyses' },
+      { path: 'analyses/:id', page: AnalysesPage, parent: 'analyses' },
+      { path: 'analyses/:id/edit', page: AnalysisEditorPage, parent: 'analyses' },
+      { path: 'sources/:id/:study', page: SourcesPage, parent: 'analyses' },
+      { path: 'arms', page: ArmsPage, parent: 'analyses' },
       { path: 'checks', page: ChecksPage, label: 'Checks' },
       { path: 'exports', page: ExportsPage, label: 'Exports' },
     ],

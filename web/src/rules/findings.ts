@@ -8,10 +8,15 @@ export const byKind = (findings: Finding[]): Finding[][] =>
   [...new Set(findings.map(({ kind }) => kind))].map((kind) => findings.filter((each) => each.kind === kind));
 
 /** `stage` is the finding's own, or one of its form. */
-export function remedyOf({ kind, studies, studyCount }: Finding, stage?: string): Remedy | undefined {
+export function remedyOf({ kind, studies, studyCount, analysisId }: Finding, stage?: string): Remedy | undefined {
   const study = studyCount === 1 ? studies[0]?.id : undefined;
   const ofStudy = study ? { label: 'Open the study', path: ['studies', study] } : undefined;
   switch (kind) {
+    case 'analysis':
+      return { label: 'Open the analysis', path: ['analyses', `${analysisId}?study=${studies[0]?.id ?? ''}`] };
+    case 'mixedComparison':
+    case 'unclearDirection':
+      return { label: 'Define an analysis', path: ['analyses', 'proposals'] };
     case 'goldDiffers':
     case 'goldOutdated':
     case 'notInQuote':

@@ -45,6 +45,7 @@ export function QuestionBlock({ node, editor, compact }: NodeProps & { compact?:
         role="group"
         aria-label={question.label}
         aria-describedby={id}
+        data-answer={key}
         data-question={question.id}
         tabIndex={-1}
       >

@@ -11,6 +11,7 @@ import { CellTools } from '../../components/answers/table/cell-tools';
 import { Button } from '../../ui/controls';
 import { useAction, useLoad, useNavigate, useRedraw } from '../../ui/hooks';
 import { ErrorNote, Loaded, Note, Page } from '../../ui/layout';
+import { useQueryState } from '../../ui/location';
 import { BesideSource } from '../../components/viewer/beside-source';
 import { AcceptedQueries } from './accepted-queries';
 import { NextDifference } from './next-difference';
@@ -18,6 +19,7 @@ import { RequestReview, type ReviewRequest } from './request-review';
 import { restored, withoutHidden, type Resolution } from '../../rules/resolution';
 import { ResolutionDraft, storedName } from './resolution-draft';
 import { useComparison } from './use-comparison';
+import { useCorrection } from './use-correction';
 import { outbox, tracked } from '../../api/commands';
 
 const TASK = '/studies/{study}/forms/{form}/task';
@@ -69,6 +71,7 @@ function Editor({ stage, opened, reopen }: EditorProps) {
     realign: (change) => replace(change(autosave.resolution)),
   });
   const { tree } = form;
+  const plot = useCorrection(opened.ids.study, form.lastRead);
   const outdated =
     !autosave.claimHeld ||
     [action.error, autosave.error].some((error) => problemOf(error, 'StaleBase') || problemOf(error, 'TaskHeld'));
@@ -97,6 +100,7 @@ function Editor({ stage, opened, reopen }: EditorProps) {
     const shown = withoutHidden(rows, autosave.resolution, tree);
     const request = { ...autosave.task.bases, resolution: shown };
     await api.post(`${TASK}/complete`, opened.ids, request, { resumes: true, refresh: false });
+    if (plot) return navigate(plot);
     const next = await Reconciliation.next(api.client, { project: api.project, form: opened.ids.form });
     const study = next.outcome === 'Done' && next.receipt.task?.studyId;
     navigate(study && study !== opened.ids.study ? link('reconcile', stage, study) : link('conflicts'));
@@ -105,7 +109,7 @@ function Editor({ stage, opened, reopen }: EditorProps) {
   async function release() {
     await autosave.send();
     await api.post(`${TASK}/release`, opened.ids, { generation: task.generation });
-    navigate(link('conflicts'));
+    navigate(plot ?? link('conflicts'));
   }
 
   async function requestReview(request: ReviewRequest) {
@@ -174,7 +178,7 @@ function Editor({ stage, opened, reopen }: EditorProps) {
             </DiscardButton>
           )}
           <Button action={action} onClick={release}>
-            Leave for later
+            {plot && !autosave.hasChanges ? 'Back to the plot' : 'Leave for later'}
           </Button>
           <Button action={action} kind="primary" onClick={publish}>
             Publish
@@ -188,8 +192,12 @@ function Editor({ stage, opened, reopen }: EditorProps) {
 export function ComparePage({ stage, study }: { stage: Schemas['StageView']; study: string }) {
   const { api } = useProject(),
     page = useLoad((signal) => open(api, { study, form: stage.formId! }, signal));
+  const [{ analysis }] = useQueryState();
+  const heading = analysis
+    ? { title: 'Correct the final answers', lead: 'Change what is wrong, then publish to update the plot.' }
+    : { title: 'Compare extractions', lead: 'Where the reviewers differ, pick one answer or enter your own.' };
   return (
-    <Page title="Compare extractions" lead="Where the reviewers differ, pick one answer or enter your own.">
+    <Page {...heading}>
       <Loaded from={page}>
         {(opened) => (
           <BesideSource study={opened.record}>

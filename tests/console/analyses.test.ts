@@ -1,0 +1,35 @@
+// From final answers to a forest plot, from the plot to the paper, and back with a correction.
+import assert from 'node:assert/strict';
+import { analysedReview, plotRow, pooled } from './analyses.js';
+import { audit, click, picture, question, sees, visit } from './browser.js';
+import { story } from './stories.js';
+import { countActions } from './tables.js';
+
+story('a plot takes two clicks and its source a third, and it follows a correction', async () => {
+  const { page, add, addMisread } = await analysedReview();
+  await addMisread('Abbott');
+  await add({ Baker: {}, Chen: { arms: { 'Ibuprofen 200 mg': 35, Placebo: 47 } }, Diaz: { time: '3 months' } });
+  const clicks = await countActions(page);
+  await visit(page, 'Analyses');
+  await sees(page, '6 weeks (3 studies). You can add later: 3 months (1 study)');
+  await click(page, 'Create the forest plot');
+  // −8, −10 and −12, each with a standard error of 3.
+  await pooled(page, '−10.00 (95% CI −13.39 to −6.61), 3 studies');
+  assert.equal(await clicks(), 2);
+  await audit(page, 'analysis');
+  await picture(page, 'analysis', 768, 1366);
+
+  await plotRow(page, 'Abbott').getByText('32', { exact: true }).click();
+  const mark = page.locator('[data-page-number="2"] .pdf-marks.shown > div');
+  await mark.waitFor();
+  const { y } = (await mark.boundingBox())!;
+  assert.ok(y > (await page.locator('.pdf-pane').boundingBox())!.y && y < page.viewportSize()!.height, 'the passage is in view');
+  assert.equal(await clicks(), 3);
+
+  await click(question(page, 'Ibuprofen 400 mg: Mean'), 'Change');
+  await question(page, 'Pain, 6 weeks, Ibuprofen 400 mg: Mean').locator('input:focus').waitFor();
+  await page.keyboard.type('23');
+  await click(page, 'Publish');
+  await plotRow(page, 'Abbott', '−17.00').waitFor();
+  await pooled(page, '−13.00');
+});

@@ -1,0 +1,55 @@
+import { useState } from 'preact/hooks';
+import { compareNames } from '../../../rules/tree';
+import { Button } from '../../../ui/controls';
+import { Card } from '../../../ui/layout';
+import { Select } from '../select';
+import { armText } from '../wording';
+import { MoveForm } from './move-form';
+import { NOT_ANALYSED, type Arm, type Sorting, type Step } from './sorting';
+
+export function Exceptions({ sorting, arms, onStep }: { sorting: Sorting; arms: Arm[]; onStep: (step: Step) => void }) {
+  const [study, setStudy] = useState<string>();
+  const labels = new Map(arms.flatMap(({ studies }) => studies.map(({ id, label }) => [id, label] as const)));
+
+  function add(arm: string, to: string | null) {
+    onStep({ kind: 'move', arms: [arm], studyId: study, to });
+    setStudy(undefined);
+  }
+
+  return (
+    <Card title="Exceptions">
+      {sorting.arms.map(
+        ({ arm, studyId, interventionId }) =>
+          studyId && (
+            <div class="row">
+              <span class="grow">
+                “{armText(arm)}” in {labels.get(studyId) ?? 'a study without results now'}:{' '}
+                <b>{sorting.interventions.find(({ id }) => id === interventionId)?.name ?? NOT_ANALYSED}</b>
+              </span>
+              <Button kind="quiet" onClick={() => onStep({ kind: 'dropException', arms: [arm], studyId })}>
+                Remove
+              </Button>
+            </div>
+          ),
+      )}
+      <Select
+        label="Add an exception for a study"
+        hint="For a name that means something else there, such as a “Control” that was an active drug."
+        none="Choose a study"
+        options={[...labels].sort(([, a], [, b]) => compareNames(a, b))}
+        value={study}
+        onChange={setStudy}
+      />
+      {arms
+        .filter(({ studies }) => studies.some(({ id }) => id === study))
+        .map(({ name }) => (
+          <MoveForm
+            key={name}
+            label={`Intervention for “${armText(name)}” in this study`}
+            sorting={sorting}
+            onMove={(to) => add(name, to)}
+          />
+        ))}
+    </Card>
+  );
+}

@@ -1,0 +1,45 @@
+import { armsText, type Sorting } from '../arms/sorting';
+import { comparesArms, MEASURES, SETTINGS } from '../definition';
+import { Select } from '../select';
+import { optionsOf, type FieldsProps } from './fields';
+
+export function ComparisonFields({ definition, survey, sorting, onChange }: FieldsProps & { sorting: Sorting }) {
+  const forms = survey.forms.filter(({ hasResults }) => hasResults);
+  return (
+    <div class="analysis-fields">
+      {forms.some(({ id }) => id !== definition.formId) && (
+        <Select
+          label={SETTINGS.formId}
+          options={optionsOf(forms)}
+          value={definition.formId}
+          onChange={(formId) => onChange({ formId, subgroupQuestionId: undefined })}
+        />
+      )}
+      <div>
+        <Select
+          label={SETTINGS.measure}
+          options={Object.entries(MEASURES)}
+          value={definition.measure}
+          onChange={(measure) => onChange({ measure })}
+        />
+        <small>
+          Usually a risk ratio for events, a mean difference for one scale, and a standardised one for several.
+        </small>
+      </div>
+      {comparesArms(definition) &&
+        (['interventionId', 'comparatorId'] as const).map((side) => (
+          <div key={side}>
+            <Select
+              label={SETTINGS[side]}
+              required
+              none="Choose"
+              options={optionsOf(sorting.interventions)}
+              value={definition[side]}
+              onChange={(id) => onChange({ [side]: id })}
+            />
+            {definition[side] && <small>Arms: {armsText(sorting, survey.arms, definition[side]) || 'none'}</small>}
+          </div>
+        ))}
+    </div>
+  );
+}

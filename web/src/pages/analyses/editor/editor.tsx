@@ -1,0 +1,105 @@
+import type { Schemas } from '@evidenced/client';
+import { useProject } from '../../../api/context';
+import { Button, Field } from '../../../ui/controls';
+import { useAction, useNavigate } from '../../../ui/hooks';
+import { Card, ErrorNote, Note } from '../../../ui/layout';
+import { useUnsent } from '../../../ui/unsent';
+import { SuggestedArms } from '../arms/suggested-arms';
+import { applicable, combined, SETTINGS, type Analysis, type Definition } from '../definition';
+import { NoData } from '../proposals/no-data';
+import { explainStale } from '../stale';
+import { ChangedNote } from './changed-note';
+import { ComparisonFields } from './comparison-fields';
+import { MoreFields } from './more-fields';
+import { OutcomeFields } from './outcome-fields';
+import { UnitFields } from './unit-fields';
+
+type Props = { source?: string; isCopy: boolean; list: Schemas['AnalysisList']; survey: Schemas['AnalysisProposals'] };
+/** `base` is the version that Save replaces. */
+type Draft = { base?: Analysis; input: Definition };
+
+function firstDraft({ source, isCopy, survey }: Props, stored?: Analysis): Draft | undefined {
+  if (stored && isCopy) return { input: { ...stored.definition, name: `${stored.definition.name} (copy)` } };
+  if (source) return stored && { base: stored, input: stored.definition };
+  const form = survey.forms.find(({ outcomes }) => outcomes.length > 0);
+  return form && { input: { name: '', formId: form.id, measure: 'RR', outcomes: [], times: [] } };
+}
+
+export function Editor(props: Props) {
+  const { source, isCopy, list, survey } = props;
+  const { api, link } = useProject();
+  const navigate = useNavigate();
+  const action = useAction();
+  const [unsent, setUnsent] = useUnsent<Draft>(`analysis ${isCopy ? 'from ' : ''}${source ?? 'nothing'}`);
+  const stored = list.items.find(({ id }) => id === source);
+  const draft = unsent ?? firstDraft(props, stored);
+  if (!draft)
+    return source ? <Note tone="warn">This analysis no longer exists.</Note> : <NoData forms={survey.forms} />;
+  const { base, input } = draft;
+  const definition = applicable(input);
+  const suggested = !source && survey.arms.some((arm) => arm.new) ? survey.sorting : undefined;
+  const onChange = (change: Partial<Definition>) => setUnsent({ base, input: { ...input, ...change } });
+  const fields = { definition, survey, onChange };
+
+  function leave(to?: { id: string }) {
+    setUnsent(undefined);
+    navigate(to ? link('analyses', to.id) : link('analyses'));
+  }
+
+  function save(event: Event) {
+    event.preventDefault();
+    const send = () =>
+      base && stored
+        ? api.post(
+            '/analyses/{analysis}',
+            { analysis: base.id },
+            { baseVersion: base.version, definition },
+            { refresh: false },
+          )
+        : api.post('/analyses', {}, { definition, sorting: suggested }, { refresh: false });
+    void action.run(() => send().then(leave, explainStale));
+  }
+
+  return (
+    <form class="stack" onSubmit={save}>
+      {suggested && <SuggestedArms sorting={suggested} arms={survey.arms} />}
+      <fieldset disabled={action.busy}>
+        <Card>
+          <Field label={SETTINGS.name}>
+            <input
+              required
+              value={definition.name}
+              onInput={(event) => onChange({ name: event.currentTarget.value })}
+            />
+          </Field>
+          <ComparisonFields {...fields} sorting={suggested ?? list.sorting} />
+          <OutcomeFields {...fields} />
+          <UnitFields {...fields} />
+          <MoreFields {...fields} />
+        </Card>
+      </fieldset>
+      <div class="card row toolbar">
+        {base && !stored && <Note tone="warn">Somebody has deleted this analysis. Saving creates it again.</Note>}
+        {base && stored && base.version !== stored.version ? (
+          <ChangedNote base={base} mine={input} theirs={stored}>
+            <Button
+              action={action}
+              onClick={() => setUnsent({ base: stored, input: combined(base.definition, input, stored.definition) })}
+            >
+              Add my changes to theirs
+            </Button>
+          </ChangedNote>
+        ) : (
+          <ErrorNote error={action.error} />
+        )}
+        {unsent && <span class="status muted">Your changes are not saved yet.</span>}
+        <Button action={action} onClick={() => leave(stored)}>
+          Cancel
+        </Button>
+        <button class="primary" aria-disabled={action.busy || undefined}>
+          Save and show the plot
+        </button>
+      </div>
+    </form>
+  );
+}

@@ -1,0 +1,60 @@
+import { Button } from '../../../ui/controls';
+import { SETTINGS } from '../definition';
+import { timeText } from '../wording';
+import { chosenOutcomes, formOf, type FieldsProps } from './fields';
+import { NameChoices } from './name-choices';
+
+export function OutcomeFields(props: FieldsProps) {
+  const { definition, onChange } = props;
+  const { times } = definition;
+
+  /** Another outcome must not inherit the unit, direction and judgements of the one that it replaces. */
+  function chooseOutcomes(outcomes: string[]) {
+    const [first] = chosenOutcomes(props, outcomes.slice(0, 1));
+    if (!first || outcomes[0] === definition.outcomes[0]) return onChange({ outcomes });
+    onChange({
+      outcomes,
+      name: definition.name || first.name,
+      times: times.length > 0 ? times : first.times.slice(0, 1).map(({ name }) => name),
+      unit: first.units[0]?.name || undefined,
+      better: first.units[0]?.better,
+      scales: undefined,
+      biasResults: undefined,
+    });
+  }
+
+  return (
+    <>
+      <NameChoices
+        label={SETTINGS.outcomes}
+        hint="Tick several names only if they mean the same."
+        reported={formOf(props)?.outcomes ?? []}
+        chosen={definition.outcomes}
+        onChange={chooseOutcomes}
+      />
+      <NameChoices
+        label={SETTINGS.times}
+        hint="Tick those that are close enough to pool."
+        reported={chosenOutcomes(props).flatMap((outcome) => outcome.times)}
+        chosen={times}
+        textOf={timeText}
+        onChange={(next) => onChange({ times: next })}
+      />
+      {times.length > 1 && (
+        <div class="row" role="group" aria-label="Order of the time points">
+          <small>Each study gives the first of these that it reports:</small>
+          {times.map((time, at) => (
+            <span key={time}>
+              ({at + 1}) {timeText(time)}{' '}
+              {at > 0 && (
+                <Button kind="quiet" onClick={() => onChange({ times: [...new Set([time, ...times])] })}>
+                  Put first
+                </Button>
+              )}
+            </span>
+          ))}
+        </div>
+      )}
+    </>
+  );
+}

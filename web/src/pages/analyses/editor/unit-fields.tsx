@@ -1,0 +1,72 @@
+import { DIRECTIONS } from '../../../templates/outcome-table';
+import { Field } from '../../../ui/controls';
+import {
+  comparesArms,
+  convertsUnits,
+  directionChange,
+  distinctNames,
+  hasUnit,
+  sameName,
+  scaleChange,
+  scaleOf,
+  SETTINGS,
+  unitChange,
+} from '../definition';
+import { Select } from '../select';
+import { factorLabel, unitText } from '../wording';
+import { chosenOutcomes, type FieldsProps } from './fields';
+
+export function UnitFields(props: FieldsProps) {
+  const { definition, onChange } = props;
+  const stated = [...(definition.scales ?? []), definition].map(({ unit = '' }) => unit);
+  const units = distinctNames(
+    chosenOutcomes(props).flatMap((outcome) => outcome.units),
+    stated,
+  ).map(({ name }) => name);
+  const others = units.filter((unit) => !sameName(unit, definition.unit));
+  const direction = { none: 'As extracted', options: Object.entries(DIRECTIONS) };
+  return (
+    <div class="analysis-fields">
+      {hasUnit(definition) && (
+        <Select
+          label={SETTINGS.unit}
+          options={units.map((unit) => [unit, unitText(unit)])}
+          value={definition.unit}
+          onChange={(unit = '') => onChange(unitChange(definition, unit))}
+        />
+      )}
+      {comparesArms(definition) && (
+        <Select
+          label={SETTINGS.better}
+          {...direction}
+          value={definition.better}
+          onChange={(better) => onChange({ better })}
+        />
+      )}
+      {convertsUnits(definition) &&
+        others.map((unit) => (
+          <Field key={unit} label={factorLabel(unit, definition)}>
+            <input
+              inputMode="decimal"
+              placeholder="Not converted"
+              value={scaleOf(definition, unit)?.factor ?? ''}
+              onInput={(event) =>
+                onChange(scaleChange(definition, unit, { factor: event.currentTarget.value.trim() || undefined }))
+              }
+            />
+          </Field>
+        ))}
+      {others
+        .filter((unit) => definition.measure === 'SMD' || scaleOf(definition, unit)?.better)
+        .map((unit) => (
+          <Select
+            key={unit}
+            label={`Direction of “${unitText(unit)}”`}
+            {...direction}
+            value={scaleOf(definition, unit)?.better}
+            onChange={(better) => onChange(directionChange(definition, unit, better))}
+          />
+        ))}
+    </div>
+  );
+}

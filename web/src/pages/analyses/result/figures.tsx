@@ -1,0 +1,58 @@
+import { useProject } from '../../../api/context';
+import { Button } from '../../../ui/controls';
+import { Empty, Note } from '../../../ui/layout';
+import { useQueryState } from '../../../ui/location';
+import { LeaveOneOut } from './leave-one-out';
+import { Plot } from './plot';
+import { RowTable } from './row-table';
+import { useUpdate, type Result } from './use-result';
+
+const VIEWS = { forest: 'Forest plot', table: 'Table', influence: 'Leave one out', funnel: 'Funnel plot' };
+
+export function Figures({ result }: { result: Result }) {
+  const { archived } = useProject();
+  const update = useUpdate(result);
+  const [query] = useQueryState();
+  const view = Object.keys(VIEWS).find((name) => name === query['view']) ?? 'forest';
+  return (
+    <>
+      <div class="tabs analysis-views" role="group" aria-label="Views">
+        {Object.entries(VIEWS).map(([name, label]) => (
+          <a href={`${location.hash.split('?')[0]}?view=${name}`} aria-current={name === view && 'page'}>
+            {label}
+          </a>
+        ))}
+        <small>
+          Click a study to see its numbers in the paper.{' '}
+          {view !== 'funnel' && <span class="when-narrow">Scroll sideways for the rest.</span>}
+        </small>
+      </div>
+      {view === 'forest' && <Plot label={VIEWS.forest} svg={result.forestSvg} result={result} />}
+      {view === 'table' && <RowTable result={result} />}
+      {view === 'influence' && <LeaveOneOut result={result} />}
+      {view === 'funnel' &&
+        (result.funnelSvg ? (
+          <>
+            <Plot label={VIEWS.funnel} svg={result.funnelSvg} result={result} />
+            <small>
+              A lopsided funnel can mean that small studies went unpublished, or that they really differ from large
+              ones.
+            </small>
+          </>
+        ) : (
+          <Empty>A funnel plot needs ten studies. With fewer, its shape is mostly chance.</Empty>
+        ))}
+      {result.suggestsHartungKnapp && (
+        <Note>
+          <span class="grow">
+            The studies’ effects vary, so the confidence interval may be too narrow. The Hartung-Knapp interval allows
+            for not knowing how much they vary.
+          </span>
+          <Button disabled={archived} onClick={() => update({ hartungKnapp: true })}>
+            Use Hartung-Knapp
+          </Button>
+        </Note>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,29 @@
+// What the parts of a result share.
+import type { Schemas } from '@evidenced/client';
+import { useProject } from '../../../api/context';
+import type { Definition } from '../definition';
+import { explainStale } from '../stale';
+
+export type Result = Schemas['AnalysisResult'];
+export type Row = Schemas['AnalysisRow'];
+export type StudyProps = { result: Result; study: Schemas['AnalysisStudy'] };
+
+/** Changes the version that the result shows. */
+export function useUpdate({ analysis: { id, version, definition } }: Result) {
+  const { api } = useProject();
+  return (change: Partial<Definition>) =>
+    api
+      .post(
+        '/analyses/{analysis}',
+        { analysis: id },
+        { baseVersion: version, definition: { ...definition, ...change } },
+      )
+      .catch(explainStale);
+}
+
+/** `part` and `value` say which of the row's numbers to show first. */
+export function useSourceLink({ analysis }: Result) {
+  const { link } = useProject();
+  return (row: Row, clicked?: { part: string; value?: string }) =>
+    `${link('sources', analysis.id, row.studyId)}?${new URLSearchParams({ row: row.label, ...clicked })}`;
+}

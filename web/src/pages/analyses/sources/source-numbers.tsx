@@ -1,0 +1,99 @@
+import { useEffect } from 'preact/hooks';
+import { useProject } from '../../../api/context';
+import { QuoteList } from '../../../components/quotes/quote-list';
+import { showPassage } from '../../../components/viewer/passage';
+import { passageOf } from '../../../rules/quote';
+import { compareNames, keyOf } from '../../../rules/tree';
+import { Card, Note } from '../../../ui/layout';
+import { useQueryState } from '../../../ui/location';
+import { MEASURES } from '../definition';
+import type { Result, Row } from '../result/use-result';
+import { effectText } from '../wording';
+import { CorrectButton } from './correct-button';
+
+/** By experiment, and then in the order of the plot's columns. */
+const sourcesOf = (row?: Row) =>
+  [...(row?.sources ?? [])].sort(
+    (a, b) => compareNames(a.result, b.result) || Number(a.part === 'comparator') - Number(b.part === 'comparator'),
+  );
+
+/** The number that was clicked if it has a quote, or else the first with one on that side of the row. */
+function firstQuoted(rows: Row[], { row, part, value }: Record<string, string | undefined>) {
+  const sources = sourcesOf(rows.find(({ label }) => label === row) ?? rows[0]);
+  const ofPart = sources.filter((source) => source.part === part);
+  const quoted = (ofPart[0] ? ofPart : sources).flatMap(({ numbers }) => numbers).filter(({ quotes }) => quotes[0]);
+  return quoted.find((number) => value && Number(number.value) === Number(value.replace('−', '-'))) ?? quoted[0];
+}
+
+export function SourceNumbers({ result, study }: { result: Result; study: string }) {
+  const { link } = useProject();
+  const [query] = useQueryState();
+  const { analysis } = result;
+  const listed = result.studies.find(({ id }) => id === study);
+  const rows = result.rows.filter(({ studyId }) => studyId === study);
+  const first = firstQuoted(rows, query);
+  useEffect(() => first && showPassage(passageOf(first.quotes[0]!)), []);
+  if (!listed) return <Note tone="warn">This study is no longer among the analysis’s included studies.</Note>;
+  return (
+    <>
+      {listed.explanation && (
+        <Note tone={listed.needsAttention ? 'warn' : 'info'}>
+          {listed.reason && 'Not in the plot. '}
+          {listed.explanation}
+        </Note>
+      )}
+      {rows[0] && !first && (
+        <Note>Nobody quoted a passage for the numbers that you chose. “Change” also lets you add one.</Note>
+      )}
+      {rows.map((row) => (
+        <Card
+          key={row.label}
+          title={row.label}
+          actions={
+            <span>
+              {MEASURES[analysis.definition.measure]}: <b>{effectText(row)}</b>
+            </span>
+          }
+        >
+          {sourcesOf(row).map((source) => (
+            <div>
+              <h3>
+                {source.arm} <small>{source.result}</small>
+              </h3>
+              {source.numbers.map((number) => (
+                <div
+                  class={`row source-number ${number === first ? 'first' : ''}`}
+                  role="group"
+                  aria-label={`${source.arm ?? source.result}: ${number.label}`}
+                >
+                  <span>
+                    {number.label} <b>{number.value}</b>
+                  </span>
+                  <div class="grow">
+                    {number.quotes[0] ? <QuoteList quotes={number.quotes} /> : <small>No quote</small>}
+                  </div>
+                  <CorrectButton
+                    kind="quiet"
+                    analysis={analysis}
+                    study={study}
+                    answer={keyOf({ question: number.questionId, path: number.path })}
+                  >
+                    Change
+                  </CorrectButton>
+                </div>
+              ))}
+            </div>
+          ))}
+        </Card>
+      ))}
+      <div class="row">
+        {listed.reason && listed.reason !== 'noGold' && (
+          <CorrectButton analysis={analysis} study={study}>
+            Correct its answers
+          </CorrectButton>
+        )}
+        <a href={link('studies', study)}>All of this study’s answers, and its history</a>
+      </div>
+    </>
+  );
+}

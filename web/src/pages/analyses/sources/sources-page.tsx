@@ -1,0 +1,34 @@
+import { useProject } from '../../../api/context';
+import { useGet } from '../../../api/query';
+import { useStudy } from '../../../components/study/study-link';
+import { BesideSource } from '../../../components/viewer/beside-source';
+import { Loaded, Page } from '../../../ui/layout';
+import { SourceNumbers } from './source-numbers';
+
+/** The numbers that the analysis `id` takes from a study, beside its paper. */
+export function SourcesPage({ id, study }: { id: string; study: string }) {
+  const { link } = useProject();
+  const record = useStudy(study);
+  const result = useGet('/analyses/{analysis}/result', { analysis: id });
+  return (
+    <Page
+      title="Where the numbers come from"
+      lead={result.value?.analysis.definition.name}
+      actions={
+        <a class="button" href={link('analyses', `${id}?study=${study}`)}>
+          Back to the plot
+        </a>
+      }
+    >
+      <Loaded from={record}>
+        {(view) => (
+          <BesideSource study={view}>
+            <div class="stack source-numbers">
+              <Loaded from={result}>{(value) => <SourceNumbers result={value} study={study} />}</Loaded>
+            </div>
+          </BesideSource>
+        )}
+      </Loaded>
+    </Page>
+  );
+}

@@ -1,0 +1,51 @@
+import { useProject } from '../../../api/context';
+import type { StudyProps } from '../result/use-result';
+import { CorrectButton } from '../sources/correct-button';
+
+/** The setting that would bring a study in. */
+const EDITS: Record<string, string> = {
+  highRisk: 'Change this rule',
+  notJudged: 'Choose the judgements that apply',
+  otherDirection: 'Change the outcome or measure',
+  otherMeasure: 'Change the measure',
+  otherScore: 'Change the measure or score',
+  otherUnit: 'Change the measure',
+  tooMany: 'Narrow the analysis',
+};
+
+/** Leads to the page that resolves a reason. */
+export function ReasonRemedy({ result: { analysis }, study }: StudyProps) {
+  const { link } = useProject();
+  const { id, reason = '', needsAttention, obstacles } = study;
+  const lacksAnswers = reason === 'noGold' || reason === 'notJudged';
+  const mayBeMisread = needsAttention && obstacles.length === 0 && !['needsChoice', 'tooMany'].includes(reason);
+  return (
+    <>
+      {lacksAnswers && (
+        <a class="button" href={link('studies', id)}>
+          Open the study
+        </a>
+      )}
+      {reason === 'noGold' && (
+        <a class="button" href={link('conflicts')}>
+          Compare or approve extractions
+        </a>
+      )}
+      {!lacksAnswers && mayBeMisread && (
+        <CorrectButton analysis={analysis} study={id}>
+          Correct its answers
+        </CorrectButton>
+      )}
+      {(reason === 'oneSide' || reason === 'otherComparison') && (
+        <a class="button" href={link(`arms?analysis=${analysis.id}`)}>
+          Check its arms
+        </a>
+      )}
+      {EDITS[reason] && (
+        <a class="button" href={link('analyses', analysis.id, 'edit')}>
+          {EDITS[reason]}
+        </a>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,44 @@
+import type { Schemas } from '@evidenced/client';
+import { useEffect } from 'preact/hooks';
+import { groupBy } from '../../../rules/tree';
+import { Card } from '../../../ui/layout';
+import { useQueryState } from '../../../ui/location';
+import type { Sorting } from '../arms/sorting';
+import type { Result } from '../result/use-result';
+import { StudyRow } from './study-row';
+
+const LISTS = [
+  { key: 'waiting', title: 'Need your attention', isOpen: true },
+  { key: 'leftOut', title: 'Left out by choice', isOpen: true },
+  { key: 'pooled', title: 'In the plot' },
+  { key: 'other', title: 'Without this outcome or comparison' },
+];
+
+function listOf({ needsAttention, reason }: Schemas['AnalysisStudy']): string {
+  if (needsAttention) return 'waiting';
+  if (reason === 'excluded' || reason === 'highRisk') return 'leftOut';
+  return reason ? 'other' : 'pooled';
+}
+
+export function StudyLists({ result, sorting }: { result: Result; sorting: Sorting }) {
+  const [{ study: wanted }] = useQueryState();
+  const lists = groupBy(result.studies, listOf);
+  // A study in a folded list takes no focus, which then stays on its row of the plot.
+  useEffect(() => document.getElementById(wanted ?? '')?.focus(), [wanted]);
+  return (
+    <Card title={`Included studies (${result.studies.length})`}>
+      {LISTS.filter(({ key }) => lists.has(key)).map(({ key, title, isOpen }) => (
+        <details key={key} open={isOpen}>
+          <summary>
+            {title} ({lists.get(key)!.length})
+          </summary>
+          <ul class="list">
+            {lists.get(key)!.map((study) => (
+              <StudyRow key={study.id} result={result} study={study} sorting={sorting} />
+            ))}
+          </ul>
+        </details>
+      ))}
+    </Card>
+  );
+}

@@ -1,0 +1,60 @@
+// An analysis's names and numbers as text. Pure.
+import type { Schemas } from '@evidenced/client';
+import { count } from '../../rules/format';
+import type { Definition } from './definition';
+
+type Interval = Schemas['AnalysisInterval'];
+
+export const studiesText = (n: number) => count(n, 'study', 'studies');
+export const timeText = (time?: string) => time || 'no stated time';
+export const unitText = (unit?: string) => unit || 'no stated unit';
+export const armText = (arm: string) => arm || 'Unnamed arm';
+
+/** Empty for a measure of one group. */
+export const comparisonText = ({ interventionId, comparatorId }: Definition, sorting: Schemas['ArmSorting']): string =>
+  [interventionId, comparatorId]
+    .flatMap((id) => sorting.interventions.find((each) => each.id === id)?.name ?? [])
+    .join(' versus ');
+
+/** Two decimals, or more where those would hide the interval's width or show a limit as zero. */
+function valueText(value: string, { lower, upper }: Interval): string {
+  const zeros = (number: number) => (number ? -Math.floor(Math.log10(Math.abs(number))) : 0);
+  const nearest = Number(lower) * Number(upper) > 0 ? zeros(Number(value)) : 0;
+  const decimals = Math.min(12, Math.max(2, 1 + zeros(Number(upper) - Number(lower)), nearest));
+  return Number(value)
+    .toFixed(decimals)
+    .replace(/^-(?=[0.]*$)/, '')
+    .replace('-', '−');
+}
+
+export const intervalText = (interval: Interval) =>
+  `${valueText(interval.lower, interval)} to ${valueText(interval.upper, interval)}`;
+
+export const effectText = ({ estimate, interval }: { estimate?: string; interval?: Interval } = {}, prefix = '') =>
+  estimate && interval ? `${valueText(estimate, interval)} (${prefix}${intervalText(interval)})` : 'Not estimable';
+
+export const numberText = (value?: string, digits = 5) =>
+  Number(value)
+    .toLocaleString(
+      'en',
+      Math.abs(Number(value)) >= 10 ** digits ? { maximumFractionDigits: 0 } : { maximumSignificantDigits: digits },
+    )
+    .replace('-', '−');
+
+export const percentText = (value?: string, decimals = 0) => value && `${Number(value).toFixed(decimals)}%`;
+export const pText = (p: string) => (Number(p) < 0.001 ? 'p < 0.001' : `p = ${Number(p).toFixed(3)}`);
+export const testText = (name: string, { statistic, df, p }: Schemas['AnalysisTest']) =>
+  `${name} = ${Number(statistic).toFixed(2)}, df = ${df}, ${pText(p)}`;
+
+export const sizeText = ({ rowCount, studyCount }: Schemas['AnalysisFit']) =>
+  (rowCount > studyCount ? `${count(rowCount, 'comparison')} from ` : '') + studiesText(studyCount);
+
+export function numbersText({ events, mean, sd, n, personTime }: Schemas['AnalysisArm'] = {}): string {
+  if (mean) return `${numberText(mean)} (SD ${numberText(sd)}), n = ${numberText(n)}`;
+  if (personTime) return `${numberText(events)} in a person-time of ${numberText(personTime)}`;
+  if (events) return `${numberText(events)} of ${numberText(n)}`;
+  return n ? `n = ${numberText(n)}` : '';
+}
+
+export const factorLabel = (unit: string, definition: Definition) =>
+  `How many “${unitText(definition.unit)}” make one “${unitText(unit)}”?`;

@@ -1,0 +1,25 @@
+// A comparison that was opened from an analysis, to correct one answer.
+import { useEffect } from 'preact/hooks';
+import { useProject } from '../../api/context';
+import { focusIn } from '../../components/answers/table/focus';
+import { showPassage } from '../../components/viewer/passage';
+import { passageOf } from '../../rules/quote';
+import { keyOf, type Answer } from '../../rules/tree';
+import { useQueryState } from '../../ui/location';
+
+/** Shows the answer that `?answer=` names, with its quote. Returns the way back to `?analysis=`, if there is one. */
+export function useCorrection(study: string, answers: Answer[]): string | undefined {
+  const { link } = useProject();
+  const [{ analysis, answer }] = useQueryState();
+  useEffect(() => {
+    if (!answer) return;
+    const field = document.querySelector(`[data-cell="${CSS.escape(answer)}"], [data-answer="${CSS.escape(answer)}"]`);
+    const quote = answers.find((each) => keyOf(each) === answer)?.quotes?.[0];
+    // In one column, showing the passage would scroll the field out of view.
+    if (quote && document.querySelector('.divider')?.checkVisibility()) showPassage(passageOf(quote));
+    field?.closest('details')?.setAttribute('open', '');
+    field?.scrollIntoView({ block: 'center' });
+    focusIn(field, 'input, select, textarea');
+  }, [answer]);
+  return analysis && link('analyses', `${analysis}?study=${study}`);
+}
