@@ -228,6 +228,8 @@ START_TEST(a_finished_review_has_no_findings_until_prisma_and_the_results_differ
         ck_assert(step_remove_study(&chain, (struct target){.study = study}));
     }
     struct expected expected = chain_expected(&chain);
+    ck_assert_uint_eq(chain_check_findings(&chain, &expected), 1); /* its imports were never searched */
+    chain_must(&chain, &evd_command_find_duplicates, ADMIN, json_of("{}"));
     ck_assert_uint_eq(chain_check_findings(&chain, &expected), 0);
     ck_assert(step_add_spare_stage(&chain, at));
     chain_select(&chain, ABSTRACTS, 0);
