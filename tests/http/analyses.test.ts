@@ -51,7 +51,7 @@ async function extracted(studies: (() => Tree)[], questions = QUESTIONS): Promis
 const summary = ({ intervention, comparator, analysis, pooled, studies }: Schemas['AnalysisResult']) =>
   [intervention, comparator, analysis.definition.measure, pooled && Number(pooled.estimate).toFixed(2), ...new Set(studies.flatMap(({ reason }) => reason ?? []))].join(' ');
 const findings = async (review: Review): Promise<Schemas['ReviewFinding'][]> =>
-  (await body(review.admin.get(`${review.path}/checks`))).findings.filter(({ kind }: { kind: string }) => /analysis|mixedComparison|unclearDirection/.test(kind));
+  (await body(review.admin.get(`${review.path}/checks`))).findings.filter(({ kind }: { kind: string }) => /analysis|splitAnalysis|mixedComparison|unclearDirection/.test(kind));
 
 const PROPOSED: Record<string, string[]> = {
   'placebo and morphine are two comparisons': ['Drug Morphine MD 10.00 otherComparison', 'Drug Placebo MD -10.00 otherComparison'],

@@ -1,8 +1,8 @@
 #include "evidenced/domain/analysis/plan.h"
 
 #include "domain/forms/answer_bound.h"
-#include "domain/results/arm_results.h"
 #include "evidenced/domain/error_codes.h"
+#include "evidenced/domain/results/effect_table.h"
 #include "evidenced/records/keys.h"
 
 #include <assert.h>
@@ -31,8 +31,7 @@ static bool is_blank(struct evd_text text) {
 static struct evd_term term_of(enum evd_measure measure, struct evd_text name, struct evd_arena *scratch) {
     if (is_blank(name)) return (struct evd_term){.name = EVD_TEXT("")};
     name = evd_text_trim(evd_text_cut(evd_text_trim(name), EVD_LIMIT_RESULT_NAME_BYTES));
-    const struct evd_text folded = evd_result_name_key(measure, name, scratch);
-    return (struct evd_term){.name = name, .key = evd_uuid_derive("term", &folded, 1)};
+    return (struct evd_term){.name = name, .key = evd_result_name_id(measure, name, scratch)};
 }
 
 struct evd_term evd_term_of(struct evd_text name, struct evd_arena *scratch) {

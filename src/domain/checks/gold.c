@@ -207,6 +207,11 @@ void evd_form_checks_add(struct evd_form_checks *results, const struct evd_resul
 }
 
 void evd_form_checks_finish(struct evd_form_checks *results, const struct evd_analysis_plan *plan) {
+    for (size_t i = 0; i < plan->analyses.count; i++) {
+        const struct evd_analysis_definition *definition = plan->analyses.items[i].definition;
+        if (evd_uuid_equal(definition->form, results->form->id))
+            evd_analysis_groups_join(&results->groups, definition->outcomes, results->checks->scratch);
+    }
     check_groups(results);
     evd_comparison_checks_finish(&results->comparisons, results->checks, results->form->id, plan);
     evd_slip_checks_finish(&results->slips, results->checks, results->form->id);

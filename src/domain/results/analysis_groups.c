@@ -56,6 +56,21 @@ void evd_analysis_groups_add(struct evd_analysis_groups *groups, evd_uuid study,
             group->shares_study[i] = groups->items[i]->shares_study[at] = true;
 }
 
+void evd_analysis_groups_join(struct evd_analysis_groups *groups, struct evd_texts outcomes,
+                              struct evd_arena *scratch) {
+    bool is_joined[EVD_MOST_ANALYSIS_GROUPS];
+    struct evd_uuid_map names;
+    evd_uuid_map_init(&names, scratch, outcomes.count + 1);
+    for (size_t i = 0; i < outcomes.count; i++)
+        evd_uuid_map_put(&names, evd_result_name_id(EVD_MEASURE_OUTCOME, outcomes.items[i], scratch), groups);
+    for (size_t i = 0; i < groups->count; i++) {
+        is_joined[i] = evd_uuid_map_get(
+                           &names, evd_result_name_id(EVD_MEASURE_OUTCOME, groups->items[i]->outcome, scratch)) != NULL;
+        for (size_t j = 0; is_joined[i] && j < i; j++)
+            if (is_joined[j]) groups->items[i]->shares_study[j] = groups->items[j]->shares_study[i] = true;
+    }
+}
+
 bool evd_analysis_group_may_be_split(const struct evd_analysis_groups *groups, size_t at) {
     assert(at < groups->count);
     const struct evd_analysis_group *group = groups->items[at];

@@ -142,6 +142,7 @@ static const struct {
     {117, EVD_IN_FILE_CONTENT, {"sizeBytes"}},
     {118, EVD_IN_FILE_CONTENT, {"sweepAt"}},
     {163, EVD_IN_FILE_CONTENT, {"usageChange"}},
+    {171, EVD_IN_STUDY, {"canonicalSummary.profiles.outcome.finalResult", "addedAt"}},
     {170, EVD_IN_OPERATION, {"kind", "requestedAt"}},
     {12, EVD_IN_OPEN_OPERATION, {"operationId"}},
     {13, EVD_IN_STUDY_IDENTITY, {"studyId"}},

@@ -35,6 +35,9 @@ struct evd_analysis_groups {
 void evd_analysis_groups_add(struct evd_analysis_groups *groups, evd_uuid study, enum evd_result_type type,
                              struct evd_result_subject subject, struct evd_text unit, struct evd_arena *arena);
 
+/** After all results: the groups of one stored analysis's outcomes are no longer compared with each other. */
+void evd_analysis_groups_join(struct evd_analysis_groups *groups, struct evd_texts outcomes, struct evd_arena *scratch);
+
 /** Is there a group of the same type, or of this outcome at another time, that has none of this one's studies? */
 bool evd_analysis_group_may_be_split(const struct evd_analysis_groups *groups, size_t at);
 
