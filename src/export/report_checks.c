@@ -84,7 +84,7 @@ static void read_duplicates(struct evd_call *call, struct evd_report_checks *rea
 /* Few sessions have any, so one walk saves a scan for each of the others. */
 static void read_copies(struct evd_call *call, struct evd_report_checks *reading) {
     evd_uuid_map_init(&reading->copied, reading->checks.arena, EXPECTED_COPIES);
-    for (struct evd_batch batch = {.scan = {.all_of = EVD_IN_DRAFT_COPY, .limit = BATCH_COPIES}};
+    for (struct evd_batch batch = {.scan = {.index = EVD_INDEX_draft_copies, .limit = BATCH_COPIES}};
          evd_batch_next(call, &batch);)
         for (size_t i = 0; i < batch.count; i++) {
             const struct evd_draft_copy *copy = batch.records[i];

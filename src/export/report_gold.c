@@ -8,7 +8,7 @@
 #include <assert.h>
 
 /* The size of answers is unknown until they are read, so a batch takes as many as would have filled the one before. */
-enum { FEWEST_ANSWERS = 200, MOST_ANSWERS = 4000, BATCH_BYTES = 8 * EVD_MIB };
+enum { FEWEST_ANSWERS = 200, MOST_ANSWERS = 6000, BATCH_BYTES = 16 * EVD_MIB };
 
 struct reading {
     struct evd_call *call;
