@@ -3,8 +3,12 @@
 
 #include "evidenced/domain/analysis/proposals.h"
 #include "evidenced/formats/meta_write.h"
+#include "evidenced/records/bson.h"
 #include "evidenced/records/json.h"
+#include "evidenced/runtime/result_cache.h"
 #include "evidenced/workflow/analysis_plan.h"
+
+enum { MOST_CACHED_DATA_BYTES = 10 * EVD_MIB };
 
 typedef void meta_writer(const struct evd_meta_report *report, struct evd_buffer *out);
 
@@ -56,7 +60,7 @@ struct file {
 };
 
 /* NULL after a refusal. */
-static const struct evd_report_analyses *read_analyses(struct evd_call *call, unsigned parts, struct file *file) {
+static struct evd_report_analyses *read_analyses(struct evd_call *call, unsigned parts, struct file *file) {
     struct evd_report *report = NULL;
     file->outcome = evd_export_report_read(
         call, EVD_REPORT_RESULTS | EVD_REPORT_INCLUDED_ONLY | EVD_REPORT_ANALYSES | parts, &report);
@@ -66,6 +70,39 @@ static const struct evd_report_analyses *read_analyses(struct evd_call *call, un
     if (file->outcome.code == EVD_OK)
         file->outcome = evd_review_data_refuse(&report->analyses->data, evd_call_arena(call));
     return file->outcome.code == EVD_OK ? report->analyses : NULL;
+}
+
+/* Equal for the definitions that read the same data. */
+static evd_uuid data_id(struct evd_call *call, const struct evd_analysis_definition *definition) {
+    const struct evd_analysis_definition read = {
+        .form = definition->form, .bias_form = definition->bias_form, .outcomes = definition->outcomes};
+    const struct evd_image image = evd_bson_encode(&evd_type_analysis_definition, &read, evd_call_arena(call));
+    const struct evd_text parts[] = {evd_uuid_part(&call->ids.project), {(const char *)image.bson, image.size_bytes}};
+    return evd_uuid_derive("analysisData", parts, 2);
+}
+
+/* The analysis in the path. Its data are cached apart from its files, which each edit changes. */
+static const struct evd_report_analyses *read_analysis(struct evd_call *call, struct file *file) {
+    struct evd_arena *arena = evd_call_arena(call);
+    struct evd_report cached = {.request = {.parts = EVD_REPORT_ONE_ANALYSIS, .stamp = call->cut.stamp},
+                                .totals = arena};
+    evd_reader_begin_long(call);
+    if (!evd_export_shows_revision(call)) return read_analyses(call, EVD_REPORT_ONE_ANALYSIS, file);
+    file->outcome = evd_report_analyses_read(call, &cached);
+    if (file->outcome.code != EVD_OK) return NULL;
+    const evd_uuid id = data_id(call, cached.analyses->items->definition);
+    const struct evd_text packed = evd_result_cache_get_current(call, id, arena);
+    if (packed.size_bytes > 0) {
+        evd_review_data_unpack(&cached.analyses->data, packed);
+        return cached.analyses;
+    }
+    struct evd_report_analyses *read = read_analyses(call, EVD_REPORT_ONE_ANALYSIS, file);
+    if (read != NULL && read->data.arena->held_bytes <= MOST_CACHED_DATA_BYTES) {
+        struct evd_arena_mark mark = evd_arena_mark(arena);
+        evd_result_cache_put_current(call, id, evd_review_data_pack(&read->data, arena));
+        evd_arena_rewind(arena, mark);
+    }
+    return read;
 }
 
 static struct evd_text json_of(const struct evd_type *type, const void *view, struct evd_arena *arena) {
@@ -87,7 +124,7 @@ static struct evd_text result_json(struct evd_pooling *pooling, struct evd_arena
 static void read_file(struct evd_call *call, meta_writer *write) {
     struct file *file = EVD_CALL_STATE(call, file);
     struct evd_arena *arena = evd_call_arena(call);
-    const struct evd_report_analyses *analyses = read_analyses(call, EVD_REPORT_ONE_ANALYSIS, file);
+    const struct evd_report_analyses *analyses = read_analysis(call, file);
     if (analyses == NULL) return;
     struct evd_pooling *pooling = pool(analyses, 0, arena);
     file->content = write == NULL ? result_json(pooling, arena) : written(write, pooling, arena);

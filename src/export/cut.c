@@ -53,11 +53,14 @@ static void cover(struct last_change *last, const struct evd_record *record) {
 void evd_cut_read(struct evd_call *call, const struct evd_cut_search *search) {
     static const enum evd_index_number heads[] = {EVD_INDEX_forms, EVD_INDEX_profiles, EVD_INDEX_stages};
     static const struct evd_scan newest[] = {{.index = EVD_INDEX_changed_studies, .descending = true, .limit = 1},
-                                             {.index = EVD_INDEX_deleted_definitions, .descending = true, .limit = 1},
-                                             {.all_of = EVD_IN_ANALYSIS_HEAD, .limit = 1}};
+                                             {.index = EVD_INDEX_deleted_definitions, .descending = true, .limit = 1}};
     struct last_change *last = EVD_CALL_STATE(call, last_change);
     const struct evd_record *const *records;
     if (requested(call) != 0) return;
+    const struct evd_analysis_head *analyses;
+    EVD_WANT(call, ANALYSIS_HEAD, call->ids.project, &analyses);
+    evd_reader_fetch(call);
+    if (analyses != NULL) cover(last, &analyses->base);
     for (size_t i = 0, count; i < sizeof newest / sizeof *newest; i++) {
         evd_reader_scan(call, &newest[i], &records, &count);
         if (count > 0) cover(last, records[0]);

@@ -45,10 +45,12 @@ static void add_to_key(struct evd_buffer *key, struct evd_text text) {
 }
 
 /* Of the whole request, so that a new parameter cannot be forgotten. */
-static evd_uuid cache_id(struct evd_call *call, const struct evd_export_source *source) {
+static evd_uuid cache_id(struct evd_call *call, const struct evd_export_source *source,
+                         const struct evd_analysis_head *analyses) {
     struct evd_buffer key;
     evd_buffer_init(&key, evd_call_arena(call), EVD_KIB);
     evd_buffer_add(&key, &call->ids, sizeof call->ids);
+    evd_buffer_add(&key, &(evd_stamp){analyses == NULL ? 0 : analyses->base.stamp}, sizeof(evd_stamp));
     evd_buffer_add_byte(&key, call->options.spreadsheet_raw);
     if (source->is_blinded) evd_buffer_add(&key, &call->caller, sizeof call->caller);
     for (const struct evd_parameter *const *parameter = call->command->query; *parameter != NULL; parameter++) {
@@ -64,6 +66,9 @@ static evd_uuid cache_id(struct evd_call *call, const struct evd_export_source *
 }
 
 static struct evd_export_stream *stream_new(struct evd_call *call, const struct evd_export_source *source) {
+    const struct evd_analysis_head *analyses;
+    EVD_WANT(call, ANALYSIS_HEAD, call->ids.project, &analyses);
+    evd_reader_fetch(call);
     struct evd_export_stream *stream = EVD_NEW(call->arena, struct evd_export_stream);
     stream->part =
         (struct evd_export_part){.source = source,
@@ -81,7 +86,8 @@ static struct evd_export_stream *stream_new(struct evd_call *call, const struct 
     evd_arena_defer(call->arena, release_arena, &stream->part_arena);
     if (!source->is_report) return stream;
     stream->revision = evd_call_revision(call);
-    stream->cached = evd_result_cache_get_current(call, cache_id(call, source), call->arena);
+    stream->cache_id = cache_id(call, source, analyses);
+    stream->cached = evd_result_cache_get_current(call, stream->cache_id, call->arena);
     evd_buffer_init(&stream->sent, call->arena, EVD_KIB);
     return stream;
 }
@@ -89,6 +95,11 @@ static struct evd_export_stream *stream_new(struct evd_call *call, const struct 
 /* Is the project certain to be as the export's first run saw it? */
 static bool is_current(struct evd_call *call, const struct evd_export_stream *stream) {
     return stream->revision != 0 && stream->revision == evd_call_revision(call);
+}
+
+bool evd_export_shows_revision(struct evd_call *call) {
+    return evd_call_argument(call, &evd_parameter_as_of).count == 0 && call->cut.is_sealed &&
+           is_current(call, call->stream.carried);
 }
 
 struct evd_outcome evd_export_report_read(struct evd_call *call, unsigned parts, struct evd_report **ret_report) {
@@ -108,8 +119,8 @@ struct evd_outcome evd_export_report_read(struct evd_call *call, unsigned parts,
 }
 
 void evd_export_stream_read(struct evd_call *call, const struct evd_export_source *source) {
-    evd_reader_fetch(call);
     if (call->stream.carried == NULL) call->stream.carried = stream_new(call, source);
+    evd_reader_fetch(call);
     struct evd_export_stream *stream = call->stream.carried;
     stream->part_arena.escape = call->arena->escape;
     if (stream->cached.size_bytes > 0) return;
@@ -135,8 +146,7 @@ static void cache_piece(struct evd_call *call, struct evd_export_stream *stream)
     if (stream->revision == 0) return;
     if (stream->sent.size_bytes == 0) evd_buffer_add(&stream->sent, &call->cut, sizeof call->cut);
     evd_buffer_add_text(&stream->sent, call->receipt);
-    if (!call->stream.more)
-        evd_result_cache_put_current(call, cache_id(call, stream->part.source), evd_buffer_text(&stream->sent));
+    if (!call->stream.more) evd_result_cache_put_current(call, stream->cache_id, evd_buffer_text(&stream->sent));
 }
 
 static void send_cached(struct evd_call *call, struct evd_text packed) {

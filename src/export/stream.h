@@ -49,10 +49,14 @@ struct evd_export_stream {
     struct evd_export_part part;
     struct evd_arena part_arena; /* reset for each file */
     struct evd_export_archive *archive;
+    evd_uuid cache_id;
     uint64_t revision;      /* of the project in the first run; 0: the file is not to be cached */
     struct evd_text cached; /* the cut, then the whole file; empty after a miss */
     struct evd_buffer sent; /* the same, so far */
 };
+
+/** In a report's read hook: is its cut exactly the state of evd_call_revision? */
+bool evd_export_shows_revision(struct evd_call *call);
 
 /** evd_report_read at the export's cut, into the file's arena: of the form in the path, or else of all. */
 struct evd_outcome evd_export_report_read(struct evd_call *call, unsigned parts, struct evd_report **ret_report);

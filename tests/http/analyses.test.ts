@@ -116,6 +116,7 @@ test('an edit takes effect once, overwrites nobody, and names what is wrong', as
 
 test('a row leads to its answers, follows their correction, and goes with retracted gold', async () => {
   const review = await extracted([means({ Drug: 30, Placebo: 40 })]), id = await confirm(review);
+  await review.admin.get(`${review.path}/analyses/${id}/exports/rows.csv`); // the result then uses cached data
   const { numbers } = (await pooled(review, id)).rows[0]!.sources.find(({ part }) => part === 'intervention')!;
   assert.deepEqual(numbers.map(({ label, value }) => `${label} ${value}`), ['mean 30', 'sd 10', 'participants 100']);
   const gold = await reconcile(review.admin, taskPath(review), { answers: [{ question: 'mean', path: numbers[0]!.path, value: '33', baseRevision: null }] });

@@ -5,10 +5,11 @@ import { body } from './screening.js';
 
 export const proposed = (review: Review): Promise<Schemas['AnalysisProposals']> => body(review.admin.get(`${review.path}/analysis-proposals`));
 
-/** Also checks that every study has either rows or a reason. */
+/** Also checks that every study has either rows or a reason, and that cached data give the same plot. */
 export async function pooled(review: Review, id: string, query = ''): Promise<Schemas['AnalysisResult']> {
   const result: Schemas['AnalysisResult'] = await body(review.admin.get(`${review.path}/analyses/${id}/result${query}`));
   for (const study of result.studies) assert.equal(result.rows.some(row => row.studyId === study.id), study.reason === undefined, study.label);
+  assert.equal((await review.admin.get(`${review.path}/analyses/${id}/exports/forest.svg${query}`)).text, result.forestSvg);
   return result;
 }
 

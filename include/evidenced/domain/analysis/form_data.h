@@ -76,6 +76,11 @@ void evd_review_data_add(struct evd_review_data *data, const struct evd_result_f
 /** SizeLimitExceeded if the data are incomplete. */
 struct evd_outcome evd_review_data_refuse(const struct evd_review_data *data, struct evd_arena *arena);
 
+/** Complete data as bytes that only this process can unpack, into the data's arena. A new pointer needs a line there.
+ */
+struct evd_text evd_review_data_pack(struct evd_review_data *data, struct evd_arena *arena);
+void evd_review_data_unpack(struct evd_review_data *data, struct evd_text packed);
+
 /** NULL if the form has no included study. */
 struct evd_form_data *evd_review_data_form(const struct evd_review_data *data, evd_uuid form);
 

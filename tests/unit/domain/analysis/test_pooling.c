@@ -55,25 +55,26 @@ static struct evd_analysis_definition *definition_of(const char *settings) {
 }
 
 static struct evd_study_result result_of(const struct result *from, const struct evd_study_arm *arms) {
-    return (struct evd_study_result){.type = from->comparator > 0 ? EVD_RESULT_ESTIMATE
-                                             : from->is_median    ? EVD_RESULT_MEDIAN
-                                                                  : EVD_RESULT_CONTINUOUS,
-                                     .reason = from->reason,
-                                     .arm = &arms[from->arm - 1],
-                                     .comparator = from->comparator > 0 ? &arms[from->comparator - 1] : NULL,
-                                     .outcome = term("Pain"),
-                                     .time = term(from->time == NULL ? "week 1" : from->time),
-                                     .subgroup = term(from->subgroup),
-                                     .unit = term(from->unit),
-                                     .estimate_type = from->comparator > 0 ? EVD_EFFECT_MD : 0,
-                                     .score = from->score,
-                                     .better = from->better,
-                                     .states_better = from->better != 0,
-                                     .is_crossover = from->is_crossover,
-                                     .design_effect = from->design_effect == 0 ? 1 : from->design_effect,
-                                     .value = from->value,
-                                     .spread = 10,
-                                     .participants = from->n == 0 ? 10 : from->n};
+    return (struct evd_study_result){
+        .type = from->comparator > 0 ? EVD_RESULT_ESTIMATE
+                : from->is_median    ? EVD_RESULT_MEDIAN
+                                     : EVD_RESULT_CONTINUOUS,
+        .reason = from->reason,
+        .arm = &arms[from->arm - 1],
+        .comparator = from->comparator > 0 ? &arms[from->comparator - 1] : NULL,
+        .outcome = term("Pain"),
+        .time = evd_term_of_time(evd_text_from(from->time == NULL ? "week 1" : from->time), &arena),
+        .subgroup = term(from->subgroup),
+        .unit = term(from->unit),
+        .estimate_type = from->comparator > 0 ? EVD_EFFECT_MD : 0,
+        .score = from->score,
+        .better = from->better,
+        .states_better = from->better != 0,
+        .is_crossover = from->is_crossover,
+        .design_effect = from->design_effect == 0 ? 1 : from->design_effect,
+        .value = from->value,
+        .spread = 10,
+        .participants = from->n == 0 ? 10 : from->n};
 }
 
 static const struct evd_pooling *pool(const struct example *example) {
@@ -96,7 +97,9 @@ static const struct evd_pooling *pool(const struct example *example) {
     }
     for (const struct result *result = example->results; result->arm != 0; result++)
         results[study.result_count++] = result_of(result, arms);
-    return evd_analysis_pool(&analysis, &sorting, &(struct evd_review_data){.forms = &form}, &arena);
+    struct evd_review_data unpacked = {.arena = &arena};
+    evd_review_data_unpack(&unpacked, evd_review_data_pack(&(struct evd_review_data){.forms = &form}, &arena));
+    return evd_analysis_pool(&analysis, &sorting, &unpacked, &arena);
 }
 
 static const char *summary_of(const struct evd_pooling *pooling) {

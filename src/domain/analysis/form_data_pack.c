@@ -1,0 +1,131 @@
+/*
+ * A review's data as bytes, for this process's cache. One walk serves both directions: it writes what each pointer
+ * points to, or replaces the pointer by a copy of what was written there. So it must visit every pointer.
+ */
+#include "evidenced/base/buffer.h"
+#include "evidenced/domain/analysis/form_data.h"
+#include "evidenced/records/bson.h"
+
+#include <assert.h>
+
+struct transfer {
+    struct evd_buffer *out; /* NULL: unpacking */
+    struct evd_text in;
+    struct evd_arena *arena;
+};
+
+static void *take(struct transfer *transfer, size_t size_bytes) {
+    assert(size_bytes <= transfer->in.size_bytes);
+    void *copy = evd_arena_copy(transfer->arena, transfer->in.bytes, size_bytes);
+    transfer->in = (struct evd_text){transfer->in.bytes + size_bytes, transfer->in.size_bytes - size_bytes};
+    return copy;
+}
+
+#define TRANSFER(transfer, pointer, count)                                                                             \
+    do {                                                                                                               \
+        if ((pointer) == NULL) break;                                                                                  \
+        if ((transfer)->out != NULL)                                                                                   \
+            evd_buffer_add((transfer)->out, (pointer), (count) * sizeof *(pointer));                                   \
+        else                                                                                                           \
+            (pointer) = take((transfer), (count) * sizeof *(pointer));                                                 \
+    } while (0)
+
+static void transfer_texts(struct transfer *transfer, struct evd_text *texts, size_t count) {
+    for (size_t i = 0; texts != NULL && i < count; i++)
+        TRANSFER(transfer, texts[i].bytes, texts[i].size_bytes);
+}
+
+static size_t transfer_number(struct transfer *transfer, size_t number) {
+    const size_t *place = &number;
+    TRANSFER(transfer, place, 1);
+    return *place;
+}
+
+static void transfer_view(struct transfer *transfer, const struct evd_type *type, void *view) {
+    if (transfer->out != NULL) {
+        struct evd_image image = evd_bson_encode(type, view, transfer->arena);
+        evd_buffer_add(transfer->out, image.bson, transfer_number(transfer, image.size_bytes));
+        return;
+    }
+    size_t size_bytes = transfer_number(transfer, 0);
+    memset(view, 0, type->size_bytes);
+    enum evd_decoded decoded = evd_bson_decode(type, take(transfer, size_bytes), size_bytes, transfer->arena, view);
+    assert(decoded == EVD_DECODED);
+}
+
+static void transfer_arm(struct transfer *transfer, const struct evd_study_data *study,
+                         const struct evd_study_arm **arm) {
+    if (*arm != NULL)
+        *arm = &study->arms[transfer_number(transfer, transfer->out == NULL ? 0 : (size_t)(*arm - study->arms))];
+}
+
+static void transfer_result(struct transfer *transfer, const struct evd_study_data *study,
+                            struct evd_study_result *result) {
+    struct evd_term *terms[] = {&result->outcome, &result->time, &result->subgroup, &result->unit};
+    for (size_t i = 0; i < sizeof terms / sizeof terms[0]; i++)
+        transfer_texts(transfer, &terms[i]->name, 1);
+    transfer_arm(transfer, study, &result->arm);
+    transfer_arm(transfer, study, &result->comparator);
+    TRANSFER(transfer, result->numbers, result->number_count);
+    for (size_t i = 0; i < result->number_count; i++)
+        transfer_view(transfer, &evd_type_analysis_number, &result->numbers[i]);
+}
+
+static void transfer_study(struct transfer *transfer, const struct evd_form_data *form, struct evd_study_data *study) {
+    transfer_texts(transfer, &study->label, 1);
+    TRANSFER(transfer, study->traits, form->question_count);
+    transfer_texts(transfer, study->traits, form->question_count);
+    TRANSFER(transfer, study->arms, study->arm_count);
+    for (size_t i = 0; i < study->arm_count; i++) {
+        transfer_texts(transfer, &study->arms[i].name.name, 1);
+        transfer_texts(transfer, &study->arms[i].experiment.name, 1);
+        transfer_arm(transfer, study, &study->arms[i].control);
+    }
+    TRANSFER(transfer, study->results, study->result_count);
+    for (size_t i = 0; i < study->result_count; i++)
+        transfer_result(transfer, study, &study->results[i]);
+    TRANSFER(transfer, study->bias_rows, study->bias_count);
+    for (size_t i = 0; i < study->bias_count; i++) {
+        transfer_texts(transfer, &study->bias_rows[i].name, 1);
+        TRANSFER(transfer, study->bias_rows[i].judgements, form->bias_column_count);
+    }
+}
+
+static void transfer_form(struct transfer *transfer, struct evd_form_data *form) {
+    transfer_texts(transfer, &form->name, 1);
+    TRANSFER(transfer, form->bias_columns, form->bias_column_count);
+    transfer_texts(transfer, form->bias_columns, form->bias_column_count);
+    TRANSFER(transfer, form->questions, form->question_count);
+    for (size_t i = 0; i < form->question_count; i++)
+        transfer_view(transfer, &evd_type_subgroup_question, &form->questions[i]);
+    if (transfer->out == NULL) evd_uuid_map_init(&form->by_study, transfer->arena, form->study_count);
+    for (struct evd_study_data **study = &form->studies; *study != NULL; study = &(*study)->next) {
+        TRANSFER(transfer, *study, 1);
+        transfer_study(transfer, form, *study);
+        if (transfer->out == NULL) evd_uuid_map_put(&form->by_study, (*study)->id, *study);
+        form->last_study = *study;
+    }
+}
+
+static struct evd_form_data *transfer_forms(struct transfer *transfer, struct evd_review_data *data) {
+    assert(data != NULL && data->item_count <= EVD_MOST_ANALYSED_ITEMS);
+    TRANSFER(transfer, data, 1);
+    for (struct evd_form_data **form = &data->forms; *form != NULL; form = &(*form)->next) {
+        TRANSFER(transfer, *form, 1);
+        transfer_form(transfer, *form);
+    }
+    return data->forms;
+}
+
+struct evd_text evd_review_data_pack(struct evd_review_data *data, struct evd_arena *arena) {
+    struct evd_buffer out;
+    evd_buffer_init(&out, arena, 64 * EVD_KIB);
+    (void)transfer_forms(&(struct transfer){.out = &out, .arena = arena}, data);
+    return evd_buffer_text(&out);
+}
+
+void evd_review_data_unpack(struct evd_review_data *data, struct evd_text packed) {
+    struct transfer transfer = {.in = packed, .arena = data->arena};
+    data->forms = transfer_forms(&transfer, data);
+    assert(transfer.in.size_bytes == 0);
+}
