@@ -85,6 +85,8 @@ static struct evd_export_stream *stream_new(struct evd_call *call, const struct 
     evd_arena_init(&stream->part_arena, EVD_LIMIT_CALL_ARENA_BYTES);
     evd_arena_defer(call->arena, release_arena, &stream->part_arena);
     if (!source->is_report) return stream;
+    /* A batch of gold is sized by the one before, and may hold far longer answers. */
+    call->attempt_arena.cap_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES;
     stream->revision = evd_call_revision(call);
     stream->cache_id = cache_id(call, source, analyses);
     stream->cached = evd_result_cache_get_current(call, stream->cache_id, call->arena);
