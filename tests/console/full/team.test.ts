@@ -54,7 +54,7 @@ async function inviteReviewers() {
     await click(page, 'Join the project');
     await sees(page, 'You have no unfinished forms');
   }
-  await click(ada, 'Change roles');
+  await click(ada.getByRole('listitem').filter({ hasText: 'Administrator' }), 'Change roles');
   await question(ada, 'Roles of ada').getByLabel('Reconciler').check();
   await audit(ada, 'team');
   await click(ada, 'Save roles');
