@@ -32,7 +32,7 @@ async function twoDaemons(context: TestContext): Promise<[exact: Daemon, slow: D
 }
 
 /** Each sends one command. They cover studies, other records of the project, drafts, and people outside it. */
-function commandsOf(made: Extraction): Record<string, () => Promise<unknown>> {
+function commandsOf(made: Extraction, analysis: string): Record<string, () => Promise<unknown>> {
   const { review, pair: [ada, ben] } = made, { admin, path } = review, holder = randomUUID(), excluded = new Set<number>();
   let count = 0, hasDraft = false;
   return {
@@ -56,6 +56,10 @@ function commandsOf(made: Extraction): Record<string, () => Promise<unknown>> {
         ? ada.ask('PUT', `${session}/draft`, { headers: { 'if-match': `"${etag}"` }, body: { ...bases, holder, writeSeq: ++count, content: { answers } } })
         : ada.ask('DELETE', `${session}/draft`, { body: { holder, etag } }));
     },
+    async analyse() {
+      const [{ version, definition }] = (await body(admin.get(`${path}/analyses`))).items;
+      await body(admin.post(`${path}/analyses/${analysis}`, { baseVersion: version, definition: { ...definition, name: `Pain ${count++}` } }));
+    },
     async accept() {
       const { findings }: Schemas['ReviewChecks'] = await body(admin.get(`${path}/checks`)), { id: findingId, accepted } = findings[0]!;
       await body(accepted ? admin.post(`${path}/checks/reopen`, { findingId }) : admin.post(`${path}/checks/accept`, { findingId, reason: 'Intended' }));
@@ -73,17 +77,20 @@ test('a cached report equals a fresh one after every acknowledged command', asyn
   const made = await Extraction.done(exact, STUDIES), { review } = made, stranger = (await Review.create(exact)).admin;
   await approve(review);
   await made.query(1);
-  const commands = commandsOf(made);
+  const definition = { name: 'Pain', formId: review.form, outcomes: ['Pain'], times: [''], measure: 'proportion' };
+  const { id } = await body(review.admin.post(`${review.path}/analyses`, { definition })), commands = commandsOf(made, id);
+  const all = [...REPORTS, 'exports/methods.txt', 'exports/included-studies.csv', `forms/${review.form}/exports/results.csv`, `analyses/${id}/result`];
 
   async function read(daemon: Daemon, report: string) {
     const hits = await metric(daemon, 'report_cache_hits_total');
     review.admin.moveTo(daemon);
-    const content: unknown = { ...await body(review.admin.get(`${review.path}/${report}`)), asOf: null }; // when it was computed
+    const reply = review.admin.get(`${review.path}/${report}`), json = await body(reply);
+    const content: unknown = json === undefined ? (await reply).text : { ...json, asOf: null }; // when it was computed
     return { content, isCached: await metric(daemon, 'report_cache_hits_total') > hits };
   }
 
   /** Leaves every report cached on each daemon, so that the next command has something to outdate. */
-  async function compare(after: string, live: Daemon[], reports = REPORTS): Promise<void> {
+  async function compare(after: string, live: Daemon[], reports = all): Promise<void> {
     const served = [];
     for (const report of reports) for (const daemon of live) served.push({ daemon, report, ...await read(daemon, report) });
     for (const { daemon, report, content } of served) {
