@@ -29,6 +29,7 @@ static struct evd_text written(meta_writer *write, const struct evd_pooling *poo
                                      .direction = directions[pooling->better],
                                      .bias_columns = pooling->bias_columns,
                                      .bias_column_count = pooling->bias_column_count,
+                                     .omits_high_risk = definition->without_high_risk,
                                      .omissions = omissions,
                                      .notes = notes};
     struct evd_buffer out;
@@ -37,6 +38,7 @@ static struct evd_text written(meta_writer *write, const struct evd_pooling *poo
     for (size_t i = 0; i < view->studies.count; i++) {
         const struct evd_analysis_study *study = &view->studies.items[i];
         const struct evd_meta_omission line = {.label = study->label, .reason = study->explanation};
+        report.omits_by_choice |= evd_text_equal(study->reason, EVD_TEXT("excluded"));
         if (study->reason.size_bytes > 0)
             omissions[report.omission_count++] = line;
         else if (study->explanation.size_bytes > 0)

@@ -67,6 +67,8 @@ void evd_meta_write_methods(const struct evd_meta_report *report, struct evd_buf
     const struct evd_meta_result *result = report->result;
     const struct evd_meta_fit *fit = &result->overall;
     write_model(report, out);
+    add_if(report->omits_high_risk, "Studies at high risk of bias were left out.", out);
+    add_if(report->omits_by_choice, "Some studies were left out for the reasons given under the forest plot.", out);
     write_preparation(result, out);
     if (fit->status != EVD_META_FITTED || fit->row_count < 2) return;
     add_if(fit->heterogeneity.df > 0,

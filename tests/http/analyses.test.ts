@@ -139,6 +139,18 @@ test('subgroups and exclusions follow a question, the risk of bias or a choice',
   assert.match(without.forestSvg, /&lt;b&gt;Fraud/);
 });
 
+test('another form judges the result by its outcome and time, and the methods name the restriction', async () => {
+  const review = await extracted([30, 32, 34].map(Drug => means({ Drug, Placebo: 40 }))), person = await review.member('reviewer');
+  Object.assign(review, await review.addForm({ target: 1 }, [{ id: 'judged', label: 'Results', kind: 'unit' }, { ...choice('biasOverall', 'judged', 'Low', 'High'), id: 'risk' }] as typeof QUESTIONS));
+  const judgements = [{ judged: 'Pain at 1 year', risk: 'Low' }, { judged: 'pain, 12 weeks', risk: 'High' }, { judged: 'Pain at 12 weeks', risk: 'Low' }];
+  for (const [at, judgement] of judgements.entries()) await complete(review, person, review.studies[at]!, { judged: { instances: [judgement] } });
+  await approve(review);
+  const id = await confirm(review, { biasFormId: review.form, subgroupsByBias: true }), { subgroups, analysis } = await pooled(review, id);
+  assert.deepEqual(subgroups.map(({ name, pooled }) => `${name} ${pooled!.estimate}`), ['Low -6', 'High -8', 'Not stated -10']);
+  await body(review.admin.post(`${review.path}/analyses/${id}`, { baseVersion: 1, definition: { ...analysis.definition, withoutHighRisk: true } }));
+  assert.match((await pooled(review, id)).methods, /high risk of bias were left out/);
+});
+
 test('the experiments of a paper are one row, or are counted apart from its studies', async () => {
   const experiment = (name: string, average: string): Tree => ({ experiment: name, arm: { instances: [true, false].map(control =>
     ({ arm: control ? 'Vehicle' : 'Drug', control, participants: 4, se: [{ time: '1.0', average: control ? '0' : average, error: '1' }] })) } });

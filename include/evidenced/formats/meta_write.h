@@ -17,6 +17,7 @@ struct evd_meta_report {
     const struct evd_meta_result *result;
     struct evd_text title, intervention, comparator, outcome, unit, subgroup_by;
     enum evd_meta_direction direction;
+    bool omits_high_risk, omits_by_choice;
     const struct evd_text *bias_columns; /* the names of the rows' judgements, such as "Overall" */
     size_t bias_column_count;
     const struct evd_meta_omission *omissions;

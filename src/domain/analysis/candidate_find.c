@@ -6,8 +6,9 @@
 struct placement {
     enum evd_side side;
     const struct evd_study_arm *stratum;
-    bool is_matched; /* the other side has an arm in its stratum */
-    bool is_apart;   /* it belongs to an experiment that does not make this comparison */
+    bool is_matched;  /* the other side has an arm in its stratum */
+    bool is_unlinked; /* it names no control, and no arm names it */
+    bool is_apart;    /* it belongs to an experiment that does not make this comparison */
 };
 
 struct search {
@@ -42,7 +43,7 @@ static bool are_opposite(const struct placement *a, const struct placement *b) {
 
 /*
  * One list of arms holds several experiments if they name different controls. A control and the arms that name it are
- * a stratum. The strata are kept only if they account for every compared arm: otherwise the list is one experiment.
+ * a stratum. A treatment that names no control joins the only stratum. A control that nobody names does not.
  */
 static void place_arms(const struct search *search) {
     const struct evd_study_arm *arms = search->study->arms;
@@ -61,15 +62,17 @@ static void place_arms(const struct search *search) {
                 arms[i].list == arms[j].list && of[i].stratum == of[j].stratum && are_opposite(&of[i], &of[j]);
     const struct placement *before = evd_arena_copy(search->rules->arena, of, count * sizeof *of);
     for (size_t i = 0; i < count; i++) {
-        bool has_match = false, has_other = false, has_stray = false;
+        const struct placement *match = NULL;
+        bool has_strata = false;
         for (size_t j = 0; j < count; j++) {
-            if (arms[i].list != arms[j].list || !is_compared(&before[j])) continue;
-            has_match |= before[j].is_matched;
-            has_other |= before[j].is_matched && before[j].stratum != before[i].stratum;
-            has_stray |= !before[j].is_matched && before[j].stratum == NULL;
+            if (arms[i].list != arms[j].list || !before[j].is_matched) continue;
+            has_strata |= match != NULL && match->stratum != before[j].stratum;
+            match = &before[j];
         }
-        of[i].is_apart = has_match && !of[i].is_matched && of[i].stratum != NULL;
-        if (has_stray || !has_other) of[i].stratum = NULL;
+        of[i].is_unlinked = of[i].stratum == NULL;
+        bool joins = of[i].is_unlinked && !arms[i].is_control && !has_strata;
+        of[i].is_apart = match != NULL && !of[i].is_matched && !joins;
+        if (!has_strata) of[i].stratum = NULL;
     }
 }
 
@@ -181,8 +184,8 @@ static void find_missing_arms(const struct search *search, struct evd_candidate 
         const struct evd_study_arm *arm = &search->study->arms[i];
         const struct placement *placement = &search->placements[i];
         if (!is_compared(placement) || arm->list != candidate->first->arm->list) continue;
-        bool is_missing =
-            placement->is_apart ? placement->side == EVD_SIDE_INTERVENTION : placement->stratum == candidate->stratum;
+        bool is_missing = placement->is_apart ? placement->side == EVD_SIDE_INTERVENTION || placement->is_unlinked
+                                              : placement->stratum == candidate->stratum;
         for (const struct evd_candidate_member *member = candidate->members; member != NULL; member = member->next)
             is_missing &= member->result->arm != arm;
         if (is_missing)

@@ -1,6 +1,7 @@
 #include "domain/analysis/candidate.h"
 
 #include <assert.h>
+#include <math.h>
 
 static void warn(struct evd_analysis_study *study, const char *lead, struct evd_text detail, struct evd_arena *arena) {
     evd_analysis_study_note(study, evd_text_print(arena, "%s " EVD_TEXT_FMT ".", lead, EVD_TEXT_ARG(detail)), arena);
@@ -98,14 +99,50 @@ static bool is_covered(const struct evd_candidate *candidate, struct evd_candida
     return false;
 }
 
+static void note_controls(const struct evd_candidate *candidate, struct evd_analysis_study *study,
+                          struct evd_arena *arena) {
+    struct evd_text names = {0};
+    size_t count = 0;
+    for (const struct evd_candidate_member *each = candidate->members; each != NULL; each = each->next) {
+        if (each->side != EVD_SIDE_COMPARATOR || !each->result->arm->is_control) continue;
+        names = evd_names_join(names, ", ", each->result->arm->name.name, arena);
+        count++;
+    }
+    if (count > 1)
+        warn(study, "These controls are combined, which is wrong if each has its own experiment:", names, arena);
+}
+
+static double size_of(const struct evd_candidate *candidate) {
+    const struct evd_meta_data *data = &candidate->data;
+    if (data->kind == EVD_META_ESTIMATE) return candidate->first->participants;
+    return data->intervention.n + data->comparator.n + data->intervention.time + data->comparator.time;
+}
+
+/* A person has said that the subgroups share nobody. Their sizes may say otherwise. */
+static void note_subgroups(const struct evd_candidate *candidate, struct evd_candidates all,
+                           struct evd_analysis_study *study, struct evd_arena *arena) {
+    double others = 0;
+    size_t count = 0;
+    for (size_t i = 0; i < all.count; i++) {
+        if (all.items[i] == candidate || !all.items[i]->is_selected || !overlap(all.items[i], candidate)) continue;
+        others += size_of(all.items[i]);
+        count++;
+    }
+    if (count > 0)
+        evd_analysis_study_note(study, EVD_TEXT("Its subgroups were declared to share no participant."), arena);
+    if (count > 1 && fabs(others - size_of(candidate)) < 0.5)
+        warn(study, "One is as large as the others together, so they may count twice:", candidate->name, arena);
+}
+
 static void note_candidate(const struct evd_candidate *candidate, struct evd_candidates all,
                            struct evd_analysis_study *study, struct evd_arena *arena) {
     if (candidate->is_selected) {
         evd_analysis_study_note(study, candidate->conversion, arena);
+        note_controls(candidate, study, arena);
+        note_subgroups(candidate, all, study, arena);
         if (candidate->missing_arms.size_bytes > 0)
-            warn(study,
-                 "Pooled without these arms, which have no usable result for the comparison:", candidate->missing_arms,
-                 arena);
+            warn(study, "Pooled without these arms, which have no usable result or no link to its control:",
+                 candidate->missing_arms, arena);
     } else if (!is_covered(candidate, all, study->options.count > 0 && candidate->obstacle.reason == EVD_POOLED)) {
         warn(study, "Not used:", candidate->label, arena);
         if (candidate->obstacle.reason != EVD_POOLED) evd_analysis_study_explain(study, candidate->obstacle, arena);

@@ -39,17 +39,22 @@ static struct evd_uuid_map index_of(struct evd_text *names, size_t count,
     return index;
 }
 
+/* An SMD takes results on its own scale as they are, so another scale gives the direction only if there are none. */
 static int first_direction(const struct evd_analysis_rules *rules, const struct evd_form_data *form) {
+    bool has_own_scale = false;
+    int of_other_scale = 0;
     for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next)
         for (size_t i = 0; i < study->result_count; i++) {
             const struct evd_study_result *result = &study->results[i];
-            bool is_other_scale = rules->measure == EVD_META_SMD && !evd_terms_equal(result->unit, rules->unit);
-            if (result->better != 0 && !is_other_scale &&
-                evd_study_result_gives(result, rules->definition->measure.value) &&
-                evd_uuid_map_get(&rules->outcomes, result->outcome.key) != NULL)
-                return result->better;
+            if (!evd_study_result_gives(result, rules->definition->measure.value) ||
+                evd_uuid_map_get(&rules->outcomes, result->outcome.key) == NULL)
+                continue;
+            bool is_own = rules->measure != EVD_META_SMD || evd_terms_equal(result->unit, rules->unit);
+            if (is_own && result->better != 0) return result->better;
+            has_own_scale |= is_own;
+            if (of_other_scale == 0) of_other_scale = result->better;
         }
-    return 0;
+    return has_own_scale ? 0 : of_other_scale;
 }
 
 static struct evd_analysis_rules rules_of(const struct evd_analysis_definition *definition,
@@ -83,6 +88,25 @@ static int severity(enum evd_judgement judgement) {
     return (int)(judgement == EVD_JUDGEMENT_NO_INFORMATION ? EVD_JUDGEMENT_UNCLEAR : judgement);
 }
 
+static bool has_name(const struct evd_uuid_map *names, struct evd_text name, struct evd_arena *arena) {
+    return evd_uuid_map_get(names, evd_term_of(name, arena).key) != NULL;
+}
+
+/* An assessment is of the study, or of a result such as "Pain", "Pain at 6 weeks" or "Pain, 6 weeks". */
+static bool applies(const struct run *run, struct evd_text name) {
+    const struct evd_analysis_rules *rules = &run->rules;
+    for (size_t at = 1; at < name.size_bytes; at++) {
+        const struct evd_text outcome = {name.bytes, at}, rest = {name.bytes + at, name.size_bytes - at};
+        size_t skipped = evd_text_starts_with(rest, EVD_TEXT(" at ")) ? 4 : rest.bytes[0] == ',';
+        const struct evd_text time = {rest.bytes + skipped, rest.size_bytes - skipped};
+        if (skipped > 0 && has_name(&rules->outcomes, outcome, rules->arena) &&
+            evd_uuid_map_get(&rules->times, evd_term_of_time(time, rules->arena).key) != NULL)
+            return true;
+    }
+    return name.size_bytes == 0 || has_name(&rules->outcomes, name, rules->arena) ||
+           has_name(&run->bias_results, name, rules->arena);
+}
+
 /* The worst of the assessments that apply. A tool without an overall judgement gives its worst domain. */
 static struct risk risk_of(const struct run *run, evd_uuid id) {
     const struct evd_form_data *form = run->bias_form;
@@ -90,10 +114,7 @@ static struct risk risk_of(const struct run *run, evd_uuid id) {
     struct risk worst = {0};
     for (size_t i = 0; study != NULL && i < study->bias_count; i++) {
         const struct evd_bias_row *row = &study->bias_rows[i];
-        struct evd_term name = evd_term_of(row->name, run->rules.arena);
-        if (!evd_term_is_empty(name) && evd_uuid_map_get(&run->rules.outcomes, name.key) == NULL &&
-            evd_uuid_map_get(&run->bias_results, name.key) == NULL)
-            continue;
+        if (!applies(run, row->name)) continue;
         for (size_t at = form->has_overall_bias ? form->bias_column_count - 1 : 0; at < form->bias_column_count; at++)
             if (severity(row->judgements[at]) > severity(worst.overall))
                 worst = (struct risk){.judgements = row->judgements, .overall = row->judgements[at]};
@@ -190,6 +211,17 @@ static struct evd_analysis_study add_study(struct run *run, const struct evd_stu
     return view;
 }
 
+/* Subgroups come in the order of their first rows. By risk of bias that is from low to high, with the unjudged last. */
+static void add_studies(struct run *run) {
+    bool is_by_bias = run->rules.definition->subgroups_by_bias;
+    run->pooling->view.studies.count = run->form->study_count;
+    for (size_t pass = is_by_bias ? EVD_JUDGEMENT_LOW : (size_t)EVD_JUDGEMENTS; pass <= EVD_JUDGEMENTS; pass++) {
+        struct evd_analysis_study *view = run->pooling->view.studies.items;
+        for (const struct evd_study_data *study = run->form->studies; study != NULL; study = study->next, view++)
+            if (!is_by_bias || risk_of(run, study->id).overall == pass % EVD_JUDGEMENTS) *view = add_study(run, study);
+    }
+}
+
 /* Pooling the first thousand would give a wrong result. */
 static void drop_rows(struct evd_analysis_result *view, struct evd_arena *arena) {
     view->rows.count = 0;
@@ -250,8 +282,7 @@ struct evd_pooling *evd_analysis_pool(const struct evd_analysis *analysis, const
         .comparator = name_of(sorting, definition->comparator),
         .studies.items = EVD_NEW_ARRAY(arena, struct evd_analysis_study, form->study_count),
         .rows.items = EVD_NEW_ARRAY(arena, struct evd_analysis_row, most_rows)};
-    for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next)
-        pooling->view.studies.items[pooling->view.studies.count++] = add_study(&run, study);
+    add_studies(&run);
     if (run.has_too_many_rows) drop_rows(&pooling->view, arena);
     const struct evd_meta_settings settings = {.measure = run.rules.measure,
                                                .model = models[definition->model.value],

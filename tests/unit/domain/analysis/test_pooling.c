@@ -90,6 +90,7 @@ static const struct evd_pooling *pool(const struct example *example) {
         arms[study.arm_count++] = (struct evd_study_arm){.name = term(arm->name),
                                                          .experiment = term(arm->experiment),
                                                          .list = arm->list,
+                                                         .is_control = arm->name[0] == 'P',
                                                          .control = arm->control == 0 ? NULL : &arms[arm->control - 1]};
         if (strchr("DPS", arm->name[0]) != NULL)
             assignments[sorting.arms.count++] = (struct evd_arm_assignment){
@@ -150,7 +151,9 @@ static const struct example examples[] = {
     {APART, {A("D1", .control = 2), A("P1"), A("D2", .control = 4), A("P2")}, FOUR, "-10 10/10; -20 10/10"},
     {MD, {A("D1", .control = 2), A("P1"), A("Sham", .control = 4), A("P2")}, FOUR, "-10 10/10"},
     {MD, {A("D1", .control = 2), A("P1"), A("D2", .control = 4), A("Sham")}, FOUR, "-10 10/10!"},
-    {MD, {A("D", .control = 2), A("P1"), A("P2")}, {R(1, 30), R(2, 40), R(3, 50)}, "-15 10/20"},
+    {MD, {A("D", .control = 2), A("P1"), A("P2")}, {R(1, 30), R(2, 40), R(3, 2)}, "-10 10/10!"},
+    {MD, {A("D"), A("P1"), A("P2")}, {R(1, 30), R(2, 40), R(3, 50)}, "-15 10/20!"},
+    {MD, {A("D1", .control = 2), A("P"), A("D2")}, {R(1, 30), R(2, 40), R(3, 20)}, "-15 20/10"},
     {MD, {A("D", .control = 2), A("P", .control = 3), A("Sham")}, {R(1, 30), R(2, 40), R(3, 2)}, "-10 10/10"},
     {MD, {A("D"), A("P"), A("D", .list = 1), A("P", .list = 1)}, FOUR, "needsChoice!"},
     /* The same participants. */
@@ -159,6 +162,8 @@ static const struct example examples[] = {
     {CHOOSE("'Pain, week 1, men, means','Pain, week 1, women, means'"), TWO, SEXES, "3 20/20"},
     {CHOOSE("'Pain, week 1, men, means','Pain, week 1, means'"), TWO, SEXES, "needsChoice!"},
     {CHOOSE("'Pain, week 1, men, means'"), TWO, {PAIR(1)}, "1 10/10!"},
+    {CHOOSE("'Pain, week 1, all, means','Pain, week 1, men, means','Pain, week 1, women, means'"), TWO,
+     {PAIR(3, .subgroup = "all", .n = 20), PAIR(2, .subgroup = "men"), PAIR(4, .subgroup = "women")}, "3 40/40!"},
     {MD, DOSES, {R(1, 5, .comparator = 2), R(3, 6, .comparator = 2)}, "needsChoice!"},
     {CHOOSE("'Pain, week 1, reported MD, D2 v P'"), DOSES, {R(1, 5, .comparator = 2), R(3, 6, .comparator = 2)}, "6 0/0"},
     {MD, TWO, {PAIR(1), R(1, 5, .comparator = 2)}, "needsChoice!"},
@@ -170,6 +175,7 @@ static const struct example examples[] = {
     {SMD, TWO, {PAIR(10, .unit = "ease")}, "unknownDirection!"},
     {SMD, TWO, {PAIR(10, .unit = "ease", .better = EVD_BENEFIT_HIGHER)}, "-0.958 10/10"},
     {SMD ",'scales':[{'unit':'ease','better':'higher'}]", TWO, {PAIR(10, .unit = "ease")}, "-0.958 10/10"},
+    {"'measure':'SMD'", TWO, {PAIR(10, .unit = "ease", .better = EVD_BENEFIT_HIGHER)}, "0.958 10/10"},
     {SMD, TWO, {PAIR(10, .score = EVD_SCORE_CHANGE)}, "otherScore!"},
     {SMD, TWO, {R(1, 5, .comparator = 2)}, "otherMeasure!"},
     {MD ",'score':'change'", TWO, {PAIR(1, .score = EVD_SCORE_FINAL), PAIR(2, .score = EVD_SCORE_CHANGE)}, "2 10/10"},
