@@ -108,7 +108,13 @@ bool evd_verify_there(struct evd_call *call, enum evd_integrity_check check, evd
 
 static void read_part(struct evd_call *call) {
     struct evd_verification *verification = call->stream.carried;
-    if (verification == NULL) verification = call->stream.carried = EVD_NEW(call->arena, struct evd_verification);
+    if (verification == NULL) {
+        const struct evd_known_project *known;
+        EVD_WANT(call, KNOWN_PROJECT, call->ids.project, &known);
+        evd_reader_fetch(call);
+        verification = call->stream.carried = EVD_NEW(call->arena, struct evd_verification);
+        if (known != NULL) verification->loaded_at = known->loaded_at;
+    }
     if (!evd_verify_indexes_read(call, verification)) parts[verification->part]->read(call, verification);
 }
 

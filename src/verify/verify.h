@@ -17,6 +17,7 @@
 /* What is carried from run to run, in the call's arena. */
 struct evd_verification {
     size_t part;
+    int64_t loaded_at; /* from a dump; 0: never */
     struct evd_walk walk;
     struct evd_index_audit audit;
     struct evd_verify_recount {

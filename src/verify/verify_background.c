@@ -12,6 +12,8 @@ enum { MINUTE_MS = 60000, IMPORT_LIMIT_MS = 24 * 60 * MINUTE_MS };
 static void check_age(struct evd_call *call, evd_collection in, evd_uuid id, const char *expected, int64_t due_at) {
     struct evd_verification *verification = call->stream.carried;
     if (due_at == 0 || due_at >= call->now_ms - EVD_OVERDUE_GRACE_MS) return;
+    /* Nothing could run while the project was a dump. */
+    if (verification->loaded_at >= call->now_ms - EVD_OVERDUE_GRACE_MS) return;
     verification->sum.overdue++;
     evd_verify_note(call, EVD_CHECK_OVERDUE, in, id, evd_text_from(expected),
                     evd_text_print(evd_call_arena(call), "%" PRId64 " minutes late",

@@ -530,8 +530,9 @@ static void pin_exports(void) {
             pin_view(table[i], session_ids(&house), house.admin,
                      "get membership 1\nget analysisHead 1\nscan study 1\nscan deletedDefinition 0\nscan form 2\n"
                      "scan profile 0\nscan stage 2\n");
-    pin_view(&evd_command_verify_project, session_ids(&house), house.admin,
-             "get membership 1\nscan form 1\nget formVersion 1\nget stage 1\nget settingsVersion 1\n");
+    pin_view(
+        &evd_command_verify_project, session_ids(&house), house.admin,
+        "get membership 1\nget knownProject 1\nscan form 1\nget formVersion 1\nget stage 1\nget settingsVersion 1\n");
 }
 
 /* The bytes are stored first, so the pin is that of attaching them. Chunks are in test_files.c. */

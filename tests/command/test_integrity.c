@@ -116,6 +116,21 @@ START_TEST(late_timers_expire_behind_the_gate_and_do_not_keep_it_closed) {
 }
 END_TEST
 
+START_TEST(work_in_an_old_dump_is_overdue_only_some_time_after_the_load) {
+    open_restored();
+    struct evd_stage *stage = BEHIND_READ(&house, stage, house.other_stage, &arena);
+    struct evd_known_project *known = BEHIND_READ(&house, known_project, house.project, &arena);
+    stage->fence = &(struct evd_fence){.expires_at = 1};
+    known->loaded_at = house.clock.wall_ms;
+    BEHIND_REPLACE(&house, stage, stage);
+    BEHIND_REPLACE(&house, known_project, known);
+    ck_assert_int_eq(verify().totals.overdue, 0);
+    evd_test_clock_advance(&house.clock, DAY);
+    ck_assert_int_gt(verify().totals.overdue, 0);
+    close_all();
+}
+END_TEST
+
 START_TEST(damage_keeps_the_gate_closed_until_someone_accepts_it) {
     open_restored();
     behind_lose(&house, EVD_IN_STAGE, house.other_stage);
@@ -161,4 +176,5 @@ END_TEST
 EVD_TEST_MAIN("commands: integrity", checks_are_due_after_the_interval_and_sooner_after_trouble,
               late_timers_expire_behind_the_gate_and_do_not_keep_it_closed,
               damage_keeps_the_gate_closed_until_someone_accepts_it, a_check_does_not_reopen_after_a_later_restore,
+              work_in_an_old_dump_is_overdue_only_some_time_after_the_load,
               projects_of_one_name_are_listed_across_pages)
