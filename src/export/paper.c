@@ -178,7 +178,7 @@ static void paper_read(struct evd_call *call, const struct evd_export_stream *st
     add_files(paper, is_earlier);
     if (paper->outcome.code != EVD_OK) return;
     const struct evd_review_checks checks =
-        is_earlier ? (struct evd_review_checks){0} : evd_report_findings(call, report);
+        is_earlier ? ((struct evd_review_checks){0}) : evd_report_findings(call, report);
     evd_paper_finish(paper, is_earlier ? NULL : &checks);
     paper->outcome = paper->staged->error;
 }

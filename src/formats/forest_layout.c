@@ -67,7 +67,7 @@ static const char *format_effect(const struct cell_format *format, double estima
 
 static void fill_arms(struct evd_forest_line *line, const struct cell_format *format, const struct evd_meta_data *data,
                       bool is_sum) {
-    for (int side = 0; side <= evd_meta_measure_info(format->measure)->has_comparator; side++) {
+    for (int side = 0; side < (evd_meta_measure_info(format->measure)->has_comparator ? 2 : 1); side++) {
         const struct evd_meta_arm *arm = side == 0 ? &data->intervention : &data->comparator;
         const char **cells = line->arms[side];
         if (evd_meta_kind_has_counts(data->kind)) cells[FOREST_EVENTS] = evd_meta_number(arm->events, format->arena);

@@ -30,7 +30,7 @@ struct id_text {
 };
 
 static struct id_text format(evd_uuid id) {
-    struct id_text formatted;
+    struct id_text formatted = {0};
     evd_uuid_format(id, formatted.text);
     return formatted;
 }

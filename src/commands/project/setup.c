@@ -73,7 +73,7 @@ static evd_uuid write_form(struct evd_call *call, const struct evd_stage_setup *
     struct evd_form_version *version = EVD_NEW(arena, struct evd_form_version);
     *version = evd_form_version_of(call, &draft, 1);
     const struct evd_definition *definition = evd_namespaces_assign(version, *published, arena);
-    EVD_LIST_PUT(arena, *published, NULL, &definition);
+    published->items = evd_list_put(arena, published->items, &published->count, sizeof(void *), NULL, &definition);
     EVD_INSERT_RECORD(call, form, &form);
     EVD_INSERT_RECORD(call, form_draft, &draft);
     EVD_INSERT_RECORD(call, form_version, version);

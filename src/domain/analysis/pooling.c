@@ -137,7 +137,7 @@ static void add_sources(struct evd_analysis_row *row, struct evd_candidate *cons
             const char *side = each->side == EVD_SIDE_INTERVENTION ? "intervention" : "comparator";
             row->sources.items[row->sources.count++] = (struct evd_analysis_source){
                 .part = evd_text_from(result->type == EVD_RESULT_ESTIMATE ? "effect" : side),
-                .arm = result->arm == NULL ? (struct evd_text){0} : result->arm->name.name,
+                .arm = result->arm == NULL ? ((struct evd_text){0}) : result->arm->name.name,
                 .result = candidates[i]->label,
                 .numbers = {result->numbers, result->number_count}};
         }
@@ -247,7 +247,7 @@ static struct evd_text warning_of(const struct run *run) {
 
 static struct evd_text name_of(const struct evd_arm_sorting *sorting, struct evd_text id) {
     const struct evd_intervention *intervention = evd_intervention_find(sorting, id);
-    return intervention == NULL ? (struct evd_text){0} : intervention->name;
+    return intervention == NULL ? ((struct evd_text){0}) : intervention->name;
 }
 
 struct evd_pooling *evd_analysis_pool(const struct evd_analysis *analysis, const struct evd_arm_sorting *sorting,

@@ -51,7 +51,7 @@ static struct evd_text intervention_of(const struct survey *survey, const struct
                                        const struct evd_study_arm *arm) {
     const struct evd_arm_assignment *sorted =
         arm == NULL ? NULL : evd_arm_assignment_find(&survey->arms, study->id, arm->name);
-    return sorted == NULL ? (struct evd_text){0} : sorted->intervention;
+    return sorted == NULL ? ((struct evd_text){0}) : sorted->intervention;
 }
 
 static void add_comparison(struct survey *survey, const struct evd_form_data *form, const struct evd_study_data *study,

@@ -21,5 +21,5 @@ void evd_checks_add_person(struct evd_checks *checks, evd_uuid id, const struct 
 
 struct evd_person_name evd_checks_name(const struct evd_checks *checks, evd_uuid id) {
     const struct evd_person_name *name = evd_uuid_map_get(&checks->names, id);
-    return name == NULL ? (struct evd_person_name){0} : *name;
+    return name == NULL ? ((struct evd_person_name){0}) : *name;
 }

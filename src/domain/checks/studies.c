@@ -177,7 +177,7 @@ static void compare_with_forms(const struct evd_study_checks *studies, const str
         .detail = evd_text_from(is_in_flow ? "Included in PRISMA, but in no stage of this form."
                                            : "In a stage of this form, but not included in PRISMA.")};
     if (facts.is_linked && is_in_flow) {
-        facts = study->is_main_gone ? (struct evd_position_facts){.is_gone = true} : study->main_facts;
+        facts = study->is_main_gone ? ((struct evd_position_facts){.is_gone = true}) : study->main_facts;
         observed.detail = EVD_TEXT("Included in PRISMA, but the main report is in no stage of this form.");
     }
     for (size_t i = 0; i < studies->forms.count; i++) {

@@ -41,7 +41,7 @@ static double pooled_sd(const struct evd_hint_row *row) {
 static struct effect term_of(const struct evd_hint_row *row, struct evd_hint_arm arm, enum evd_hint_scale scale) {
     double events = arm.value + 0.5, all = arm.size + 1, risk = events / all;
     if (row->type == EVD_RESULT_RATE)
-        return scale == EVD_ON_IRR ? (struct effect){log(events / arm.size), 1 / events} : no_effect;
+        return scale == EVD_ON_IRR ? ((struct effect){log(events / arm.size), 1 / events}) : no_effect;
     if (row->type == EVD_RESULT_CONTINUOUS) {
         if (scale == EVD_ON_MD) return (struct effect){arm.value, arm.sd * arm.sd / arm.size};
         return scale == EVD_ON_SMD && pooled_sd(row) > 0 ? (struct effect){arm.value / pooled_sd(row), 1 / arm.size}
@@ -51,12 +51,12 @@ static struct effect term_of(const struct evd_hint_row *row, struct evd_hint_arm
     if (arm.value > arm.size) return no_effect;
     if (scale == EVD_ON_OR) return (struct effect){log(risk / (1 - risk)), 1 / events + 1 / (all - events)};
     if (scale == EVD_ON_RR) return (struct effect){log(risk), 1 / events - 1 / all};
-    return scale == EVD_ON_RD ? (struct effect){risk, risk * (1 - risk) / all} : no_effect;
+    return scale == EVD_ON_RD ? ((struct effect){risk, risk * (1 - risk) / all}) : no_effect;
 }
 
 static struct effect effect_of(const struct evd_hint_row *row, enum evd_hint_scale scale) {
     if (row->type == EVD_RESULT_ESTIMATE)
-        return row->scale == scale ? (struct effect){row->estimate, row->variance} : no_effect;
+        return row->scale == scale ? ((struct effect){row->estimate, row->variance}) : no_effect;
     if (row->type != EVD_RESULT_CONTINUOUS && row->arms[0].value + row->arms[1].value == 0) return no_effect;
     const struct effect a = term_of(row, row->arms[0], scale), b = term_of(row, row->arms[1], scale);
     return (struct effect){a.value - b.value, a.variance + b.variance};

@@ -63,7 +63,8 @@ static struct range unrounded(struct evd_text text, bool is_ratio, struct evd_ar
     double value = strtod(digits, NULL), half = 0.5;
     for (size_t places = point == NULL ? 0 : strlen(point + 1); places > 0; places--)
         half /= 10;
-    return is_ratio ? (struct range){log(value - half), log(value + half)} : (struct range){value - half, value + half};
+    return is_ratio ? ((struct range){log(value - half), log(value + half)})
+                    : (struct range){value - half, value + half};
 }
 
 static bool is_off_centre(const struct evd_result *result, struct evd_arena *scratch) {
