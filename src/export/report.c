@@ -158,6 +158,8 @@ static struct evd_outcome begin_flow(struct walk *walk) {
 static struct evd_outcome read_records(struct evd_call *call, struct evd_report *report) {
     struct walk walk = {.call = call, .report = report};
     struct evd_outcome outcome = begin_flow(&walk); /* first, because it may reset the totals */
+    if (outcome.code == EVD_OK && has_any(report, EVD_REPORT_ANALYSES))
+        outcome = evd_report_analyses_read(call, report);
     if (outcome.code != EVD_OK) return outcome;
     evd_uuid_map_init(&walk.namesakes, report->totals, EXPECTED_LABELS);
     if (report->form_count > 0) evd_report_gold_heads_read(call, report);
@@ -191,8 +193,6 @@ struct evd_outcome evd_report_read(struct evd_call *call, struct evd_report_requ
     struct evd_outcome outcome = read_rules(call, report);
     if (outcome.code == EVD_OK && has_any(report, EVD_REPORT_RESULTS | EVD_REPORT_METHODS))
         outcome = evd_report_forms_read(call, report);
-    if (outcome.code == EVD_OK && has_any(report, EVD_REPORT_ANALYSES))
-        outcome = evd_report_analyses_read(call, report);
     if (outcome.code == EVD_OK && is_long) outcome = read_records(call, report);
     if (outcome.code == EVD_OK) *ret_report = report;
     return outcome;

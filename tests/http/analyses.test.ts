@@ -180,6 +180,8 @@ test('evidencectl stores and pools an analysis, which the archives and a dump th
   run('export', 'paper', '-o', zip);
   const zipped = (name: string) => execFileSync('unzip', ['-p', zip, `Analyses/1 .. Pain/${name}`], { encoding: 'utf8' });
   assert.deepEqual(['forest.svg', 'for-R/rows.csv', 'for-R/metafor.R'].map(zipped), [forest, run('export', 'rows', id), run('export', 'metafor', id)]);
+  run('export', 'paper', '--previous', run('prisma', 'freeze', 'First version').trim(), '-o', zip);
+  assert.equal(zipped('forest.svg'), forest);
   assert.deepEqual([...new Set((await archive(review)).cells('analyses.csv', 'kind'))], ['analysis', 'arm_assignment', 'intervention']);
   const dumped = dump(review);
   deleteProject(review);
