@@ -30467,7 +30467,8 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0. The default is 3.
+            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
+            characteristics as in 0.4.0. The default is the newest format.
           schema:
             type: integer
             minimum: 1
@@ -30603,7 +30604,8 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0. The default is 3.
+            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
+            characteristics as in 0.4.0. The default is the newest format.
           schema:
             type: integer
             minimum: 1
@@ -30754,7 +30756,8 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0. The default is 3.
+            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
+            characteristics as in 0.4.0. The default is the newest format.
           schema:
             type: integer
             minimum: 1
@@ -30899,7 +30902,8 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0. The default is 3.
+            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
+            characteristics as in 0.4.0. The default is the newest format.
           schema:
             type: integer
             minimum: 1
@@ -31053,7 +31057,8 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0. The default is 3.
+            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
+            characteristics as in 0.4.0. The default is the newest format.
           schema:
             type: integer
             minimum: 1
@@ -31188,7 +31193,8 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0. The default is 3.
+            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
+            characteristics as in 0.4.0. The default is the newest format.
           schema:
             type: integer
             minimum: 1
@@ -31658,7 +31664,8 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0. The default is 3.
+            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
+            characteristics as in 0.4.0. The default is the newest format.
           schema:
             type: integer
             minimum: 1
@@ -32025,7 +32032,8 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0. The default is 3.
+            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
+            characteristics as in 0.4.0. The default is the newest format.
           schema:
             type: integer
             minimum: 1
@@ -32148,7 +32156,8 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0. The default is 3.
+            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
+            characteristics as in 0.4.0. The default is the newest format.
           schema:
             type: integer
             minimum: 1
@@ -32278,7 +32287,8 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0. The default is 3.
+            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
+            characteristics as in 0.4.0. The default is the newest format.
           schema:
             type: integer
             minimum: 1
@@ -32418,7 +32428,8 @@ paths:
           in: query
           description: |-
             1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0. The default is 3.
+            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
+            characteristics as in 0.4.0. The default is the newest format.
           schema:
             type: integer
             minimum: 1
@@ -34942,6 +34953,16 @@ paths:
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
+        - name: formatVersion
+          in: query
+          description: |-
+            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
+            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
+            characteristics as in 0.4.0. The default is the newest format.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 3
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -35043,6 +35064,16 @@ paths:
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
+        - name: formatVersion
+          in: query
+          description: |-
+            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
+            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
+            characteristics as in 0.4.0. The default is the newest format.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 3
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:

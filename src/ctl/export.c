@@ -297,7 +297,7 @@ static enum evd_ctl_exit characteristics(struct evd_ctl *ctl) {
 const struct evd_ctl_verb evd_ctl_verb_export_characteristics = {
     .name = "export characteristics",
     .operands = "",
-    .takes = EXPORTING | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(XLSX),
+    .takes = EXPORTING | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(XLSX) | EVD_CTL_TAKES(FORMAT_VERSION),
     .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(FORM),
     .summary = "Export a form's gold, one row for each study.",
     .example = "evidencectl export characteristics --form $FORM -o table1.xlsx",

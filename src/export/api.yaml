@@ -4,7 +4,8 @@ queries:
     includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
   formatVersion: |
     1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-    the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0. The default is 3.
+    the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
+    characteristics as in 0.4.0. The default is the newest format.
   unsure: Add a last column `unsure`, which is true for a Maybe.
   allFields: Add the columns `referenceType`, `publisher`, `editors`, `articleNumber`, `retraction` and `supplementPaths`.
   readable: Head the columns with words for people and the questions' labels. The rows stay the same. These headings may change between releases.

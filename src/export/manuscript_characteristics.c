@@ -28,7 +28,9 @@ static void header(struct evd_results_page *page) {
     evd_sheet_header(&page->writer, "Study");
     for (size_t i = 0; i < columns->count; i++)
         if (is_shown(page, &columns->items[i])) evd_sheet_text(&page->writer, columns->items[i].question->label);
-    evd_sheet_header(&page->writer, "To check,Study id");
+    evd_sheet_header(&page->writer, "To check");
+    if (page->results->is_earlier_format) return;
+    evd_sheet_header(&page->writer, "Study id");
     for (size_t i = 0; i < columns->count; i++) {
         const struct evd_question *arms = arms_of(page, &columns->items[i]);
         if (arms == NULL) continue;
@@ -90,8 +92,8 @@ static void row(struct evd_results_page *page, const struct evd_result_study *st
     }
     evd_sheet_text(&page->writer,
                    evd_text_from(study->reason == EVD_NOT_OMITTED ? "" : evd_omission_sentence(study->reason)));
-    evd_sheet_id(&page->writer, study->labelled->id);
-    for (size_t i = 0; i < columns->count; i++) {
+    if (!page->results->is_earlier_format) evd_sheet_id(&page->writer, study->labelled->id);
+    for (size_t i = 0; !page->results->is_earlier_format && i < columns->count; i++) {
         const struct evd_question *arms = arms_of(page, &columns->items[i]);
         if (arms != NULL) evd_sheet_text(&page->writer, arms_cell(study, arms, &columns->items[i], page->arena));
     }

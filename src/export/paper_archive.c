@@ -109,7 +109,7 @@ static void write_finding(const struct evd_review_finding *finding, struct evd_t
 static void write_checks(const struct evd_report *report, const struct evd_review_checks *checks,
                          struct evd_buffer *out) {
     if (checks == NULL) {
-        evd_buffer_print(out, "The checks before publishing do not cover an earlier day.\n");
+        evd_buffer_print(out, "The checks before publishing do not cover an earlier day or time.\n");
         return;
     }
     evd_buffer_print(out, "Checks before publishing: %lld open finding%s.\n", (long long)checks->open_count,
@@ -127,8 +127,8 @@ void evd_paper_finish(struct evd_paper *paper, const struct evd_review_checks *c
         &out, "The review as of %s. Open the XLSX files in Excel; the CSV files are for statistics programs.\n\n",
         as_of);
     if (!paper->call->cut.is_sealed)
-        evd_buffer_print(&out, "Work from just before that time may be missing, because the service could not confirm "
-                               "that it had ended. Download the files again before you publish them.\n\n");
+        evd_buffer_print(&out, "Work that was still being saved at that time may be missing. Download the files again "
+                               "before you publish them.\n\n");
     evd_buffer_add_text(&out, evd_buffer_text(&paper->left_out));
     write_checks(paper->report, checks, &out);
     evd_buffer_print(&out, "\nThe files:\n\n");

@@ -17,6 +17,7 @@ struct evd_results {
     size_t figure_count, figure_capacity;
     size_t rows_written; /* of the study that did not fit in the last piece */
     bool has_header;
+    bool is_earlier_format;        /* any formatVersion: the columns of 0.4.0 */
     struct evd_gold_cursor cursor; /* of a file that is sent while it is read */
 };
 

@@ -50,7 +50,8 @@ static evd_uuid cache_id(struct evd_call *call, const struct evd_export_source *
     struct evd_buffer key;
     evd_buffer_init(&key, evd_call_arena(call), EVD_KIB);
     evd_buffer_add(&key, &call->ids, sizeof call->ids);
-    evd_buffer_add(&key, &(evd_stamp){analyses == NULL ? 0 : analyses->base.stamp}, sizeof(evd_stamp));
+    const evd_stamp edited = analyses == NULL ? 0 : analyses->base.stamp;
+    evd_buffer_add(&key, &edited, sizeof edited);
     evd_buffer_add_byte(&key, call->options.spreadsheet_raw);
     if (source->is_blinded) evd_buffer_add(&key, &call->caller, sizeof call->caller);
     for (const struct evd_parameter *const *parameter = call->command->query; *parameter != NULL; parameter++) {

@@ -6,10 +6,11 @@
 #include <assert.h>
 
 struct evd_outcome evd_seal_failure(void) {
-    return (struct evd_outcome){.code = EVD_STORE_IS_UNAVAILABLE,
-                                .detail = EVD_TEXT("Commands from before asOf may still commit: a daemon is not "
-                                                   "responding, or the store takes no writes. Try again, or choose "
-                                                   "an earlier time.")};
+    return (struct evd_outcome){
+        .code = EVD_STORE_IS_UNAVAILABLE,
+        .detail = EVD_TEXT("Commands from before asOf may still commit: a daemon is not "
+                           "responding, an upgrade is under way, or the store takes no writes. Try again, or choose "
+                           "an earlier time.")};
 }
 
 struct evd_outcome evd_reader_seal(struct evd_call *call, evd_stamp stamp) {

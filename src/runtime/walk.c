@@ -50,7 +50,8 @@ static struct evd_value value_at(const struct evd_type *type, const uint8_t *hol
         const struct evd_field *field = field_named(type, (struct evd_text){path, size_bytes});
         if (path[size_bytes] == '\0') return value_of(field, holder + field->offset);
         assert(field->kind == EVD_KIND_NEST);
-        memcpy(&holder, holder + field->offset, sizeof(void *));
+        const void *member = holder + field->offset;
+        memcpy(&holder, member, sizeof holder);
         assert(holder != NULL); /* a record without the path is not in the index */
         type = field->of;
         path += size_bytes + 1;

@@ -123,7 +123,9 @@ START_TEST(work_in_an_old_dump_is_overdue_only_some_time_after_the_load) {
     stage->fence = &(struct evd_fence){.expires_at = 1};
     known->loaded_at = house.clock.wall_ms;
     BEHIND_REPLACE(&house, stage, stage);
-    BEHIND_REPLACE(&house, known_project, known);
+    struct house outside = house;
+    outside.project = evd_uuid_nil();
+    BEHIND_REPLACE(&outside, known_project, known);
     ck_assert_int_eq(verify().totals.overdue, 0);
     evd_test_clock_advance(&house.clock, DAY);
     ck_assert_int_gt(verify().totals.overdue, 0);
