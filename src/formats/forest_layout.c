@@ -53,6 +53,8 @@ static const char *format_value(const struct cell_format *format, double effect)
     int decimals = format->decimals;
     if (scale == EVD_META_LOG && value > 0)
         decimals = (int)fmax(decimals, -floor(log10(value))); /* a ratio is never 0.00 */
+    if (scale == EVD_META_LOGIT && value > 0 && value < 1)    /* nor is a proportion, or 1.00 */
+        decimals = (int)fmax(decimals, -floor(log10(fmin(value, 1 - value))));
     return evd_meta_fixed(value, decimals, format->arena);
 }
 

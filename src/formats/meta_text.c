@@ -32,17 +32,19 @@ const char *evd_meta_fixed(double number, int decimals, struct evd_arena *arena)
     assert(decimals >= 0);
     const char *sign = number < 0 ? "−" : "";
     if (fabs(number) >= 1e9 || decimals > MAX_DECIMALS) return EVD_META_PRINT(arena, "%s%.3g", sign, fabs(number));
-    return EVD_META_PRINT(arena, "%s%.*f", sign, decimals, fabs(number));
+    const char *digits = EVD_META_PRINT(arena, "%.*f", decimals, fabs(number));
+    return strpbrk(digits, "123456789") == NULL ? digits : EVD_META_PRINT(arena, "%s%s", sign, digits);
 }
 
 const char *evd_meta_number(double number, struct evd_arena *arena) {
     if (!isfinite(number)) return "";
     if (number == 0) return "0";
     int magnitude = (int)floor(log10(fabs(number)));
-    for (int decimals = 0; decimals <= 6 - magnitude; decimals++) {
+    for (int decimals = 0; decimals <= 6 - magnitude && (decimals <= 3 || decimals <= 3 - magnitude); decimals++) {
         double scaled = fabs(number) * pow(10, decimals);
         if (fabs(scaled - round(scaled)) < scaled * 1e-13) return evd_meta_fixed(number, decimals, arena);
     }
+    if (round(fabs(number) * pow(10, 3 - magnitude)) >= 1e4) magnitude++; /* 99.99996 is 100.0 */
     return evd_meta_fixed(number, magnitude < 3 ? 3 - magnitude : 0, arena);
 }
 

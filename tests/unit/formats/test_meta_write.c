@@ -2,6 +2,7 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/formats/meta_write.h"
+#include "formats/meta_text.h"
 
 #include <expat.h>
 #include <math.h>
@@ -181,7 +182,23 @@ START_TEST(any_numbers_give_a_finite_result_and_valid_files) {
 }
 END_TEST
 
-EVD_TEST_MAIN("formats: meta-analysis", only_a_pooled_estimate_has_a_diamond,
-              the_label_left_of_no_effect_follows_the_direction, a_diamond_lies_on_the_tick_of_its_value,
-              every_study_is_pooled_or_listed_with_its_reason, names_stay_text_in_every_file,
-              any_numbers_give_a_finite_result_and_valid_files)
+START_TEST(rounding_leaves_no_false_sign_digits_or_zero) {
+    ck_assert_str_eq(evd_meta_fixed(-0.0004, 3, &arena), "0.000");
+    ck_assert_str_eq(evd_meta_fixed(-0.0006, 3, &arena), "−0.001");
+    ck_assert_str_eq(evd_meta_number(1200 * 0.0833333, &arena), "100.0");
+    ck_assert_str_eq(evd_meta_number(12345.67, &arena), "12345.67");
+    ck_assert_str_eq(evd_meta_number(0.00025, &arena), "0.00025");
+    analyse_trials(2);
+    rows[0].data.intervention = (struct evd_meta_arm){.events = 1, .n = 43};
+    rows[1].data.intervention = (struct evd_meta_arm){.events = 42, .n = 43};
+    result.settings.measure = EVD_META_PROPORTION;
+    analyse_again();
+    HAS(written(evd_meta_write_forest), ">0.02 [0.003, 0.15]<");
+    HAS(written(evd_meta_write_forest), ">0.98 [0.85, 0.997]<");
+}
+END_TEST
+
+EVD_TEST_MAIN("formats: meta-analysis", rounding_leaves_no_false_sign_digits_or_zero,
+              only_a_pooled_estimate_has_a_diamond, the_label_left_of_no_effect_follows_the_direction,
+              a_diamond_lies_on_the_tick_of_its_value, every_study_is_pooled_or_listed_with_its_reason,
+              names_stay_text_in_every_file, any_numbers_give_a_finite_result_and_valid_files)
