@@ -30,6 +30,9 @@ read_effects <- function(path) {
                 proportion = "PLO", incidence = "IRLN", correlation = "ZCOR", diagnostic = "DOR")
   for (scale in names(BETTER)) d$better[tolower(d$unit) == tolower(scale)] <- BETTER[[scale]]
   d$measure <- ifelse(d$type == "estimate", d$measure, measures[d$type])
+  # A control arm with more comparisons than this subgroup has is in other subgroups too. An experiment has its own arms.
+  own <- with(d, tolower(paste(study_id, outcome, time, subgroup, control, type, unit, score, sep = "\r")))
+  d$shares_arms <- if (is.null(d$control_comparisons)) TRUE else !(d$control_comparisons <= ave(seq_along(own), own, FUN = length)) %in% TRUE
   d
 }
 
@@ -152,6 +155,19 @@ without_repeats <- function(s) {
   declined(s, paste(s$subgroup, s$control) %in% treated, "its control is the treatment of another row")
 }
 
+# One study. Nothing says whether its subgroups are "Men" and "Women", or "All" and "Men", or "crude" and "adjusted".
+without_overlaps <- function(s) {
+  overlaps <- function(i) {
+    same <- function(arm) arm == "" | arm[i] == "" | arm == arm[i]
+    shared <- switch(s$type[i],
+      dichotomous = , continuous = , rate = s$shares_arms[i] & s$shares_arms & same(s$control),
+      estimate = same(s$treatment) | same(s$control),
+      same(s$treatment))
+    any(s$pooled & s$subgroup != s$subgroup[i] & shared)
+  }
+  declined(s, vapply(seq_len(nrow(s)), overlaps, TRUE), "subgroups that may share participants (keep one row)")
+}
+
 # Arms that share a control become one, before any correction for zero cells (sections 23.3.4 and 6.5.2.10).
 combined_arms <- function(arms) {
   r <- arms[1, ]
@@ -221,7 +237,7 @@ combined_experiments <- function(s) {
 # At most one pooled row, and the study's rows that are not pooled.
 study_rows <- function(s, better) {
   s$label <- if (nrow(s) > 1) apply(s[c("study", "treatment", "subgroup")], 1, joined) else s$study
-  s <- without_repeats(s)
+  s <- without_overlaps(without_repeats(s))
   p <- s[s$pooled, ]
   if (nrow(p) == 0) return(s)
   # Two controls may have one name, and a single group has none.
@@ -283,7 +299,7 @@ reported_otherwise <- function(d, effects) {
 assumptions <- function(d) {
   several <- function(names, words) if (length(distinct(names)) > 1) paste0(words, ": ", joined(distinct(names)))
   c(if (any(d$comparisons > 1))
-      sprintf("%d comparisons from %d %s: a study's experiments or subgroups are taken as independent, and combined",
+      sprintf("%d comparisons from %d %s: a study's experiments are taken as independent, and combined",
               sum(d$comparisons), nrow(d), if (nrow(d) == 1) "study" else "studies"),
     several(d$treatment, "Pooled as one treatment"), several(d$control, "Pooled as one comparator"),
     if (d$measure[1] == "SMD") several(d$unit, "Check the direction of benefit of each scale"))

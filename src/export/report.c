@@ -213,6 +213,8 @@ struct evd_outcome evd_report_visit(struct evd_call *call, const struct evd_repo
                                     const struct evd_report_form *form, struct evd_study_visitor visitor) {
     struct evd_reader_scope whole = evd_reader_scope_inherit(call);
     struct evd_gold_checks *checks = report->checks == NULL ? NULL : evd_gold_checks_new(call, report->checks, form);
+    if (checks != NULL)
+        checks->results.analysed = evd_analysed_of(checks->results.checks, report->analyses->plan, form->results.id);
     struct evd_gold_batch batch = {0};
     while (batch.outcome.code == EVD_OK && batch.after.next < form->studies.count) {
         struct evd_reader_scope scope = evd_reader_scope_inherit(call);

@@ -167,6 +167,21 @@ test('combined arms give the mean and variance of their participants taken toget
   assert.equal(Number(line!['ci.ub']).toFixed(4), R('x <- c(1:3, 7:9); cat(sprintf("%.4f", mean(x) - 1 + qnorm(0.975) * sqrt(var(x) / 6 + 1 / 3)))'));
 });
 
+test('analysis.R declines subgroups that may overlap, and the checks name them', { skip }, async () => {
+  const tables = (subgroup: string, events: number, participants: number): OutcomeTable[] => {
+    const named: Tree = subgroup ? { part: subgroup } : {};
+    return [[{ outcome: 'A', format: 'proportion', ...named }, { cases: events, participants }],
+      [{ outcome: 'B', format: 'estimate', estimateType: 'OR', ...named }, { estimate: `${events / 10}`, se: '0.2' }],
+      [{ outcome: 'C', format: 'events', ...named }, { events, participants }, { events: participants / 2, participants }]];
+  };
+  const review = await extract(['All', ''].map(whole => () => outcomeTables([...tables(whole, 30, 100), ...tables('Men', 10, 50), ...tables('Women', 20, 50)])),
+    [...OUTCOMES.definition.questions.filter(({ measures }) => measures !== 'subgroup'), { id: 'part', label: 'Subgroup', kind: 'text', unit: 'outcome', measures: 'subgroup' }]);
+  const csv = await analysed(review);
+  assert.deepEqual(estimates(csv), ['|1|-0.85', '|1|3.00', '|1|0.60']);
+  for (const notes of cells(csv, 'notes')) assert.equal(notes.match(/S0[^;]*may share participants/g)?.length, 3);
+  assert.equal((await review.admin.get(`${review.path}/checks`)).text.match(/may share participants/g)?.length, 9);
+});
+
 test('dat.curtis1998 is 102 experiments of 29 studies', { skip }, async () => {
   const rows = dataSet('dat.curtis1998');
   const experiment = (row: Record<string, string>): Tree => ({ experiment: row['id']!, arm: { instances: [1, 2].map(arm =>

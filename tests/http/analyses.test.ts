@@ -10,7 +10,7 @@ import { Daemon } from './support/daemon.js';
 import { deleteProject, dump, load } from './support/dump.js';
 import { approve, reconcile, taskPath } from './support/gold.js';
 import { ctl, dataOf } from './support/integrity.js';
-import { CASES, means } from './support/pooling.js';
+import { CASES, estimated, means, trial } from './support/pooling.js';
 import { complete, type Tree } from './support/results.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
@@ -74,6 +74,49 @@ for (const [name, expected] of Object.entries(PROPOSED))
     assert.deepEqual((await proposed(review)).proposals, []);
     const doubtful = results.filter(({ studies }) => studies.some(study => study.needsAttention));
     assert.deepEqual((await findings(review)).map(finding => finding.analysisId), doubtful.map(({ analysis }) => analysis.id));
+  });
+
+const details = async (review: Review, kind: string): Promise<string[]> =>
+  (await body(review.admin.get(`${review.path}/checks`))).findings.flatMap((finding: Schemas['ReviewFinding']) => finding.kind === kind ? [finding.detail] : []);
+const WITHOUT_BIAS = QUESTIONS.filter(({ id }) => id !== 'biasOverall');
+const withRoles = (study: () => Tree, roles: (boolean | undefined)[]) => (): Tree => {
+  const tree: any = study();
+  tree.arm.instances = tree.arm.instances.map(({ $id, arm }: any, at: number) => ({ $id, arm, ...roles[at] === undefined ? {} : { control: roles[at] } }));
+  return tree;
+};
+
+test('an unclear comparison that an analysis pools gets hints, and is not called left out', async () => {
+  const roles = [[false, true, true], [false, false, false], [undefined, undefined, true], [true, true, true]];
+  const review = await extracted([
+    ...Array.from({ length: 16 }, (_, at) => means({ Drug: 20 + at, Vehicle: 30 + at })),
+    ...roles.map((each, at) => withRoles(means({ Drug: 310 + at, Sham: 2, Vehicle: 41 }), each)),
+    withRoles(means({ Drug: 32, Sham: 2, Vehicle: 41 }), roles[0]!),
+    withRoles(means({ Drug: 32, Vehicle: 41 }, { outcome: 'Sleep' }), [false, false])], WITHOUT_BIAS);
+  assert.match((await details(review, 'leftOut')).join(), /Drug, Pain/);
+  await confirm(review);
+  assert.deepEqual((await details(review, 'likelySlip')).map(detail => /Drug (\d+),.*; Vehicle 41.*decimal/.exec(detail)?.[1]), ['310', '311', '312', '313']);
+  assert.deepEqual((await details(review, 'leftOut')).map(detail => detail.split(', ')[1]), ['Sleep', 'Sleep']);
+});
+
+test('a reversed estimate is inverted before it is compared with the others', async () => {
+  const difference = (value: number) => estimated({ estimateType: 'MD' }, [`${value}`, `${value - 3}`, `${value + 3}`]);
+  const reversed = (value: number) => () => {
+    const tree: any = difference(value)(), [row] = tree.outcome.instances[0].time.instances[0].result.instances;
+    [row.treatmentArm, row.controlArm] = [row.controlArm, row.treatmentArm];
+    return tree;
+  };
+  const review = await extracted([...[-8, -9, -11, -12].map(difference), reversed(10), reversed(100)], WITHOUT_BIAS);
+  await confirm(review);
+  assert.deepEqual((await details(review, 'likelySlip')).map(detail => /MD (\S+),/.exec(detail)?.[1]), ['100']);
+  assert.deepEqual(await details(review, 'leftOut'), []);
+});
+
+for (const shams of [2, 4])
+  test(`${shams} shams are compared with each other, and hide no slip of the drug`, async () => {
+    const arm = (mean: number, sd: number) => ({ mean: `${mean}`, sd: `${sd}`, participants: 10 });
+    const review = await extracted([310, 30, 29, 32, 33, 31, 34, 35].map((mean, at) =>
+      trial({ format: 'meanSd' }, { Drug: arm(mean, 8), ...at < shams ? { Sham: arm(2, 1) } : {}, Vehicle: arm(40 + at, 8) })));
+    assert.deepEqual((await details(review, 'likelySlip')).map(detail => /: (\w+ \d+)/.exec(detail)?.[1]), ['Drug 310']);
   });
 
 test('a new name waits until it is sorted, and an earlier time keeps its definition and plot', async () => {

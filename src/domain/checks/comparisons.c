@@ -26,7 +26,6 @@ struct evd_compared_outcome {
     evd_uuid key;
     struct evd_text name;
     struct names lists[LISTS];
-    bool is_analysed;
     struct evd_compared_outcome *next;
 };
 
@@ -130,23 +129,10 @@ static void report(struct evd_checks *checks, struct evd_checklist_case observed
     }
 }
 
-static void mark_analysed(const struct evd_comparison_checks *comparisons, struct evd_checks *checks,
-                          struct evd_texts analysed) {
-    for (size_t i = 0; comparisons->first != NULL && i < analysed.count; i++) {
-        struct evd_compared_outcome *outcome = evd_uuid_map_get(
-            &comparisons->by_key, evd_result_name_id(EVD_MEASURE_OUTCOME, analysed.items[i], checks->scratch));
-        if (outcome != NULL) outcome->is_analysed = true;
-    }
-}
-
 void evd_comparison_checks_finish(const struct evd_comparison_checks *comparisons, struct evd_checks *checks,
-                                  evd_uuid form, const struct evd_analysis_plan *plan) {
-    for (size_t i = 0; i < plan->analyses.count; i++) {
-        const struct evd_analysis_definition *definition = plan->analyses.items[i].definition;
-        if (evd_uuid_equal(definition->form, form)) mark_analysed(comparisons, checks, definition->outcomes);
-    }
+                                  evd_uuid form, const struct evd_analysed *analysed) {
     for (const struct evd_compared_outcome *outcome = comparisons->first; outcome != NULL; outcome = outcome->next) {
-        if (outcome->is_analysed) continue;
+        if (evd_analysed_find(analysed, outcome->name, checks->scratch) != NULL) continue;
         const struct names *lists = outcome->lists;
         const char *const arms[LISTS] = {[TREATMENTS] = lists[TREATMENTS].count > 1 ? "Treatments" : NULL,
                                          [COMPARATORS] = lists[COMPARATORS].count > 1 ? "Comparators" : NULL};

@@ -112,21 +112,44 @@ static void check_quotes(const struct evd_form_checks *results, const struct evd
              .kind = EVD_CHECKLIST_NOT_IN_QUOTE, .detail = evd_buffer_text(&detail), .facts = facts_of(revision)});
 }
 
-static void note_omission(const struct evd_form_checks *results, const struct evd_result_study *study,
-                          const struct evd_omission *omission) {
-    bool lacks_gold = omission->reason == EVD_OMITTED_NO_GOLD || omission->reason == EVD_OMITTED_RETRACTED ||
-                      omission->reason == EVD_OMITTED_SPLIT;
+static bool is_analysed(const struct evd_form_checks *results, const struct evd_result_subject *subject) {
+    return evd_analysed_find(&results->analysed, subject->outcome, results->checks->scratch) != NULL;
+}
+
+static void note_result(const struct evd_form_checks *results, const struct evd_result_study *study,
+                        enum evd_checklist_kind kind, const struct evd_result_subject *subject, const char *sentence) {
     struct evd_buffer detail;
     evd_buffer_init(&detail, results->checks->scratch, SHOWN_BYTES);
-    add_item(&detail, omission->subject.arm);
-    add_item(&detail, omission->subject.outcome);
-    add_item(&detail, omission->subject.time);
-    add_item(&detail, omission->subject.subgroup);
-    evd_buffer_print(&detail, "%s%s", detail.size_bytes > 0 ? ": " : "", evd_omission_sentence(omission->reason));
+    add_item(&detail, subject->arm);
+    add_item(&detail, subject->outcome);
+    add_item(&detail, subject->time);
+    add_item(&detail, subject->subgroup);
+    evd_buffer_print(&detail, "%s%s", detail.size_bytes > 0 ? ": " : "", sentence);
     note(results, study,
-         (struct evd_checklist_case){.kind = lacks_gold ? EVD_CHECKLIST_NO_GOLD : EVD_CHECKLIST_LEFT_OUT,
+         (struct evd_checklist_case){.kind = kind,
                                      .facts = study->gold == NULL ? evd_uuid_nil() : study->gold->base.id,
                                      .detail = evd_buffer_text(&detail)});
+}
+
+static void note_omission(const struct evd_form_checks *results, const struct evd_result_study *study,
+                          const struct evd_omission *omission) {
+    enum evd_omission_reason reason = omission->reason;
+    bool lacks_gold = reason == EVD_OMITTED_NO_GOLD || reason == EVD_OMITTED_RETRACTED || reason == EVD_OMITTED_SPLIT;
+    bool is_unclear = reason == EVD_OMITTED_SEVERAL_CONTROLS || reason == EVD_OMITTED_NO_CONTROL ||
+                      reason == EVD_OMITTED_UNKNOWN_ROLE || reason == EVD_OMITTED_REVERSED ||
+                      reason == EVD_OMITTED_NOT_COMPARED;
+    /* An analysis says what is compared, and has its own finding for what it lacks. */
+    if (is_unclear && is_analysed(results, &omission->subject)) return;
+    note_result(results, study, lacks_gold ? EVD_CHECKLIST_NO_GOLD : EVD_CHECKLIST_LEFT_OUT, &omission->subject,
+                evd_omission_sentence(reason));
+}
+
+static void check_overlap(const struct evd_form_checks *results, const struct evd_result_study *study,
+                          const struct evd_effect *effect) {
+    if (!effect->may_overlap || is_analysed(results, &effect->treatment->subject)) return;
+    note_result(results, study, EVD_CHECKLIST_LEFT_OUT, &effect->treatment->subject,
+                "It may share participants with another subgroup, so the R script does not pool them. Create an "
+                "analysis, and choose there.");
 }
 
 /* Another correction or query is a new fact. */
@@ -191,8 +214,9 @@ void evd_form_checks_add(struct evd_form_checks *results, const struct evd_resul
     for (size_t i = 0; i < study->effects.effect_count; i++) {
         evd_comparison_checks_add(&results->comparisons, results->checks, study->labelled->id,
                                   &study->effects.effects[i]);
-        evd_slip_checks_add(&results->slips, results->checks, study->labelled, &study->effects.effects[i]);
+        check_overlap(results, study, &study->effects.effects[i]);
     }
+    evd_slip_checks_add(&results->slips, results->checks, &results->analysed, study);
     evd_check_answered_registrations(results->checks, study->labelled->id, &study->elements);
     if (study->reason == EVD_OMITTED_OUTDATED || study->reason == EVD_OMITTED_QUERIED)
         note_doubt(results, study);
@@ -213,6 +237,6 @@ void evd_form_checks_finish(struct evd_form_checks *results, const struct evd_an
             evd_analysis_groups_join(&results->groups, definition->outcomes, results->checks->scratch);
     }
     check_groups(results);
-    evd_comparison_checks_finish(&results->comparisons, results->checks, results->form->id, plan);
+    evd_comparison_checks_finish(&results->comparisons, results->checks, results->form->id, &results->analysed);
     evd_slip_checks_finish(&results->slips, results->checks, results->form->id);
 }

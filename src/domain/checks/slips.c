@@ -1,6 +1,7 @@
 #include "evidenced/domain/checks/slips.h"
 
 #include "evidenced/base/buffer.h"
+#include "evidenced/domain/results/arm_name.h"
 #include "evidenced/domain/results/hints.h"
 #include "evidenced/records/keys.h"
 
@@ -113,8 +114,26 @@ static struct evd_text description_of(const struct evd_effect *effect, struct ev
     return evd_buffer_text(&out);
 }
 
-void evd_slip_checks_add(struct evd_slip_checks *slips, struct evd_checks *checks,
-                         const struct evd_labelled_study *study, const struct evd_effect *effect) {
+struct addition {
+    struct evd_slip_checks *slips;
+    struct evd_checks *checks;
+    const struct evd_analysed *analysed;
+    const struct evd_labelled_study *study;
+};
+
+static evd_uuid kind_of(const struct addition *to, struct evd_text arm) {
+    struct evd_arena *scratch = to->checks->scratch;
+    if (arm.size_bytes == 0) return evd_uuid_nil();
+    const struct evd_text sorted = evd_analysed_intervention(to->analysed, to->study->id, arm, scratch);
+    return sorted.size_bytes > 0 ? evd_uuid_derive("intervention", &sorted, 1)
+                                 : evd_result_name_id(EVD_MEASURE_ARM, evd_arm_without_dose(arm, scratch), scratch);
+}
+
+/* `is_reversed`: an estimate of the control against the treatment. */
+static void add_row(const struct addition *to, const struct evd_effect *effect, bool is_reversed) {
+    struct evd_slip_checks *slips = to->slips;
+    struct evd_checks *checks = to->checks;
+    const struct evd_labelled_study *study = to->study;
     enum evd_hint_scale scale;
     if (!find_scale(effect->treatment, &scale)) return;
     if (slips->count == MOST_ROWS) {
@@ -129,8 +148,58 @@ void evd_slip_checks_add(struct evd_slip_checks *slips, struct evd_checks *check
                                  .description = evd_text_copy(checks->arena, description_of(effect, checks->scratch)),
                                  .previous = last};
     row->numbers.study = is_same_study ? last->numbers.study : slips->count; /* the number of its first row */
+    const struct evd_text arms[] = {effect->treatment->subject.arm,
+                                    effect->control != NULL
+                                        ? effect->control->subject.arm
+                                        : evd_result_reported(effect->treatment, EVD_MEASURE_COMPARATOR)};
+    row->numbers.comparison =
+        evd_made_id("comparison", kind_of(to, arms[is_reversed]), kind_of(to, arms[!is_reversed]), 0);
+    if (is_reversed) row->numbers.estimate = -row->numbers.estimate;
     slips->last = row;
     slips->count++;
+}
+
+/* Gives each result without a row one, against the first arm on the other side of an analysis. */
+static void add_unpaired(const struct addition *to, struct evd_usable_result *group, size_t count) {
+    struct evd_arena *scratch = to->checks->scratch;
+    const struct evd_outcome_analysis *analysis =
+        evd_analysed_find(to->analysed, group->result->subject.outcome, scratch);
+    if (analysis == NULL) return;
+    if (!evd_result_needs_control(group->result)) {
+        assert(count == 1 && !group->has_row);
+        add_row(to, &(struct evd_effect){.treatment = group->result}, true);
+        return;
+    }
+    struct evd_text *sorted = EVD_NEW_ARRAY(scratch, struct evd_text, count);
+    for (size_t i = 0; i < count; i++)
+        sorted[i] = evd_analysed_intervention(to->analysed, to->study->id, group[i].result->subject.arm, scratch);
+    for (; analysis != NULL; analysis = analysis->next)
+        for (size_t i = 0; i < count; i++) {
+            if (sorted[i].size_bytes == 0 || !evd_text_equal(sorted[i], analysis->definition->intervention)) continue;
+            for (size_t j = 0; j < count; j++) {
+                if ((group[i].has_row && group[j].has_row) ||
+                    !evd_text_equal(sorted[j], analysis->definition->comparator))
+                    continue;
+                add_row(to, &(struct evd_effect){.treatment = group[i].result, .control = group[j].result}, false);
+                group[i].has_row = group[j].has_row = true;
+            }
+        }
+}
+
+void evd_slip_checks_add(struct evd_slip_checks *slips, struct evd_checks *checks, const struct evd_analysed *analysed,
+                         const struct evd_result_study *study) {
+    const struct addition to = {.slips = slips, .checks = checks, .analysed = analysed, .study = study->labelled};
+    const struct evd_effect_table *table = &study->effects;
+    for (size_t i = 0; i < table->effect_count; i++)
+        add_row(&to, &table->effects[i], false);
+    for (size_t first = 0, end = 0; first < table->usable_count; first = end) {
+        const struct evd_usable_result *group = &table->usable[first];
+        bool lacks_row = false;
+        for (; end < table->usable_count && table->usable[end].group == group->group; end++)
+            lacks_row |= !table->usable[end].has_row;
+        if (lacks_row)
+            add_unpaired(&to, evd_arena_copy(checks->scratch, group, (end - first) * sizeof *group), end - first);
+    }
 }
 
 void evd_slip_checks_finish(const struct evd_slip_checks *slips, struct evd_checks *checks, evd_uuid form) {

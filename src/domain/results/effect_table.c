@@ -2,6 +2,7 @@
 
 #include "domain/forms/answer_bound.h"
 #include "domain/results/arm_results.h"
+#include "domain/results/overlap.h"
 #include "domain/results/reported.h"
 #include "evidenced/base/arena.h"
 
@@ -29,7 +30,8 @@ struct pairing {
     const struct evd_elements *elements;
     struct role *roles;
     struct evd_effect_table table;
-    bool has_study_results; /* then an arm may be named only for them */
+    struct evd_found_result **controls; /* by effect */
+    bool has_study_results;             /* then an arm may be named only for them */
 };
 
 static struct role *role_of(const struct pairing *pairing, const struct evd_element *element) {
@@ -98,15 +100,20 @@ static int compare_without_arm(const struct evd_found_result *a, const struct ev
     return order != 0 ? order : evd_text_compare(a->result.subject.arm, b->result.subject.arm);
 }
 
+/* Equal for the arms' results that could be paired. */
+static int compare_groups(const struct evd_found_result *a, const struct evd_found_result *b) {
+    int order = compare_elements(a->arm->parent, b->arm->parent);
+    if (order == 0) order = compare_subjects(a, b);
+    if (order == 0) order = (a->point_time.size_bytes > 0) - (b->point_time.size_bytes > 0);
+    return order == 0 && a->point_time.size_bytes > 0 ? evd_decimal_compare(a->point_time, b->point_time) : order;
+}
+
 /* Equal for one arm's results of one outcome and time. Results without an arm come first. */
 static int compare_results(const void *left, const void *right) {
     const struct evd_found_result *a = left, *b = right;
     if (a->arm == NULL && b->arm == NULL) return compare_without_arm(a, b);
     if (a->arm == NULL || b->arm == NULL) return (a->arm != NULL) - (b->arm != NULL);
-    int order = compare_elements(a->arm->parent, b->arm->parent);
-    if (order == 0) order = compare_subjects(a, b);
-    if (order == 0) order = (a->point_time.size_bytes > 0) - (b->point_time.size_bytes > 0);
-    if (order == 0 && a->point_time.size_bytes > 0) order = evd_decimal_compare(a->point_time, b->point_time);
+    int order = compare_groups(a, b);
     if (order == 0) order = evd_text_compare(a->arm->name, b->arm->name);
     return order != 0 ? order : compare_elements(a->arm, b->arm);
 }
@@ -172,9 +179,24 @@ static enum evd_omission_reason pair(struct pairing *pairing, const struct evd_f
     if (role->control == NULL) return role->reason;
     if (control == NULL || control->reason != EVD_NOT_OMITTED) return EVD_OMITTED_NO_CONTROL_RESULT;
     control->result.comparisons++;
+    pairing->controls[pairing->table.effect_count] = control;
     pairing->table.effects[pairing->table.effect_count++] =
         (struct evd_effect){.treatment = &found->result, .control = &control->result};
     return EVD_NOT_OMITTED;
+}
+
+static void list_usable(struct evd_effect_table *table, const struct evd_found_result *results,
+                        const enum evd_omission_reason *reasons, size_t count, struct evd_arena *arena) {
+    table->usable = EVD_NEW_ARRAY(arena, struct evd_usable_result, count);
+    for (size_t i = 0, group = 0; i < count; i++) {
+        const struct evd_found_result *found = &results[i];
+        if (found->arm == NULL || results[group].arm == NULL || compare_groups(&results[group], found) != 0) group = i;
+        if (found->reason != EVD_NOT_OMITTED && found->reason != EVD_OMITTED_REVERSED) continue;
+        table->usable[table->usable_count++] = (struct evd_usable_result){
+            .result = &found->result,
+            .group = group,
+            .has_row = reasons[i] == EVD_NOT_OMITTED || (found->arm != NULL && found->result.comparisons > 0)};
+    }
 }
 
 static void omit(struct evd_effect_table *table, enum evd_omission_reason reason, struct evd_result_subject subject) {
@@ -194,6 +216,7 @@ struct evd_effect_table evd_effect_table_of(const struct evd_effect_form *form, 
         .form = form,
         .elements = elements,
         .roles = EVD_NEW_ARRAY(arena, struct role, elements->count),
+        .controls = EVD_NEW_ARRAY(arena, struct evd_found_result *, count),
         .table = {.effects = EVD_NEW_ARRAY(arena, struct evd_effect, count),
                   .omissions = EVD_NEW_ARRAY(arena, struct evd_omission, count + elements->count)}};
     enum evd_omission_reason *reasons = EVD_NEW_ARRAY(arena, enum evd_omission_reason, count);
@@ -204,6 +227,8 @@ struct evd_effect_table evd_effect_table_of(const struct evd_effect_form *form, 
     count_shared_estimates(results, count);
     for (size_t i = 0; i < count; i++)
         reasons[i] = pair(&pairing, &results[i], results, count);
+    list_usable(&pairing.table, results, reasons, count, arena);
+    evd_overlaps_mark(&pairing.table, pairing.controls, arena);
     for (size_t i = 0; i < count; i++) {
         /* A control's result needs no control. If its comparison failed, the other arm's omission says why. */
         bool is_a_control = results[i].is_sought && results[i].reason == EVD_NOT_OMITTED &&

@@ -102,15 +102,23 @@ static struct peers summary_of(double *values, size_t count) {
     return peers;
 }
 
+enum scope { SAME_COMPARISON, LIKE_COMPARISON, ANY_COMPARISON };
+
+/* Papers name one comparison in many ways. But of a study's several comparisons, any may be the sham's. */
+static bool is_in_scope(const struct evd_hint_row *other, const struct evd_hint_row *row, enum scope scope) {
+    if (scope == ANY_COMPARISON || evd_uuid_equal(other->comparison, row->comparison)) return true;
+    return scope == LIKE_COMPARISON && !other->is_one_of_several && !row->is_one_of_several;
+}
+
 /* Takes the nearest rows, so that the cost of a row is bounded. All NaN with fewer than `fewest` studies. */
-static struct peers peers_of(struct position position, peer_value *value_of, size_t fewest) {
+static struct peers peers_in(enum scope scope, struct position position, peer_value *value_of, size_t fewest) {
     const struct evd_hint_row *row = position.rows[position.at];
     double values[MOST_PEERS];
     size_t studies[MOST_PEERS + 1] = {row->study}, count = 0, misses = 0;
     for (size_t step = 2; step / 2 <= FURTHEST_PEER_ROWS && count < MOST_PEERS && misses < 2; step++) {
         size_t at = step % 2 == 0 ? position.at + step / 2 : position.at - step / 2, seen = 0; /* may wrap */
         misses = at < position.count && evd_uuid_equal(position.rows[at]->outcome, row->outcome) ? 0 : misses + 1;
-        if (misses > 0) continue;
+        if (misses > 0 || !is_in_scope(position.rows[at], row, scope)) continue;
         values[count] = value_of(position.rows[at], row);
         if (!isfinite(values[count])) continue;
         while (seen <= count && studies[seen] != position.rows[at]->study)
@@ -119,6 +127,11 @@ static struct peers peers_of(struct position position, peer_value *value_of, siz
     }
     return count < fewest ? (struct peers){.median = NAN, .spread = NAN, .least = NAN, .most = NAN}
                           : summary_of(values, count);
+}
+
+static struct peers peers_of(struct position position, peer_value *value_of, size_t fewest) {
+    const struct peers same = peers_in(SAME_COMPARISON, position, value_of, fewest);
+    return same.count > 0 ? same : peers_in(LIKE_COMPARISON, position, value_of, fewest);
 }
 
 static bool has_like_means(const struct evd_hint_row *other, const struct evd_hint_row *row) {
@@ -156,11 +169,26 @@ static double imbalance(const struct evd_hint_row *other, const struct evd_hint_
     return other->type == row->type ? factor_between(other->arms[0].size, other->arms[1].size) : NAN;
 }
 
+static size_t steadier_arm(const struct evd_hint_row *row) {
+    return row->arms[1].sd < row->arms[0].sd;
+}
+
+static double sd_ratio(const struct evd_hint_row *other, const struct evd_hint_row *row) {
+    size_t arm = steadier_arm(row);
+    return other->arms[1 - arm].sd > 0 ? other->arms[arm].sd / other->arms[1 - arm].sd : NAN;
+}
+
 /* The rules. */
+
+/* A sham varies little in every study. */
+static bool are_unequal_sds_usual(struct position position) {
+    return peers_in(SAME_COMPARISON, position, sd_ratio, 1).median < 2 / UNEQUAL_FACTOR;
+}
 
 static enum evd_hint hint_of_arms(struct position position) {
     const struct evd_hint_row *row = position.rows[position.at];
-    if (factor_between(row->arms[0].sd, row->arms[1].sd) > UNEQUAL_FACTOR) return EVD_HINT_UNEQUAL_SDS;
+    if (factor_between(row->arms[0].sd, row->arms[1].sd) > UNEQUAL_FACTOR && !are_unequal_sds_usual(position))
+        return EVD_HINT_UNEQUAL_SDS;
     if (!(imbalance(row, row) > UNEQUAL_FACTOR)) return EVD_NO_HINT;
     /* Unequal groups are usual among observational studies. */
     return peers_of(position, imbalance, FEWEST_PEERS).median > UNEQUAL_FACTOR / 2 ? EVD_NO_HINT
@@ -172,7 +200,10 @@ static enum evd_hint hint_of_sds(struct position position) {
     if (row->type != EVD_RESULT_CONTINUOUS) return EVD_NO_HINT;
     struct peers peers = peers_of(position, log_sd, FEWEST_PEERS);
     if (peers.count == 0) peers = peers_of(position, log_sd_at_any_time, FEWEST_PEERS);
+    bool skips_steadier = peers.count == 0 || are_unequal_sds_usual(position);
+    if (peers.count == 0) peers = peers_in(ANY_COMPARISON, position, log_sd_at_any_time, FEWEST_PEERS);
     for (size_t i = 0; i < 2; i++) {
+        if (skips_steadier && i == steadier_arm(row)) continue;
         /* Where the others' SDs differ widely, one within their usual range says nothing. */
         double own = log(row->arms[i].sd), shortfall = peers.median - own;
         if (shortfall > log(SMALL_SD_FACTOR) && (own < peers.least || shortfall > FITTING_Z * peers.spread))
@@ -255,6 +286,19 @@ static int compare_rows(const void *left, const void *right) {
     return order != 0 ? order : compare_doubles(&a->estimate, &b->estimate);
 }
 
+static void mark_several_comparisons(struct evd_hint_row *const *sorted, size_t count) {
+    for (size_t first = 0, end = 0; first < count; first = end) {
+        const struct evd_hint_row *row = sorted[first];
+        bool has_several = false;
+        for (; end < count && sorted[end]->study == row->study && evd_uuid_equal(sorted[end]->outcome, row->outcome) &&
+               evd_uuid_equal(sorted[end]->time, row->time);
+             end++)
+            has_several |= !evd_uuid_equal(sorted[end]->comparison, row->comparison);
+        for (size_t i = first; i < end; i++)
+            sorted[i]->is_one_of_several = has_several;
+    }
+}
+
 void evd_hints_find(struct evd_hint_row *const *rows, size_t count, struct evd_arena *scratch) {
     if (count == 0) return;
     struct evd_hint_row **sorted = EVD_NEW_ARRAY(scratch, struct evd_hint_row *, count);
@@ -265,6 +309,7 @@ void evd_hints_find(struct evd_hint_row *const *rows, size_t count, struct evd_a
         find_twin(&seen, rows[i]);
     }
     qsort(sorted, count, sizeof(struct evd_hint_row *), compare_rows);
+    mark_several_comparisons(sorted, count);
     for (struct position position = {.rows = sorted, .count = count}; position.at < count; position.at++) {
         struct evd_hint_row *row = sorted[position.at];
         if (row->hint == EVD_NO_HINT) row->hint = hint_of_arms(position);

@@ -2,7 +2,7 @@
 #ifndef EVIDENCED_DOMAIN_CHECKS_COMPARISONS_H
 #define EVIDENCED_DOMAIN_CHECKS_COMPARISONS_H
 
-#include "evidenced/domain/checks/checks.h"
+#include "evidenced/domain/checks/analysed.h"
 #include "evidenced/domain/results/effect_table.h"
 
 /* Of one form. Starts zeroed. */
@@ -17,6 +17,6 @@ void evd_comparison_checks_add(struct evd_comparison_checks *comparisons, struct
 
 /** An outcome that has a stored analysis gets no finding: a person has said what to pool. */
 void evd_comparison_checks_finish(const struct evd_comparison_checks *comparisons, struct evd_checks *checks,
-                                  evd_uuid form, const struct evd_analysis_plan *plan);
+                                  evd_uuid form, const struct evd_analysed *analysed);
 
 #endif

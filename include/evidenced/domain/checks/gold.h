@@ -12,10 +12,11 @@
 void evd_check_contradictions(struct evd_checks *checks, const struct evd_gold_snapshot *gold,
                               struct evd_contradictions found);
 
-/* The checks of one form's results. All but the first two members start zeroed. */
+/* The checks of one form's results. All but the first three members start zeroed. */
 struct evd_form_checks {
     struct evd_checks *checks;
     const struct evd_result_form *form;
+    struct evd_analysed analysed;
     struct evd_spellings spellings;
     struct evd_analysis_groups groups;
     struct evd_comparison_checks comparisons;

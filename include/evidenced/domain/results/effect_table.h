@@ -25,12 +25,22 @@ struct evd_effect_form evd_effect_form_of(const struct evd_definition *newest, s
 struct evd_effect {
     const struct evd_result *treatment;
     const struct evd_result *control; /* NULL for a type that needs none */
+    bool may_overlap;                 /* with another subgroup's row, and no row has the whole sample */
+};
+
+/* A result whose numbers are complete and possible. */
+struct evd_usable_result {
+    const struct evd_result *result;
+    size_t group; /* equal for the results that could be paired, which are neighbours */
+    bool has_row;
 };
 
 struct evd_effect_table {
     struct evd_effect *effects;
     struct evd_omission *omissions;
     size_t effect_count, omission_count; /* not both 0 */
+    struct evd_usable_result *usable;
+    size_t usable_count;
 };
 
 /** Borrows from the elements, and lives in the arena. */

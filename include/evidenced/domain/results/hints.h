@@ -35,6 +35,8 @@ struct evd_hint_arm {
 struct evd_hint_row {
     size_t study;                 /* equal for the rows of one study */
     evd_uuid outcome, time, unit; /* digests of the names; the unit's includes whether it is a change */
+    evd_uuid comparison;          /* a digest of the kinds of its two arms */
+    bool is_one_of_several;       /* set by evd_hints_find: its study makes another comparison of this outcome */
     enum evd_result_type type;    /* dichotomous, continuous, rate or estimate */
     enum evd_hint_scale scale;
     struct evd_hint_arm arms[2]; /* the treatment and the control; 0 for an estimate */

@@ -1,0 +1,27 @@
+/* What the stored analyses of one form compare, for the checks of its results. Pure. */
+#ifndef EVIDENCED_DOMAIN_CHECKS_ANALYSED_H
+#define EVIDENCED_DOMAIN_CHECKS_ANALYSED_H
+
+#include "evidenced/domain/checks/checks.h"
+
+struct evd_analysed {
+    struct evd_uuid_map outcomes, arms;
+};
+
+struct evd_outcome_analysis {
+    const struct evd_analysis_definition *definition;
+    const struct evd_outcome_analysis *next;
+};
+
+/** Borrows the plan. */
+struct evd_analysed evd_analysed_of(struct evd_checks *checks, const struct evd_analysis_plan *plan, evd_uuid form);
+
+/** The list of the outcome's analyses. NULL: it has none. */
+const struct evd_outcome_analysis *evd_analysed_find(const struct evd_analysed *analysed, struct evd_text outcome,
+                                                     struct evd_arena *scratch);
+
+/** The id of the arm's intervention. Empty if it is in none, or is not sorted. */
+struct evd_text evd_analysed_intervention(const struct evd_analysed *analysed, evd_uuid study, struct evd_text arm,
+                                          struct evd_arena *scratch);
+
+#endif
