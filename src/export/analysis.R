@@ -15,6 +15,8 @@ CONTINUOUS <- "MD"  # or "SMD". Results in different units get separate plots un
 SAME_ARMS <- list()
 # The direction of benefit of scales, in place of the column `better`, such as c("SF-36" = "higher", "VAS" = "lower").
 BETTER <- c()
+# Does `subgroup` name experiments, each with its own arms? The download sets this from the form.
+EXPERIMENTS <- FALSE
 stopifnot(BETTER %in% c("lower", "higher"))
 
 read_effects <- function(path) {
@@ -30,9 +32,6 @@ read_effects <- function(path) {
                 proportion = "PLO", incidence = "IRLN", correlation = "ZCOR", diagnostic = "DOR")
   for (scale in names(BETTER)) d$better[tolower(d$unit) == tolower(scale)] <- BETTER[[scale]]
   d$measure <- ifelse(d$type == "estimate", d$measure, measures[d$type])
-  # A control arm with more comparisons than this subgroup has is in other subgroups too. An experiment has its own arms.
-  own <- with(d, tolower(paste(study_id, outcome, time, subgroup, control, type, unit, score, sep = "\r")))
-  d$shares_arms <- if (is.null(d$control_comparisons)) TRUE else !(d$control_comparisons <= ave(seq_along(own), own, FUN = length)) %in% TRUE
   d
 }
 
@@ -160,7 +159,7 @@ without_overlaps <- function(s) {
   overlaps <- function(i) {
     same <- function(arm) arm == "" | arm[i] == "" | arm == arm[i]
     shared <- switch(s$type[i],
-      dichotomous = , continuous = , rate = s$shares_arms[i] & s$shares_arms & same(s$control),
+      dichotomous = , continuous = , rate = !EXPERIMENTS & same(s$control),
       estimate = same(s$treatment) | same(s$control),
       same(s$treatment))
     any(s$pooled & s$subgroup != s$subgroup[i] & shared)

@@ -177,6 +177,7 @@ test('analysis.R declines subgroups that may overlap, and the checks name them',
   const review = await extract(['All', ''].map(whole => () => outcomeTables([...tables(whole, 30, 100), ...tables('Men', 10, 50), ...tables('Women', 20, 50)])),
     [...OUTCOMES.definition.questions.filter(({ measures }) => measures !== 'subgroup'), { id: 'part', label: 'Subgroup', kind: 'text', unit: 'outcome', measures: 'subgroup' }]);
   const csv = await analysed(review);
+  assert.deepEqual([...new Set(cells(await exported(review, 'effects.csv'), 'shared_control'))], ['false']);
   assert.deepEqual(estimates(csv), ['|1|-0.85', '|1|3.00', '|1|0.60']);
   for (const notes of cells(csv, 'notes')) assert.equal(notes.match(/S0[^;]*may share participants/g)?.length, 3);
   assert.equal((await review.admin.get(`${review.path}/checks`)).text.match(/may share participants/g)?.length, 9);

@@ -148,7 +148,7 @@ static void check_overlap(const struct evd_form_checks *results, const struct ev
                           const struct evd_effect *effect) {
     if (!effect->may_overlap || is_analysed(results, &effect->treatment->subject)) return;
     note_result(results, study, EVD_CHECKLIST_LEFT_OUT, &effect->treatment->subject,
-                "It may share participants with another subgroup, so the R script does not pool them. Create an "
+                "It may share participants with another subgroup, which the R script cannot settle. Create an "
                 "analysis, and choose there.");
 }
 

@@ -5,7 +5,6 @@
 struct row {
     const struct evd_effect *effect;
     evd_uuid key, subgroup;
-    size_t own_comparisons;
     const struct row *previous; /* with the same key */
 };
 
@@ -49,8 +48,7 @@ void evd_overlaps_mark(struct evd_effect_table *table, struct evd_found_result *
         const struct evd_result *result = table->effects[i].treatment;
         rows[i] = (struct row){.effect = &table->effects[i],
                                .key = key_of(result, controls[i], arena),
-                               .subgroup = evd_result_name_id(EVD_MEASURE_SUBGROUP, result->subject.subgroup, arena),
-                               .own_comparisons = controls[i] == NULL ? 0 : controls[i]->result.comparisons};
+                               .subgroup = evd_result_name_id(EVD_MEASURE_SUBGROUP, result->subject.subgroup, arena)};
         rows[i].previous = evd_uuid_map_get(&last, rows[i].key);
         evd_uuid_map_put(&last, rows[i].key, &rows[i]);
     }
@@ -66,7 +64,6 @@ void evd_overlaps_mark(struct evd_effect_table *table, struct evd_found_result *
             has_whole |= !is_subgroup(other->effect);
         }
         table->effects[i].may_overlap = others > 0 && !has_whole;
-        if (controls[i] != NULL) controls[i]->result.comparisons = rows[i].own_comparisons + others;
     }
     evd_arena_rewind(arena, mark);
 }

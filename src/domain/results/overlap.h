@@ -4,10 +4,7 @@
 
 #include "domain/results/arm_results.h"
 
-/**
- * Set `may_overlap`, and add to a control's `comparisons` the rows of other subgroups that use its arm. Only that count
- * tells subgroups from separate experiments in effects.csv. `controls` has each effect's control, or NULL.
- */
+/** Set `may_overlap`. `controls` has each effect's control, or NULL. */
 void evd_overlaps_mark(struct evd_effect_table *table, struct evd_found_result *const *controls,
                        struct evd_arena *arena);
 
