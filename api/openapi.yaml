@@ -5918,6 +5918,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
+            - `StaleBase`: The base version has changed.
             - `RetryableConflict`: Busy.
             - `Locked`: The study is being updated in bulk.
             - `OutcomeUnknown`: The result is not known yet.
@@ -5934,6 +5935,7 @@ paths:
             application/problem+json:
               schema:
                 oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
                   - $ref: "#/components/schemas/RetryableConflict"
                   - $ref: "#/components/schemas/Locked"
                   - $ref: "#/components/schemas/OutcomeUnknown"
@@ -5944,6 +5946,7 @@ paths:
                 discriminator:
                   propertyName: outcome
                   mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
                     RetryableConflict: "#/components/schemas/RetryableConflict"
                     Locked: "#/components/schemas/Locked"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
@@ -5965,6 +5968,7 @@ paths:
       x-capability: administer
       x-max-bytes: 1048576
       x-outcomes:
+        - StaleBase
         - RetryableConflict
         - Locked
         - OutcomeUnknown
@@ -6028,6 +6032,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
+            - `StaleBase`: The base version has changed.
             - `RetryableConflict`: Busy.
             - `Locked`: The study is being updated in bulk.
             - `OutcomeUnknown`: The result is not known yet.
@@ -6044,6 +6049,7 @@ paths:
             application/problem+json:
               schema:
                 oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
                   - $ref: "#/components/schemas/RetryableConflict"
                   - $ref: "#/components/schemas/Locked"
                   - $ref: "#/components/schemas/OutcomeUnknown"
@@ -6054,6 +6060,7 @@ paths:
                 discriminator:
                   propertyName: outcome
                   mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
                     RetryableConflict: "#/components/schemas/RetryableConflict"
                     Locked: "#/components/schemas/Locked"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
@@ -6075,6 +6082,7 @@ paths:
       x-capability: administer
       x-max-bytes: 1048576
       x-outcomes:
+        - StaleBase
         - RetryableConflict
         - Locked
         - OutcomeUnknown
@@ -6138,6 +6146,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
+            - `StaleBase`: The base version has changed.
             - `RetryableConflict`: Busy.
             - `Locked`: The study is being updated in bulk.
             - `OutcomeUnknown`: The result is not known yet.
@@ -6154,6 +6163,7 @@ paths:
             application/problem+json:
               schema:
                 oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
                   - $ref: "#/components/schemas/RetryableConflict"
                   - $ref: "#/components/schemas/Locked"
                   - $ref: "#/components/schemas/OutcomeUnknown"
@@ -6164,6 +6174,7 @@ paths:
                 discriminator:
                   propertyName: outcome
                   mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
                     RetryableConflict: "#/components/schemas/RetryableConflict"
                     Locked: "#/components/schemas/Locked"
                     OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
@@ -6185,6 +6196,7 @@ paths:
       x-capability: administer
       x-max-bytes: 1048576
       x-outcomes:
+        - StaleBase
         - RetryableConflict
         - Locked
         - OutcomeUnknown
@@ -40543,6 +40555,9 @@ components:
         order:
           $ref: "#/components/schemas/ScreeningOrderOrNull"
           description: "`priority` offers the likely inclusions first, and needs a profile. Left out: `random`."
+        profile:
+          $ref: "#/components/schemas/ProfileDefinitionInputOrNull"
+          description: "Instead of `profileId`: a profile to create under the stage's name, and publish as version 1."
       additionalProperties: false
     DecideChangeRequest:
       type: object
@@ -49918,6 +49933,13 @@ components:
           maxLength: 400
           x-max-bytes: 400
           description: The display name.
+        baseName:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: The name that the caller saw. `StaleBase` if it has changed.
       additionalProperties: false
     RenewLockRequest:
       type: object
@@ -52463,6 +52485,7 @@ components:
             - highlights
             - analysis
             - sorting
+            - name
           description: Which base changed.
         reason:
           type: string

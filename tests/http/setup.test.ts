@@ -75,3 +75,23 @@ test('evidencectl creates a project from a file', () => {
   const project = ctl(['project', 'create', 'P', '--setup', file, ...control]).trim();
   assert.equal(JSON.parse(ctl(['stage', 'list', '--json', '--project', project, ...control])).items.length, 3);
 });
+
+test('a later stage is created with its published profile, or neither is', async () => {
+  const { admin, path } = await Review.create(daemon), request = { name: 'Second look', profile, order: 'priority' };
+  await admin.refused('ValidationFailed', 'POST', `${path}/stages`, { body: { ...request, profile: { ...profile, reasonRequired: true } } });
+  await admin.refused('ValidationFailed', 'POST', `${path}/stages`, { body: { ...request, requiresInclude: admin.id } });
+  const { id } = await body(admin.post(`${path}/stages`, request)), { profileId } = await body(admin.get(`${path}/stages/${id}`));
+  await admin.refused('Refused', 'POST', `${path}/stages`, { body: { ...request, profileId } });
+  const [made, ...others] = (await body(admin.get(`${path}/profiles`))).items;
+  assert.deepEqual([made.id, made.name, made.publishedVersion, others], [profileId, 'Second look', 1, []]);
+});
+
+test('a rename is refused if the name is no longer its base', async () => {
+  const { admin, path, form: formId, stage } = await Review.ready(daemon, 1);
+  for (const target of [path, `${path}/forms/${formId}`, `${path}/stages/${stage}`]) {
+    const { name: baseName } = await body(admin.get(target));
+    await body(admin.post(`${target}/name`, { name: 'First', baseName }));
+    await admin.refused('StaleBase', 'POST', `${target}/name`, { body: { name: 'Second', baseName } });
+    assert.equal((await body(admin.get(target))).name, 'First');
+  }
+});

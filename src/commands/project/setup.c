@@ -19,12 +19,16 @@ static struct evd_outcome relocate(struct evd_outcome outcome, const char *from,
     return outcome;
 }
 
+struct evd_outcome evd_setup_refuse_profile(struct evd_call *call, const struct evd_profile_definition *definition) {
+    if (definition == NULL) return evd_ok();
+    return relocate(evd_profile_check(definition, evd_call_arena(call)), "/definition", "/profile");
+}
+
 static struct evd_outcome refuse_stage(struct evd_call *call, const struct evd_stage_setup *stage) {
     const struct evd_form_setup *form = stage->form;
-    struct evd_outcome outcome = evd_ok();
     if (evd_text_is_blank(stage->name)) return evd_invalid(call, "/name", EVD_ERROR_BLANK);
-    if (stage->profile != NULL) outcome = evd_profile_check(stage->profile, evd_call_arena(call));
-    if (outcome.code != EVD_OK) return relocate(outcome, "/definition", "/profile");
+    struct evd_outcome outcome = evd_setup_refuse_profile(call, stage->profile);
+    if (outcome.code != EVD_OK) return outcome;
     if (form != NULL) outcome = evd_form_refuse(call, form->capacity, form->questions.items, form->questions.count);
     return relocate(outcome, "", "/form");
 }
@@ -40,16 +44,17 @@ struct evd_outcome evd_setup_refuse(struct evd_call *call, const struct evd_setu
     return evd_ok();
 }
 
-static evd_uuid write_profile(struct evd_call *call, const struct evd_stage_setup *given, evd_uuid stage) {
-    struct evd_profile profile = {.base.id = evd_made_id("profile", call->ids.project, stage, 0),
+evd_uuid evd_setup_write_profile(struct evd_call *call, const struct evd_stage *stage,
+                                 struct evd_profile_definition *definition) {
+    struct evd_profile profile = {.base.id = evd_made_id("profile", call->ids.project, stage->base.id, 0),
                                   .base.project_id = call->ids.project,
-                                  .name = given->name,
-                                  .agreement = given->profile->agreement,
+                                  .name = stage->name,
+                                  .agreement = definition->agreement,
                                   .published_seq = 1};
     struct evd_profile_version version = {.base.id = evd_profile_version_id(&profile, 1),
                                           .profile = profile.base.id,
                                           .seq = 1,
-                                          .definition = given->profile,
+                                          .definition = definition,
                                           .published_by = call->caller,
                                           .published_at = call->now_ms};
     EVD_INSERT_RECORD(call, profile, &profile);
@@ -94,7 +99,8 @@ void evd_setup_write(struct evd_call *call, const struct evd_setup_request *setu
                                                 .requires_include = last_profile,
                                                 .session_timeout_minutes = EVD_DEFAULT_TIMEOUT_MINUTES,
                                                 .suspended_grace_minutes = EVD_DEFAULT_GRACE_MINUTES};
-        if (given->profile != NULL) settings.profile = last_profile = write_profile(call, given, id);
+        if (given->profile != NULL)
+            settings.profile = last_profile = evd_setup_write_profile(call, &stage, given->profile);
         if (given->form != NULL) settings.form = write_form(call, given, id, &published);
         EVD_INSERT_RECORD(call, stage, &stage);
         EVD_INSERT_RECORD(call, settings_version, &settings);

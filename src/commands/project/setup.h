@@ -12,4 +12,11 @@ struct evd_outcome evd_setup_refuse(struct evd_call *call, const struct evd_setu
 void evd_setup_write(struct evd_call *call, const struct evd_setup_request *setup,
                      struct evd_published_forms published);
 
+/** ValidationFailed, with pointers below `/profile`. NULL is valid. */
+struct evd_outcome evd_setup_refuse_profile(struct evd_call *call, const struct evd_profile_definition *definition);
+
+/** Inserts a new stage's profile, published as version 1, and returns its id. */
+evd_uuid evd_setup_write_profile(struct evd_call *call, const struct evd_stage *stage,
+                                 struct evd_profile_definition *definition);
+
 #endif

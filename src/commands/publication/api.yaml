@@ -250,6 +250,7 @@ types:
       kind: "What it is."
   rename_request:
     description: "The new name."
+    members: {baseName: "The name that the caller saw. `StaleBase` if it has changed."}
   revise_policy_request:
     description: "A new policy for one publication."
     members:

@@ -16,8 +16,10 @@ static struct evd_text name_of(const struct evd_call *call) {
     return ((const struct evd_rename_request *)call->request)->name;
 }
 
-static struct evd_outcome rename_refuse(struct evd_call *call) {
-    if (((const struct rename *)call->state)->head == NULL) return evd_outcome_of(EVD_NOT_FOUND);
+static struct evd_outcome refuse_name(struct evd_call *call, struct evd_text current) {
+    const struct evd_rename_request *request = call->request;
+    if (request->base_name.size_bytes > 0 && !evd_text_equal(request->base_name, current))
+        return (struct evd_outcome){.code = EVD_STALE_BASE, .members = EVD_TEXT("\"base\":\"name\"")};
     return evd_text_is_blank(name_of(call)) ? evd_invalid(call, "/name", EVD_ERROR_BLANK) : evd_ok();
 }
 
@@ -32,6 +34,11 @@ static void project_read(struct evd_call *call) {
     state->own = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_own_project *, state->member_count);
     for (size_t i = 0; i < state->member_count; i++)
         EVD_WANT(call, OWN_PROJECT, evd_own_project_id(members[i]->investigator, call->ids.project), &state->own[i]);
+}
+
+static struct evd_outcome project_refuse(struct evd_call *call) {
+    const struct evd_project *project = (const struct evd_project *)((const struct rename *)call->state)->head;
+    return project == NULL ? evd_outcome_of(EVD_NOT_FOUND) : refuse_name(call, project->name);
 }
 
 static void project_derive(struct evd_call *call) {
@@ -57,6 +64,11 @@ static void form_read(struct evd_call *call) {
     EVD_WANT(call, FORM, call->ids.form, &EVD_CALL_STATE(call, rename)->head);
 }
 
+static struct evd_outcome form_refuse(struct evd_call *call) {
+    const struct evd_form *form = (const struct evd_form *)((const struct rename *)call->state)->head;
+    return form == NULL ? evd_outcome_of(EVD_NOT_FOUND) : refuse_name(call, form->name);
+}
+
 static void form_derive(struct evd_call *call) {
     struct evd_form *form = EVD_CHANGE(call, form, ((const struct rename *)call->state)->head);
     form->name = name_of(call);
@@ -68,6 +80,11 @@ static void stage_read(struct evd_call *call) {
     EVD_WANT(call, STAGE, call->ids.stage, &EVD_CALL_STATE(call, rename)->head);
 }
 
+static struct evd_outcome stage_refuse(struct evd_call *call) {
+    const struct evd_stage *stage = (const struct evd_stage *)((const struct rename *)call->state)->head;
+    return stage == NULL ? evd_outcome_of(EVD_NOT_FOUND) : refuse_name(call, stage->name);
+}
+
 static void stage_derive(struct evd_call *call) {
     struct evd_stage *stage = EVD_CHANGE(call, stage, ((const struct rename *)call->state)->head);
     stage->name = name_of(call);
@@ -77,11 +94,11 @@ static void stage_derive(struct evd_call *call) {
 
 #define RENAME(name, path)                                                                                             \
     EVD_DEFINITION_COMMAND(name, path "/name", rename_request, record_receipt),                                        \
-        .outcomes = EVD_OUTCOMES(EVD_VALIDATION_FAILED), .refuse = rename_refuse
+        .outcomes = EVD_OUTCOMES(EVD_STALE_BASE, EVD_VALIDATION_FAILED)
 
 const struct evd_command evd_command_rename_project = {RENAME("RenameProject", ""), .read = project_read,
-                                                       .derive = project_derive};
+                                                       .refuse = project_refuse, .derive = project_derive};
 const struct evd_command evd_command_rename_form = {RENAME("RenameForm", "/forms/{form}"), .read = form_read,
-                                                    .derive = form_derive};
+                                                    .refuse = form_refuse, .derive = form_derive};
 const struct evd_command evd_command_rename_stage = {RENAME("RenameStage", "/stages/{stage}"), .read = stage_read,
-                                                     .derive = stage_derive};
+                                                     .refuse = stage_refuse, .derive = stage_derive};

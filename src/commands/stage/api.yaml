@@ -59,7 +59,7 @@ types:
     members: {status: The stage's status., ready: Nothing blocks completion., belowTarget: Studies that still need reviewers. They do not block., unopened: Studies that need reviewers but are in no batch. They do not block., arrivals: "In a `Completed` stage, the studies that entered it afterwards and need reviewers, adjudication or reconciliation.", blockerCount: How many blockers there are., blockers: The first 100.}
   create_stage_request:
     description: A stage and its first settings.
-    members: {formId: "The form reviewers fill in here. Left out: none.", profileId: The screening profile that reviewers decide by here., order: "`priority` offers the likely inclusions first, and needs a profile. Left out: `random`."}
+    members: {formId: "The form reviewers fill in here. Left out: none.", profileId: The screening profile that reviewers decide by here., profile: "Instead of `profileId`: a profile to create under the stage's name, and publish as version 1.", order: "`priority` offers the likely inclusions first, and needs a profile. Left out: `random`."}
   stage_page:
     description: One page of stages.
   stage_view:

@@ -1,6 +1,7 @@
 /*
  * A stage's settings: the first version, written with the stage, and later ones.
  */
+#include "commands/project/setup.h"
 #include "commands/support.h"
 #include "evidenced/domain/screening/ranking.h"
 #include "evidenced/domain/stages/position.h"
@@ -20,6 +21,7 @@ struct settings_change {
     const struct evd_profile *profile, *required;
     const struct evd_stage *const *siblings; /* of a new stage */
     size_t sibling_count;
+    bool creates_profile;
     bool clears_unknown_member;
 };
 
@@ -59,7 +61,8 @@ static struct evd_outcome refuse_order(struct evd_call *call, const struct setti
         if (!evd_ranking_is_on(settings)) return evd_invalid(call, "/order", EVD_ERROR_SCREENING_CLOSED);
     }
     if (!evd_ranking_is_on(settings)) return evd_ok();
-    if (change->profile == NULL) return evd_invalid(call, "/order", EVD_ERROR_STAGE_WITHOUT_PROFILE);
+    if (change->profile == NULL && !change->creates_profile)
+        return evd_invalid(call, "/order", EVD_ERROR_STAGE_WITHOUT_PROFILE);
     size_t others = 0;
     for (size_t i = 0; i < change->workflow->count; i++)
         others +=
@@ -134,15 +137,20 @@ static void create_read(struct evd_call *call) {
     want_bindings(call, change);
     evd_reader_scan(call, &(struct evd_scan){.index = EVD_INDEX_stages, .limit = MOST_STAGES}, &change->siblings,
                     &change->sibling_count);
-    if (has_published_form(change) || change->profile != NULL) change->workflow = evd_workflow_read(call);
+    change->creates_profile = request->new_profile != NULL;
+    if (has_published_form(change) || change->profile != NULL || change->creates_profile)
+        change->workflow = evd_workflow_read(call);
 }
 
 static struct evd_outcome create_refuse(struct evd_call *call) {
     const struct evd_create_stage_request *request = call->request;
     if (((const struct settings_change *)call->state)->sibling_count == MOST_STAGES)
         return evd_size_exceeded(evd_call_arena(call), MOST_STAGES, "stages in a project");
-    return evd_text_is_blank(request->name) ? evd_invalid(call, "/name", EVD_ERROR_BLANK)
-                                            : refuse_bindings(call, call->state);
+    if (evd_text_is_blank(request->name)) return evd_invalid(call, "/name", EVD_ERROR_BLANK);
+    if (request->new_profile != NULL && !evd_uuid_is_nil(request->profile))
+        return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("Give either profile or profileId, not both."));
+    struct evd_outcome outcome = evd_setup_refuse_profile(call, request->new_profile);
+    return outcome.code == EVD_OK ? refuse_bindings(call, call->state) : outcome;
 }
 
 /* No fence: a further stage at most changes a chain, and pools and totals notice that by their fingerprints. */
@@ -158,6 +166,7 @@ static void create_derive(struct evd_call *call) {
         stage.fold_off = change->siblings[0]->fold_off;
         stage.pending_off = change->siblings[0]->pending_off;
     }
+    if (change->creates_profile) change->settings.profile = evd_setup_write_profile(call, &stage, request->new_profile);
     EVD_INSERT_RECORD(call, stage, &stage);
     write_settings(call, change, NULL);
     if (has_published_form(change)) (void)evd_reevaluation_begin(call, stage.base.id);
