@@ -126,3 +126,15 @@ export async function picture(page: Page, name: string, height = 680, width = 11
   await page.screenshot({ path: join(directory, `${name}.png`), caret: 'initial' });
   await page.setViewportSize(DESKTOP);
 }
+
+/** Presses the button. Its first POST to a matching address arrives, and the page is reloaded before it learns that. */
+export async function reloadDuring(page: Page, button: string, address: RegExp): Promise<void> {
+  await page.evaluate(pattern => {
+    const send = window.fetch;
+    window.fetch = (url, options) => send(url, options).then(response => options?.method === 'POST' && pattern.test(String(url))
+      ? new Promise<never>(() => document.body.classList.add('arrived')) : response);
+  }, address);
+  await click(page, button);
+  await page.locator('.arrived').waitFor();
+  await page.reload();
+}

@@ -105,12 +105,34 @@ story('a step that hangs is listed, stops Sign out, and is sent after a reload o
   assert.deepEqual(await counts(), [120]);
 });
 
+story('a step that is waiting is not accepted again, and Sign out asks only once', async () => {
+  const { page, add, counts } = await stepsPage(), reconnect = await failRequests(page, '/v1/');
+  await add(15);
+  await visit(page, 'My work');
+  await page.getByLabel('Number', { exact: true }).waitFor({ state: 'detached' });
+  await click(page, 'Open its page');
+  await add(15);
+  await sees(page, 'You have taken this step already');
+  await reconnect();
+  await sees(card(page, 'In the diagram'), '15');
+  assert.deepEqual(await counts(), [15]);
+
+  const prompts: string[] = [];
+  page.on('dialog', dialog => prompts.push(dialog.type()));
+  await failRequests(page, '/prisma/');
+  await add(15);
+  await page.locator('header [href="#/account"]').click();
+  await Promise.all([page.waitForEvent('load'), click(page, 'Sign out')]);
+  assert.deepEqual(prompts, []);
+});
+
 story('giving up a step that has arrived says that it is saved', async () => {
   const { page, add, counts } = await stepsPage();
   await hangCommands(page, true);
   await add(120);
   await click(page, 'Do not send');
   await sees(page, /Add 120.*reached the server and is saved/);
+  assert.equal(await page.getByText('no longer being sent').count(), 0);
   await sees(card(page, 'In the diagram'), '120');
   assert.deepEqual(await counts(), [120]);
 });

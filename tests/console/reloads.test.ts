@@ -1,6 +1,5 @@
 // A reload in the middle of what the user sees as one action.
 import assert from 'node:assert/strict';
-import type { Page } from 'playwright-core';
 import { Caller } from '../http/support/caller.js';
 import { importCsv } from '../http/support/flow.js';
 import { read } from '../http/support/merging.js';
@@ -8,20 +7,8 @@ import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
 import { paperIn } from '../http/support/unsearched.js';
 import { until } from '../http/locks/cluster.js';
-import { attach, audit, click, sees, visit } from './browser.js';
+import { attach, audit, click, reloadDuring, sees, visit } from './browser.js';
 import { daemon, open, story } from './stories.js';
-
-/** Presses the button. Its first POST to a matching address arrives, and the page is reloaded before it learns that. */
-async function reloadDuring(page: Page, button: string, address: RegExp): Promise<void> {
-  await page.evaluate(pattern => {
-    const send = window.fetch;
-    window.fetch = (url, options) => send(url, options).then(response => options?.method === 'POST' && pattern.test(String(url))
-      ? new Promise<never>(() => document.body.classList.add('arrived')) : response);
-  }, address);
-  await click(page, button);
-  await page.locator('.arrived').waitFor();
-  await page.reload();
-}
 
 story('a new project has all its stages and its reviewer', async () => {
   const ada = new Caller(daemon, 'evidenced:create-project'), page = await open(ada, '/new');

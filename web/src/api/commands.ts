@@ -12,6 +12,12 @@ export const SLOW_MS = 2000;
 export type Transfer = { label: string; page: string; addedAt: number; isRetrying?: boolean; error?: unknown };
 /** `refresh: false` is for a page that is left next, and for all but the last of several writes. */
 export type WriteOptions = { refresh?: boolean };
+export type CommandOptions = WriteOptions & {
+  /** The idempotency key, for a step that must take effect once however often the user takes it. */
+  key?: string;
+  /** The page that shows the result, if this one does not. */
+  resultPage?: string;
+};
 
 export let outbox: Outbox;
 export const transfers = new Set<Transfer>();
@@ -33,11 +39,19 @@ export const needsThisTab = (): boolean =>
   [...transfers].some(({ error }) => !error) ||
   Boolean(outbox?.list().some(({ state, vote }) => state === 'waiting' && !vote));
 
+export function askBeforeClosing(event: Event): void {
+  if (needsThisTab()) event.preventDefault();
+}
+
 /** Resolves to the receipt. Rejects if the command is refused or discarded. */
-export async function command<T>(request: Command, { refresh = true }: WriteOptions = {}): Promise<T> {
+export async function command<T>(
+  request: Command,
+  { refresh = true, key, resultPage }: CommandOptions = {},
+): Promise<T> {
+  if (outbox.has(request)) throw new Failure({ outcome: 'AlreadyWaiting' });
   const page = location.hash;
   const addedAt = Date.now();
-  const { id, sent } = outbox.add<T>({ page, ...request });
+  const { id, sent } = outbox.add<T>({ page: resultPage ?? page, ...request }, undefined, key);
   const result = await sent;
   // The caller shows a prompt refusal. By the time of a late one, its dialog or page may be gone.
   const isRefused = outbox.list().some((entry) => entry.id === id && entry.state === 'refused');

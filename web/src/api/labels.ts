@@ -35,7 +35,6 @@ export const POST_LABELS = {
   '/operations/{operation}/cancel': 'Cancel a file',
   '/prisma/reports': 'Freeze the PRISMA report',
   '/prisma/steps': 'Change the steps done elsewhere',
-  '/profiles': 'Create criteria',
   '/profiles/{profile}/draft': 'Save the criteria',
   '/profiles/{profile}/previews': null,
   '/profiles/{profile}/publications': 'Publish the criteria',

@@ -65,9 +65,19 @@ export class Outbox {
       .map((entry) => (isPaused(entry) ? { ...entry, state: 'unconfirmed' } : entry));
   }
 
+  /** Whether the same request is waiting or unconfirmed, in any tab. */
+  has(command: Command): boolean {
+    const requestOf = ({ method, path, body }: Command) => JSON.stringify([method, path, body]);
+    return this.#all().some((entry) => entry.state === 'waiting' && requestOf(entry) === requestOf(command));
+  }
+
   /** Stores the command at once, and sends it when `after` has settled, until it is done, refused or discarded. */
-  add<T>(command: Command, after?: Promise<unknown>): { id: string; sent: Promise<Sent<T>> } {
-    const entry = this.keep(crypto.randomUUID(), command);
+  add<T>(
+    command: Command,
+    after?: Promise<unknown>,
+    id: string = crypto.randomUUID(),
+  ): { id: string; sent: Promise<Sent<T>> } {
+    const entry = this.keep(id, command);
     return { id: entry.id, sent: this.#start<T>(entry, after) };
   }
 

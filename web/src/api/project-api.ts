@@ -1,7 +1,7 @@
 // Shorthand over the client: paths relative to one project, and failures as exceptions.
 import type { AnswerOf, Client, OperationOf, PathOf, paths, RequestOf, Schemas } from '@evidenced/client';
 import { pathOf, wholeBlob, type Patience } from '@evidenced/client';
-import { command, type WriteOptions } from './commands';
+import { command, type CommandOptions } from './commands';
 import { failureOf, ok } from './failure';
 import { DELETE_LABELS, POST_LABELS } from './labels';
 import { refreshReads } from './query';
@@ -9,6 +9,8 @@ import { refreshReads } from './query';
 export * from './failure';
 
 export const PROJECT = '/v1/projects/{project}';
+/** For a read that keeps an editor disabled. */
+export const BRIEFLY: Patience = { patienceMs: 1000 };
 type Relative<P> = P extends `${typeof PROJECT}${infer Rest}` ? Rest : never;
 type Operation<P extends string, M extends 'get' | 'post' | 'delete'> = OperationOf<
   `${typeof PROJECT}${P}` & keyof paths,
@@ -18,7 +20,7 @@ export type Ids<P> = P extends `${string}{${infer Name}}${infer Rest}` ? Record<
 export type Query<P extends string> = RequestOf<Operation<P, 'get'>>['query'];
 type Item<T> = T extends { items: (infer I)[] } ? I : never;
 export type Readable = Relative<PathOf<'get'>>;
-type PostOptions<P extends string> = WriteOptions & {
+type PostOptions<P extends string> = CommandOptions & {
   /** Says more than the path's label does. */
   label?: string;
   query?: RequestOf<Operation<P, 'post'>>['query'];
@@ -35,9 +37,13 @@ export class ProjectApi {
     readonly project: string,
   ) {}
 
-  async get<P extends Readable>(path: P, ids: Ids<P>, query?: Query<P>): Promise<AnswerOf<Operation<P, 'get'>>> {
-    return ok(await this.client.reads.get(this.#template(path), this.#request(ids, { query }), { patienceMs: 15_000 }))
-      .value;
+  async get<P extends Readable>(
+    path: P,
+    ids: Ids<P>,
+    query?: Query<P>,
+    patience: Patience = { patienceMs: 15_000 },
+  ): Promise<AnswerOf<Operation<P, 'get'>>> {
+    return ok(await this.client.reads.get(this.#template(path), this.#request(ids, { query }), patience)).value;
   }
 
   /** Every item of a list that is known to be short. */

@@ -8,6 +8,7 @@ type Code =
   | 'Cancelled'
   | 'Unanswered'
   | 'Unconfirmed'
+  | 'AlreadyWaiting'
   | 'Discarded'
   | 'SavedEarlier'
   | 'NotSent'
@@ -27,6 +28,10 @@ const FORMS = manage('Go to forms and criteria', 'forms');
 const REFUSALS: Partial<Record<Code, { sentence?: string; remedies?: Remedy[] }>> = {
   Unanswered: { sentence: 'The server did not respond. Check your connection and try again.' },
   Unconfirmed: { sentence: 'The server did not respond, so this may or may not be saved. Check before you repeat it.' },
+  AlreadyWaiting: {
+    sentence:
+      'You have taken this step already, so it was not added again. It is listed at the top of the page until it is saved.',
+  },
   Discarded: { sentence: 'This is no longer being sent.' },
   SavedEarlier: { sentence: 'This was saved, but you no longer have access to the result.' },
   NotSent: {

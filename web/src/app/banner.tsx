@@ -10,6 +10,7 @@ import { ErrorNote, Note } from '../ui/layout';
 import { Failure } from '../api/project-api';
 import { count } from '../rules/format';
 import { isWorkAtRisk, KEEP_TAB_OPEN } from '../api/storage';
+import { forgetUnfinished, unfinishedActions } from '../api/unfinished';
 
 const TICK_MS = 500;
 const isSlow = ({ addedAt }: { addedAt: number }) => Math.abs(Date.now() - addedAt) >= SLOW_MS;
@@ -18,11 +19,12 @@ export function Banner() {
   const project = useContext(ProjectContext);
   const redraw = useRedraw();
   const entries = outbox.list();
+  const unfinished = unfinishedActions();
   useWindowEvent('storage', redraw);
   useLayoutEffect(() => {
     outboxListeners.add(redraw);
     // A request that hangs causes no event.
-    const timer = entries.length + transfers.size > 0 ? setTimeout(redraw, TICK_MS) : undefined;
+    const timer = entries.length + unfinished.length + transfers.size > 0 ? setTimeout(redraw, TICK_MS) : undefined;
     return () => {
       outboxListeners.delete(redraw);
       clearTimeout(timer);
@@ -61,6 +63,15 @@ export function Banner() {
           )
         ),
       )}
+      {unfinished.filter(isSlow).map(({ label, advice, page }) => (
+        <Note key={page} tone="warn">
+          <p class="grow">
+            <b>{label}:</b> not finished. {advice}
+          </p>
+          {page !== location.hash && <a href={page}>Open its page</a>}
+          <button onClick={() => forgetUnfinished(page)}>Dismiss</button>
+        </Note>
+      ))}
       {project && <UnsentDrafts />}
     </div>
   );

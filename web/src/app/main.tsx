@@ -24,7 +24,7 @@ import { useFragmentPath, useFragmentSearch } from '../ui/location';
 import { queryClient } from '../api/query';
 import { growTextAreas } from '../ui/textarea-size';
 import { ignoreRepeats } from '../ui/repeats';
-import { openOutbox, pollOutbox, needsThisTab } from '../api/commands';
+import { openOutbox, pollOutbox, askBeforeClosing } from '../api/commands';
 import { migrateVotes } from '../api/votes';
 import { Banner } from './banner';
 import { watchForUpgrade } from './upgrade-note';
@@ -115,7 +115,7 @@ function App() {
 ignoreRepeats();
 growTextAreas();
 watchForUpgrade();
-addEventListener('beforeunload', (event) => needsThisTab() && event.preventDefault());
+addEventListener('beforeunload', askBeforeClosing);
 render(
   <QueryClientProvider client={queryClient}>
     <Router hook={useFragmentPath} searchHook={useFragmentSearch}>

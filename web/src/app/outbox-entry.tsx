@@ -4,7 +4,7 @@ import type { Entry } from '../api/outbox';
 import { Note, type Tone } from '../ui/layout';
 
 const VOTE_CAUSES: Record<string, string> = {
-  StaleBase: 'The criteria have changed, or you have voted on this study elsewhere.',
+  StaleBase: 'The criteria have changed, or you have voted on this study elsewhere. Open it to vote again.',
   AtCapacity: 'Your colleagues have taken this study meanwhile.',
   EnoughReviewers: 'This study already has all the votes it needs.',
   StageCompleted: 'The stage has been completed.',
@@ -32,7 +32,7 @@ function statusOf({ state, problem, vote, body }: Entry): [string, Tone] {
 }
 
 export function OutboxEntry({ entry }: { entry: Entry }) {
-  const { id, label, state, page, vote } = entry;
+  const { id, label, state, page, vote, problem } = entry;
   const [status, tone] = statusOf(entry);
   return (
     <Note tone={tone}>
@@ -40,7 +40,7 @@ export function OutboxEntry({ entry }: { entry: Entry }) {
         <b>{label}:</b> {status}
       </p>
       {page !== location.hash && <a href={page}>{vote ? 'Open the study' : 'Open its page'}</a>}
-      {(state === 'unconfirmed' || (state === 'refused' && vote)) && (
+      {(state === 'unconfirmed' || (state === 'refused' && vote && problem?.outcome !== 'StaleBase')) && (
         <button onClick={() => outbox.send(id)}>Send again</button>
       )}
       {state === 'waiting' || state === 'unconfirmed' ? (

@@ -1,7 +1,7 @@
 // Page structure, and the loading, empty and error states.
 import type { ComponentChildren } from 'preact';
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { problemOf } from '../api/project-api';
+import { Failure, problemOf } from '../api/project-api';
 import { signIn } from '../api/auth';
 import { sentenceOf } from '../api/refusals';
 import { RemedyLink } from './remedy-link';
@@ -67,7 +67,8 @@ export function Note({ tone = 'info', children }: Children & { tone?: Tone }) {
 }
 
 export function ErrorNote({ error, children }: Children & { error: unknown }) {
-  if (!error) return null;
+  // The banner says what became of a discarded step.
+  if (!error || (error instanceof Failure && error.result.outcome === 'Discarded')) return null;
   const details = problemOf(error, 'ValidationFailed')
     ?.errors?.slice(0, 20)
     .map(({ code, question, column, message }) => {

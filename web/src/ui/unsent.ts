@@ -1,7 +1,7 @@
 // Input that has not been sent yet. It is kept in this browser, for this person, so that a reload does not lose it.
 import { useMemo } from 'preact/hooks';
 import { useProject } from '../api/context';
-import { BrowserCopy } from '../api/browser-copy';
+import { EditCopy } from '../api/edit-copy';
 import { useRedraw } from './hooks';
 
 /** Like `useState`, with one value for each `name` in the project. Setting `undefined` forgets it. */
@@ -9,7 +9,7 @@ export function useUnsent<T>(name: string): [T | undefined, (value: T | undefine
   const { client, project } = useProject().api;
   const key = `unsent ${project} ${name}`;
   const redraw = useRedraw();
-  const copy = new BrowserCopy<T>(client.personalStore, key);
+  const copy = useMemo(() => new EditCopy<T>(client.personalStore, key), [key]);
   const state = useMemo((): { value?: T } => ({ value: copy.read() ?? undefined }), [key]);
 
   function set(value: T | undefined) {

@@ -10,7 +10,7 @@ const TYPES: Record<Schemas['SourceType'], string> = {
   website: 'Website',
   organisation: 'Organisation',
   citationSearch: 'Citation search',
-  update: 'Only fills in details; not counted in PRISMA',
+  update: 'Only fills in details (“update”); not counted in PRISMA',
 };
 
 /** `index` selects among several SourceFields of one form. */

@@ -8,6 +8,9 @@ import { Card, Loaded, Note } from '../../ui/layout';
 import { useRead } from '../../api/query';
 import { agreementOf, TEAM_SIZES, teamSizeOf, votesOf, type TeamSize } from '../../rules/team-size';
 import { TeamSizePicker } from './team-size-picker';
+import { listedIfCutOff } from '../../api/unfinished';
+
+const RESIZING = { label: 'Change the team size', advice: 'Check the size, and choose it again if necessary.' };
 
 type Stage = Schemas['StageView'];
 
@@ -20,9 +23,16 @@ export async function readTeamSize(api: ProjectApi, { profileId, formId }: Stage
   return teamSizeOf(form?.capacity.target, form?.consensus) ?? null;
 }
 
+const withoutTeamSize = (definition: Schemas['ProfileDefinition']) =>
+  JSON.stringify({
+    ...definition,
+    agreement: { ...definition.agreement, mode: undefined, reviewers: undefined, consensus: undefined },
+  });
+
 async function resizeScreening(api: ProjectApi, profile: string, size: TeamSize) {
   const { definition, draft, version } = await api.get('/profiles/{profile}', { profile });
-  if (draft || !definition)
+  // An interrupted change of the size leaves a draft too.
+  if (!definition || (draft && withoutTeamSize(draft) !== withoutTeamSize(definition)))
     throw new Error('The criteria have unpublished changes. Publish them under “Forms and criteria” first.');
   const agreement = { ...definition.agreement, reviewers: undefined, ...agreementOf(size) };
   const edit = { baseVersion: version, definition: { ...definition, agreement } };
@@ -61,7 +71,7 @@ export function StageTeam({ stage }: { stage: Stage }) {
                 <Button
                   kind="primary"
                   confirm="All work is kept, but it is counted again by the new rule, so results can change. Continue?"
-                  onClick={() => save(chosen)}
+                  onClick={() => listedIfCutOff(RESIZING, () => save(chosen))}
                 >
                   Change the team size
                 </Button>

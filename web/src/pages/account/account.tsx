@@ -9,7 +9,7 @@ import { Button, Form } from '../../ui/controls';
 import { askToConfirm } from '../../ui/dialog';
 import { useNavigate } from '../../ui/hooks';
 import { Card, Loaded, Page } from '../../ui/layout';
-import { outbox, transfers, trackedCall } from '../../api/commands';
+import { askBeforeClosing, outbox, transfers, trackedCall } from '../../api/commands';
 import { count } from '../../rules/format';
 
 const LOCK_OUT = 'To get back in, you will need a new link from the person who runs this server.';
@@ -35,7 +35,12 @@ export function AccountPage(user: User) {
       isWorkAtRisk() && 'Changes that only this tab has will be lost.',
       isLastWayIn && `This is your only signed-in browser. ${LOCK_OUT}`,
     ].filter(Boolean);
-    if (warnings.length === 0 || (await askToConfirm(`${warnings.join(' ')} Sign out?`, 'Sign out'))) await signOut();
+    if (warnings.length > 0 && !(await askToConfirm(`${warnings.join(' ')} Sign out?`, 'Sign out'))) return;
+    removeEventListener('beforeunload', askBeforeClosing);
+    await signOut().catch((error: unknown) => {
+      addEventListener('beforeunload', askBeforeClosing);
+      throw error;
+    });
   }
   return (
     <Page title="Account" actions={<Button onClick={leave}>Sign out</Button>}>

@@ -21,6 +21,7 @@ import { ResolutionDraft, storedName } from './resolution-draft';
 import { useComparison } from './use-comparison';
 import { useCorrection } from './use-correction';
 import { outbox, tracked } from '../../api/commands';
+import { listedIfCutOff } from '../../api/unfinished';
 
 const TASK = '/studies/{study}/forms/{form}/task';
 
@@ -96,7 +97,10 @@ function Editor({ stage, opened, reopen }: EditorProps) {
   }
 
   async function publish() {
-    await tracked('Save your choices', () => autosave.send(), { refresh: false });
+    const label = 'Publish final answers';
+    await listedIfCutOff({ label, advice: 'Your choices are kept. Choose Publish again.' }, () =>
+      tracked(label, () => autosave.send(), { refresh: false }),
+    );
     const shown = withoutHidden(rows, autosave.resolution, tree);
     const request = { ...autosave.task.bases, resolution: shown };
     await api.post(`${TASK}/complete`, opened.ids, request, { resumes: true, refresh: false });

@@ -1,6 +1,7 @@
 // Reading the next pair of the queue, and what each decision on it sends.
 import { problemOf } from '../../api/project-api';
-import type { useProject } from '../../api/context';
+import { projectLink, type useProject } from '../../api/context';
+import { listedIfCutOff } from '../../api/unfinished';
 import type { Study } from '../../components/study/filters';
 
 type Api = ReturnType<typeof useProject>['api'];
@@ -52,9 +53,13 @@ export async function linkReports(api: Api, { studies }: Pair, main: Side): Prom
     reportsOf(studies[1 - main]!),
   ]);
   await api.post('/studies/{study}/link', { study: head }, { mainReportId });
-  async function undo() {
+  async function restoreLinks() {
     for (const study of [head, ...others]) await api.post('/studies/{study}/unlink', { study }, { mainReportId });
     for (const study of others) await api.post('/studies/{study}/link', { study }, { mainReportId: head });
   }
+  const advice = `This study had ${others.length + 1} reports. Link those that are missing again.`;
+  const page = projectLink(api.project, 'studies', head);
+  const undo =
+    others.length > 0 ? () => listedIfCutOff({ label: 'Undo a link', advice, page }, restoreLinks) : restoreLinks;
   return { summary: 'That pair is linked. Both reports are screened, and the study counts once.', undo };
 }

@@ -11,6 +11,9 @@ import { useGet } from '../../api/query';
 const ADDING =
   'An import matched record B, so it cannot be split off. If you add it, PRISMA counts it once more as identified and still as a duplicate. To avoid that, undo that import and import the file again.';
 
+/** The server reserves version 8 for its own ids, so the key says version 4. */
+const keyFor = (mergeId: string) => `${mergeId.slice(0, 14)}4${mergeId.slice(15)}`;
+
 export function DoubtfulMerges() {
   const { api, link } = useProject();
   const list = useGet('/doubtful-merges', {}, undefined, { meta: { isSnapshot: true } });
@@ -20,7 +23,8 @@ export function DoubtfulMerges() {
     if (aliasId) {
       await api.succeeded((await api.post('/studies/{study}/split', { study: aliasId }, {})).id);
     } else {
-      await api.post('/studies/batch', {}, { studies: [hidden] });
+      // After a reload between the two, the merge is still listed. The key keeps a second try from adding B twice.
+      await api.post('/studies/batch', {}, { studies: [hidden] }, { key: keyFor(id) });
       await approve(id);
     }
   }

@@ -2,7 +2,7 @@
 import type { Draft, Schemas } from '@evidenced/client';
 import { useLayoutEffect } from 'preact/hooks';
 import { nullIfMissing, ok, type ProjectApi } from '../../api/project-api';
-import { useProject } from '../../api/context';
+import { projectLink, useProject } from '../../api/context';
 import { DiscardButton } from '../../components/answers/discard-button';
 import { FormToolbar } from '../../components/answers/form-toolbar';
 import { draftsClosed, holdDraft } from '../../components/answers/hold-draft';
@@ -19,6 +19,7 @@ import { BesideSource } from '../../components/viewer/beside-source';
 import { holdClaim } from '../../components/study/claim';
 import { ChangedElsewhere, ConflictCopies, DraftWarnings, UNTIL_SENT, LeftoverAnswers } from './recovery';
 import { tracked } from '../../api/commands';
+import { forgetUnfinished, listedIfCutOff } from '../../api/unfinished';
 import { words } from '../../rules/format';
 
 type Props = { stage: Schemas['StageView']; study: string };
@@ -46,6 +47,8 @@ async function open(api: ProjectApi, { stage, study }: Props, signal: AbortSigna
     : await holdClaim(api, stage.id, study, signal).catch((error: unknown) => void (claimError = error));
   const { draft } = ok(await api.client.openDraft({ ...ids, project: api.project, stage: stage.id, formVersion }));
   holdDraft(draft, signal);
+  if (draft.lateResult?.outcome === 'Done' || (savedAs(draft.state) === 'Completed' && draft.state.changed === 0))
+    forgetUnfinished(projectLink(api.project, 'extract', stage.id, study));
   const mainReport = reports.items.find(({ id }) => id === study)?.mainReportId;
   return { record, mainReport, questions, removed, draft, endClaim, claimError, formVersion, publishedVersion };
 }
@@ -72,10 +75,13 @@ function Editor({
   const shared = { draft, tree, action };
   useLayoutEffect(() => draft.subscribe(redraw), [draft]);
 
-  const submit = (how: 'save' | 'complete') =>
-    tracked(`${words(how)} your form`, (patience) => draft[how]({ ...UNTIL_SENT, ...patience }).then(ok), {
-      refresh: false,
-    });
+  function submit(how: 'save' | 'complete') {
+    const label = `${words(how)} your form`;
+    const advice = `Your answers are kept. Choose ${words(how)} again.`;
+    return listedIfCutOff({ label, advice, page: link('extract', stage.id, study) }, () =>
+      tracked(label, (patience) => draft[how]({ ...UNTIL_SENT, ...patience }).then(ok), { refresh: false }),
+    );
+  }
 
   function advance() {
     opened.endClaim?.();

@@ -1,7 +1,7 @@
 // A form under construction. The server stores only valid definitions, so the browser stores each edit until then.
-import type { Schemas } from '@evidenced/client';
-import type { ProjectApi } from '../../api/project-api';
-import { BrowserCopy } from '../../api/browser-copy';
+import type { Patience, Schemas } from '@evidenced/client';
+import { BRIEFLY, type ProjectApi } from '../../api/project-api';
+import { EditCopy } from '../../api/edit-copy';
 import { FormTree, type Question } from '../../rules/tree';
 import { inOrder, withFinalIds } from './edit';
 
@@ -13,11 +13,11 @@ export const PLACEHOLDER: Question = { id: 'builder:placeholder', label: 'No que
 /** `base` is the server's draft that the edits started from, as JSON. */
 type Unsent = { base: string; questions: Question[] };
 
-export const unsentEdits = (api: ProjectApi, form: string): BrowserCopy<Unsent> =>
-  new BrowserCopy(api.client.personalStore, `form ${form}`);
+export const unsentEdits = (api: ProjectApi, form: string): EditCopy<Unsent> =>
+  new EditCopy(api.client.personalStore, `form ${form}`);
 
-async function readForm(api: ProjectApi, form: string) {
-  const view = await api.get('/forms/{form}', { form });
+async function readForm(api: ProjectApi, form: string, patience?: Patience) {
+  const view = await api.get('/forms/{form}', { form }, undefined, patience);
   const published = await api.questions(form, view.publishedVersion ?? 0);
   return { view, published, stored: view.draft ?? published };
 }
@@ -28,7 +28,7 @@ export class FormDraft {
   questions: Question[];
   hasUnsent: boolean;
   onChange = (): void => undefined;
-  readonly #copy: BrowserCopy<Unsent>;
+  readonly #copy: EditCopy<Unsent>;
   #stored: Question[];
   #base: string;
   #history: Question[][] = [];
@@ -104,7 +104,7 @@ export class FormDraft {
   /** Stores the draft on the server, where other administrators see it. The questions must not be edited meanwhile. */
   async save(): Promise<void> {
     if (this.questions.length === 0) throw new Error('Add a question first.');
-    await this.#refresh();
+    await this.#refresh(BRIEFLY);
     if (this.isOvertaken) throw new Error('Choose which version of the form to continue with.');
     if (!this.hasUnsent) return;
     const { id: form, version: baseVersion } = this.view;
@@ -119,8 +119,12 @@ export class FormDraft {
     this.onChange();
   }
 
-  async #refresh(): Promise<void> {
-    ({ view: this.view, published: this.published, stored: this.#stored } = await readForm(this.api, this.view.id));
+  async #refresh(patience?: Patience): Promise<void> {
+    ({
+      view: this.view,
+      published: this.published,
+      stored: this.#stored,
+    } = await readForm(this.api, this.view.id, patience));
     this.onChange();
   }
 

@@ -12,8 +12,20 @@ import { OperationProgress } from '../../ui/operation';
 import { useUnsent } from '../../ui/unsent';
 import { editedProfile, ProfileFields } from './profile-fields';
 import { refreshReads } from '../../api/query';
+import { BRIEFLY } from '../../api/project-api';
+import { rebaseCriteria } from '../../rules/rebase-criteria';
 
 type Props = { view: Schemas['ProfileView'] };
+/** `base` is the version at the first edit. `from` is what `definition` is an edit of; 0.4.0 did not store it. */
+type Unsent = { base: number; from?: Schemas['ProfileDefinition']; definition: Schemas['ProfileDefinition'] };
+
+function unsentNote({ base, from }: Unsent, publishedVersion: number): string {
+  if (base === publishedVersion) return 'These changes are not published yet. They are kept in this browser.';
+  const effect = from
+    ? 'Its changes are included above, but where you both changed the same box, your text replaces theirs.'
+    : 'Publishing them replaces it.';
+  return `You began these changes before version ${publishedVersion} was published. ${effect}`;
+}
 
 export function ProfileCard({ view: { id: profile, name, publishedVersion, ...view } }: Props) {
   const { api, stages } = useProject();
@@ -21,9 +33,7 @@ export function ProfileCard({ view: { id: profile, name, publishedVersion, ...vi
   const [operation, setOperation] = useState<OperationView>();
   const [preview, setPreview] = useState<OperationView['result']>();
 
-  const [unsent, setUnsent] = useUnsent<{ base: number; definition: Schemas['ProfileDefinition'] }>(
-    `criteria ${profile}`,
-  );
+  const [unsent, setUnsent] = useUnsent<Unsent>(`criteria ${profile}`);
   const [discardCount, setDiscardCount] = useState(0);
   const published = useRef<string>();
   const fields = useRef<HTMLDivElement>(null);
@@ -38,7 +48,8 @@ export function ProfileCard({ view: { id: profile, name, publishedVersion, ...vi
       if (!fields.current || fields.current.closest('fieldset')!.disabled) return;
       const edited = readFields() as Schemas['ProfileDefinition'];
       const isChanged = JSON.stringify(edited) !== published.current;
-      setUnsent(isChanged ? { base: unsent?.base ?? publishedVersion, definition: edited } : undefined);
+      const from = unsent && !unsent.from ? undefined : (definition ?? undefined);
+      setUnsent(isChanged ? { base: unsent?.base ?? publishedVersion, from, definition: edited } : undefined);
     });
 
   function discard() {
@@ -51,9 +62,11 @@ export function ProfileCard({ view: { id: profile, name, publishedVersion, ...vi
     if (edited.reasonRequired && !edited.exclusionReasons?.length)
       throw new Error('Add an exclusion reason, or do not require one.');
     // A preview or a rename also raises the version, so only another publication is a conflict.
-    const latest = await api.get('/profiles/{profile}', { profile });
-    if (latest.publishedVersion !== publishedVersion)
+    const latest = await api.get('/profiles/{profile}', { profile }, undefined, BRIEFLY);
+    if (latest.publishedVersion !== publishedVersion) {
+      if (unsent) setUnsent(unsent); // another tab may have taken over the stored copy
       throw new Error('Somebody has published other criteria meanwhile. Reload this page; your text is kept.');
+    }
     const request = { baseVersion: latest.version, definition: edited };
     await api.post('/profiles/{profile}/draft', { profile }, request);
     const { id } = await api.post('/profiles/{profile}/previews', { profile });
@@ -91,7 +104,9 @@ export function ProfileCard({ view: { id: profile, name, publishedVersion, ...vi
           <div ref={fields} onInput={keepEdits} onClick={keepEdits}>
             <ProfileFields
               key={discardCount}
-              definition={unsent?.definition ?? definition}
+              definition={
+                unsent ? rebaseCriteria(unsent.from ?? definition, unsent.definition, definition) : definition
+              }
               nextVersion={publishedVersion + 1}
             />
           </div>
@@ -99,11 +114,7 @@ export function ProfileCard({ view: { id: profile, name, publishedVersion, ...vi
       )}
       {unsent && (
         <Note tone="warn">
-          <span class="grow">
-            {unsent.base === publishedVersion
-              ? 'These changes are not published yet. They are kept in this browser.'
-              : `You began these changes before version ${publishedVersion} was published. Publishing them replaces it.`}
-          </span>
+          <span class="grow">{unsentNote(unsent, publishedVersion)}</span>
           <Button confirm="Discard your changes to these criteria?" onClick={discard}>
             Discard my changes
           </Button>

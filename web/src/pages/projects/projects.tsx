@@ -63,7 +63,10 @@ export function NewProjectPage(user: User) {
       roles: size !== 'team' || alsoReviews ? ['admin', 'reviewer'] : ['admin'],
       setup: projectSetup(size, textOf(data, 'criteria')),
     };
-    const { id } = await command<{ id: string }>({ label: `Create “${body.name}”`, path: '/v1/projects', body });
+    const { id } = await command<{ id: string }>(
+      { label: `Create “${body.name}”`, path: '/v1/projects', body },
+      { resultPage: '#/' },
+    );
     navigate(projectLink(id));
   }
   return (

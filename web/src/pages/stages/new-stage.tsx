@@ -1,4 +1,4 @@
-import { useRef, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { Field, Form, textOf } from '../../ui/controls';
 import { useNavigate } from '../../ui/hooks';
@@ -19,23 +19,13 @@ export function NewStagePage() {
     enabled: stages.length > 0,
   });
   const size = chosen ?? usual.value ?? 'team';
-  // Kept, so that a second attempt does not leave unused criteria behind.
-  const profileId = useRef<string>();
-
-  async function createProfile(name: string, isFullText: boolean): Promise<string> {
-    const agreement = { ...agreementOf(size), unsureIsConflict: isFullText };
-    const { id, version } = await api.post('/profiles', {}, { name, definition: { agreement } });
-    await api.post('/profiles/{profile}/publications', { profile: id }, { baseVersion: version });
-    return id;
-  }
 
   async function create(data: FormData) {
     const name = textOf(data, 'name');
     const requiresInclude = textOf(data, 'requiresInclude') || undefined;
-    const work = formId
-      ? { formId }
-      : { profileId: (profileId.current ??= await createProfile(name, Boolean(requiresInclude))) };
-    await api.post('/stages', {}, { name, ...work, requiresInclude });
+    const agreement = { ...agreementOf(size), unsureIsConflict: Boolean(requiresInclude) };
+    const work = formId ? { formId } : { profile: { agreement } };
+    await api.post('/stages', {}, { name, ...work, requiresInclude }, { resultPage: link('stages') });
     navigate(link('stages'));
   }
 
