@@ -51,6 +51,8 @@ test('a reviewer screens by keyboard and loses no vote', { skip }, async t => {
   await press(page, 'u');
   assert.deepEqual([await shown(page), await page.getByLabel('Wrong intervention').isChecked(), await stored()], [maybe, true, []]);
   await press(page, 'm');
+  await sees(page, 'You have screened 1, 5 are left');
+  await page.keyboard.press('Escape'); // otherwise M and N could be the start of a word
   await page.keyboard.type('nIs it blinded?');
   await page.keyboard.press('Escape');
   const skipped = await press(page, 's');

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { setTimeout } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
-import { HOLD_MS } from '../../web/src/rules/keystrokes.js';
 import { Daemon } from '../http/support/daemon.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
@@ -52,7 +51,7 @@ const daemon = await Daemon.start({ 'console-directory': 'web/dist' }), browser 
 try {
   const direct = await measure(daemon, browser, 0), delayed = await measure(daemon, browser, ADDED_MS);
   console.table([direct, delayed]);
-  console.log(`Ratio of the medians, less the ${HOLD_MS} ms that a key is held: ${((delayed.median - HOLD_MS) / (direct.median - HOLD_MS)).toFixed(2)} (target: at most ${TARGET_RATIO})`);
+  console.log(`Ratio of the medians: ${(delayed.median / direct.median).toFixed(2)} (target: at most ${TARGET_RATIO})`);
 } finally {
   await Promise.all([browser.close(), daemon.done()]);
 }

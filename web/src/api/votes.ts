@@ -3,7 +3,7 @@ import type { QueuedVote, Schemas, VoteInput } from '@evidenced/client';
 import { titleOf, words } from '../rules/format';
 import { choiceOf } from '../rules/vote';
 import { BrowserCopy } from './browser-copy';
-import { outbox } from './commands';
+import { outbox, SLOW_MS } from './commands';
 import { projectLink } from './context';
 import type { Command, Entry } from './outbox';
 import { refreshAfterVote } from './query';
@@ -26,6 +26,29 @@ export function castVote(input: VoteInput, after?: Promise<unknown>) {
   const added = outbox.add<Partial<Schemas['DecisionReceipt']>>(commandOf(input), after);
   void added.sent.then(({ outcome }) => refreshAfterVote(outcome === 'StaleBase'));
   return added;
+}
+
+type CastVote = ReturnType<typeof castVote>;
+
+/** For a vote that this tab has not tried to send. If another tab has sent it, it is listed as saved. */
+export function dropVote({ id }: CastVote): void {
+  void outbox.discard(id);
+  outbox.dismiss(id);
+}
+
+/**
+ * Stops sending a vote, and resolves to the decision to withdraw if it was saved. Without a prompt response it is
+ * discarded, and the banner reports if it has arrived after all.
+ */
+export async function recallVote({ id, sent }: CastVote): Promise<string | undefined> {
+  const hasFailed = !navigator.onLine || outbox.list().some((entry) => entry.id === id && entry.problem);
+  await Promise.race([sent, new Promise((resolve) => setTimeout(resolve, hasFailed ? 0 : SLOW_MS))]);
+  if (outbox.list().some((entry) => entry.id === id && entry.state === 'waiting')) return void outbox.discard(id);
+  const result = await sent;
+  if (result.outcome === 'Done') return result.receipt.decisionId;
+  if (result.outcome === 'SavedEarlier') throw new Error('That vote is saved. Change it under My votes.');
+  outbox.dismiss(id);
+  return undefined;
 }
 
 export const unsentVotes = (stage: string): Entry[] =>

@@ -9,11 +9,13 @@ import { UnsentDrafts } from './unsent-drafts';
 import { ErrorNote, Note } from '../ui/layout';
 import { Failure } from '../api/project-api';
 import { count } from '../rules/format';
+import { MAX_HOLD_MS } from '../rules/keystrokes';
 import { isWorkAtRisk, KEEP_TAB_OPEN } from '../api/storage';
 import { forgetUnfinished, unfinishedActions } from '../api/unfinished';
 
 const TICK_MS = 500;
-const isSlow = ({ addedAt }: { addedAt: number }) => Math.abs(Date.now() - addedAt) >= SLOW_MS;
+const isSlow = ({ addedAt, vote }: { addedAt: number; vote?: unknown }) =>
+  Math.abs(Date.now() - addedAt) >= SLOW_MS + (vote ? MAX_HOLD_MS : 0);
 
 export function Banner() {
   const project = useContext(ProjectContext);

@@ -1,51 +1,100 @@
 // Tells single-key shortcuts from text that is typed while no field has the focus.
+//
+// Keys in quick succession form a run. A run with a key that is no shortcut is typing, and is cancelled. So a shortcut
+// sends nothing until its run has ended.
 
-/** A word's first letter looks like a shortcut, so a shortcut waits this long for a second letter. */
-export const HOLD_MS = 300;
-/** Typing has ended after a pause this long. */
+/** A run ends after a pause this long. */
+export const RUN_MS = 1000;
+/** The shorter pause after a deferred key, for which the user has to wait. */
+export const DEFER_MS = 600;
+/** The longer pause that ends typing. */
 export const PAUSE_MS = 1500;
+/** Limits what a stray key cancels of a long run. It is less than the time after which another tab sends a vote. */
+export const MAX_HOLD_MS = 3000;
+/** A key that comes sooner after its subject appeared is a bounce. */
+export const SEEN_MS = 120;
 
-/** `isImmediate` is for keys that write nothing and prepare the next one, such as the number of a reason. */
-export type Shortcut = { run: () => unknown; isImmediate?: boolean };
+/** A shortcut sends nothing before `ended`. It sets `cancel` to what reverts it, which is called before that. */
+export type Hold = { isActive: boolean; ended: Promise<void>; cancel?: () => void };
+
+export type Shortcut = {
+  /** `instant` runs at once, under a hold. `deferred` cannot be reverted, so it runs last. `focus` enters a field. */
+  kind: 'instant' | 'deferred' | 'focus';
+  isBusy?: boolean;
+  shownForMs?: number;
+  run: (hold?: Hold) => unknown;
+};
+
+type Run = {
+  isTyping: boolean;
+  held: { key: string; hold: Hold; release: () => void }[];
+  deferred?: { key: string; shortcut: Shortcut };
+  /** Of typing: the keys that it cancelled, and those whose hold had expired. */
+  cancelled: string[];
+  kept: string[];
+};
+
+export type Verdict = Shortcut['kind'] | 'typing' | 'early' | 'browser';
 /** Like `setTimeout`, but returns the function that cancels it. */
 type Schedule = (run: () => void, ms: number) => () => void;
 
-export class Keystrokes {
-  isTyping = false;
-  #heldKey?: string;
-  #cancel?: () => void;
+function verdictOf(run: Run | undefined, key: string, shortcut?: Shortcut): Verdict {
+  if (!run && (key === ' ' || key === 'enter')) return 'browser';
+  if (!shortcut || run?.isTyping) return 'typing';
+  if (run?.deferred) return run.deferred.key === key ? 'early' : 'typing';
+  // The field would take the rest of a word such as "include".
+  if (shortcut.kind === 'focus' && run?.held.some(({ hold }) => hold.cancel)) return 'typing';
+  return shortcut.isBusy || (shortcut.shownForMs ?? SEEN_MS) < SEEN_MS ? 'early' : shortcut.kind;
+}
 
-  constructor(
-    readonly schedule: Schedule,
-    readonly onChange: () => void,
-  ) {}
+function cancel(run: Run): void {
+  if (run.deferred) run.cancelled.push(run.deferred.key);
+  for (const { key, hold, release } of run.held.splice(0).reverse()) {
+    if (hold.cancel) (hold.isActive ? run.cancelled : run.kept).unshift(key);
+    if (hold.isActive) hold.cancel?.();
+    release();
+  }
+  run.deferred = undefined;
+  run.isTyping = true;
+}
+
+export class Keystrokes {
+  run?: Run;
+  #stopTimer?: () => void;
+
+  constructor(readonly schedule: Schedule) {}
 
   /** Takes every character, whether or not it has a shortcut. */
-  press(key: string, shortcut?: Shortcut): void {
-    // The same key again is a bounce, and a space alone scrolls.
-    const continuesText = this.isTyping || (this.#heldKey ?? key) !== key;
-    if (key === ' ' && !continuesText) return;
-    this.reset();
-    if (continuesText || !shortcut) {
-      this.isTyping = true;
-      this.#cancel = this.schedule(() => this.reset(), PAUSE_MS);
-      this.onChange();
-    } else if (shortcut.isImmediate) {
-      shortcut.run();
-    } else {
-      this.#heldKey = key;
-      this.#cancel = this.schedule(() => {
-        this.reset();
-        shortcut.run();
-      }, HOLD_MS);
-    }
+  press(key: string, shortcut?: Shortcut): Verdict {
+    const verdict = verdictOf(this.run, key, shortcut);
+    if (verdict === 'browser') return verdict;
+    const run = (this.run ??= { isTyping: false, held: [], cancelled: [], kept: [] });
+    if (verdict === 'typing') cancel(run);
+    else if (verdict === 'deferred') run.deferred = { key, shortcut: shortcut! };
+    else if (verdict !== 'early') shortcut!.run(this.#hold(run, key));
+    this.#stopTimer?.();
+    this.#stopTimer = this.schedule(() => this.end(), run.isTyping ? PAUSE_MS : run.deferred ? DEFER_MS : RUN_MS);
+    return verdict;
   }
 
-  /** Ends the typing, and drops a shortcut that is held. */
-  reset(): void {
-    this.#cancel?.();
-    this.#heldKey = undefined;
-    this.isTyping = false;
-    this.onChange();
+  /** Ends the run, so that its shortcuts take effect. */
+  end(): void {
+    const { held = [], deferred } = this.run ?? {};
+    this.#stopTimer?.();
+    this.run = undefined;
+    for (const { release } of held) release();
+    deferred?.shortcut.run();
+  }
+
+  #hold(run: Run, key: string): Hold {
+    let resolve: () => void;
+    const hold: Hold = { isActive: true, ended: new Promise((done) => (resolve = done)) };
+    function release() {
+      hold.isActive = false;
+      resolve();
+    }
+    this.schedule(release, MAX_HOLD_MS);
+    run.held.push({ key, hold, release });
+    return hold;
   }
 }

@@ -1,13 +1,21 @@
 // The page's single-key shortcuts share one listener, because a key that none of them takes is a sign of typing.
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { count } from '../rules/format';
 import { Keystrokes, type Shortcut } from '../rules/keystrokes';
 
 const FIELD = 'textarea, select, input:not([type=radio], [type=checkbox]), [contenteditable]';
-const TEXT_KEY = /^(.|backspace|dead|process)$/u;
+const TEXT_KEY = /^(.|backspace|dead|process|enter)$/u;
+const NOTICE_MS = 8000;
 
-type Commands = Record<string, (() => unknown) | undefined>;
-/** `isBusy` drops the keys that are pressed meanwhile. */
-type Options = { isImmediate?: boolean; isBusy?: boolean };
+type Commands = Record<string, Shortcut['run'] | undefined>;
+type Options = {
+  /** `deferred` by default. A function is called when the key is pressed. */
+  kind?: Shortcut['kind'] | (() => Shortcut['kind']);
+  /** Keys are refused meanwhile, with a notice. */
+  isBusy?: boolean;
+  /** When the subject of the keys appeared, by `performance.now()`. */
+  shownAt?: number;
+};
 
 const bindings = new Set<{ current: Options & { commands: Commands } }>();
 
@@ -19,39 +27,61 @@ function schedule(run: () => void, ms: number) {
   return () => clearTimeout(timer);
 }
 
-const hint = Object.assign(document.createElement('p'), {
-  className: 'note warn',
-  role: 'status',
-  textContent: 'You are typing outside a field, so shortcuts are paused. Esc resumes them.',
-});
+const keystrokes = new Keystrokes(schedule);
+const notice = Object.assign(document.createElement('p'), { className: 'note warn', role: 'alert' });
+notice.style.cssText = 'position: fixed; inset: auto 1rem 1rem auto; z-index: 10; width: auto; pointer-events: none';
+let stopNoticeTimer: (() => void) | undefined;
 
-hint.style.cssText = 'position: fixed; inset: auto 1rem 1rem auto; z-index: 10; width: auto; pointer-events: none';
+function announce(text: string): void {
+  if (notice.textContent !== text) notice.textContent = text;
+  if (!notice.isConnected) document.body.append(notice);
+  stopNoticeTimer?.();
+  stopNoticeTimer = schedule(() => notice.remove(), NOTICE_MS);
+}
 
-const keystrokes: Keystrokes = new Keystrokes(schedule, () =>
-  keystrokes.isTyping && !takesText() ? document.body.append(hint) : hint.remove(),
-);
+const announceIgnored = (key: string) => announce(`${key.toUpperCase()} was ignored: the page was not ready for it.`);
+
+function announceTyping(): void {
+  const { cancelled, kept } = keystrokes.run!;
+  if (takesText() && cancelled.length === 0) return;
+  const sentences = [
+    'You typed outside a field.',
+    cancelled.length > 0 && `${cancelled.join(', ').toUpperCase()} did not count.`,
+    kept.length > 0 && `${count(kept.length, 'earlier key')} did count: check My votes.`,
+    'Shortcuts work again after a pause or Esc.',
+  ];
+  announce(sentences.filter(Boolean).join(' '));
+}
 
 function shortcutOf(key: string): Shortcut | undefined {
   const binding = [...bindings].find(({ current }) => current.commands[key]);
   if (!binding || takesText()) return undefined;
-  const { isImmediate, isBusy } = binding.current;
-  return { isImmediate, run: () => !isBusy && bindings.has(binding) && binding.current.commands[key]?.() };
+  const { commands, kind = 'deferred', isBusy, shownAt = -Infinity } = binding.current;
+  return {
+    kind: typeof kind === 'function' ? kind() : kind,
+    isBusy,
+    shownForMs: performance.now() - shownAt,
+    run: (hold) => (bindings.has(binding) && !binding.current.isBusy ? commands[key]!(hold) : announceIgnored(key)),
+  };
 }
 
 function onKey(event: KeyboardEvent): void {
   // Autofill sends events without a key.
   if (bindings.size === 0 || !event.key || event.repeat || event.ctrlKey || event.metaKey || event.altKey) return;
   const key = event.key.toLowerCase();
-  if (key === 'escape' || (key === 'tab' && keystrokes.isTyping)) keystrokes.reset();
-  if (!TEXT_KEY.test(key) && !(key === 'enter' && keystrokes.isTyping)) return;
-  const shortcut = shortcutOf(key);
-  keystrokes.press(key, shortcut);
+  if (key === 'escape') notice.remove();
+  if (key === 'escape' || key === 'tab') keystrokes.end();
+  if (!TEXT_KEY.test(key)) return;
+  const isInField = takesText();
+  const verdict = keystrokes.press(key, shortcutOf(key));
+  if (verdict === 'typing') announceTyping();
+  if (verdict === 'early') announceIgnored(key);
   // Space or Enter in a text would press the button that was clicked last.
-  if (shortcut || (keystrokes.isTyping && !takesText())) event.preventDefault();
+  if (verdict !== 'browser' && !isInField) event.preventDefault();
 }
 
 addEventListener('keydown', onKey, true);
-addEventListener('pointerdown', () => keystrokes.reset(), true);
+for (const type of ['pointerdown', 'hashchange', 'pagehide']) addEventListener(type, () => keystrokes.end(), true);
 
 /** Single keys, in lower case. They do nothing while the user types, in a field or not, or while a dialog is open. */
 export function useShortcuts(commands: Commands, options?: Options): void {

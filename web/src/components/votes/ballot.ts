@@ -1,10 +1,11 @@
 // What a person has entered for one study before deciding, and the commands that decide.
 import type { Schemas } from '@evidenced/client';
 import type { RefObject } from 'preact';
-import { useRef, useState } from 'preact/hooks';
-import { useActionOn, type Action } from '../../ui/hooks';
+import { useMemo, useRef, useState } from 'preact/hooks';
+import { useAction, useActionOn, type Action } from '../../ui/hooks';
 import { useUnsent } from '../../ui/unsent';
 import { useShortcuts } from '../../ui/shortcuts';
+import type { Hold } from '../../rules/keystrokes';
 import type { Decision, VoteChoice } from '../../rules/vote';
 
 export type Entered = Pick<Decision, 'reason' | 'subReasons' | 'notes' | 'quotes'>;
@@ -17,8 +18,10 @@ export type BallotOptions = {
   /** The decision that this one replaces. */
   baseDecision?: string;
   offersMaybe?: boolean;
-  onDecide: (decision: Decision) => unknown;
-  onSkip?: (notes?: string) => unknown;
+  /** Set if `onDecide` and `onSkip` honour a hold, so that their keys can act at once. */
+  holds?: { isLastHeld: () => boolean };
+  onDecide: (decision: Decision, hold?: Hold) => unknown;
+  onSkip?: (notes?: string, hold?: Hold) => unknown;
   onUndo?: () => unknown;
 };
 
@@ -31,7 +34,7 @@ export type Ballot = {
   entered: Entered;
   enter: (changes: Entered) => void;
   /** Only those that are offered. */
-  commands: Partial<Record<VoteChoice | 'skip' | 'undo', () => unknown>>;
+  commands: Partial<Record<VoteChoice | 'skip' | 'undo', (hold?: Hold) => unknown>>;
   /** The element around the reasons and the note. */
   fields: RefObject<HTMLFieldSetElement>;
 };
@@ -39,7 +42,7 @@ export type Ballot = {
 const SKIP_NOTE_BYTES = 4000;
 
 export function useBallot(options: BallotOptions): Ballot {
-  const { profile, subject, initial, baseDecision, offersMaybe, onDecide, onSkip, onUndo } = options;
+  const { profile, subject, initial, baseDecision, offersMaybe, holds, onDecide, onSkip, onUndo } = options;
   const { exclusionReasons = [], reasonRequired } = profile.definition ?? {};
   const [edits, setEdits] = useUnsent<Entered>(`ballot ${profile.id} ${subject} ${baseDecision ?? ''}`);
   const entered = edits ?? initial ?? {};
@@ -50,16 +53,18 @@ export function useBallot(options: BallotOptions): Ballot {
   }
   const chosen = exclusionReasons.find(({ id }) => id === entered.reason);
   const notes = entered.notes || undefined;
-  const action = useActionOn(subject);
+  const action = useAction();
+  // A double click is slower than a key's bounce, so the buttons wait longer for a new subject.
+  const glance = useActionOn(subject);
+  const shownAt = useMemo(() => performance.now(), [subject]);
   const fields = useRef<HTMLFieldSetElement>(null);
-  const advancesAtOnce = useRef(false);
 
-  async function decide(choice: VoteChoice) {
+  async function decide(choice: VoteChoice, hold?: Hold) {
     if (choice === 'exclude' && reasonRequired && !chosen) {
       fields.current?.querySelector('input')?.focus();
       throw new Error('Choose a reason for the exclusion first.');
     }
-    const sent = onDecide({
+    const decision: Decision = {
       decision: choice === 'exclude' ? 'exclude' : 'include',
       unsure: choice === 'maybe' || undefined,
       profileVersion: profile.publishedVersion!,
@@ -67,8 +72,8 @@ export function useBallot(options: BallotOptions): Ballot {
       notes,
       ...(choice === 'exclude' && chosen && { reason: chosen.id, subReasons: entered.subReasons }),
       ...(choice === 'exclude' && { quotes: entered.quotes }),
-    });
-    advancesAtOnce.current = !(sent instanceof Promise);
+    };
+    const sent = onDecide(decision, hold);
     if (sent instanceof Promise) {
       setSentSubject(subject);
       await sent.finally(() => setSentSubject(undefined));
@@ -76,32 +81,36 @@ export function useBallot(options: BallotOptions): Ballot {
     setEdits(undefined);
   }
 
-  async function skip() {
+  async function skip(hold?: Hold) {
     if (new Blob([notes ?? '']).size > SKIP_NOTE_BYTES)
       throw new Error('This note is too long for a skip. Shorten it.');
-    await onSkip?.(notes);
+    await onSkip?.(notes, hold);
     setEdits(undefined);
   }
 
   const commands: Ballot['commands'] = {
-    include: () => decide('include'),
-    maybe: offersMaybe ? () => decide('maybe') : undefined,
-    exclude: () => decide('exclude'),
+    include: (hold) => decide('include', hold),
+    maybe: offersMaybe ? (hold) => decide('maybe', hold) : undefined,
+    exclude: (hold) => decide('exclude', hold),
     skip: onSkip && skip,
     undo: onUndo,
   };
-  const decisionKeys = Object.entries(commands).map(([name, command]) => [
-    name[0],
-    command && (() => action.run(command)),
-  ]);
+  const keyFor = (name: keyof typeof commands) =>
+    commands[name] && ((hold?: Hold) => action.run(() => commands[name]!(hold)));
   const reasonKeys = exclusionReasons.map(({ id }, index) => [
     index + 1,
     () => enter({ reason: id === chosen?.id ? undefined : id, subReasons: [] }),
   ]);
   const focusNote = () => fields.current?.querySelector('textarea')?.focus();
   // After a wait for the server, an early key may be an impatient repeat that was meant for the previous subject.
-  useShortcuts(Object.fromEntries(decisionKeys), { isBusy: action.busy && !advancesAtOnce.current });
-  useShortcuts({ ...Object.fromEntries(reasonKeys), n: focusNote }, { isImmediate: true });
+  const readiness = { isBusy: action.busy || (!holds && glance.busy), shownAt };
+  useShortcuts(
+    { i: keyFor('include'), m: keyFor('maybe'), e: keyFor('exclude'), s: keyFor('skip') },
+    { ...readiness, kind: holds ? 'instant' : 'deferred' },
+  );
+  useShortcuts({ u: keyFor('undo') }, { ...readiness, kind: () => (holds?.isLastHeld() ? 'instant' : 'deferred') });
+  useShortcuts(Object.fromEntries(reasonKeys), { kind: 'instant' });
+  useShortcuts({ n: focusNote }, { kind: 'focus' });
   useShortcuts({ q: () => fields.current?.querySelector<HTMLElement>('.add-quote')?.click() });
-  return { profile, subject, action, isSending, entered, enter, commands, fields };
+  return { profile, subject, action: glance.busy ? glance : action, isSending, entered, enter, commands, fields };
 }

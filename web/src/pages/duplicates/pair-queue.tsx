@@ -45,7 +45,7 @@ export function PairQueue() {
       <KeyButton letter="B" action={action} onPress={() => decide(merge(api, pair, 1))}>
         Merge, keep B
       </KeyButton>
-      <KeyButton letter="R" action={action} onPress={() => setLinking(pair.id)}>
+      <KeyButton letter="R" isInstant action={action} onPress={() => setLinking(pair.id)}>
         Another report of the same study
       </KeyButton>
       <KeyButton letter="N" action={action} onPress={() => decide(dismiss(api, pair))}>

@@ -1,6 +1,6 @@
 // Screening one study after another.
 import type { Schemas } from '@evidenced/client';
-import { useLayoutEffect, useMemo } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { LastVote, lastVotes } from './last-vote';
 import { NothingLeft } from './nothing-left';
@@ -8,6 +8,7 @@ import { Button } from '../../ui/controls';
 import { useNavigate, useRedraw, useWindowEvent } from '../../ui/hooks';
 import { Loaded, Note, Page } from '../../ui/layout';
 import { useGet } from '../../api/query';
+import { useShortcuts } from '../../ui/shortcuts';
 import { Desk } from './desk';
 import { REFRESH_MS } from '../../components/study/highlights';
 import { ListEnd } from './list-end';
@@ -16,6 +17,8 @@ import { LiveProgress } from './live-progress';
 import type { PickedList } from './picked-list';
 import { StudyQueue } from './study-queue';
 import { UndoButton } from './undo-button';
+
+const DESK_KEYS = Object.fromEntries([...'imes123456789'].map((key) => [key, () => {}]));
 
 function useStudyQueue(stage: Schemas['StageView'], list?: PickedList): StudyQueue {
   const { api } = useProject();
@@ -42,12 +45,14 @@ export function QueuePage({ stage, list }: { stage: Schemas['StageView']; list?:
   }, [end]);
 
   const last = steps.at(-1);
-  useMemo(() => last && lastVotes.set(stage.id, { study: last.study.record.id, choice: last.choice }), [last]);
-  async function undo() {
-    await queue.undo();
-    if (steps.length === 0) lastVotes.delete(stage.id);
-    queue.onChange();
-  }
+  const hadSteps = useRef(false);
+  useMemo(() => {
+    if (last) lastVotes.set(stage.id, { study: last.study.record.id, choice: last.choice });
+    else if (hadSteps.current) lastVotes.delete(stage.id);
+    hadSteps.current = Boolean(last);
+  }, [last]);
+  // Between two studies these keys are early. As typing, they would cancel the last vote.
+  useShortcuts(current ? {} : DESK_KEYS, { isBusy: true });
 
   return (
     <Page
@@ -65,9 +70,10 @@ export function QueuePage({ stage, list }: { stage: Schemas['StageView']; list?:
           study={current.record}
           profile={profile.value}
           initial={current.initial}
-          onDecide={(decision) => queue.decide(current, decision)}
-          onSkip={(notes) => queue.skip(current, notes)}
-          onUndo={undo}
+          holds={queue}
+          onDecide={(decision, hold) => queue.decide(current, decision, hold)}
+          onSkip={(notes, hold) => queue.skip(current, notes, hold)}
+          onUndo={() => queue.undo()}
           onNotRetrieved={() => queue.passNotRetrieved(current)}
         >
           {current.unavailable && (
@@ -79,7 +85,7 @@ export function QueuePage({ stage, list }: { stage: Schemas['StageView']; list?:
         </Desk>
       ) : !current && list?.isFinished ? (
         <ListEnd list={list} skipped={steps.filter(({ choice }) => choice === 'skip').length}>
-          {last && <UndoButton onUndo={undo} />}
+          {last && <UndoButton queue={queue} />}
         </ListEnd>
       ) : (
         <Loaded<unknown>
@@ -92,11 +98,16 @@ export function QueuePage({ stage, list }: { stage: Schemas['StageView']; list?:
                 onCheck={() => queue.load()}
                 onSkipped={() => queue.load({ includeSkipped: true })}
               >
-                {last && <UndoButton onUndo={undo} />}
+                {last && <UndoButton queue={queue} />}
               </NothingLeft>
             )
           }
         </Loaded>
+      )}
+      {last && !current && !end && !list?.isFinished && (
+        <div class="row centered">
+          <UndoButton queue={queue} />
+        </div>
       )}
     </Page>
   );

@@ -5,7 +5,8 @@ import type { Entered } from '../../components/votes/ballot';
 import type { PickedList } from './picked-list';
 import { choiceOf, type Decision, type VoteChoice } from '../../rules/vote';
 import { outbox } from '../../api/commands';
-import { castVote, unsentVotes } from '../../api/votes';
+import { castVote, dropVote, recallVote, unsentVotes } from '../../api/votes';
+import type { Hold } from '../../rules/keystrokes';
 
 export type QueuedStudy = {
   record: Schemas['StudyView'];
@@ -23,6 +24,7 @@ type Step = {
   study: QueuedStudy;
   choice: VoteChoice | 'skip' | 'notRetrieved';
   entered?: Entered;
+  hold?: Hold;
   revert: () => Promise<unknown>;
 };
 
@@ -60,13 +62,13 @@ export class StudyQueue {
     void this.#fill();
   }
 
-  decide(study: QueuedStudy, body: Decision): void {
-    this.#send(study, choiceOf(body), { kind: 'decision', body });
+  decide(study: QueuedStudy, body: Decision, hold?: Hold): void {
+    this.#send(study, choiceOf(body), { kind: 'decision', body }, hold);
   }
 
-  skip(study: QueuedStudy, notes?: string): void {
+  skip(study: QueuedStudy, notes?: string, hold?: Hold): void {
     this.#skippedAgain?.push(study.record.id);
-    this.#send(study, 'skip', { kind: 'skip', body: { notes } });
+    this.#send(study, 'skip', { kind: 'skip', body: { notes } }, hold);
   }
 
   /** Moves on from a study that has just been recorded as not retrieved. */
@@ -84,12 +86,23 @@ export class StudyQueue {
     this.#advance();
   }
 
+  isLastHeld(): boolean {
+    return Boolean(this.steps.at(-1)?.hold?.isActive);
+  }
+
   /** Reverts the last step, and shows its study again. */
   async undo(): Promise<void> {
     const step = this.steps.at(-1);
     if (!step) throw new Error('There is nothing to undo. Earlier votes can be changed under My votes.');
+    if (step.hold?.isActive) return step.hold.cancel!();
     await step.revert();
-    this.steps.pop();
+    this.#returnTo(step);
+  }
+
+  #returnTo(step: Step): void {
+    if (!this.steps.includes(step)) return;
+    this.steps.splice(this.steps.indexOf(step), 1);
+    if (step.hold) step.hold.cancel = undefined;
     if (this.#isClosed) return;
     if (this.current) this.#ahead.unshift(this.#leave(this.current));
     this.end = this.error = undefined;
@@ -109,25 +122,26 @@ export class StudyQueue {
     return { project: this.api.project, stage: this.stage.id, study: record.id };
   }
 
-  #send(study: QueuedStudy, choice: Step['choice'], vote: Pick<VoteInput, 'kind' | 'body'>): void {
+  #send(study: QueuedStudy, choice: Step['choice'], vote: Pick<VoteInput, 'kind' | 'body'>, hold?: Hold): void {
     // A second key press can come before the page has been drawn again.
     if (study !== this.current) return;
     const input = { ...this.#path(study), title: study.record.title, ...vote } as VoteInput;
     const turn = study.turn.then(() => study.claim?.stop());
-    const added = castVote(input, turn);
-    this.steps.push({ study, choice, entered: vote.body, revert: () => this.#withdraw(study, added) });
+    const added = castVote(input, Promise.all([turn, hold?.ended]));
+    const step = { study, choice, entered: vote.body, hold, revert: () => this.#withdraw(study, added) };
+    if (hold)
+      hold.cancel = () => {
+        dropVote(added);
+        this.#returnTo(step);
+      };
+    this.steps.push(step);
     this.pass();
   }
 
   async #withdraw(study: QueuedStudy, vote: ReturnType<typeof castVote>): Promise<void> {
-    if (outbox.list().some(({ id, state, problem }) => id === vote.id && state === 'waiting' && problem))
-      throw new Error('Your last vote has not reached the server yet. You can undo it once it has.');
-    const sent = await vote.sent;
-    if (sent.outcome !== 'Done') outbox.dismiss(vote.id);
-    else if (sent.receipt.decisionId) {
-      const body = { baseDecision: sent.receipt.decisionId };
-      await this.api.post('/stages/{stage}/studies/{study}/decision/withdraw', this.#path(study), body);
-    }
+    const baseDecision = await recallVote(vote);
+    if (baseDecision)
+      await this.api.post('/stages/{stage}/studies/{study}/decision/withdraw', this.#path(study), { baseDecision });
   }
 
   #advance(): void {
@@ -188,11 +202,18 @@ export class StudyQueue {
 
   async #fetch(ahead: boolean): Promise<void> {
     const { client, project } = this.api;
-    if (!ahead) await outbox.settled(unsentVotes(this.stage.id));
-    if (this.list) {
-      const picked = await this.list.claimNext();
+    const { list } = this;
+    const votesSent = () => outbox.settled(unsentVotes(this.stage.id));
+    if (list) {
+      // A held vote delays the next study only if its claim counts against a limit on unfinished studies.
+      const claimAfterVotes = () => votesSent().then(() => list.claimNext());
+      const picked = await (this.isLastHeld() ? list.claimNext().catch(claimAfterVotes) : claimAfterVotes());
       picked?.claim.stop();
       return picked && this.#add(picked.record, picked.claim);
+    }
+    if (!ahead) {
+      await votesSent();
+      if (this.current) return;
     }
     const unsent = unsentVotes(this.stage.id).map(({ vote }) => vote!.study);
     const except = [...this.#loadedIds(), ...unsent, ...(this.#skippedAgain ?? [])];
