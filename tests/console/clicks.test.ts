@@ -44,9 +44,10 @@ test('a slow double click, a held Enter and a bouncing key each vote once, and a
   await page.keyboard.down('Enter');
   await page.keyboard.up('Enter');
   const bounced = await untilNext(page, () => page.evaluate(() => {
-    const press = () => dispatchEvent(new KeyboardEvent('keydown', { key: 'e' }));
-    press();
-    setTimeout(press, 50);
+    // An event is stamped when it is created, so a late timer does not change the gap.
+    const [press, bounce] = [0, 1].map(() => new KeyboardEvent('keydown', { key: 'e' }));
+    dispatchEvent(press!);
+    setTimeout(() => dispatchEvent(bounce!), 50);
   }));
   await textbox(page, 'Note').fill('Ask the authors');
   await sees(page, 'You have screened 3,');

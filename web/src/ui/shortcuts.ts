@@ -53,14 +53,14 @@ function announceTyping(): void {
   announce(sentences.filter(Boolean).join(' '));
 }
 
-function shortcutOf(key: string): Shortcut | undefined {
+function shortcutOf(key: string, pressedAt: number): Shortcut | undefined {
   const binding = [...bindings].find(({ current }) => current.commands[key]);
   if (!binding || takesText()) return undefined;
   const { commands, kind = 'deferred', isBusy, shownAt = -Infinity } = binding.current;
   return {
     kind: typeof kind === 'function' ? kind() : kind,
     isBusy,
-    shownForMs: performance.now() - shownAt,
+    shownForMs: pressedAt - shownAt,
     run: (hold) => (bindings.has(binding) && !binding.current.isBusy ? commands[key]!(hold) : announceIgnored(key)),
   };
 }
@@ -73,7 +73,7 @@ function onKey(event: KeyboardEvent): void {
   if (key === 'escape' || key === 'tab') keystrokes.end();
   if (!TEXT_KEY.test(key)) return;
   const isInField = takesText();
-  const verdict = keystrokes.press(key, shortcutOf(key));
+  const verdict = keystrokes.press(key, shortcutOf(key, event.timeStamp));
   if (verdict === 'typing') announceTyping();
   if (verdict === 'early') announceIgnored(key);
   // Space or Enter in a text would press the button that was clicked last.
