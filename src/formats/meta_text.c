@@ -33,7 +33,7 @@ const char *evd_meta_fixed(double number, int decimals, struct evd_arena *arena)
     const char *sign = number < 0 ? "−" : "";
     if (fabs(number) >= 1e9 || decimals > MAX_DECIMALS) return EVD_META_PRINT(arena, "%s%.3g", sign, fabs(number));
     const char *digits = EVD_META_PRINT(arena, "%.*f", decimals, fabs(number));
-    return strpbrk(digits, "123456789") == NULL ? digits : EVD_META_PRINT(arena, "%s%s", sign, digits);
+    return digits[strcspn(digits, "123456789")] == '\0' ? digits : EVD_META_PRINT(arena, "%s%s", sign, digits);
 }
 
 const char *evd_meta_number(double number, struct evd_arena *arena) {

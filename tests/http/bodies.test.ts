@@ -29,14 +29,14 @@ function needed(operation: Operation): Record<string, string> {
 const where = (path: string) => review.filled(path, ids);
 
 // Names that are judged with the rest of what is asked, so that all errors come at once.
-const judged = new Set(['setMember /roles/0', 'createInvitation /roles/0']);
+const judged = new Set(['setMember /roles/0', 'createInvitation /roles/0', 'createProject /roles/0']);
 
 for (const { method, path, operation } of withJson)
   test(`${operation.operationId}: each wrong place of its body is Malformed with the pointer to it, and the description says so too`, async () => {
-    const at = where(path), headers = needed(operation);
+    const at = where(path), headers = needed(operation), caller = operation.operationId === 'createProject' ? review.admin : anna;
     let count = 0;
     for (const { pointer, what, body } of spoilt(schemaOf(operation))) {
-      const { problem, text } = await anna.ask(method.toUpperCase(), at, { body, headers });
+      const { problem, text } = await caller.ask(method.toUpperCase(), at, { body, headers });
       if (what === 'no name' && judged.has(`${operation.operationId} ${pointer}`)) assert.deepEqual([problem.outcome, (problem as any).errors[0].pointer], ['ValidationFailed', pointer]);
       else assert.deepEqual([problem.outcome, problem['pointer']], ['Malformed', pointer], `${what}: ${text}`);
       assert.ok(!requestFits(operation, body), `the description takes what the service does not: ${pointer} ${what}`);
