@@ -13,14 +13,17 @@ const ABSTRACT = 'Adults with asthma were randomised to breathing exercises or u
 /** Runs in the page. Resolves after the first frame in which the title differs. */
 function timeNextKey(): Promise<number> {
   const title = () => document.querySelector('article h2')?.textContent, before = title();
-  return new Promise(resolve => addEventListener('keydown', ({ timeStamp }) => {
+  let pressedAt = NaN;
+  addEventListener('keydown', ({ timeStamp }) => pressedAt = timeStamp, { once: true, capture: true });
+  // Observe before the key: the console's listener comes first, and has drawn the next study when this one runs.
+  return new Promise(resolve => {
     const observer = new MutationObserver(() => {
       if (!title() || title() === before) return;
       observer.disconnect();
-      requestAnimationFrame(() => window.setTimeout(() => resolve(performance.now() - timeStamp)));
+      requestAnimationFrame(() => window.setTimeout(() => resolve(performance.now() - pressedAt)));
     });
     observer.observe(document.body, { subtree: true, childList: true, characterData: true });
-  }, { once: true, capture: true }));
+  });
 }
 
 async function measure(daemon: Daemon, browser: Browser, latency: number): Promise<Record<'latency' | 'median' | 'p95' | 'max', number>> {
