@@ -225,7 +225,9 @@ test('a merge, a split and a search survive SIGKILL at each step', async () => {
     const raw = { body: request, key: newKey() }, send = () => review.admin.finish(`${review.path}/${path}`, raw);
     await stop(daemon);
     for (const point of points) {
-      await assert.rejects(daemon.restart({ EVIDENCED_CRASH_AT: point }).then(send));
+      const reply = await daemon.restart({ EVIDENCED_CRASH_AT: point }).then(send).catch(() => undefined);
+      // Between the last step's commit and the kill, another thread can report the finished operation.
+      if (reply) assert.deepEqual([point.split(':')[0], reply.json.status], ['commit-known', 'succeeded']);
       assert.equal(await daemon.ended(), 'SIGKILL');
     }
     await daemon.restart();
