@@ -47,6 +47,7 @@ static struct place *place_of(struct evd_order *order, evd_uuid study) {
         order->rows = evd_model_resize(order->rows, order->count + ROW_STEP, sizeof *order->rows);
     place = EVD_NEW(&order->arena, struct place);
     place->row = order->count++;
+    order->rows[place->row] = (struct evd_ranking_row){.study = study};
     evd_uuid_map_put(&order->places, study, place);
     return place;
 }
