@@ -108,7 +108,7 @@ START_TEST(store_calls_grow_with_neither_votes_nor_studies_and_an_unchanged_proj
     for (size_t i = 0; i < REPORTS; i++) {
         size_t now = cost_of(reports[i]).calls;
         ck_assert_msg(now == calls[i], "%s: %zu calls, and then %zu", reports[i]->name, calls[i], now);
-        ck_assert_uint_eq(cost_of(reports[i]).calls, 1);
+        ck_assert_uint_eq(cost_of(reports[i]).calls, 2); /* one get, counted for the membership and the analyses */
     }
     end();
 }
