@@ -32,14 +32,18 @@ endef
 $(RELEASES_DIR)/%/evidenced:
 	$(call build-release,-O0,$(LDFLAGS_test))
 
-# $(call upgrade-tests,FOLDER,WRAPPER,SUFFIX OF THE TOTALS). The stage counts as skipped unless the tests run and replace its totals.
-define upgrade-tests
-@mkdir -p $(BUILD)/totals && echo 0 0 1 >$(BUILD)/totals/$@@$(PROFILE)$3
-@if $(foreach release,$(UPGRADE_FROM),[ -x $(RELEASES_DIR)/$(release)/evidenced ] ||) false; then \
-    NODE=$(NODE) EVIDENCED_BIN=$(abspath $(O)) RELEASES_DIR=$(abspath $(RELEASES_DIR)) UPGRADE_FROM='$(UPGRADE_FROM)' \
-        $2 tests/http/run -t $(BUILD)/totals/$@@$(PROFILE)$3 $(CLIENT)/$1; \
+# $(call release-tests,FOLDER,WRAPPER,NAME OF THE TOTALS,RELEASE). They count as skipped unless they run and replace the totals.
+define release-tests
+@mkdir -p $(BUILD)/totals && echo 0 0 1 >$(BUILD)/totals/$3
+@if [ -x $(RELEASES_DIR)/$4/evidenced ]; then \
+    NODE=$(NODE) EVIDENCED_BIN=$(abspath $(O)) RELEASES_DIR=$(abspath $(RELEASES_DIR)) UPGRADE_FROM=$4 \
+        $2 tests/http/run -t $(BUILD)/totals/$3 $(CLIENT)/$1; \
 fi
+
 endef
+
+# $(call upgrade-tests,FOLDER,WRAPPER,SUFFIX OF THE TOTALS). Each release gets its own MongoDB, because every test leaves a database open.
+upgrade-tests = $(foreach release,$(UPGRADE_FROM),$(call release-tests,$1,$2,$@@$(PROFILE)$3-$(release),$(release)))
 
 check-upgrade check-upgrade-mongodb check-mixed-fleet: $(UPGRADE_FROM:%=$(RELEASES_DIR)/%/evidenced) $(CLIENT)/compiled $(PROGRAMS)
 
