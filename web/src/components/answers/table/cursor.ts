@@ -49,27 +49,31 @@ export class Cursor {
     { text, numberProblem }: Excerpt,
     { quotes, replaced }: FillOptions = {},
   ): string | undefined {
-    const { tree } = this.form;
     try {
       if (numberProblem) throw new PasteError(numberProblem);
-      const rows = this.#entries(position, text, quotes);
-      const entries = rows.flatMap(([, inRow]) => inRow);
-      const edits = rows.flatMap(([row, inRow]) => editsFor(tree, row, inRow));
-      const previous = edits.map(({ question, path }) =>
-        replaced && keyOf(replaced) === keyOf({ question, path })
-          ? replaced
-          : { ...tree.answerAt({ question, path }), question, path },
-      );
-      const values = entries.map(({ node, value }) => `${node.question.label} ${String(value ?? 'empty')}`);
-      this.form.apply(edits);
-      this.lastFill = { summary: rows.length > 1 ? `${entries.length} cells` : values.join(', '), edits, previous };
-      return keyOf(placeOf(entries.at(-1)!.node));
+      return this.write(this.#entries(position, text, quotes), replaced);
     } catch (error) {
       if (!(error instanceof PasteError)) throw error;
       this.problem = `Nothing was filled in. ${error.message}`;
       this.form.notify(CURSOR_TOPIC);
       return undefined;
     }
+  }
+
+  /** Enters at least one value as one step that can be undone. Returns the key of the last cell. */
+  write(rows: [Row, Entry[]][], replaced?: Edit): string {
+    const { tree } = this.form;
+    const entries = rows.flatMap(([, inRow]) => inRow);
+    const edits = rows.flatMap(([row, inRow]) => editsFor(tree, row, inRow));
+    const previous = edits.map(({ question, path }) =>
+      replaced && keyOf(replaced) === keyOf({ question, path })
+        ? replaced
+        : { ...tree.answerAt({ question, path }), question, path },
+    );
+    const values = entries.map(({ node, value }) => `${node.question.label} ${String(value ?? 'empty')}`);
+    this.form.apply(edits);
+    this.lastFill = { summary: rows.length > 1 ? `${entries.length} cells` : values.join(', '), edits, previous };
+    return keyOf(placeOf(entries.at(-1)!.node));
   }
 
   /** Discarding a draft or restoring a copy replaces answers without an edit. */
