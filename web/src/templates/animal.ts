@@ -12,19 +12,23 @@ const series = (spread: 'sd' | 'se', label: string): QuestionInput => ({
   measures: spread,
 });
 
+export const ANIMALS_USED: QuestionInput[] = [
+  { id: 'species', label: 'Species', kind: 'text', maxLength: 100, required: true },
+  { id: 'strain', label: 'Strain', kind: 'text', maxLength: 100 },
+  {
+    id: 'sex',
+    label: 'Sex of the animals',
+    kind: 'choice',
+    options: options({ female: 'Female', male: 'Male', both: 'Both', unreported: 'Not reported' }),
+  },
+  { id: 'model', label: 'Disease model', kind: 'text' },
+];
+
 export const ANIMAL = template(
   'Animal studies',
   'Species, model and cohorts, each with its own control, and outcomes measured over time.',
   [
-    { id: 'species', label: 'Species', kind: 'text', maxLength: 100, required: true },
-    { id: 'strain', label: 'Strain', kind: 'text', maxLength: 100 },
-    {
-      id: 'sex',
-      label: 'Sex of the animals',
-      kind: 'choice',
-      options: options({ female: 'Female', male: 'Male', both: 'Both', unreported: 'Not reported' }),
-    },
-    { id: 'model', label: 'Disease model', kind: 'text' },
+    ...ANIMALS_USED,
     {
       id: 'cohort',
       label: 'Cohorts',

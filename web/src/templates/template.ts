@@ -17,3 +17,6 @@ export const template = (name: string, description: string, questions: QuestionI
 
 export const options = (labels: Record<string, string>): Schemas['QuestionOption'][] =>
   Object.entries(labels).map(([id, label]) => ({ id, label }));
+
+export const withFirst = (changes: Partial<QuestionInput>, questions: QuestionInput[]): QuestionInput[] =>
+  questions.map((question, at) => (at === 0 ? { ...question, ...changes } : question));
