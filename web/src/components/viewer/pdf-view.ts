@@ -88,6 +88,15 @@ export class PdfView {
     signal.addEventListener('abort', () => this.#viewer.setDocument(null));
   }
 
+  get container(): HTMLDivElement {
+    return this.#options.container;
+  }
+
+  /** For drawing over a page. pdf.js removes what was added when it draws the page again, and `onChange` follows. */
+  pageView(page: number): PDFPageView | undefined {
+    return this.#pageView(page);
+  }
+
   zoom(steps: number): void {
     this.#viewer.updateScale({ steps });
   }
