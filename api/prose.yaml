@@ -313,6 +313,27 @@ types:
       page: The page's position in the file, from 1.
       text: The passage.
       rectangles: Where it is on the page.
+      figure: Present if the answer was read from a figure. `text` then describes the reading.
+  chart:
+    description: The marks in a figure, from which its numbers can be computed again.
+    members:
+      ticks: Two ticks of the axis.
+      logarithmic: Whether the axis is logarithmic.
+      baseline: Two points of equal value, if the figure is tilted. Otherwise the axis is parallel to an edge of the page.
+      marks: One for each number.
+  chart_tick:
+    description: A tick of an axis, in the units of a rectangle.
+    members: {x: From the left edge., y: From the top edge., value: Its decimal value.}
+  chart_mark:
+    description: A point that a number was read from, in the units of a rectangle.
+    members:
+      x: From the left edge.
+      y: From the top edge.
+      from: The start of a whisker. The number is then the difference between the two points' values, without a sign.
+      time: The time of the point, in a series.
+  page_point:
+    description: A point on a page, in the units of a rectangle.
+    members: {x: From the left edge., y: From the top edge.}
   rectangle:
     description: A part of a page, in ten-thousandths of its unrotated width and height.
     members: {x: From the left edge., y: From the top edge., width: Its width., height: Its height.}
