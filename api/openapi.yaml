@@ -39116,6 +39116,11 @@ components:
             type: string
             format: uuid
           description: Up to five studies that an ambiguous row may mean.
+        title:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The title.
     BulkReleaseRequest:
       type: object
       description: The release of a quarantine.
@@ -39703,6 +39708,16 @@ components:
             maxLength: 40
             x-max-bytes: 40
           description: The study's empty fields that this record filled in.
+        otherFields:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/OtherField"
+          description: The record's columns or tags that a study has no field for.
+        blinded:
+          type: boolean
+          description: The caller does not get notes and unknown fields, which may hold a decision. It does not say that there are
+            any.
     ClaimReceipt:
       type: object
       description: The claim after the command.
@@ -40378,7 +40393,7 @@ components:
           type:
             - array
             - "null"
-          maxItems: 21
+          maxItems: 25
           items:
             type: string
             maxLength: 40
@@ -47278,6 +47293,32 @@ components:
           x-max-bytes: 100
           description: An option of the new version.
       additionalProperties: false
+    OtherField:
+      type: object
+      description: A column or tag of an imported record.
+      required:
+        - name
+        - value
+      properties:
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its name in the file.
+        value:
+          type: string
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: Its text, with one line for each repetition.
+        kind:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: "`issn` (or ISBN), `accession`, `affiliation`, `database`, `bibliographic` or `note`. Absent for an unknown
+            field."
+        shortened:
+          type: boolean
+          description: The value was cut to fit the record's limit.
     OutOfMemory:
       type: object
       description: Out of memory. The request needs too much memory.
@@ -53224,6 +53265,34 @@ components:
           maxLength: 4000
           x-max-bytes: 4000
           description: The paths of the record's other attachments, one on each line.
+        publicationTypes:
+          type:
+            - string
+            - "null"
+          maxLength: 1000
+          x-max-bytes: 1000
+          description: The publication types as the database names them, separated by semicolons.
+        language:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: The languages of the publication, separated by semicolons. An import turns codes into English names.
+        headings:
+          type:
+            - string
+            - "null"
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Subject headings, such as MeSH, separated by semicolons.
+        concern:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: What a record says about an expression of concern.
       additionalProperties: false
     StudyStageView:
       type: object
@@ -53380,6 +53449,31 @@ components:
           maxLength: 4000
           x-max-bytes: 4000
           description: The paths of the record's other attachments, one on each line.
+        publicationTypes:
+          type: string
+          maxLength: 1000
+          x-max-bytes: 1000
+          description: The publication types as the database names them, separated by semicolons.
+        language:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The languages of the publication, separated by semicolons. An import turns codes into English names.
+        headings:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Subject headings, such as MeSH, separated by semicolons.
+        concern:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: What a record says about an expression of concern.
+        authorKeywords:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: For a study with `headings`, the `keywords` without them.
         retracted:
           type: boolean
           description: The study has a `retraction`, or its title or keywords mark it as retracted.

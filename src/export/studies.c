@@ -26,7 +26,7 @@ void evd_study_table_read(struct evd_call *call, const struct evd_export_stream 
     for (; page->count < batch.count && batch.items[page->count]->added_at <= cut_ms; page->count++) {
         struct evd_study_entry *entry = &page->entries[page->count];
         entry->study = batch.items[page->count];
-        if (entry->study->extended_at > cut_ms) {
+        if (entry->study->extended_at > cut_ms || entry->study->described_at > cut_ms) {
             const struct evd_study earlier = evd_study_extended_by(entry->study, cut_ms);
             entry->study = evd_arena_copy(evd_call_arena(call), &earlier, sizeof earlier);
         }

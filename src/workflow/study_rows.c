@@ -161,7 +161,7 @@ int64_t evd_study_random_key(evd_uuid study) {
     return (int64_t)((key & INT64_MAX) | 1);
 }
 
-static struct evd_study *study_new(struct evd_call *call, const struct evd_citation *citation) {
+struct evd_study *evd_study_of_citation(struct evd_call *call, const struct evd_citation *citation) {
     struct evd_study *study = EVD_NEW(evd_call_arena(call), struct evd_study);
     *study = (struct evd_study){.base.id = citation->study,
                                 .labels = {citation->labels.items, citation->labels.count},
@@ -169,11 +169,12 @@ static struct evd_study *study_new(struct evd_call *call, const struct evd_citat
                                 .random_key = evd_study_random_key(citation->study),
                                 .added_at = call->now_ms};
     evd_study_set_fields(study, citation->record, EVD_FIELDS_ALL);
+    if (citation->other_fields.count > 0) study->other_fields_from = citation->base.id;
     return study;
 }
 
 static struct evd_study *study_to_write(struct evd_call *call, const struct evd_incoming_row *row) {
-    if (row->stored == NULL) return study_new(call, &row->citation);
+    if (row->stored == NULL) return evd_study_of_citation(call, &row->citation);
     return row->recall != NULL ? row->recall->study : EVD_CHANGE(call, study, row->stored);
 }
 

@@ -100,6 +100,12 @@
 #define EVD_LIMIT_IMPORT_CELL_BYTES (1 * EVD_MIB) /* of a column nobody reads; a field's own bound is smaller */
 #define EVD_LIMIT_IMPORT_ROW_BYTES  (2 * EVD_MIB) /* the arena of one row */
 
+/* Of one imported record. */
+#define EVD_LIMIT_OTHER_FIELDS_BYTES 8000 /* the values that a study has no field for */
+#define EVD_LIMIT_NAMED_PAPERS       200  /* that a notice retracts */
+
+#define EVD_LIMIT_STUDY_BULK_UPDATES 100 /* that a study remembers */
+
 /* Imports. */
 #define EVD_LIMIT_IDENTITY_HOLDERS   2000            /* studies that share one identifier */
 #define EVD_LIMIT_SECONDARY_HOLDERS  16              /* matches remembered per second identifier */

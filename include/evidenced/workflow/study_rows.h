@@ -55,6 +55,9 @@ size_t evd_study_rows_prepare(struct evd_study_rows *rows, bool merges);
 /** Write the prepared rows. Sets each citation's `filled`, and a warning where a bulk lock prevents filling. */
 void evd_study_rows_write(struct evd_study_rows *rows);
 
+/** The study that a citation adds, in the attempt's arena. */
+struct evd_study *evd_study_of_citation(struct evd_call *call, const struct evd_citation *citation);
+
 /** A study's position in lists. It is evenly spread, since the id is a hash, and never 0. */
 int64_t evd_study_random_key(evd_uuid study);
 

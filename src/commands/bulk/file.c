@@ -29,7 +29,8 @@ static size_t column_named(struct evd_text name) {
     size_t column = 0;
     while (column < COLUMNS && !spells(name, column_name(column)))
         column++;
-    return column;
+    /* Released versions ignore columns such as "Language" and "Concern", so sheets may use them for remarks. */
+    return column < STUDY_ID && (EVD_FIELDS_DESCRIPTIVE & 1U << column) != 0 ? COLUMNS : column;
 }
 
 static bool is_known(const void *context, struct evd_text name) {

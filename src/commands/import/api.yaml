@@ -53,6 +53,11 @@ members:
   filled: The study's empty fields that this record filled in.
   warnings: Problems that did not prevent importing the row.
   report: How the file of an import was read.
+  publicationTypes: The publication types as the database names them, separated by semicolons.
+  language: The languages of the publication, separated by semicolons. An import turns codes into English names.
+  headings: Subject headings, such as MeSH, separated by semicolons.
+  authorKeywords: For a study with `headings`, the `keywords` without them.
+  concern: What a record says about an expression of concern.
 
 types:
   citation_page:
@@ -62,6 +67,15 @@ types:
     members:
       importId: The import; null for a batch of studies.
       record: The record as it was read, with normalised identifiers.
+      otherFields: The record's columns or tags that a study has no field for.
+      blinded: The caller does not get notes and unknown fields, which may hold a decision. It does not say that there are any.
+  other_field:
+    description: A column or tag of an imported record.
+    members:
+      name: Its name in the file.
+      value: Its text, with one line for each repetition.
+      kind: "`issn` (or ISBN), `accession`, `affiliation`, `database`, `bibliographic` or `note`. Absent for an unknown field."
+      shortened: The value was cut to fit the record's limit.
   import_report:
     description: How a file was read.
     members:

@@ -8,6 +8,7 @@
 #include "commands/tag/show.h"
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/references/retraction.h"
+#include "evidenced/domain/references/subjects.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/sessions/draft.h"
 #include "evidenced/domain/sessions/standing.h"
@@ -160,8 +161,13 @@ static struct evd_study_view view_of(struct evd_call *call, const struct evd_stu
                                   .article_number = study->article_number,
                                   .retraction = study->retraction,
                                   .supplement_paths = study->supplement_paths,
+                                  .publication_types = study->publication_types,
+                                  .language = study->language,
+                                  .headings = study->headings,
+                                  .concern = study->concern,
                                   .is_retracted = evd_study_is_retracted(study),
                                   .metadata_version = study->metadata_seq};
+    if (study->headings.size_bytes > 0) view.author_keywords = evd_author_keywords(study, evd_call_arena(call));
     view.aliases = study->aliases;
     if (study->removed != NULL) {
         const struct evd_removal_view removal = {

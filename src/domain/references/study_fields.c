@@ -31,7 +31,11 @@ static const struct {
                              FIELD(editors, "editors"),
                              FIELD(article_number, "articleNumber"),
                              FIELD(retraction, "retraction"),
-                             FIELD(supplement_paths, "supplementPaths")};
+                             FIELD(supplement_paths, "supplementPaths"),
+                             FIELD(publication_types, "publicationTypes"),
+                             FIELD(language, "language"),
+                             FIELD(headings, "headings"),
+                             FIELD(concern, "concern")};
 
 static struct evd_text text_at(const void *record, size_t offset) {
     struct evd_text text;
@@ -114,6 +118,7 @@ evd_uuid evd_fingerprint_variant(evd_uuid fingerprint, int64_t digest) {
 
 struct evd_source_record *evd_source_record_copy(const struct evd_source_record *source, struct evd_arena *arena) {
     struct evd_source_record *copy = evd_arena_copy(arena, source, sizeof *source);
+    copy->other_fields.count = copy->named_papers.count = 0;
     if (source->unrevised_title.size_bytes > 0) copy->unrevised_title = evd_text_copy(arena, source->unrevised_title);
     if (source->unrevised_path.size_bytes > 0) copy->unrevised_path = evd_text_copy(arena, source->unrevised_path);
     if (source->former == NULL) return copy;
@@ -138,12 +143,22 @@ static bool is_extended(const struct evd_study *study) {
     return (evd_study_row_fields(&row) & EVD_FIELDS_EXTENDED) != 0;
 }
 
+static bool is_described(const struct evd_study *study) {
+    const struct evd_study_row row = evd_study_row_of(study);
+    return (evd_study_row_fields(&row) & EVD_FIELDS_DESCRIPTIVE) != 0 || !evd_uuid_is_nil(study->other_fields_from);
+}
+
 void evd_study_note_extension(struct evd_study *study, const struct evd_study *before, int64_t now_ms) {
     if (!is_extended(before) && is_extended(study)) study->extended_at = now_ms;
+    if (!is_described(before) && is_described(study)) study->described_at = now_ms;
 }
 
 struct evd_study evd_study_extended_by(const struct evd_study *study, int64_t cut_ms) {
     struct evd_study earlier = *study;
     if (study->extended_at > cut_ms) evd_study_set_fields(&earlier, NULL, EVD_FIELDS_EXTENDED);
+    if (study->described_at > cut_ms) {
+        evd_study_set_fields(&earlier, NULL, EVD_FIELDS_DESCRIPTIVE);
+        earlier.other_fields_from = evd_uuid_nil();
+    }
     return earlier;
 }

@@ -366,7 +366,11 @@ START_TEST(the_fields_are_the_members_of_a_study_row_in_their_order) {
                                                            [EVD_REFERENCE_EDITORS] = "editors",
                                                            [EVD_REFERENCE_ARTICLE_NUMBER] = "articleNumber",
                                                            [EVD_REFERENCE_RETRACTION] = "retraction",
-                                                           [EVD_REFERENCE_SUPPLEMENT_PATHS] = "supplementPaths"};
+                                                           [EVD_REFERENCE_SUPPLEMENT_PATHS] = "supplementPaths",
+                                                           [EVD_REFERENCE_PUBLICATION_TYPES] = "publicationTypes",
+                                                           [EVD_REFERENCE_LANGUAGE] = "language",
+                                                           [EVD_REFERENCE_HEADINGS] = "headings",
+                                                           [EVD_REFERENCE_CONCERN] = "concern"};
     ck_assert_uint_eq(evd_type_study_row.field_count, EVD_REFERENCE_FIELDS);
     for (size_t i = 0; i < EVD_REFERENCE_FIELDS; i++) {
         const struct evd_field *field = &evd_type_study_row.fields[i];

@@ -27,6 +27,10 @@ export const STUDY_FIELDS = {
 export const FIELD_NAMES: Record<string, string> = {
   ...STUDY_FIELDS,
   supplementPaths: 'Paths of supplements',
+  publicationTypes: 'Publication types',
+  language: 'Language',
+  headings: 'Subject headings',
+  concern: 'Expression of concern',
   label: 'Extra information',
   ignore: 'Ignore',
 };
