@@ -100,7 +100,7 @@ HEADERS   := $(sort $(wildcard include/evidenced/*/*.h include/evidenced/*/*/*.h
 all: programs
 
 # In this order: a file may use the variables of those before it as prerequisites.
-include $(patsubst %,mk/%.mk,check api suites hints console lint sim bench mongodb upgrade docs install deploy)
+include $(patsubst %,mk/%.mk,check api suites hints console example lint sim bench mongodb upgrade docs install deploy)
 
 programs: $(PROGRAMS)
 # tests: build the test programs too

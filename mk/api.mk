@@ -5,7 +5,7 @@ NODE ?= node
 NPM  ?= npm
 
 # A user who only builds the console does not wait for the tools of the checks.
-NPM_SCOPE    = $(if $(filter-out all console console-if-possible install run,$(MAKECMDGOALS)),all,console)
+NPM_SCOPE    = $(if $(filter-out all console console-if-possible example install run,$(MAKECMDGOALS)),all,console)
 NPM_PACKAGES = node_modules/.installed-$(NPM_SCOPE)
 NPM_CI       = $(NPM) ci --prefer-offline --no-progress --loglevel=error $(if $(filter console,$(NPM_SCOPE)),--omit=dev,--include=dev)
 

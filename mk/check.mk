@@ -4,7 +4,7 @@
 FAST_STAGES    = arch-check dictionary-check check-unit
 CHECK_STAGES   = programs check-client check-console check-upgrade check-programs check-mongodb-store check-demo check-tutorial \
                  check-sim check-sim-workflow check-sim-chain check-sim-store mutations-check \
-                 api lint-api console-types manual options-check dictionary-check check-links \
+                 api lint-api console-types example-types manual options-check dictionary-check check-links \
                  arch-check format-check tools-check headers-check pure-check \
                  lint-cppcheck lint-eslint lint-prettier lint-shellcheck lint-tidy \
                  check-unit@asan check-commands@asan

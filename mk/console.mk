@@ -18,7 +18,8 @@ console: $(CONSOLE)/index.html
 
 # A release archive has no .git and comes with the console built.
 CONSOLE_PREBUILT = $(if $(wildcard .git),,$(wildcard $(CONSOLE)/index.html))
-console-if-possible: $(if $(CONSOLE_PREBUILT),,$(if $(shell command -v $(NPM)),console))
+BUILDS_CONSOLE   = $(if $(CONSOLE_PREBUILT),,$(shell command -v $(NPM)))
+console-if-possible: $(if $(BUILDS_CONSOLE),console)
 	@test -e $(CONSOLE)/index.html || echo 'Continuing without the web console, which needs npm to build.' >&2
 
 $(CONSOLE)/index.html: $(CONSOLE_SRCS) web/tsconfig.json $(NPM_PACKAGES)
@@ -33,12 +34,13 @@ $(CONSOLE)/index.html: $(CONSOLE_SRCS) web/tsconfig.json $(NPM_PACKAGES)
 	    $(PDFJS_LICENSES) >$(abspath $(@D))/LICENSES
 	@cp web/public/* $(@D)
 
+# Checks the sources in $1 against this build's client, with a configuration in $2.
+check-types = mkdir -p $2 && printf '{"extends":"%s","compilerOptions":{"paths":{"@evidenced/client":["../client/package"]}}}\n' \
+              $(abspath $1/tsconfig.json) >$2/tsconfig.json && node_modules/.bin/tsc -p $2
+
 console-types: client $(NPM_PACKAGES)
 	@echo '  TSC web'
-	@mkdir -p $(CONSOLE_CHECK)
-	@printf '{"extends":"%s","compilerOptions":{"paths":{"@evidenced/client":["../client/package"]}}}\n' \
-	    $(abspath web/tsconfig.json) >$(CONSOLE_CHECK)/tsconfig.json
-	@node_modules/.bin/tsc -p $(CONSOLE_CHECK)
+	@$(call check-types,web,$(CONSOLE_CHECK))
 
 # check-console: a whole review in Chromium; SCREENSHOTS=DIRECTORY saves every page at two widths
 # check-console-full: the longer browser stories

@@ -84,7 +84,7 @@ demo:
 demo-play: $(PROGRAMS)
 	@$(NODE) examples/demo/demo.mjs $(O) $(BUILD)/demo
 
-## make run             serve a project to try things out with, in the foreground; PORT=8080 unless that is taken
+## make run             serve an example review in the foreground; PORT=8080 unless that is taken
 run: $(PROGRAMS) console-if-possible
 	@PATH="$(abspath $(O)):$$PATH" exec bin/evidenced-local $(BUILD)/run $(PORT)
 

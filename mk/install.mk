@@ -21,6 +21,7 @@ install: programs manual console-if-possible install-docs
 	install -D -m 644 -t $(SHAREDIR) api/openapi.yaml deploy/Caddyfile
 	install -D -m 644 -t $(SHAREDIR)/examples $(filter-out %.md,$(wildcard examples/*.*))
 	test ! -e $(CONSOLE)/index.html || install -D -m 644 -t $(SHAREDIR)/console $(CONSOLE)/*
+	for file in $$(find $(EXAMPLE) -type f 2>/dev/null); do install -D -m 644 $$file $(SHAREDIR)/$$file || exit; done
 	install -m 644 $(O)/man/evidenced.1 $(O)/man/evidencectl.1 $(MANDIR)
 	install -m 644 $(O)/man/evidencectl.bash $(COMPLETIONDIR)/evidencectl
 	install -m 644 $(UNITS:%=systemd/%) $(UNITDIR)
@@ -50,7 +51,7 @@ DIST_TREE = $(DIST)/$(DIST_NAME)
 dist:
 	rm -rf $(DIST) && mkdir -p $(DIST)
 	git archive --prefix=$(DIST_NAME)/ HEAD | tar -x -C $(DIST)
-	$(MAKE) -C $(DIST_TREE) BUILD=build console
+	$(MAKE) -C $(DIST_TREE) BUILD=build console example
 	cd $(DIST_TREE) && autoconf && rm -rf autom4te.cache build && find . -name node_modules -prune -exec rm -rf {} +
 	printf 'evidenced (%s) unstable; urgency=medium\n\n  * See CHANGELOG.md.\n\n -- %s  %s\n' $(VERSION) \
 	    "$$(sed -n 's/^Maintainer: //p' debian/control)" "$$(git log -1 --format=%cD)" >$(DIST_TREE)/debian/changelog

@@ -447,7 +447,7 @@ async function play(binaries, directory) {
     summarise(`Its PRISMA 2020 diagram is in ${diagram}`);
     await daemon.stop();
     good(`Nothing lost, nothing doubled, nothing overwritten. ${Math.round((Date.now() - begun) / 1000)} s.`);
-    if (!process.env.VERBOSE) print('`make demo VERBOSE=1` shows each step. `make run` serves a sample project for your browser.');
+    if (!process.env.VERBOSE) print('`make demo VERBOSE=1` shows each step. `make run` serves an example review for your browser.');
   } catch (error) {
     reveal();
     if (!(error instanceof Fault)) throw error;

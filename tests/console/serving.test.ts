@@ -1,15 +1,9 @@
-// How the daemon serves the console, and the local instance with its signed-in link.
+// How the daemon serves the console.
 import assert from 'node:assert/strict';
-import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { createInterface } from 'node:readline';
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { Daemon } from '../http/support/daemon.js';
-import { audit, click, faults, launch, newProfile, sees, skip } from './browser.js';
-import { voteByKeys } from './keyboard.js';
 
 const installed = { 'console-directory': 'web/dist' };
 
@@ -44,45 +38,4 @@ test('a wrong directory or a missing issuer stops the start', t => {
     ['--data', data, '--listen', '127.0.0.1:0', '--admin-listen', '127.0.0.1:0', ...flags], { env: {}, stdio: 'pipe', timeout: 60_000 });
   assert.throws(() => start('--console-directory', 'web/public'), /console\.js cannot be read: No such file/);
   assert.throws(() => start('--console-client-id', 'console'), /needs token-issuer to be the provider's URL/);
-});
-
-async function withLocalInstance(directory: string, use: (link: string) => Promise<void>) {
-  const env = { ...process.env, PATH: `${process.env['EVIDENCED_BIN']}:${process.env['PATH']}` };
-  const child = spawn('bin/evidenced-local', [directory, '0'], { env, stdio: ['ignore', 'pipe', 'inherit'] }), exited = once(child, 'exit');
-  try {
-    for await (const line of createInterface(child.stdout)) if (line.startsWith('http://127.0.0.1:')) return await use(line);
-    assert.fail('no link was printed');
-  } finally {
-    child.kill();
-    await exited;
-  }
-}
-
-test('the link of evidenced-local opens the sample project, which survives a restart', { skip }, async t => {
-  const directory = mkdtempSync(join(tmpdir(), 'evidenced local ')), browser = await launch(), page = await newProfile(browser);
-  t.after(() => browser.close().then(() => rmSync(directory, { recursive: true })));
-  await withLocalInstance(directory, async link => {
-    await page.goto(link);
-    await click(page, 'Sign in as Ada');
-    await click(page, 'Supported self-management for adults with asthma');
-    await sees(page, '200 not started');
-    assert.doesNotMatch(page.url(), /sign-in/);
-    await click(page, 'Screen studies');
-    const skipped = await page.locator('.abstract').innerText();
-    await voteByKeys(page, 's');
-    await page.getByText(skipped).waitFor({ state: 'detached' });
-    await click(page, 'Include I');
-    await sees(page, 'You voted to include');
-    await sees(page, 'You have screened 1,');
-    await audit(page, 'sample');
-  });
-  await withLocalInstance(directory, async link => {
-    await page.goto(link);
-    await click(page, 'Sign in as Ada');
-    await click(page, 'Supported self-management for adults with asthma');
-    await sees(page, '199 not started');
-    await click(page, 'PRISMA');
-    await sees(page, 'These numbers are not final');
-  });
-  assert.deepEqual(faults, []);
 });

@@ -1,0 +1,57 @@
+// Writes the example's files into the directory given as the argument. evidenced-local sends them to the API, without Node.
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { TEAM_SIZES } from '../../web/src/rules/team-size';
+import { newReview } from '../../web/src/templates/review';
+import { OUTCOMES } from './answers';
+import { ineligiblePaper, trialPaper } from './papers';
+import {
+  DISPUTED,
+  EXCLUDED_ABSTRACTS,
+  EXCLUDED_REPORTS,
+  JOURNAL,
+  LIKELY_DUPLICATE,
+  TRIALS,
+  UNSCREENED,
+  type Reference,
+} from './studies';
+import type { Paper } from './typesetter';
+import { commands } from './work';
+
+const PROJECT = newReview({
+  name: 'Self-management for adults with asthma (fictional example)',
+  roles: ['admin', 'reviewer'],
+  kind: 'trials',
+  team: TEAM_SIZES.pair,
+  criteria: 'Randomised trials in adults with asthma that compare a self-management programme with usual care.',
+  outcomes: OUTCOMES,
+});
+
+const papers = new Map<Reference, Paper>();
+for (const trial of TRIALS) papers.set(trial, await trialPaper(trial));
+for (const study of EXCLUDED_REPORTS) papers.set(study, await ineligiblePaper(study));
+
+const fileName = ({ authors, year }: Reference): string => `${authors.split(' ')[0]}-${year}.pdf`;
+const writeTsv = (name: string, rows: unknown[][]): void =>
+  writeFileSync(name, rows.map((row) => `${row.join('\t')}\n`).join(''));
+
+function writeSearch(name: string, studies: Reference[]): void {
+  const fields = ['title', 'authors', 'year', 'abstract', 'doi', 'customId'] as const;
+  const rows = studies.map((study) => [
+    ...fields.map((field) => study[field]),
+    JOURNAL,
+    papers.has(study) ? fileName(study) : '',
+  ]);
+  writeTsv(name, [[...fields, 'journal', 'pdfRelativePath'], ...rows]);
+}
+
+mkdirSync(`${process.argv[2]}/papers`, { recursive: true });
+process.chdir(process.argv[2]!);
+for (const [study, { bytes }] of papers) writeFileSync(`papers/${fileName(study)}`, bytes);
+// The searches overlap, as real ones do.
+writeSearch('search-1.tsv', [...TRIALS.slice(0, 9), ...EXCLUDED_REPORTS, ...EXCLUDED_ABSTRACTS.slice(0, 8), DISPUTED]);
+writeSearch('search-2.tsv', [...TRIALS.slice(4), ...EXCLUDED_ABSTRACTS.slice(6), ...UNSCREENED, LIKELY_DUPLICATE]);
+writeTsv(
+  'commands.tsv',
+  commands(papers).map(({ member, path, body }) => [member, path, JSON.stringify(body)]),
+);
+writeFileSync('project.json', JSON.stringify(PROJECT));
