@@ -7,8 +7,10 @@ type Remedy = { label: string; path: string[]; needsAdmin?: boolean };
 export const byKind = (findings: Finding[]): Finding[][] =>
   [...new Set(findings.map(({ kind }) => kind))].map((kind) => findings.filter((each) => each.kind === kind));
 
+export const isAboutNumber = ({ kind }: Finding): boolean => ['likelySlip', 'notInQuote'].includes(kind);
+
 /** `stage` is the finding's own, or one of its form. */
-export function remedyOf({ kind, studies, studyCount, analysisId }: Finding, stage?: string): Remedy | undefined {
+export function remedyOf({ id, kind, studies, studyCount, analysisId }: Finding, stage?: string): Remedy | undefined {
   const study = studyCount === 1 ? studies[0]?.id : undefined;
   const ofStudy = study ? { label: 'Open the study', path: ['studies', study] } : undefined;
   switch (kind) {
@@ -21,7 +23,9 @@ export function remedyOf({ kind, studies, studyCount, analysisId }: Finding, sta
     case 'goldOutdated':
     case 'notInQuote':
     case 'likelySlip':
-      return study && stage ? { label: 'Open the comparison', path: ['reconcile', stage, study] } : ofStudy;
+      return study && stage
+        ? { label: 'Open the comparison', path: ['reconcile', stage, `${study}?finding=${id}`] }
+        : ofStudy;
     case 'goldQueried':
       return { label: 'Open the queries', path: ['queries'] };
     case 'changeRequests':

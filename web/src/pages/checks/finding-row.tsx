@@ -36,6 +36,13 @@ export function FindingRow({ finding }: { finding: Finding }) {
           {remedy.label}
         </a>
       )}
+      {mayDecide && !accepted && finding.kind === 'goldDiffers' && (
+        <Button
+          onClick={() => api.post('/checks/accept', {}, { findingId, reason: 'The final answer is a correction.' })}
+        >
+          The final answer is right
+        </Button>
+      )}
       {mayDecide && (
         <Button
           kind="quiet"

@@ -14,6 +14,7 @@ import { ErrorNote, Loaded, Note, Page } from '../../ui/layout';
 import { useQueryState } from '../../ui/location';
 import { BesideSource } from '../../components/viewer/beside-source';
 import { AcceptedQueries } from './accepted-queries';
+import { FindingNote } from './finding-note';
 import { NextDifference } from './next-difference';
 import { RequestReview, type ReviewRequest } from './request-review';
 import { restored, withoutHidden, type Resolution } from '../../rules/resolution';
@@ -72,7 +73,8 @@ function Editor({ stage, opened, reopen }: EditorProps) {
     realign: (change) => replace(change(autosave.resolution)),
   });
   const { tree } = form;
-  const plot = useCorrection(opened.ids.study, form.lastRead);
+  const [{ finding }] = useQueryState();
+  const back = useCorrection(opened.ids.study, form.lastRead);
   const outdated =
     !autosave.claimHeld ||
     [action.error, autosave.error].some((error) => problemOf(error, 'StaleBase') || problemOf(error, 'TaskHeld'));
@@ -104,7 +106,7 @@ function Editor({ stage, opened, reopen }: EditorProps) {
     const shown = withoutHidden(rows, autosave.resolution, tree);
     const request = { ...autosave.task.bases, resolution: shown };
     await api.post(`${TASK}/complete`, opened.ids, request, { resumes: true, refresh: false });
-    if (plot) return navigate(plot);
+    if (back) return navigate(back.href);
     const next = await Reconciliation.next(api.client, { project: api.project, form: opened.ids.form });
     const study = next.outcome === 'Done' && next.receipt.task?.studyId;
     navigate(study && study !== opened.ids.study ? link('reconcile', stage, study) : link('conflicts'));
@@ -113,7 +115,7 @@ function Editor({ stage, opened, reopen }: EditorProps) {
   async function release() {
     await autosave.send();
     await api.post(`${TASK}/release`, opened.ids, { generation: task.generation });
-    navigate(plot ?? link('conflicts'));
+    navigate(back?.href ?? link('conflicts'));
   }
 
   async function requestReview(request: ReviewRequest) {
@@ -144,6 +146,7 @@ function Editor({ stage, opened, reopen }: EditorProps) {
       <Questions form={form} error={action.error} disabled={action.busy} comparison={comparison} hasToolbar />
       <RequestReview candidates={candidates} onRequest={requestReview} />
       <FormToolbar>
+        {finding && <FindingNote id={finding} />}
         {!action.busy && <CellTools form={form} />}
         {problemOf(action.error ?? autosave.error, 'StaleBase') ? null : action.error ? (
           <SubmitError error={action.error} tree={tree} />
@@ -182,7 +185,7 @@ function Editor({ stage, opened, reopen }: EditorProps) {
             </DiscardButton>
           )}
           <Button action={action} onClick={release}>
-            {plot && !autosave.hasChanges ? 'Back to the plot' : 'Leave for later'}
+            {back && !autosave.hasChanges ? back.label : 'Leave for later'}
           </Button>
           <Button action={action} kind="primary" onClick={publish}>
             Publish
@@ -196,10 +199,11 @@ function Editor({ stage, opened, reopen }: EditorProps) {
 export function ComparePage({ stage, study }: { stage: Schemas['StageView']; study: string }) {
   const { api } = useProject(),
     page = useLoad((signal) => open(api, { study, form: stage.formId! }, signal));
-  const [{ analysis }] = useQueryState();
-  const heading = analysis
-    ? { title: 'Correct the final answers', lead: 'Change what is wrong, then publish to update the plot.' }
-    : { title: 'Compare extractions', lead: 'Where the reviewers differ, pick one answer or enter your own.' };
+  const [{ analysis, finding }] = useQueryState();
+  const heading =
+    analysis || finding
+      ? { title: 'Correct the final answers', lead: 'Change what is wrong, then publish to update the results.' }
+      : { title: 'Compare extractions', lead: 'Where the reviewers differ, pick one answer or enter your own.' };
   return (
     <Page {...heading}>
       <Loaded from={page}>

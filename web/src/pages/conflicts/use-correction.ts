@@ -1,4 +1,4 @@
-// A comparison that was opened from an analysis, to correct one answer.
+// A comparison that was opened from an analysis or a finding, to correct one answer.
 import { useEffect } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { focusIn } from '../../components/answers/table/focus';
@@ -7,10 +7,10 @@ import { passageOf } from '../../rules/quote';
 import { keyOf, type Answer } from '../../rules/tree';
 import { useQueryState } from '../../ui/location';
 
-/** Shows the answer that `?answer=` names, with its quote. Returns the way back to `?analysis=`, if there is one. */
-export function useCorrection(study: string, answers: Answer[]): string | undefined {
+/** Shows the answer that `?answer=` names, with its quote. Returns the way back to `?analysis=` or `?finding=`. */
+export function useCorrection(study: string, answers: Answer[]): { href: string; label: string } | undefined {
   const { link } = useProject();
-  const [{ analysis, answer }] = useQueryState();
+  const [{ analysis, answer, finding }] = useQueryState();
   useEffect(() => {
     if (!answer) return;
     const field = document.querySelector(`[data-cell="${CSS.escape(answer)}"], [data-answer="${CSS.escape(answer)}"]`);
@@ -21,5 +21,6 @@ export function useCorrection(study: string, answers: Answer[]): string | undefi
     field?.scrollIntoView({ block: 'center' });
     focusIn(field, 'input, select, textarea');
   }, [answer]);
-  return analysis && link('analyses', `${analysis}?study=${study}`);
+  if (analysis) return { href: link('analyses', `${analysis}?study=${study}`), label: 'Back to the plot' };
+  return finding ? { href: link('checks'), label: 'Back to the checks' } : undefined;
 }

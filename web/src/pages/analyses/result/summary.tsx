@@ -2,9 +2,10 @@ import { count } from '../../../rules/format';
 import { Note } from '../../../ui/layout';
 import { convertsUnits, MEASURES } from '../definition';
 import { effectText, sizeText } from '../wording';
+import { DoubtfulNumbers } from './doubtful-numbers';
 import type { Result } from './use-result';
 
-export function Summary({ result: { analysis, pooled, studies, warning } }: { result: Result }) {
+export function Summary({ result: { analysis, pooled, rows, studies, warning } }: { result: Result }) {
   const { definition } = analysis;
   const waiting = studies.filter(({ needsAttention }) => needsAttention);
   return (
@@ -17,6 +18,7 @@ export function Summary({ result: { analysis, pooled, studies, warning } }: { re
             <b>{effectText(pooled, '95% CI ')}</b>, {sizeText(pooled)}
           </p>
         )}
+        <DoubtfulNumbers form={definition.formId} studies={rows.map(({ studyId }) => studyId)} />
         {waiting[0] && (
           <button type="button" class="badge warn" onClick={() => document.getElementById(waiting[0]!.id)?.focus()}>
             {count(waiting.length, 'study needs', 'studies need')} your attention
