@@ -1,10 +1,9 @@
 /*
  * What columns, tags and elements are called in each format. fields.h explains the notation.
  */
+#include "evidenced/domain/fold.h"
 #include "formats/fields.h"
 #include "formats/scan.h"
-
-#include <utf8proc.h>
 
 // NOLINTBEGIN(bugprone-suspicious-missing-comma): long lists are wrapped
 /* Column names of databases, reference managers and screening tools. */
@@ -345,19 +344,16 @@ enum { KEY_BYTES = 64 };
 
 /* Lower case, without accents, spaces and punctuation. Empty if it is too long to be a known name. */
 static struct evd_text fold(struct evd_text name, char key[KEY_BYTES]) {
-    utf8proc_int32_t points[KEY_BYTES];
+    int32_t points[EVD_FOLDED_POINTS];
     size_t size = 0;
-    if (name.size_bytes == 0 || name.size_bytes > KEY_BYTES) return EVD_TEXT("");
-    utf8proc_ssize_t count =
-        utf8proc_decompose((const uint8_t *)name.bytes, (utf8proc_ssize_t)name.size_bytes, points, KEY_BYTES,
-                           UTF8PROC_DECOMPOSE | UTF8PROC_COMPAT | UTF8PROC_CASEFOLD | UTF8PROC_STRIPMARK |
-                               UTF8PROC_IGNORE | UTF8PROC_LUMP);
-    for (utf8proc_ssize_t i = 0; i < count && count <= KEY_BYTES; i++) {
-        char c = (char)points[i];
-        if (points[i] > 0x7F) return EVD_TEXT("");
-        if (is_letter(c) || is_digit(c) || c == '~' || (c == '>' && equals(name, "%>")))
-            key[size++] = c; /* EndNote's %~ and %> */
-    }
+    if (name.size_bytes > KEY_BYTES || !evd_text_is_utf8(name)) return EVD_TEXT("");
+    for (struct evd_text rest = name; rest.size_bytes > 0;)
+        for (size_t i = 0, count = evd_fold_take(&rest, EVD_FOLD_HEADING, points); i < count; i++) {
+            char c = (char)points[i];
+            if (points[i] > 0x7F || size == KEY_BYTES) return EVD_TEXT("");
+            if (is_letter(c) || is_digit(c) || c == '~' || (c == '>' && equals(name, "%>")))
+                key[size++] = c; /* EndNote's %~ and %> */
+        }
     return (struct evd_text){key, size};
 }
 

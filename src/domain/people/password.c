@@ -1,32 +1,17 @@
 #include "evidenced/domain/people/password.h"
 
+#include "evidenced/domain/fold.h"
+
 #include <assert.h>
-#include <utf8proc.h>
 
 enum { HOUR_MS = 3600000, KNOWN_BROWSERS = 20 };
 
-static struct evd_text normalize(struct evd_text text, utf8proc_option_t options, bool keeps_spaces,
-                                 struct evd_arena *arena) {
-    const uint8_t *bytes = (const uint8_t *)text.bytes;
-    if (text.size_bytes == 0) return EVD_TEXT("");
-    options |= UTF8PROC_COMPOSE | UTF8PROC_COMPAT | UTF8PROC_STABLE;
-    utf8proc_ssize_t kept = 0, count = utf8proc_decompose(bytes, (utf8proc_ssize_t)text.size_bytes, NULL, 0, options);
-    if (count < 0) return text;
-    utf8proc_int32_t *points = EVD_NEW_ARRAY(arena, utf8proc_int32_t, (size_t)count + 1);
-    count = utf8proc_decompose(bytes, (utf8proc_ssize_t)text.size_bytes, points, count, options);
-    for (utf8proc_ssize_t i = 0; i < count; i++)
-        if (keeps_spaces || points[i] > ' ') points[kept++] = points[i];
-    utf8proc_ssize_t size_bytes = utf8proc_reencode(points, kept, options);
-    assert(size_bytes >= 0);
-    return (struct evd_text){(const char *)points, (size_t)size_bytes};
-}
-
 struct evd_text evd_password_normalize(struct evd_text password, struct evd_arena *arena) {
-    return normalize(password, UTF8PROC_COMPOSE, true, arena);
+    return evd_fold(password, EVD_FOLD_PASSWORD, arena);
 }
 
 evd_uuid evd_person_name_key(struct evd_text name, struct evd_arena *arena) {
-    struct evd_text folded = normalize(name, UTF8PROC_CASEFOLD | UTF8PROC_IGNORE | UTF8PROC_STRIPMARK, false, arena);
+    struct evd_text folded = evd_fold(name, EVD_FOLD_PERSON, arena);
     return folded.size_bytes == 0 ? evd_uuid_nil() : evd_uuid_derive("personName", &folded, 1);
 }
 

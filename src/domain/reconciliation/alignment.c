@@ -3,11 +3,11 @@
 #include "domain/forms/answer_private.h"
 #include "evidenced/base/ascii.h"
 #include "evidenced/base/uuid_map.h"
+#include "evidenced/domain/fold.h"
 #include "evidenced/domain/reconciliation/equality.h"
 #include "evidenced/records/keys.h"
 
 #include <assert.h>
-#include <utf8proc.h>
 
 enum { MOST_SCORED = 256 }; /* instances of one name; more are matched in the order of their hashes */
 
@@ -75,14 +75,7 @@ static struct evd_text fold_ascii(struct evd_text name, struct evd_arena *arena)
 }
 
 struct evd_text evd_name_folded(struct evd_text name, struct evd_arena *arena) {
-    const utf8proc_option_t options = UTF8PROC_COMPOSE | UTF8PROC_CASEFOLD;
-    const uint8_t *bytes = (const uint8_t *)name.bytes;
-    utf8proc_ssize_t count = utf8proc_decompose(bytes, (utf8proc_ssize_t)name.size_bytes, NULL, 0, options);
-    if (count <= 0) return name;
-    utf8proc_int32_t *points = EVD_NEW_ARRAY(arena, utf8proc_int32_t, (size_t)count + 1);
-    count = utf8proc_decompose(bytes, (utf8proc_ssize_t)name.size_bytes, points, count, options);
-    utf8proc_ssize_t size = utf8proc_reencode(points, count, options);
-    return size < 0 ? name : (struct evd_text){(const char *)points, (size_t)size};
+    return evd_fold(name, EVD_FOLD_CASE, arena);
 }
 
 static evd_uuid key_of(struct evd_text element) {

@@ -1,6 +1,7 @@
 #include "evidenced/domain/references/title.h"
 
 #include "evidenced/base/limits.h"
+#include "evidenced/domain/fold.h"
 
 #include <utf8proc.h>
 
@@ -9,9 +10,7 @@ enum {
     TYPO_PREFIX_BYTES = 2, /* a substitution here changes the meaning: micro, macro */
     MAIN_TITLE_BYTES = 15, /* a shorter title does not identify a work without its subtitle */
     TRUNCATED_BYTES = 100, /* a title this long may have been cut off by a database */
-    SIGNS_BYTES = 16,
-    DECOMPOSED_POINTS = 32,
-    GREEK_ALPHA = 0x3B1
+    SIGNS_BYTES = 16
 };
 
 struct key {
@@ -29,14 +28,11 @@ static void append(struct key *key, struct evd_text text) {
 }
 
 static void append_point(struct key *key, int32_t point) {
-    static const char *const greek[] = {"alpha",   "beta", "gamma", "delta",  "epsilon", "zeta", "eta",
-                                        "theta",   "iota", "kappa", "lambda", "mu",      "nu",   "xi",
-                                        "omicron", "pi",   "rho",   "sigma",  "sigma",   "tau",  "upsilon",
-                                        "phi",     "chi",  "psi",   "omega"};
+    const char *greek = evd_fold_greek(point);
     utf8proc_category_t category = utf8proc_category(point);
     uint8_t bytes[4];
-    if (point >= GREEK_ALPHA && point < GREEK_ALPHA + (int32_t)(sizeof greek / sizeof *greek))
-        append(key, evd_text_from(greek[point - GREEK_ALPHA]));
+    if (greek != NULL)
+        append(key, evd_text_from(greek));
     else if (point == '+' || (category >= UTF8PROC_CATEGORY_LU && category <= UTF8PROC_CATEGORY_NO))
         append(key, (struct evd_text){(const char *)bytes, (size_t)utf8proc_encode_char(point, bytes)});
     else if ((point > 0 && point <= '~' && strchr(":.;?!([]=", point) != NULL) ||
@@ -67,25 +63,14 @@ static size_t markup_bytes(struct evd_text text) {
     return at < text.size_bytes && text.bytes[at] == (text.bytes[0] == '<' ? '>' : ';') ? at + 1 : 0;
 }
 
-/* Appends the first character of `text` and returns its size. */
-static size_t append_character(struct key *key, struct evd_text text) {
-    int32_t point, points[DECOMPOSED_POINTS];
-    int boundary = 0;
-    utf8proc_ssize_t size = utf8proc_iterate((const uint8_t *)text.bytes, (utf8proc_ssize_t)text.size_bytes, &point);
-    if (size <= 0) return 1;
-    utf8proc_ssize_t count = utf8proc_decompose_char(
-        point, points, DECOMPOSED_POINTS, UTF8PROC_DECOMPOSE | UTF8PROC_COMPAT | UTF8PROC_CASEFOLD | UTF8PROC_STRIPMARK,
-        &boundary); // NOLINT(*EnumCast*)
-    for (utf8proc_ssize_t i = 0; i < count && count <= DECOMPOSED_POINTS; i++)
-        append_point(key, points[i]);
-    return (size_t)size;
-}
-
 struct evd_text evd_title_key(struct evd_text title, struct evd_arena *arena) {
     struct key key = {.size_bytes = 0};
     while (title.size_bytes > 0) {
         size_t markup = markup_bytes(title);
-        title = skip(title, markup > 0 ? markup : append_character(&key, title));
+        int32_t points[EVD_FOLDED_POINTS];
+        title = skip(title, markup);
+        for (size_t i = 0, count = markup > 0 ? 0 : evd_fold_take(&title, EVD_FOLD_WORD, points); i < count; i++)
+            append_point(&key, points[i]);
     }
     return evd_text_copy(arena, (struct evd_text){key.bytes, key.size_bytes});
 }

@@ -2,12 +2,12 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/base/ascii.h"
+#include "evidenced/domain/fold.h"
 
 #include <assert.h>
 #include <utf8proc.h>
 
 enum { NAME_BYTES = 60, MOST_INITIALS = 3, TITLE_WORDS = 3, LETTERS = 26 };
-enum { MOST_DECOMPOSED = 4 };
 
 static struct evd_text before_any(struct evd_text text, const char *separators) {
     size_t end = 0;
@@ -102,15 +102,9 @@ static int lower(char c) {
 
 /* The next letter, in lower case and without its accent; -1 at the end. */
 static int32_t take_letter(struct evd_text *rest) {
-    const utf8proc_option_t options = UTF8PROC_DECOMPOSE | UTF8PROC_STRIPMARK | UTF8PROC_CASEFOLD;
-    while (rest->size_bytes > 0) {
-        int32_t code, letters[MOST_DECOMPOSED];
-        utf8proc_ssize_t size =
-            utf8proc_iterate((const uint8_t *)rest->bytes, (utf8proc_ssize_t)rest->size_bytes, &code);
-        if (size < 1) break;
-        *rest = (struct evd_text){rest->bytes + size, rest->size_bytes - (size_t)size};
-        if (utf8proc_decompose_char(code, letters, MOST_DECOMPOSED, options, NULL) > 0) return letters[0];
-    }
+    int32_t letters[EVD_FOLDED_POINTS];
+    while (rest->size_bytes > 0)
+        if (evd_fold_take(rest, EVD_FOLD_ACCENTS, letters) > 0) return letters[0];
     return -1;
 }
 

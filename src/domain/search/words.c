@@ -2,16 +2,17 @@
 
 #include "evidenced/base/buffer.h"
 #include "evidenced/base/sha256.h"
+#include "evidenced/domain/fold.h"
 #include "evidenced/domain/references/study_identity.h"
 
 #include <assert.h>
 #include <utf8proc.h>
 
-enum { DECOMPOSED_POINTS = 32, GREEK_ALPHA = 0x3B1, SOFT_HYPHEN = 0xAD, TRADE_MARK = 0x2122, DOI_HASH_BYTES = 8 };
+enum { SOFT_HYPHEN = 0xAD, TRADE_MARK = 0x2122, DOI_HASH_BYTES = 8 };
 
 /* One character or piece of markup. With no points and no `separates`, it is invisible. */
 struct character {
-    int32_t points[DECOMPOSED_POINTS];
+    int32_t points[EVD_FOLDED_POINTS];
     size_t count, size_bytes;
     bool separates, stands_alone;
 };
@@ -51,18 +52,13 @@ static struct character read_punctuation(struct evd_text text) {
 static struct character read_character(struct evd_text text) {
     if (text.bytes[0] == '<' || text.bytes[0] == '&') return read_punctuation(text);
     int32_t point;
-    int boundary = 0;
     utf8proc_ssize_t size = utf8proc_iterate((const uint8_t *)text.bytes, (utf8proc_ssize_t)text.size_bytes, &point);
     struct character found = {.size_bytes = size > 0 ? (size_t)size : 1, .separates = size <= 0 || point == TRADE_MARK};
     while (point == SOFT_HYPHEN && found.size_bytes < text.size_bytes && is_line_end(text.bytes[found.size_bytes]))
         found.size_bytes++;
     if (found.separates || utf8proc_category(point) == UTF8PROC_CATEGORY_CF) return found;
-    utf8proc_ssize_t count = utf8proc_decompose_char(point, found.points, DECOMPOSED_POINTS,
-                                                     UTF8PROC_DECOMPOSE | UTF8PROC_COMPAT | UTF8PROC_CASEFOLD |
-                                                         UTF8PROC_STRIPMARK, // NOLINT(*EnumCast*)
-                                                     &boundary);
-    assert(count <= DECOMPOSED_POINTS); /* Unicode's longest decomposition has 18 */
-    for (utf8proc_ssize_t i = 0; i < count; i++) {
+    size_t count = evd_fold_take(&text, EVD_FOLD_WORD, found.points);
+    for (size_t i = 0; i < count; i++) {
         utf8proc_category_t category = utf8proc_category(found.points[i]);
         if (category >= UTF8PROC_CATEGORY_LU && category <= UTF8PROC_CATEGORY_NO)
             found.points[found.count++] = found.points[i];
@@ -74,20 +70,14 @@ static struct character read_character(struct evd_text text) {
 
 /* Letters that Unicode does not decompose. NULL for any other. */
 static const char *spelling_of(int32_t point) {
-    static const char *const greek[] = {"alpha",   "beta", "gamma", "delta",  "epsilon", "zeta", "eta",
-                                        "theta",   "iota", "kappa", "lambda", "mu",      "nu",   "xi",
-                                        "omicron", "pi",   "rho",   "sigma",  "sigma",   "tau",  "upsilon",
-                                        "phi",     "chi",  "psi",   "omega"};
     static const struct {
         int32_t point;
         const char *spelling;
     } latin[] = {{0xE6, "ae"}, {0xF0, "d"},  {0xF8, "o"},  {0xFE, "th"}, {0x111, "d"},
                  {0x127, "h"}, {0x131, "i"}, {0x142, "l"}, {0x153, "oe"}};
-    if (point >= GREEK_ALPHA && point < GREEK_ALPHA + (int32_t)(sizeof greek / sizeof *greek))
-        return greek[point - GREEK_ALPHA];
     for (size_t i = 0; i < sizeof latin / sizeof *latin; i++)
         if (latin[i].point == point) return latin[i].spelling;
-    return NULL;
+    return evd_fold_greek(point);
 }
 
 static void append_point(struct evd_search_word *word, int32_t point) {

@@ -2,12 +2,12 @@
 
 #include "evidenced/base/ascii.h"
 #include "evidenced/base/buffer.h"
+#include "evidenced/domain/fold.h"
 #include "evidenced/domain/references/study_identity.h"
 #include "evidenced/domain/references/title.h"
 #include "evidenced/domain/studies/file.h"
 
 #include <ctype.h>
-#include <utf8proc.h>
 
 /* Ascending. A path adds its number of components to BY_PATH. */
 enum strength { BY_DOI_OR_TITLE = 1, BY_DOI_AND_TITLE, BY_FIRST_WORD, BY_CITATION, BY_NAME, BY_PATH };
@@ -38,22 +38,14 @@ static bool is_number(struct evd_text text) {
     return evd_text_to_u64(text, &number);
 }
 
-/* Decomposed and case-folded, since macOS and Windows store `ü` differently. ASCII and invalid text stay as they are.
- */
-static struct evd_text decomposed(struct evd_text text, struct evd_arena *arena) {
-    const utf8proc_option_t options = UTF8PROC_DECOMPOSE | UTF8PROC_CASEFOLD; // NOLINT(*EnumCast*)
-    const uint8_t *bytes = (const uint8_t *)text.bytes;
-    if (evd_text_length(text) == text.size_bytes) return text;
-    utf8proc_ssize_t count = utf8proc_decompose(bytes, (utf8proc_ssize_t)text.size_bytes, NULL, 0, options);
-    if (count <= 0) return text;
-    utf8proc_int32_t *points = EVD_NEW_ARRAY(arena, utf8proc_int32_t, (size_t)count + 1);
-    count = utf8proc_decompose(bytes, (utf8proc_ssize_t)text.size_bytes, points, count, options);
-    return (struct evd_text){(const char *)points, (size_t)utf8proc_reencode(points, count, options)};
+/* macOS and Windows store `ü` differently. The callers fold ASCII as they go. */
+static struct evd_text folded(struct evd_text text, struct evd_arena *arena) {
+    return evd_text_length(text) == text.size_bytes ? text : evd_fold(text, EVD_FOLD_CASE, arena);
 }
 
 /* Lower case, with one `-` for each run of punctuation: a file name cannot hold every character of an identifier. */
 static struct evd_text key_of(struct evd_text text, struct evd_arena *arena) {
-    text = decomposed(text, arena);
+    text = folded(text, arena);
     char *key = evd_arena_alloc(arena, text.size_bytes + 1);
     size_t size_bytes = 0;
     for (size_t i = 0; i < text.size_bytes; i++) {
@@ -71,7 +63,7 @@ static struct evd_text key_of(struct evd_text text, struct evd_arena *arena) {
 /* Lower case, with `/` before every component, and without `.` components. */
 static struct evd_text path_key_of(struct evd_text path, struct evd_arena *arena) {
     struct evd_buffer key;
-    path = decomposed(path, arena);
+    path = folded(path, arena);
     evd_buffer_init(&key, arena, path.size_bytes + 2);
     for (size_t start = 0, end = 0; start < path.size_bytes; start = ++end) {
         while (end < path.size_bytes && path.bytes[end] != '/' && path.bytes[end] != '\\')
