@@ -74,7 +74,15 @@ export async function click(scope: Scope, name: string): Promise<void> {
   // A click that leaves the console destroys the page that is being searched.
   if (await agree.count().catch(() => 0)) await agree.click();
 }
-export const visit = (page: Page, name: string) => page.getByRole('navigation').getByRole('link', { name }).click();
+
+const MENU_ENTRY_OF_TAB: Record<string, string> = { Included: 'Studies', 'Forms and criteria': 'Setup', Stages: 'Setup', Team: 'Setup', Settings: 'Setup' };
+
+export async function visit(page: Page, name: string): Promise<void> {
+  const entry = MENU_ENTRY_OF_TAB[name];
+  await page.getByRole('navigation').getByRole('link', { name: entry ?? name }).click();
+  if (entry) await page.getByRole('group', { name: 'Related pages' }).getByRole('link', { name }).click();
+}
+
 export const sees = (scope: Scope, text: string | RegExp) => scope.getByText(text).first().waitFor();
 export const card = (page: Page, name: string) => page.locator('section', { has: page.getByRole('heading', { name, exact: true }) });
 export const question = (page: Page, name: string) => page.getByRole('group', { name, exact: true });

@@ -31,7 +31,11 @@ function useMatch(routes: PageRoute[]): { route: PageRoute; props: PageProps } |
   const base = link().slice(1);
   for (const route of routes) {
     const pattern = `${base}/${route.path}`;
-    const [matches, ids] = matchRoute<Record<string, string>>(parser, pattern, path === base ? `${base}/work` : path);
+    const [matches, ids] = matchRoute<Record<string, string>>(
+      parser,
+      pattern,
+      path === base ? `${base}/overview` : path,
+    );
     if (!matches) continue;
     const stage = stages.find(({ id }) => id === ids['stage']);
     return ids['stage'] && !stage ? null : { route, props: { ...ids, stage } as PageProps };
@@ -43,8 +47,9 @@ function Workspace({ name, isCurrent }: { name: string; isCurrent: boolean }) {
   const { archived, hasRole, link } = useProject();
   const [menuOpen, setMenuOpen] = useState(false);
   const [path] = useLocation();
-  const menu = MENU.filter(({ roles }) => !roles || hasRole(...roles));
-  const allowed = menu.flatMap(({ routes }) => routes).filter(({ roles }) => !roles || hasRole(...roles));
+  const isAllowed = ({ roles }: Pick<PageRoute, 'roles'>) => !roles || hasRole(...roles);
+  const menu = MENU.filter(isAllowed).map(({ group, routes }) => ({ group, routes: routes.filter(isAllowed) }));
+  const allowed = menu.flatMap(({ routes }) => routes);
   const match = useMatch(allowed);
   const current = match?.route.parent ?? match?.route.path;
   const tabs = match?.route.tab ? allowed.filter((route) => route.tab && (route.parent ?? route.path) === current) : [];
@@ -61,7 +66,7 @@ function Workspace({ name, isCurrent }: { name: string; isCurrent: boolean }) {
         </div>
         {menu.map(({ group, routes }) => (
           <div class="links">
-            <small>{group}</small>
+            {group && <small>{group}</small>}
             {routes.map(
               ({ path: target, label }) =>
                 label && (

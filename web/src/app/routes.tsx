@@ -58,19 +58,23 @@ export type PageRoute = {
   roles?: Schemas['Role'][];
 };
 
-export const MENU: { group: string; roles?: Schemas['Role'][]; routes: PageRoute[] }[] = [
+const ADMIN: Schemas['Role'][] = ['admin'];
+const UNBLINDED: Schemas['Role'][] = ['admin', 'reconciler'];
+
+/** In the order of the overview's steps. */
+export const MENU: { group?: string; roles?: Schemas['Role'][]; routes: PageRoute[] }[] = [
   {
-    group: 'Review',
     routes: [
-      { path: 'work', page: WorkPage, label: 'My work' },
-      { path: 'next/:stage', page: NextPage, parent: 'work' },
-      { path: 'screen/:stage/:study', page: ScreenPage, parent: 'work' },
-      { path: 'screen-list/:stage', page: ScreenListPage, parent: 'studies' },
-      { path: 'votes/:stage', page: MyVotesPage, parent: 'work' },
-      { path: 'extract/:stage/:study', page: ExtractPage, parent: 'work' },
-      { path: 'studies', page: StudiesPage, label: 'Studies' },
+      { path: 'overview', page: WorkPage, label: 'My work' },
+      { path: 'work', page: WorkPage, parent: 'overview' }, // in bookmarks
+      { path: 'next/:stage', page: NextPage, parent: 'overview' },
+      { path: 'screen/:stage/:study', page: ScreenPage, parent: 'overview' },
+      { path: 'votes/:stage', page: MyVotesPage, parent: 'overview' },
+      { path: 'extract/:stage/:study', page: ExtractPage, parent: 'overview' },
+      { path: 'studies', page: StudiesPage, label: 'Studies', tab: 'All studies' },
+      { path: 'included', page: IncludedPage, parent: 'studies', tab: 'Included', roles: UNBLINDED },
       { path: 'studies/:study', page: StudyPage, parent: 'studies' },
-      { path: 'full-texts', page: FullTextsPage, label: 'Full texts' },
+      { path: 'screen-list/:stage', page: ScreenListPage, parent: 'studies' },
       { path: 'inbox', page: InboxPage, label: 'Inbox', tab: 'Notices' },
       { path: 'queries', page: QueriesPage, parent: 'inbox', tab: 'Queries' },
       { path: 'queries/:stage/:study', page: RaiseQueryPage, parent: 'inbox' },
@@ -79,18 +83,25 @@ export const MENU: { group: string; roles?: Schemas['Role'][]; routes: PageRoute
     ],
   },
   {
-    group: 'Results',
-    roles: ['admin', 'reconciler'],
+    group: 'Review',
     routes: [
-      { path: 'conflicts', page: ConflictsPage, label: 'Conflicts', tab: 'To resolve' },
-      { path: 'agreement', page: AgreementPage, parent: 'conflicts', tab: 'Agreement' },
-      { path: 'adjudicate/:stage/:study', page: AdjudicatePage, parent: 'conflicts' },
-      { path: 'reconcile/:stage/:study', page: ComparePage, parent: 'conflicts' },
-      { path: 'prisma', page: PrismaPage, label: 'PRISMA', tab: 'Diagram' },
-      { path: 'retrieval', page: RetrievalPage, parent: 'prisma', tab: 'Retrieval', roles: ['admin', 'reviewer'] },
-      { path: 'links', page: LinkSuggestionsPage, parent: 'prisma', tab: 'Reports of one study', roles: ['admin'] },
-      { path: 'steps', page: PrismaStepsPage, parent: 'prisma', tab: 'Steps done elsewhere', roles: ['admin'] },
-      { path: 'included', page: IncludedPage, label: 'Included' },
+      { path: 'import', page: ImportPage, label: 'Import', tab: 'Search results', roles: ADMIN },
+      { path: 'move-in', page: MoveInPage, parent: 'import', tab: 'Move in', roles: ADMIN },
+      { path: 'move-in/:stage', page: MoveInStagePage, parent: 'import', roles: ADMIN },
+      { path: 'update', page: BulkUpdatePage, parent: 'import', tab: 'Bulk update', roles: ADMIN },
+      { path: 'duplicates', page: DuplicatesPage, label: 'Duplicates', roles: ADMIN },
+      { path: 'full-texts', page: FullTextsPage, label: 'Full texts' },
+      { path: 'conflicts', page: ConflictsPage, label: 'Conflicts', tab: 'To resolve', roles: UNBLINDED },
+      { path: 'agreement', page: AgreementPage, parent: 'conflicts', tab: 'Agreement', roles: UNBLINDED },
+      { path: 'adjudicate/:stage/:study', page: AdjudicatePage, parent: 'conflicts', roles: UNBLINDED },
+      { path: 'reconcile/:stage/:study', page: ComparePage, parent: 'conflicts', roles: UNBLINDED },
+    ],
+  },
+  {
+    group: 'Results',
+    roles: UNBLINDED,
+    routes: [
+      { path: 'checks', page: ChecksPage, label: 'Checks' },
       { path: 'analyses', page: AnalysesPage, label: 'Analyses' },
       { path: 'analyses/proposals', page: ProposalsPage, parent: 'analyses' },
       { path: 'analyses/new', page: AnalysisEditorPage, parent: 'analyses' },
@@ -98,28 +109,25 @@ export const MENU: { group: string; roles?: Schemas['Role'][]; routes: PageRoute
       { path: 'analyses/:id/edit', page: AnalysisEditorPage, parent: 'analyses' },
       { path: 'sources/:id/:study', page: SourcesPage, parent: 'analyses' },
       { path: 'arms', page: ArmsPage, parent: 'analyses' },
-      { path: 'checks', page: ChecksPage, label: 'Checks' },
+      { path: 'prisma', page: PrismaPage, label: 'PRISMA', tab: 'Diagram' },
+      { path: 'retrieval', page: RetrievalPage, parent: 'prisma', tab: 'Retrieval', roles: ['admin', 'reviewer'] },
+      { path: 'links', page: LinkSuggestionsPage, parent: 'prisma', tab: 'Reports of one study', roles: ADMIN },
+      { path: 'steps', page: PrismaStepsPage, parent: 'prisma', tab: 'Steps done elsewhere', roles: ADMIN },
       { path: 'exports', page: ExportsPage, label: 'Exports' },
     ],
   },
   {
-    group: 'Manage',
-    roles: ['admin'],
+    roles: ADMIN,
     routes: [
-      { path: 'import', page: ImportPage, label: 'Import', tab: 'Search results' },
-      { path: 'move-in', page: MoveInPage, parent: 'import', tab: 'Move in' },
-      { path: 'move-in/:stage', page: MoveInStagePage, parent: 'import' },
-      { path: 'update', page: BulkUpdatePage, parent: 'import', tab: 'Bulk update' },
-      { path: 'duplicates', page: DuplicatesPage, label: 'Duplicates' },
-      { path: 'forms', page: DefinitionsPage, label: 'Forms and criteria' },
+      { path: 'forms', page: DefinitionsPage, label: 'Setup', tab: 'Forms and criteria' },
       { path: 'forms/:id', page: BuilderPage, parent: 'forms' },
-      { path: 'stages', page: StagesPage, label: 'Stages' },
-      { path: 'stages/:stage', page: StagePage, parent: 'stages' },
-      { path: 'new-stage', page: NewStagePage, parent: 'stages' },
-      { path: 'stopping/:stage', page: StoppingPage, parent: 'stages' },
-      { path: 'team', page: TeamPage, label: 'Team' },
-      { path: 'settings', page: SettingsPage, label: 'Settings', tab: 'Project' },
-      { path: 'audit', page: AuditPage, parent: 'settings', tab: 'Audit log' },
+      { path: 'stages', page: StagesPage, parent: 'forms', tab: 'Stages' },
+      { path: 'stages/:stage', page: StagePage, parent: 'forms' },
+      { path: 'new-stage', page: NewStagePage, parent: 'forms' },
+      { path: 'stopping/:stage', page: StoppingPage, parent: 'forms' },
+      { path: 'team', page: TeamPage, parent: 'forms', tab: 'Team' },
+      { path: 'settings', page: SettingsPage, parent: 'forms', tab: 'Settings' },
+      { path: 'audit', page: AuditPage, parent: 'forms', tab: 'Audit log' },
     ],
   },
 ];
