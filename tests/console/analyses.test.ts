@@ -29,7 +29,7 @@ story('a plot takes two clicks and its source a third, and it follows a correcti
   await click(question(page, 'Ibuprofen 400 mg: Mean'), 'Change');
   await question(page, 'Pain, 6 weeks, Ibuprofen 400 mg: Mean').locator('input:focus').waitFor();
   await page.keyboard.type('23');
-  await click(page, 'Publish');
+  await click(page, 'Finalise');
   await plotRow(page, 'Abbott', '−17.00').waitFor();
   await pooled(page, '−13.00');
 });

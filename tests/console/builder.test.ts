@@ -65,7 +65,7 @@ async function build() {
 }
 
 async function fillIn() {
-  await visit(page, 'My work');
+  await visit(page, 'Overview');
   await click(page, 'Extract data');
   await page.getByRole('radio', { name: 'Cluster' }).check();
   for (const arm of ['Aspirin', 'Placebo']) {

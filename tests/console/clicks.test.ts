@@ -120,7 +120,7 @@ test('a double click dismisses one pair, which can be undone, and unpublished cr
   await sees(page, 'No pair has been kept apart');
   assert.equal(await queued(), 2);
 
-  await click(page, 'Forms and criteria');
+  await click(page, 'Setup');
   const criteria = page.getByLabel('Eligibility criteria');
   await criteria.fill('Adults with asthma.');
   await sees(page, 'not published yet');
@@ -135,7 +135,7 @@ test('a double click dismisses one pair, which can be undone, and unpublished cr
 test('a second click that begins on a busy button and ends after the response creates nothing', { skip }, async () => {
   const { review, page, open } = await begin('single');
   await open('studies');
-  await click(page, 'Forms and criteria');
+  await click(page, 'Setup');
   await click(page, 'New form');
   await page.getByLabel('Name of the form').fill('Harms');
   await page.getByLabel('Reviewers for each study').waitFor();

@@ -103,7 +103,7 @@ story('discarding a comparison brings back the final answers and clears the find
   }
 });
 
-story('choices that a colleague’s Publish set aside are a finding until they are discarded', async () => {
+story('choices that a colleague’s Finalise set aside are a finding until they are discarded', async () => {
   const made = await Extraction.done(daemon, 1), { review } = made;
   const page = await open(review.admin, `/projects/${review.project}/reconcile/${review.stage}/${review.studies[0]}`);
   await textbox(page, 'Participants').fill('44');
@@ -194,11 +194,11 @@ story('no difference is left when the reviewers correct their answers to the fin
   const made = await Extraction.done(daemon, 1), { review } = made;
   const page = await open(review.admin, `/projects/${review.project}/reconcile/${review.stage}/${review.studies[0]}`);
   await textbox(page, 'Participants').fill('1198');
-  await submit(page, 'Publish');
+  await submit(page, 'Finalise');
   await made.change(0, { n: 1198 });
   await page.goBack();
   assert.equal(await page.getByText(/differences? left/).innerText(), 'No differences left');
-  await submit(page, 'Publish');
+  await submit(page, 'Finalise');
   const { answers } = await body(review.admin.get(`${made.task(0)}/gold`));
   assert.equal(answers.find(({ question }: { question: string }) => question === 'n').value, 1198);
 });

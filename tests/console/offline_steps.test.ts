@@ -43,7 +43,7 @@ story('another step asks before the tab closes, and reports its failure on a lat
   await page.getByText('not saved').waitFor({ state: 'detached' });
 });
 
-for (const [route, button, next] of [['extract', 'Complete', 'Nothing to review'], ['reconcile', 'Publish', 'No extractions are waiting']] as const)
+for (const [route, button, next] of [['extract', 'Complete', 'Nothing to review'], ['reconcile', 'Finalise', 'No extractions are waiting']] as const)
   story(`${button} asks before the tab closes until the server has it`, async () => {
     const { review, pair } = await Extraction.done(daemon, 1);
     const page = await open(route === 'extract' ? pair[0] : review.admin, `/projects/${review.project}/${route}/${review.stage}/${review.studies[0]}`);
@@ -108,7 +108,7 @@ story('a step that hangs is listed, stops Sign out, and is sent after a reload o
 story('a step that is waiting is not accepted again, and Sign out asks only once', async () => {
   const { page, add, counts } = await stepsPage(), reconnect = await failRequests(page, '/v1/');
   await add(15);
-  await visit(page, 'My work');
+  await visit(page, 'Overview');
   await page.getByLabel('Number', { exact: true }).waitFor({ state: 'detached' });
   await click(page, 'Open its page');
   await add(15);
@@ -210,7 +210,7 @@ story('after an upgrade a tab keeps its input, reloads with the next page, and s
   await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
   await sees(page, 'evidenced has been updated');
   assert.equal(await page.getByLabel('New tag').inputValue(), 'pilot');
-  await Promise.all([page.waitForEvent('load'), visit(page, 'My work')]);
+  await Promise.all([page.waitForEvent('load'), visit(page, 'Overview')]);
   await until('the vote is sent', async () => (await screening.read(ada, study)).own?.decision === 'include');
 });
 

@@ -76,7 +76,7 @@ story('a quote survives reload, reconciliation and export', async () => {
   await assertShows(lead, disputed.getByRole('button', { name: table }), 'Table 1');
   await disputed.getByRole('button', { name: /^Reviewer . 120$/ }).click();
   await audit(lead, 'quotes-reconciliation');
-  await click(lead, 'Publish');
+  await click(lead, 'Finalise');
   await sees(lead, 'No extractions are waiting');
   await lead.goto(`${daemon.api}/app/#${project}/exports`);
   await unfoldExports(lead);

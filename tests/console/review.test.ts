@@ -68,7 +68,7 @@ async function invite(lead: Page): Promise<Page> {
 
 async function importSearches(page: Page) {
   for (const [index, { source, name, text, records, present }] of searches.files.entries()) {
-    await visit(page, 'My work');
+    await visit(page, 'Overview');
     await card(page, ABSTRACTS).waitFor();
     await visit(page, 'Import');
     await attach(page, name, text);
@@ -95,7 +95,7 @@ async function importSearches(page: Page) {
 
 /** By keyboard alone. `keysFor` gives the vote on a title. */
 async function screen(page: Page, stage: string, total: number, keysFor: (title: string) => string, name?: string) {
-  await press(page.getByRole('navigation'), 'My work');
+  await press(page.getByRole('navigation'), 'Overview');
   await press(card(page, stage), 'Screen studies');
   await sees(page, `You have screened 0, ${total} are left`);
   for (let done = 0; done < total; done++) {
@@ -112,7 +112,7 @@ const onAbstract = (onDisputed: string) => (title: string) => paperOf(title) ? '
 const onFullText = (title: string) => paperOf(title) ? 'i' : '5e';
 
 async function recordConsensus(page: Page) {
-  await visit(page, 'My work');
+  await visit(page, 'Overview');
   await click(page, '1 conflict to resolve');
   await sees(card(page, ABSTRACTS), disputed);
   await look(page, 'conflicts');
@@ -159,7 +159,7 @@ async function buildForm(page: Page, reviewers: number) {
 
 /** By keyboard alone. `misread` replaces the participants of the first paper. */
 async function extract(page: Page, version: 1 | 2, misread?: string) {
-  await press(page.getByRole('navigation'), 'My work');
+  await press(page.getByRole('navigation'), 'Overview');
   await press(card(page, FORM), 'Extract data');
   for (let left = PAPERS.length; left > 0; left--) {
     const title = await shownTitle(page), paper = paperOf(title)!;
@@ -198,7 +198,7 @@ async function changeForm(page: Page) {
 /** By keyboard alone. */
 async function updateForms(page: Page) {
   for (const [index, start] of included.entries()) {
-    await press(page.getByRole('navigation'), 'My work');
+    await press(page.getByRole('navigation'), 'Overview');
     await sees(row(page, start), 'Needs updating');
     if (index === 0) await look(page, 'my-work');
     await press(page, await row(page, start).getByRole('link').innerText());
@@ -222,7 +222,7 @@ async function reconcile(page: Page) {
   await look(page, 'comparison', 720);
   await question(page, 'Participants').getByRole('button', { name: '648' }).click();
   await sees(page, 'No differences left');
-  await click(page, 'Publish');
+  await click(page, 'Finalise');
   await sees(page, 'No extractions are waiting');
 }
 

@@ -57,7 +57,7 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await audit(page, 'study-merge');
   await click(dialog, 'Merge, keep A');
   await sees(card(page, 'History'), 'A duplicate was merged into it');
-  await sees(page, 'The final answers are published.');
+  await sees(page, 'The final answers are up to date.');
   await audit(page, 'study-page');
   for (const [action, submit, result] of [['Split', 'Split the studies', 'A duplicate was split'], ['Remove', 'Remove the study', 'Removed: A slip'], ['Restore', 'Restore the study', /^Restored$/]] as const) {
     await click(page, action);

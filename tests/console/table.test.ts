@@ -36,7 +36,7 @@ story('two arms at two times take 18 actions and their pairing 2, and a correcti
   assert.deepEqual([adas.actions, bens.actions], [18, 14]);
 
   const page = await show(ada, 'reconcile'), url = page.url().split('?')[0]!, actions = await countActions(page);
-  const publish = () => submit(page, 'Publish').then(() => sees(page, 'No extractions are waiting'));
+  const publish = () => submit(page, 'Finalise').then(() => sees(page, 'No extractions are waiting'));
   await sees(question(page, 'ASA'), '12.1 | 3.4 | 40');
   await audit(page, 'table-pairing');
   await click(page, 'Pair them');
@@ -57,7 +57,7 @@ story('two arms at two times take 18 actions and their pairing 2, and a correcti
   await page.goto(url);
   await sees(page, '1 difference left');
   await sees(page, 'Corrected since 40 was chosen');
-  await click(page, 'Publish');
+  await click(page, 'Finalise');
   await sees(page, 'Choose again.');
   await audit(page, 'table-changed');
   await click(page, 'You 44 was 40');
@@ -72,7 +72,7 @@ story('two arms at two times take 18 actions and their pairing 2, and a correcti
 
 story('one click hands in the numbers that were typed last', async () => {
   const { ada, ben, show, effects } = await trial(PAIN);
-  async function typeAndSubmit(page: Page, text: string, name: 'Complete' | 'Publish') {
+  async function typeAndSubmit(page: Page, text: string, name: 'Complete' | 'Finalise') {
     // With room below it, the bar grows downwards when it reports the fill.
     await page.setViewportSize({ ...LAPTOP, height: 1600 });
     await cell(page, 'Pain, 12 weeks, Placebo: Mean').fill(text);
@@ -88,7 +88,7 @@ story('one click hands in the numbers that were typed last', async () => {
     await cell(page, 'Pain, 4 weeks, Aspirin: Mean').pressSequentially(RESULTS.flat().join('\n'));
     await typeAndSubmit(page, '20.5 (6.5) 30', 'Complete');
   }
-  await typeAndSubmit(await show(ada, 'reconcile'), '21.5 (7.5)', 'Publish');
+  await typeAndSubmit(await show(ada, 'reconcile'), '21.5 (7.5)', 'Finalise');
   assert.equal((await effects('m2i', 'sd2i', 'n2i'))[1], '21.5|7.5|30');
 });
 

@@ -38,7 +38,7 @@ export const numbers = (page: Page, outcome: string) =>
   page.getByRole('table', { name: outcome }).locator('.number input').evaluateAll(boxes => boxes.map((box: any) => box.value).join('|'));
 
 /** The console leaves the form once the server has accepted it. */
-export async function submit(page: Page, name: 'Complete' | 'Publish'): Promise<void> {
+export async function submit(page: Page, name: 'Complete' | 'Finalise'): Promise<void> {
   await click(page, name);
   await sees(page, name === 'Complete' ? 'Nothing to review' : 'No extractions are waiting');
 }

@@ -180,7 +180,7 @@ test('a former member’s comparison stays a finding until somebody publishes ag
   await body(leaver.ask('PUT', `${made.task(0)}/task/draft`, { body: { generation, draftEtag, baseVersion, resolution: choose({ n: 44 }) } }));
   await body(leaver.post(`${made.task(0)}/task/release`, { generation }));
   await body(review.admin.post(`${review.path}/members`, { investigatorId: leaver.id, roles: [] }));
-  assert.match((await details()).join(), /changed the comparison, and can no longer publish it/);
+  assert.match((await details()).join(), /changed the comparison, and can no longer finalise it/);
   await reconcile(review.admin, made.task(0), choose({}));
   assert.deepEqual(await open(review), []);
 });

@@ -70,9 +70,9 @@ static const char *draft_action(const struct evd_reconciled_task *reconciled, si
     if (draft == NULL || draft->resolution == NULL) return NULL;
     bool is_reconciler = evd_authority_has(reconciled->members[member], EVD_CAN_SEE_OTHERS);
     if (evd_task_draft_is_current(reconciled->task, draft))
-        return is_reconciler ? "changed the comparison, and has not chosen Publish or Discard"
-                             : "changed the comparison, and can no longer publish it. Check the final answers and "
-                               "publish them again";
+        return is_reconciler ? "changed the comparison, and has not chosen Finalise or Discard"
+                             : "changed the comparison, and can no longer finalise it. Check the final answers and "
+                               "finalise them again";
     const struct evd_draft_content content = evd_resolution_content(draft->resolution);
     const struct evd_saved_answers gold = reconciled->gold_answers;
     if (!is_reconciler || !evd_draft_changes_values(&content, gold.items, gold.count, scratch)) return NULL;
@@ -84,7 +84,7 @@ void evd_check_reconciled_task(struct evd_checks *checks, const struct evd_gold_
     if (!evd_uuid_equal(reconciled->task->saved, gold->saved))
         note(checks, gold,
              (struct correction){.role = "A reconciler",
-                                 .action = "changed the comparison, and has not chosen Publish",
+                                 .action = "changed the comparison, and has not chosen Finalise",
                                  .record = reconciled->task->saved});
     for (size_t i = 0; i < reconciled->member_count; i++) {
         const char *action = draft_action(reconciled, i, checks->scratch);

@@ -123,7 +123,7 @@ story('each study that waits has its remedy beside it, and a late name is not so
   await click(listed(page, 'Gupta'), 'Correct its answers');
   await textbox(page, 'Average cluster size').fill('11');
   await textbox(page, 'Intracluster correlation (ICC)').fill('0.1');
-  await click(page, 'Publish');
+  await click(page, 'Finalise');
   await plotRow(page, 'Gupta', '−10.00').getByText('[−18.32, −1.68]').waitFor();
 
   await click(page, 'Edit');
@@ -226,7 +226,7 @@ story('a team of two corrects a number in a completed stage, and the keyboard re
   await page.locator('[data-page-number="2"] .pdf-marks.shown > div').waitFor();
   await page.keyboard.type('23');
   await audit(page, 'sources-correction');
-  await click(page, 'Publish');
+  await click(page, 'Finalise');
   await plotRow(page, 'Abbott', '−17.00').getByText('23', { exact: true }).click();
   await sees(question(page, 'Ibuprofen 400 mg: Mean'), 'Mean pain was 23 mm');
 

@@ -28,16 +28,16 @@ test('an administrator who extracted allows consensus, separates instances, publ
   await sees(page, '2 differences left');
   await click(page, 'Undo separating');
   await sees(page, 'No differences left');
-  await click(page, 'Publish');
+  await click(page, 'Finalise');
   await sees(page, 'No extractions are waiting');
   assert.equal((await body(ada.get(`${taskPath(review)}/gold`))).consensus, true);
 
   await visit(page, 'Studies');
   await click(page, 'A trial');
-  await sees(page, 'The final answers are published.');
+  await sees(page, 'The final answers are up to date.');
   await page.getByText('Retract the final answers').click();
   await page.getByLabel('Reason').fill('Wrong paper');
   await click(page, 'Retract');
-  await page.getByText('The final answers are published.').waitFor({ state: 'detached' });
+  await page.getByText('The final answers are up to date.').waitFor({ state: 'detached' });
   await ada.refused('NotFound', 'GET', `${taskPath(review)}/gold`);
 });

@@ -24,7 +24,7 @@ async function secondTab(page: Page, { admin }: Review): Promise<Page> {
   return tab;
 }
 
-for (const [route, button, next] of [['extract', 'Complete', 'Nothing to review'], ['reconcile', 'Publish', 'No extractions are waiting']] as const)
+for (const [route, button, next] of [['extract', 'Complete', 'Nothing to review'], ['reconcile', 'Finalise', 'No extractions are waiting']] as const)
   story(`${button} stays listed after a reload before its draft was sent`, async () => {
     const { review, pair } = await Extraction.done(daemon, 1);
     const page = await open(route === 'extract' ? pair[0] : review.admin, `/projects/${review.project}/${route}/${review.stage}/${review.studies[0]}`);

@@ -20,7 +20,7 @@ story('a reviewer who enters another scale is asked for its direction', async ()
     await sees(page, 'Nothing to review');
   }
   const page = await show(ada, 'reconcile');
-  await submit(page, 'Publish');
+  await submit(page, 'Finalise');
   await sees(page, 'No extractions are waiting');
   assert.deepEqual(await effects('unit', 'better'), ['Comfort|higher']);
 });

@@ -39,7 +39,7 @@ story('with outcome tables, the sample form asks for design, arms and outcomes o
     if (person === ada) await audit(page, 'sample-form-tables');
     await submit(page, 'Complete');
   }
-  await submit(await show(ada, 'reconcile'), 'Publish');
+  await submit(await show(ada, 'reconcile'), 'Finalise');
   assert.deepEqual(await effects('ai', 'n1i', 'ci', 'n2i'), ['16|90|20|91']);
 });
 

@@ -30,7 +30,7 @@ story('a form that stores outcomes inside its arms gets one table, and each name
   await audit(page, 'table-released-pairing');
   await click(page, 'Pair them');
   await click(page, 'You 4 weeks');
-  await submit(page, 'Publish');
+  await submit(page, 'Finalise');
   assert.deepEqual(await effects('time', 'm1i', 'sd1i', 'n1i', 'm2i'), ['12 weeks|9.5|2.8|38|14.7', '4 weeks|12.1|3.4|40|15.2']);
 });
 
@@ -82,7 +82,7 @@ for (const [name, { definition }] of Object.entries({ 'inside its arms': DICHOTO
     const time = definition === OUTCOMES.definition ? '' : ', 4 weeks';
     await click(question(page, `Mortality${time}`), `Same as “Death${time}”`);
     await sees(page, 'No differences left');
-    await click(page, 'Publish');
+    await click(page, 'Finalise');
     await sees(page, 'No extractions are waiting');
     assert.deepEqual(await effects('outcome', 'time', 'ai', 'ci'), ['Death|12 weeks|2|4', 'Death|4 weeks|1|3']);
   });
@@ -115,7 +115,7 @@ story('an arm or outcome of one reviewer is kept or left out with its numbers', 
   await click(page, 'You 10');
   await sees(page, 'No differences left');
   assert.equal(await numbers(page, 'Survival'), '0.75|0.61|0.92||');
-  await submit(page, 'Publish');
+  await submit(page, 'Finalise');
   assert.deepEqual(await effects('outcome', 'ai', 'n1i', 'ci', 'n2i'), ['Death|1|10|3|30', 'Death|2|20|3|30', 'Survival||||']);
 });
 
@@ -139,7 +139,7 @@ story('pairing an arm that was already kept shows its differences, and doubles n
   await page.locator('.undecided').getByRole('button', { name: 'You 10' }).waitFor();
   await cell(page, 'Death, Aspirin: n').fill('11');
   await click(question(page, 'Death, Aspirin: Not reported'), 'You none');
-  await submit(page, 'Publish');
+  await submit(page, 'Finalise');
   assert.deepEqual(await effects('ai', 'n1i', 'ci', 'n2i'), ['1|11|3|30']);
 });
 
@@ -148,8 +148,8 @@ story('publishing opens the next comparison', async () => {
   await review.addStudies([{ title: 'A second trial' }]);
   for (const study of review.studies) for (const person of [ada, ben]) await complete(review, person, study, { size: 40 });
   const page = await show(ada, 'reconcile');
-  await click(page, 'Publish');
+  await click(page, 'Finalise');
   await sees(page, 'A second trial');
-  await submit(page, 'Publish');
+  await submit(page, 'Finalise');
   await sees(page, 'No extractions are waiting');
 });

@@ -121,7 +121,7 @@ async function searchAndUpdate() {
 
 /** `keys` holds what to press for each study, by the first word of its title. */
 async function screen(page: Page, stage: string, keys: Record<string, string>) {
-  await visit(page, 'My work');
+  await visit(page, 'Overview');
   await click(card(page, stage), 'Screen studies');
   for (let left = Object.keys(keys).length; left > 0; left--) {
     const title = await page.locator('article h2').innerText();
@@ -157,7 +157,7 @@ async function screenAndAdjudicate() {
 }
 
 async function fillForm(page: Page, participants: string, arm: string) {
-  await visit(page, 'My work');
+  await visit(page, 'Overview');
   await click(page, 'Extract data');
   await page.getByLabel('Randomised trial').check();
   await textbox(page, 'Number of participants').fill(participants);
@@ -232,7 +232,7 @@ async function correctErrors() {
   await click(cleo, 'Save');
   await sees(cleo, /^Saved$/);
   await click(cleo, 'Menu');
-  await visit(cleo, 'My work');
+  await visit(cleo, 'Overview');
   await sees(card(cleo, 'Unfinished forms'), TRIAL);
   await audit(cleo, 'work');
   await click(cleo, TRIAL);
@@ -250,14 +250,14 @@ async function reconcile() {
   await audit(ada, 'comparison');
   await click(ada, 'Same as “Education”');
   await sees(ada, '2 differences left');
-  await click(ada, 'Publish');
+  await click(ada, 'Finalise');
   await question(ada, 'Population and setting').locator('.error').waitFor();
   await pick('Population and setting', POPULATION);
   await pick('Was the study registered?', 'No');
   await sees(ada, 'Draft saved');
   await ada.reload();
   await sees(ada, 'No differences left');
-  await click(ada, 'Publish');
+  await click(ada, 'Finalise');
   await sees(ada, 'No extractions are waiting');
 }
 

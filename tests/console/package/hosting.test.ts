@@ -92,7 +92,7 @@ test('three people join and vote', { skip }, async () => {
   await card(ada, 'Finished').waitFor();
 
   // A project's creator is only its administrator.
-  await visit(ada, 'My work');
+  await visit(ada, 'Overview');
   await click(ada, 'add the Reviewer role');
   await click(ada, 'Change roles');
   await question(ada, 'Roles of Ada').getByLabel('Reviewer', { exact: true }).check();
@@ -115,7 +115,7 @@ test('three people join and vote', { skip }, async () => {
   machine.output('systemctl restart evidenced'); // sessions outlast it
   for (const page of team) {
     await page.reload();
-    await visit(page, 'My work');
+    await visit(page, 'Overview');
     await click(card(page, 'Title and abstract'), 'Screen studies');
     const title = await page.locator('article h2').innerText();
     const [vote] = await Promise.all([page.waitForResponse(response => response.url().endsWith('/decision')), voteByKeys(page, 'i')]);

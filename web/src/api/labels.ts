@@ -61,7 +61,7 @@ export const POST_LABELS = {
   '/studies/{study}/forms/{form}/queries/{concern}/resolve': 'Answer a query',
   '/studies/{study}/forms/{form}/reviewers/{investigator}/release': 'Withdraw a former reviewer’s form',
   '/studies/{study}/forms/{form}/task/assign': 'Assign a comparison',
-  '/studies/{study}/forms/{form}/task/complete': 'Publish final answers',
+  '/studies/{study}/forms/{form}/task/complete': 'Finalise the answers',
   '/studies/{study}/forms/{form}/task/release': 'Release a comparison',
   '/studies/{study}/forms/{form}/task/request-review': 'Request a review',
   '/studies/{study}/forms/{form}/task/start': null,

@@ -19,7 +19,7 @@ type Code =
 export type Remedy = { label: string; path: string; roles?: Schemas['Role'][] };
 
 const manage = (label: string, path: string): Remedy => ({ label, path, roles: ['admin'] });
-const WORK: Remedy = { label: 'Go to my work', path: 'work' };
+const WORK: Remedy = { label: 'Go to the overview', path: 'overview' };
 const CONFLICTS: Remedy = { label: 'Go to the conflicts', path: 'conflicts', roles: ['admin', 'reconciler'] };
 const TEAM = manage('Change roles', 'team');
 const FORMS = manage('Go to forms and criteria', 'forms');

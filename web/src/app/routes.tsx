@@ -65,7 +65,7 @@ const UNBLINDED: Schemas['Role'][] = ['admin', 'reconciler'];
 export const MENU: { group?: string; roles?: Schemas['Role'][]; routes: PageRoute[] }[] = [
   {
     routes: [
-      { path: 'overview', page: WorkPage, label: 'My work' },
+      { path: 'overview', page: WorkPage, label: 'Overview' },
       { path: 'work', page: WorkPage, parent: 'overview' }, // in bookmarks
       { path: 'next/:stage', page: NextPage, parent: 'overview' },
       { path: 'screen/:stage/:study', page: ScreenPage, parent: 'overview' },

@@ -109,7 +109,7 @@ export function Download({ name, load, kind, children }: DownloadProps) {
       {isUnsealed && (
         <Note tone="warn">
           The server could not wait for work that was being saved, so numbers in this download may disagree. Download it
-          again before you publish.
+          again before you submit your paper.
         </Note>
       )}
     </>

@@ -7,7 +7,7 @@ import { ErrorNote, Note } from '../../ui/layout';
 import { useRead } from '../../api/query';
 
 const STATES: Record<Schemas['GoldState'], string> = {
-  current: 'The final answers are published.',
+  current: 'The final answers are up to date.',
   outdated: 'The final answers are out of date: the extractions or the form’s options have changed.',
   queried: 'A query questions the final answers.',
 };
@@ -40,7 +40,7 @@ export function FinalAnswers({ stage, study, form, isInStage }: Props) {
       <details>
         <summary>Retract the final answers</summary>
         <Form inline submit="Retract" onSubmit={retract}>
-          <Field label="Reason" hint="They leave the exports until somebody publishes them again.">
+          <Field label="Reason" hint="They leave the exports until somebody finalises them again.">
             <input name="reason" required maxLength={2000} />
           </Field>
         </Form>

@@ -11,7 +11,7 @@ export function ChecksNote() {
   if (value)
     text =
       value.open > 0
-        ? `${count(value.open, 'finding')} to settle before you publish.`
+        ? `${count(value.open, 'finding')} to settle before you submit your paper.`
         : 'The checks found nothing to settle.';
   return (
     <Note tone={error || value?.open ? 'warn' : value && 'good'}>

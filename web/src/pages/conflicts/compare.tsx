@@ -99,8 +99,8 @@ function Editor({ stage, opened, reopen }: EditorProps) {
   }
 
   async function publish() {
-    const label = 'Publish final answers';
-    await listedIfCutOff({ label, advice: 'Your choices are kept. Choose Publish again.' }, () =>
+    const label = 'Finalise the answers';
+    await listedIfCutOff({ label, advice: 'Your choices are kept. Choose Finalise again.' }, () =>
       tracked(label, () => autosave.send(), { refresh: false }),
     );
     const shown = withoutHidden(rows, autosave.resolution, tree);
@@ -178,7 +178,7 @@ function Editor({ stage, opened, reopen }: EditorProps) {
             <DiscardButton
               action={action}
               kind="quiet"
-              confirm="Discard the choices that you have not published?"
+              confirm="Discard the choices that you have not finalised?"
               onClick={discard}
             >
               Discard
@@ -188,7 +188,7 @@ function Editor({ stage, opened, reopen }: EditorProps) {
             {back && !autosave.hasChanges ? back.label : 'Leave for later'}
           </Button>
           <Button action={action} kind="primary" onClick={publish}>
-            Publish
+            Finalise
           </Button>
         </div>
       </FormToolbar>
@@ -202,7 +202,7 @@ export function ComparePage({ stage, study }: { stage: Schemas['StageView']; stu
   const [{ analysis, finding }] = useQueryState();
   const heading =
     analysis || finding
-      ? { title: 'Correct the final answers', lead: 'Change what is wrong, then publish to update the results.' }
+      ? { title: 'Correct the final answers', lead: 'Change what is wrong, then finalise to update the results.' }
       : { title: 'Compare extractions', lead: 'Where the reviewers differ, pick one answer or enter your own.' };
   return (
     <Page {...heading}>

@@ -37,7 +37,7 @@ function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
             confirm={
               solo
                 ? 'Make every completed form its study’s final answers?'
-                : 'Publish the final answers of every study whose reviewers agree completely, unless it was compared before?'
+                : 'Finalise the answers of every study whose reviewers agree completely, unless it was compared before?'
             }
             onClick={approve}
           >

@@ -26,7 +26,7 @@ export function RequestReview({ candidates, onRequest }: Props) {
       {isOpen && (
         <Dialog title="Ask for another review" onClose={() => setOpen(false)}>
           <Form submit="Send the request" onSubmit={send}>
-            <Field label="Who" hint="They find it under “My work”. Your choices are kept.">
+            <Field label="Who" hint="They find it under “Overview”. Your choices are kept.">
               <select name="person">
                 <optgroup label="To look again">
                   {labels.map((label) => (

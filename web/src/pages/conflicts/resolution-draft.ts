@@ -54,7 +54,7 @@ export class ResolutionDraft {
   setAside: Resolution | null;
   error: unknown = null;
   claimHeld = true;
-  /** Since the last Publish, here or in the server's draft. */
+  /** Since the last Finalise, here or in the server's draft. */
   hasChanges: boolean;
   onChange = (): void => undefined;
   readonly #inputEtag: string;

@@ -13,7 +13,7 @@ const NOTICES: Partial<Record<Schemas['NoticeKind'], (stage: string) => NoticeTe
   assignmentExpiring: () => ({ sentence: 'A comparison that is assigned to you is due soon', path: 'conflicts' }),
   assignmentExpired: () => ({ sentence: 'A comparison was not begun in time, and is open to others again' }),
   inputsChanged: () => ({ sentence: 'A reviewer changed an extraction that you are comparing', path: 'conflicts' }),
-  reviewRequested: () => ({ sentence: 'You were asked to extract a study, or to look at it again', path: 'work' }),
+  reviewRequested: () => ({ sentence: 'You were asked to extract a study, or to look at it again', path: 'overview' }),
   reviewReturned: () => ({ sentence: 'The extraction that you asked for is complete', path: 'conflicts' }),
   queryRaised: () => ({ sentence: 'A final answer was queried', path: 'queries' }),
   queryResolved: () => ({ sentence: 'Your query was answered', path: 'queries' }),
@@ -24,9 +24,15 @@ const NOTICES: Partial<Record<Schemas['NoticeKind'], (stage: string) => NoticeTe
   changeRequested: () => ({ sentence: 'A reviewer asks to change their work in a completed stage', path: 'changes' }),
   changeDecided: () => ({ sentence: 'Your change request was decided', path: 'changes' }),
   stageCompleted: (stage) => ({ sentence: `${stage} is completed` }),
-  stageAdopted: (stage) => ({ sentence: `${stage} was moved in from another tool and is open for work`, path: 'work' }),
-  published: (stage) => ({ sentence: `${stage} has a newly published version of its criteria or form`, path: 'work' }),
-  workloadChanged: (stage) => ({ sentence: `${stage} has a new batch or new settings`, path: 'work' }),
+  stageAdopted: (stage) => ({
+    sentence: `${stage} was moved in from another tool and is open for work`,
+    path: 'overview',
+  }),
+  published: (stage) => ({
+    sentence: `${stage} has a newly published version of its criteria or form`,
+    path: 'overview',
+  }),
+  workloadChanged: (stage) => ({ sentence: `${stage} has a new batch or new settings`, path: 'overview' }),
   claimReleased: () => ({ sentence: 'An administrator offered a study that you had open to the other reviewers' }),
   draftReleased: () => ({ sentence: 'An administrator unlocked your draft, so you can edit it in another tab' }),
 };

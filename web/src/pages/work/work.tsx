@@ -49,7 +49,7 @@ export function WorkPage() {
     return stage ? link('extract', stage.id, studyId) : link('studies', studyId);
   }
   return (
-    <Page title="My work" lead="Where the review stands, and what is waiting for you.">
+    <Page title="Overview" lead="Where the review stands, and what is waiting for you.">
       {hasRole('admin') && first.value?.items.length === 0 && (
         <Note>
           <p>

@@ -19,7 +19,7 @@ export function NoData({ forms }: { forms: Schemas['AnalysedForm'][] }) {
           </li>
         )}
         <li>
-          <a href={link('work')}>Extract each study’s arms and results</a>.
+          <a href={link('overview')}>Extract each study’s arms and results</a>.
         </li>
         <li>
           <a href={link('conflicts')}>Compare or approve the extractions</a>. Only final answers are pooled.
