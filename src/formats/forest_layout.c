@@ -95,7 +95,8 @@ static struct evd_forest_line row_line(const struct evd_meta_result *result, siz
     fill_arms(&line, format, &row->data, row->experiment_count > 1);
     if (computed->effect.estimability != EVD_META_ESTIMABLE) return line;
     line.effect = format_effect(format, computed->effect.estimate, computed->interval);
-    if (result->overall.status == EVD_META_FITTED) line.weight = EVD_META_PRINT(arena, "%.1f%%", computed->weight);
+    if (result->overall.status == EVD_META_FITTED)
+        line.weight = EVD_META_PRINT(arena, "%s%%", evd_meta_fixed(computed->weight, 1, arena));
     return line;
 }
 
@@ -120,7 +121,8 @@ static struct evd_forest_line total_line(const struct evd_meta_result *result, c
     if (fit->status != EVD_META_FITTED) return line;
     line.effect = format_effect(format, fit->estimate, fit->interval);
     if (result->overall.status == EVD_META_FITTED)
-        line.weight = EVD_META_PRINT(format->arena, "%.1f%%", subgroup != NULL ? subgroup->weight : 100);
+        line.weight = EVD_META_PRINT(format->arena, "%s%%",
+                                     evd_meta_fixed(subgroup != NULL ? subgroup->weight : 100, 1, format->arena));
     if (subgroup == NULL && fit->has_tau2 && fit->row_count >= PREDICTION_MIN_ROWS)
         line.prediction = format_interval(format, fit->prediction);
     return line;

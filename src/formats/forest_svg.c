@@ -127,9 +127,9 @@ static const char *format_variance(double variance, struct evd_arena *arena) {
 static void draw_statistics(struct drawing *drawing, const struct evd_meta_fit *fit) {
     struct evd_arena *arena = drawing->out->arena;
     if (fit->heterogeneity.df > 0)
-        draw_remark(
-            drawing, "",
-            EVD_META_PRINT(arena, "Heterogeneity: I² = %.0f%%; %s", fit->i2, format_q_test(fit->heterogeneity, arena)));
+        draw_remark(drawing, "",
+                    EVD_META_PRINT(arena, "Heterogeneity: I² = %s%%; %s", evd_meta_fixed(fit->i2, 0, arena),
+                                   format_q_test(fit->heterogeneity, arena)));
     if (fit->has_tau2)
         draw_remark(drawing, "",
                     EVD_META_PRINT(arena, "Between-study variance: τ² = %s [%s, %s]", format_variance(fit->tau2, arena),

@@ -1,6 +1,7 @@
 #include "formats/meta_text.h"
 
 #include "evidenced/base/arena.h"
+#include "evidenced/base/rounding.h"
 
 #include <assert.h>
 #include <math.h>
@@ -31,8 +32,9 @@ const char *evd_meta_axis_title(const struct evd_meta_report *report, struct evd
 const char *evd_meta_fixed(double number, int decimals, struct evd_arena *arena) {
     assert(decimals >= 0);
     const char *sign = number < 0 ? "−" : "";
-    if (fabs(number) >= 1e9 || decimals > MAX_DECIMALS) return EVD_META_PRINT(arena, "%s%.3g", sign, fabs(number));
-    const char *digits = EVD_META_PRINT(arena, "%.*f", decimals, fabs(number));
+    if (fabs(number) >= 1e9 || decimals > MAX_DECIMALS)
+        return EVD_META_PRINT(arena, "%s%.3g", sign, evd_round_significant(fabs(number), 3));
+    const char *digits = EVD_META_PRINT(arena, "%.*f", decimals, evd_round(fabs(number), decimals));
     return digits[strcspn(digits, "123456789")] == '\0' ? digits : EVD_META_PRINT(arena, "%s%s", sign, digits);
 }
 
@@ -49,7 +51,7 @@ const char *evd_meta_number(double number, struct evd_arena *arena) {
 }
 
 const char *evd_meta_p(double p, struct evd_arena *arena) {
-    return p < 0.001 ? "p < 0.001" : EVD_META_PRINT(arena, "p = %.*f", p < 0.1 ? 3 : 2, p);
+    return p < 0.001 ? "p < 0.001" : EVD_META_PRINT(arena, "p = %s", evd_meta_fixed(p, p < 0.1 ? 3 : 2, arena));
 }
 
 const char *evd_meta_count(const struct evd_meta_fit *fit, struct evd_arena *arena) {

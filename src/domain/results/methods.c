@@ -1,5 +1,6 @@
 #include "evidenced/domain/results/methods.h"
 
+#include "evidenced/base/rounding.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/records/list.h"
 
@@ -199,12 +200,12 @@ static void write_agreement(struct evd_buffer *out, const struct evd_methods_scr
     double kappa = is_pair ? evd_cohen_kappa(table->pairs) : evd_fleiss_kappa(table);
     evd_buffer_print(out, "Where reviewers %s (n = %lld), their agreement was %.1f%% ",
                      screening->adopted > 0 ? "could be compared" : "voted independently", (long long)table->items,
-                     100 * table->agreement / (double)table->items);
+                     evd_round(100 * table->agreement / (double)table->items, 1));
     if (isnan(kappa))
         evd_buffer_print(out, "(kappa is undefined, because all votes were the same). ");
     else
         evd_buffer_print(out, "(%s kappa = %.2f). ", is_pair ? "Cohen's" : "Fleiss'",
-                         kappa < 0 && kappa > -0.005 ? 0 : kappa);
+                         evd_round(evd_round(kappa, 6), 2)); /* the console gets six places */
 }
 
 static void write_screening(struct evd_buffer *out, const struct evd_methods_screening *screening) {

@@ -2,6 +2,7 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/base/buffer.h"
+#include "evidenced/base/rounding.h"
 
 #include <assert.h>
 #include <float.h>
@@ -179,7 +180,9 @@ static void write_criterion(struct evd_buffer *out, const struct evd_screening_c
     else
         evd_buffer_print(out, "%s a recall of at least %g%% with 95%% confidence (%s)",
                          closure->is_met ? "indicated" : "did not indicate", percent_of(closure->target_permille),
-                         p < smallest_reported ? "p < 0.001" : evd_text_print(out->arena, "p = %.3g", p).bytes);
+                         p < smallest_reported
+                             ? "p < 0.001"
+                             : evd_text_print(out->arena, "p = %.3g", evd_round_significant(p, 3)).bytes);
 }
 
 /* A recall is claimed only while the test shows it. */

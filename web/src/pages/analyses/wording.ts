@@ -1,6 +1,7 @@
 // An analysis's names and numbers as text. Pure.
 import type { Schemas } from '@evidenced/client';
 import { count } from '../../rules/format';
+import { fixed, significant } from '../../rules/rounding';
 import type { Definition } from './definition';
 
 type Interval = Schemas['AnalysisInterval'];
@@ -21,10 +22,7 @@ function valueText(value: string, { lower, upper }: Interval): string {
   const zeros = (number: number) => (number ? -Math.floor(Math.log10(Math.abs(number))) : 0);
   const nearest = Number(lower) * Number(upper) > 0 ? zeros(Number(value)) : 0;
   const decimals = Math.min(12, Math.max(2, 1 + zeros(Number(upper) - Number(lower)), nearest));
-  return Number(value)
-    .toFixed(decimals)
-    .replace(/^-(?=[0.]*$)/, '')
-    .replace('-', '−');
+  return fixed(Number(value), decimals).replace('-', '−');
 }
 
 export const intervalText = (interval: Interval) =>
@@ -33,18 +31,17 @@ export const intervalText = (interval: Interval) =>
 export const effectText = ({ estimate, interval }: { estimate?: string; interval?: Interval } = {}, prefix = '') =>
   estimate && interval ? `${valueText(estimate, interval)} (${prefix}${intervalText(interval)})` : 'Not estimable';
 
-export const numberText = (value?: string, digits = 5) =>
-  Number(value)
-    .toLocaleString(
-      'en',
-      Math.abs(Number(value)) >= 10 ** digits ? { maximumFractionDigits: 0 } : { maximumSignificantDigits: digits },
-    )
-    .replace('-', '−');
+export function numberText(value?: string, digits = 5): string {
+  const number = Number(value);
+  const rounded = Math.abs(number) >= 10 ** digits ? Number(fixed(number, 0)) : significant(number, digits);
+  return rounded.toLocaleString('en', { maximumSignificantDigits: 10 }).replace('-', '−');
+}
 
-export const percentText = (value?: string, decimals = 0) => value && `${Number(value).toFixed(decimals)}%`;
-export const pText = (p: string) => (Number(p) < 0.001 ? 'p < 0.001' : `p = ${Number(p).toFixed(3)}`);
+export const percentText = (value?: string, decimals = 0) => value && `${fixed(Number(value), decimals)}%`;
+export const pText = (p: string) =>
+  Number(p) < 0.001 ? 'p < 0.001' : `p = ${fixed(Number(p), Number(p) < 0.1 ? 3 : 2)}`;
 export const testText = (name: string, { statistic, df, p }: Schemas['AnalysisTest']) =>
-  `${name} = ${Number(statistic).toFixed(2)}, df = ${df}, ${pText(p)}`;
+  `${name} = ${fixed(Number(statistic), 2)}, df = ${df}, ${pText(p)}`;
 
 export const sizeText = ({ rowCount, studyCount }: Schemas['AnalysisFit']) =>
   (rowCount > studyCount ? `${count(rowCount, 'comparison')} from ` : '') + studiesText(studyCount);

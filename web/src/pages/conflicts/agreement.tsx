@@ -1,11 +1,12 @@
 // How far the reviewers agreed, before any conflict was resolved.
 import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../api/context';
+import { fixed } from '../../rules/rounding';
 import { Card, Empty, Loaded, Page, Table, Totals } from '../../ui/layout';
 import { useRead, useGet } from '../../api/query';
 import { nameOf, useMembers } from '../../components/members/members';
 
-const kappa = (value: string | null) => (value === null ? 'Undefined' : Number(value).toFixed(2));
+const kappa = (value: string | null) => (value === null ? 'Undefined' : fixed(Number(value), 2));
 // The server has rounded it to two places. Rounding again would show 28 of 29 as 96.5%.
 const percent = (value: string | null) => (value === null ? 'Undefined' : `${Number(value)}%`);
 const NONE = <Empty>No study has been reviewed by two people yet.</Empty>;
@@ -25,7 +26,14 @@ function ScreeningAgreement({ profile }: { profile: string }) {
         ) : (
           <>
             <Totals
-              values={{ Studies: items, Agreement: percent(percentAgreement), 'Fleiss’ kappa': kappa(fleissKappa) }}
+              values={{
+                Studies: items,
+                Agreement: percent(percentAgreement),
+                // The same statistic as in the methods.
+                ...(pairs.length === 1
+                  ? { 'Cohen’s kappa': kappa(pairs[0]!.cohenKappa) }
+                  : { 'Fleiss’ kappa': kappa(fleissKappa) }),
+              }}
             />
             <Table
               columns={[
