@@ -24,7 +24,7 @@ test('an administrator who extracted allows consensus, separates instances, publ
   await Promise.all([page.waitForResponse('**/consensus'), page.getByText('Settle by consensus').click()]);
   await click(page, 'Compare');
   await page.getByText('Change the pairing').click();
-  await page.getByRole('button', { name: /^Separate (your|reviewer B’s) “Pain”$/ }).click();
+  await page.getByRole('button', { name: /^Separate (your|your partner’s) “Pain”$/ }).click();
   await sees(page, '2 differences left');
   await click(page, 'Undo separating');
   await sees(page, 'No differences left');

@@ -1,6 +1,7 @@
 // A reconciler's choices, laid over the answers that the reviewers agree on. Pure.
 import type { Place, Schemas } from '@evidenced/client';
-import { elementOf, keyOf, type Answer, type FormTree, type Value } from './tree';
+import { elementOf, keyOf, type Answer, type FormTree, type Question, type Value } from './tree';
+import { valuesAgree } from './equality';
 import { mergeQuotes, type Quote } from './quote';
 
 export type Resolution = Schemas['ResolutionInput'];
@@ -23,11 +24,11 @@ export function openKeys(rows: Row[], resolution: Resolution): Set<string> {
 }
 
 /** What the candidate had answered when the row's choice was made, if that is known and has changed. */
-export function previousValue(row: Row, candidate: string): { value?: Value } | undefined {
+export function previousValue(row: Row, candidate: string, question?: Question): { value?: Value } | undefined {
   const [before, now] = [row.previous, row.values].map(
     (answers) => answers?.find((answer) => answer.candidate === candidate)?.value,
   );
-  return row.previous && JSON.stringify(before) !== JSON.stringify(now) ? { value: before } : undefined;
+  return row.previous && !valuesAgree(question, before, now) ? { value: before } : undefined;
 }
 
 /** Matches no comparison, so the server marks the choices for checking. */

@@ -2,7 +2,8 @@
 import { QuoteList } from '../../components/quotes/quote-list';
 import { givenBy } from './differences';
 import type { Reconciling } from './reconciling';
-import { previousValue, type Row } from '../../rules/resolution';
+import type { Row } from '../../rules/resolution';
+import { OutdatedChoice } from './outdated-choice';
 
 /** `rows` have the same answers, and are decided together. */
 type Props = { rows: Row[]; view: Reconciling; compact?: boolean };
@@ -12,15 +13,15 @@ function Candidate({ rows, view, compact, candidate }: Props & { candidate: stri
   const row = rows[0]!;
   const given = givenBy(row, candidate);
   const text = differences.textOf(row, candidate);
-  const previous = previousValue(row, candidate);
+  const previous = differences.previous(row, candidate);
   const isOpen = rows.some(view.isOpen);
   return (
     <button
       type="button"
-      aria-pressed={!isOpen && JSON.stringify(given?.value) === JSON.stringify(form.tree.answerAt(row)?.value)}
+      aria-pressed={!isOpen && differences.agree(row, given?.value, form.tree.answerAt(row)?.value)}
       onClick={() => view.pick(rows, candidate)}
     >
-      <small>{compact && candidate !== differences.own ? candidate : differences.who(candidate)}</small>
+      <small>{differences.who(candidate, compact)}</small>
       {text === undefined ? <em>{compact ? 'none' : 'No answer'}</em> : <span>{text}</span>}
       {previous && (
         <small class="remark">
@@ -37,10 +38,9 @@ function Candidate({ rows, view, compact, candidate }: Props & { candidate: stri
 
 export function Candidates(props: Props) {
   const { rows, view, compact } = props;
-  const { differences, form } = view;
+  const { differences } = view;
   const row = rows[0]!;
   const isOpen = rows.some(view.isOpen);
-  const chosen = form.tree.answerAt(row);
   return (
     <>
       <div class={`candidates ${isOpen ? 'undecided' : ''} ${compact ? 'compact' : ''}`}>
@@ -48,20 +48,9 @@ export function Candidates(props: Props) {
           <Candidate key={candidate} {...props} candidate={candidate} />
         ))}
       </div>
-      {isOpen && row.changed && (
-        <p class="caution">
-          Corrected since {chosen ? `${form.tree.describe(chosen)} was chosen` : 'it was left empty'}.{' '}
-          <button
-            type="button"
-            class="quiet"
-            onClick={() => form.apply([chosen ?? { question: row.question, path: row.path }])}
-          >
-            Keep that
-          </button>
-        </p>
-      )}
-      {row.values.map(({ candidate, quotes }) => (
-        <QuoteList quotes={quotes} author={differences.who(candidate)} />
+      {isOpen && row.changed && <OutdatedChoice rows={rows} view={view} />}
+      {differences.candidates.map((candidate) => (
+        <QuoteList quotes={givenBy(row, candidate)?.quotes} author={differences.who(candidate)} />
       ))}
     </>
   );

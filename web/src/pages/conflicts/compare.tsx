@@ -62,13 +62,13 @@ function Editor({ stage, opened, reopen }: EditorProps) {
   const {
       autosave,
       overtaken,
-      comparison: { rows, candidates, task, refusedAutosave },
+      comparison: { rows, task, refusedAutosave },
     } = opened,
     { resolution } = autosave;
   autosave.onChange = useRedraw();
   const unsaved = autosave.setAside ?? overtaken ?? refusedAutosave;
 
-  const { form, comparison, remaining } = useComparison(opened, {
+  const { form, comparison, differences, remaining } = useComparison(opened, {
     action,
     realign: (change) => replace(change(autosave.resolution)),
   });
@@ -144,7 +144,7 @@ function Editor({ stage, opened, reopen }: EditorProps) {
         </Note>
       )}
       <Questions form={form} error={action.error} disabled={action.busy} comparison={comparison} hasToolbar />
-      <RequestReview candidates={candidates} onRequest={requestReview} />
+      <RequestReview differences={differences} onRequest={requestReview} />
       <FormToolbar>
         {finding && <FindingNote id={finding} />}
         {!action.busy && <CellTools form={form} />}

@@ -17,7 +17,8 @@ import {
   type Question,
   type Value,
 } from '../../rules/tree';
-import { candidateLabel, pair, type Resolution, type Row } from '../../rules/resolution';
+import { valuesAgree } from '../../rules/equality';
+import { candidateLabel, pair, previousValue, type Resolution, type Row } from '../../rules/resolution';
 
 export const givenBy = (row: Row, candidate: string) => row.values.find((given) => given.candidate === candidate);
 
@@ -30,6 +31,7 @@ function editOf(row: Row, candidate: string): Edit {
 }
 
 export class Differences {
+  /** The user's own first, because the letters change from study to study. */
   readonly candidates: string[];
   /** Has every reviewer's instances, to put any answer into words. */
   readonly #all: FormTree;
@@ -43,7 +45,9 @@ export class Differences {
     count: number,
     readonly own?: string,
   ) {
-    this.candidates = Array.from({ length: count }, (_, index) => candidateLabel(index));
+    this.candidates = Array.from({ length: count }, (_, index) => candidateLabel(index)).sort(
+      (a, b) => Number(b === own) - Number(a === own),
+    );
     this.#all = new FormTree(
       questions,
       rows.flatMap(({ question, path, values: [first] }) => (first ? { question, path, value: first.value } : [])),
@@ -60,8 +64,39 @@ export class Differences {
     return this.#byNode.get(keyOf(placeOf(node))) ?? [];
   }
 
-  who(candidate: string): string {
-    return candidate === this.own ? 'You' : `Reviewer ${candidate}`;
+  who(candidate: string, isShort = false): string {
+    if (candidate === this.own) return 'You';
+    if (this.#isPair) return 'Partner';
+    return isShort ? candidate : `Reviewer ${candidate}`;
+  }
+
+  whose(candidate: string): string {
+    if (candidate === this.own) return 'your';
+    return this.#isPair ? 'your partner’s' : `reviewer ${candidate}’s`;
+  }
+
+  get #isPair(): boolean {
+    return this.own !== undefined && this.candidates.length === 2;
+  }
+
+  agree(row: Row, a: Value | undefined, b: Value | undefined): boolean {
+    return valuesAgree(this.#all.questions.get(row.question), a, b);
+  }
+
+  previous(row: Row, candidate: string): { value?: Value } | undefined {
+    return previousValue(row, candidate, this.#all.questions.get(row.question));
+  }
+
+  /** A candidate for each distinct corrected answer that differs from `chosen`. */
+  corrections(row: Row, chosen: Value | undefined): string[] {
+    const valueOf = (candidate: string) => givenBy(row, candidate)?.value;
+    return this.candidates
+      .filter(
+        (candidate) => (row.agreed || this.previous(row, candidate)) && !this.agree(row, valueOf(candidate), chosen),
+      )
+      .filter(
+        (candidate, at, all) => all.findIndex((other) => this.agree(row, valueOf(other), valueOf(candidate))) === at,
+      );
   }
 
   describe(row: Row, value: Value): string {
@@ -104,7 +139,7 @@ export class Differences {
       const isInArm = this.#measureOf(row.path!.at(-2)?.question) === 'arm';
       return isInArm && twins.get(nodeKeyOf(row) + identity(row))!.length === 1 ? identity(row) : keyOf(row);
     });
-    const label = ([row]: Row[]) => `${row!.values[0]?.candidate} ${this.titleOf(row!)}`;
+    const label = ([row]: Row[]) => `${this.candidates.indexOf(row!.values[0]?.candidate ?? '')} ${this.titleOf(row!)}`;
     return [...groups.values()].sort((a, b) => label(a).localeCompare(label(b)));
   }
 

@@ -19,8 +19,7 @@ function SeparateButtons({ rows, view: { differences, action, realign } }: Props
           kind="quiet"
           onClick={() => realign((paired) => rows.reduce((rest, row) => separate(rest, row, candidate), paired))}
         >
-          Separate {candidate === differences.own ? 'your' : `reviewer ${candidate}’s`} “
-          {rows[0]!.agreed ? title : String(value)}”
+          Separate {differences.whose(candidate)} “{rows[0]!.agreed ? title : String(value)}”
         </Button>
       ))}
     </div>

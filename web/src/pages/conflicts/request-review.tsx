@@ -4,15 +4,15 @@ import { useState } from 'preact/hooks';
 import { MemberOptions } from '../../components/members/members';
 import { Field, Form, textOf } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
-import { candidateLabel } from '../../rules/resolution';
+import type { Differences } from './differences';
 
 export type ReviewRequest = Omit<Schemas['RequestReviewRequest'], 'generation'>;
 
-type Props = { candidates: number; onRequest: (request: ReviewRequest) => Promise<void> };
+type Props = { differences: Differences; onRequest: (request: ReviewRequest) => Promise<void> };
 
-export function RequestReview({ candidates, onRequest }: Props) {
+export function RequestReview({ differences, onRequest }: Props) {
   const [isOpen, setOpen] = useState(false);
-  const labels = Array.from({ length: candidates }, (_, index) => candidateLabel(index));
+  const labels = differences.candidates;
   function send(data: FormData) {
     const person = textOf(data, 'person');
     const message = textOf(data, 'message') || undefined;
@@ -30,7 +30,7 @@ export function RequestReview({ candidates, onRequest }: Props) {
               <select name="person">
                 <optgroup label="To look again">
                   {labels.map((label) => (
-                    <option value={label}>Reviewer {label}</option>
+                    <option value={label}>{differences.who(label)}</option>
                   ))}
                 </optgroup>
                 <optgroup label="As one more reviewer">

@@ -54,9 +54,10 @@ export function useComparison(opened: Opened, page: Pick<Reconciling, 'action' |
   function isDisputed(row: Row): boolean {
     if (followsArm(row)) return false;
     if (open.has(keyOf(row)) || row.values.some(({ correctedTo }) => correctedTo !== undefined)) return true;
+    if (!decided.has(keyOf(row))) return false;
     // What was kept with one reviewer's instance has nothing to be compared with.
-    const isAsGiven = JSON.stringify(form.tree.answerAt(row)?.value) === JSON.stringify(row.values[0]?.value);
-    return decided.has(keyOf(row)) && !(isAsGiven && differences.parentOf(row)?.values.length === 1);
+    const isUncontested = row.agreed || differences.parentOf(row)?.values.length === 1;
+    return !(isUncontested && differences.agree(row, form.tree.answerAt(row)?.value, row.values[0]?.value));
   }
 
   const view: Reconciling = {
@@ -76,5 +77,10 @@ export function useComparison(opened: Opened, page: Pick<Reconciling, 'action' |
     show: (nodes, compact) => show(view, nodes, compact),
     isOpen: (node) => differences.at(node).some(view.isOpen),
   };
-  return { form, comparison, remaining: rows.filter((row) => view.isOpen(row) && form.tree.asks(row)).length };
+  return {
+    form,
+    comparison,
+    differences,
+    remaining: rows.filter((row) => view.isOpen(row) && form.tree.asks(row)).length,
+  };
 }
