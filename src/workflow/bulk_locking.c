@@ -2,6 +2,7 @@
 
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
+#include "evidenced/records/list.h"
 #include "evidenced/workflow/study_update.h"
 
 const struct evd_lock_obstacle *evd_bulk_lock_obstacles(struct evd_call *call, const struct evd_study *const *studies,
@@ -77,13 +78,20 @@ void evd_bulk_release_read(struct evd_call *call, struct evd_phase_step *step) {
                        .index = EVD_INDEX_bulk_locks, .equal = &operation, .equal_count = 1, .limit = EVD_BULK_BATCH});
 }
 
+static void record_update(struct evd_study *study, evd_uuid operation, struct evd_arena *arena) {
+    study->metadata_seq++;
+    if (study->bulk_updates.count == EVD_LIMIT_STUDY_BULK_UPDATES)
+        EVD_LIST_PUT(arena, study->bulk_updates, &study->bulk_updates.items[0], NULL);
+    EVD_LIST_PUT(arena, study->bulk_updates, NULL, &operation);
+}
+
 bool evd_bulk_release(struct evd_call *call, struct evd_phase_step *step, bool metadata_changed) {
     for (size_t i = 0; i < step->count; i++) {
         struct evd_study *study = EVD_CHANGE(call, study, step->records[i]);
         study->bulk_lock = NULL;
         schedule_capture(call, study);
         study->maintenance_sequence++;
-        study->metadata_seq += metadata_changed;
+        if (metadata_changed) record_update(study, call->ids.operation, evd_call_arena(call));
         EVD_REPLACE_RECORD(call, study, study);
     }
     return evd_sweep_advance(call, step, 0, 0);

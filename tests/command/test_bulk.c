@@ -337,6 +337,13 @@ START_TEST(values_are_purged_after_thirty_days) {
         evd_test_clock_advance(&house.clock, INT64_C(15) * 24 * 60 * MINUTE_MS);
         for (int i = 0; i < 2; i++)
             expect(EVD_OK, evd_job_purge_bulk_updates.command, 0, house.admin, NULL);
+        struct reply history = ask_ok(&house, &evd_command_list_study_bulk_updates,
+                                      (struct evd_ids){.project = house.project, .study = studies[7]}, house.admin,
+                                      command_id(next_key++), NULL);
+        const json_t *items = json_object_get(history.body, "items");
+        ck_assert_uint_eq(json_array_size(items), 1);
+        ck_assert((json_object_get(json_array_get(items, 0), "fields") != NULL) == (period == 1));
+        reply_done(&history);
         ck_assert_uint_eq(behind_count(&house, EVD_INDEX_bulk_changes, NULL, 0), period == 1 ? STUDIES : 0);
         ck_assert((BEHIND_READ(&house, bulk_identifier, reserved, &arena) != NULL) == (period == 1));
         ck_assert((BEHIND_READ(&house, bulk_chunk, evd_import_batch_id(update, 0), &arena) != NULL) == (period == 1));

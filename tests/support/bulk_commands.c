@@ -19,6 +19,8 @@ void bulk_run_all(struct house *house, void (*budgeted)(const struct evd_command
         {&evd_command_create_bulk_update, csv,
          LEDGERED "get stagedUpload 1\n" BEGINS "insert bulkChunk 1\ninsert openOperation 1\ninsert intent 1\n"},
         {&evd_command_list_bulk_update_rows, NULL, "get membership 1\nget operation 1\nscan bulkChange 1\n"},
+        {&evd_command_list_study_bulk_updates, NULL,
+         "get membership 1\nget study 1\nscan operation 1\nget bulkChange 1\n"},
         {&evd_command_undo_bulk_update, NULL,
          LEDGERED "get operation 1\n" BEGINS "insert openOperation 1\ninsert intent 1\n"},
         {&evd_command_release_bulk_update, "{\"reason\":\"R\"}",
@@ -40,6 +42,7 @@ void bulk_run_all(struct house *house, void (*budgeted)(const struct evd_command
     ids.stage = imports_id(&stage, "id");
     reply_done(&stage);
     for (unsigned i = 0; i < sizeof script / sizeof *script; i++) {
+        ids.study = script[i].command == &evd_command_list_study_bulk_updates ? house->study : evd_uuid_nil();
         if (budgeted != NULL) calls_watch(house);
         struct reply reply = ask(house, script[i].command, ids, house->admin, command_id(70500 + i), script[i].body);
         ck_assert_int_eq(reply.code,

@@ -20,6 +20,13 @@ operations:
       One item per study and per refused row, ordered by result and then by row. It is the same for a dry run, and is deleted
       30 days after the update ends.
     response: {items: [{row: 2, studyId: 3c4d5e6f-7081-8293-a4b5-c6d7e8f90011, result: changed, changes: [{field: customId, old: null, new: "0042"}]}], next: null}
+  ListStudyBulkUpdates:
+    tag: Bulk updates
+    summary: List the bulk updates that changed a study
+    description: |
+      Newest first. A page can be short and still have a `next`. Once its row report is deleted, an update is listed if
+      it is among the study's latest 100 and was made by a release after 0.4.0.
+    response: {items: [{operationId: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, actorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, at: "2026-03-01T09:40:00.000Z", fields: [customId]}], next: null}
   UndoBulkUpdate:
     tag: Bulk updates
     summary: Undo a bulk update
@@ -111,3 +118,8 @@ types:
     members: {row: The first row that names the study., result: What happens to it., changes: The values that differ., problem: Why it prevents the update.}
   bulk_row_page:
     description: One page of a row report.
+  study_bulk_update:
+    description: A committed bulk update of one study.
+    members: {operationId: The update., actorId: Who requested it., at: When it ended., undoes: The update that it undid., fields: "The study's fields that it changed, while its row report exists."}
+  study_bulk_update_page:
+    description: One page of a study's bulk updates.

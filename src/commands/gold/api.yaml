@@ -10,6 +10,7 @@ parameters:
 queries:
   gold: Export the current gold of each study instead of the reviewers' answers.
   goldId: An earlier snapshot. The default is the current one.
+  orRetraction: If the gold is retracted, return the retraction, whose `previousId` leads to the earlier snapshots.
   queryState: Only queries in this state. The default is `open`.
 
 operations:

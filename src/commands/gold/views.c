@@ -6,6 +6,7 @@
 #include "evidenced/workflow/gold_state.h"
 
 static const struct evd_parameter snapshot_parameter = {.name = "goldId", .kind = EVD_PARAMETER_UUID};
+static const struct evd_parameter retraction_parameter = {.name = "orRetraction", .kind = EVD_PARAMETER_FLAG};
 static const struct evd_parameter status_parameter = {
     .name = "queryState",
     .kind = EVD_PARAMETER_CHOICE,
@@ -91,7 +92,8 @@ static void gold_read(struct evd_call *call) {
     if (evd_gold_refuse_reader(call, state->study).code != EVD_OK) return;
     const struct evd_gold_task *task = evd_task_find(state->study, call->ids.form);
     evd_uuid id = evd_call_argument(call, &snapshot_parameter).id;
-    if (evd_uuid_is_nil(id)) id = task->gold;
+    if (evd_uuid_is_nil(id))
+        id = evd_call_argument(call, &retraction_parameter).number == 1 ? evd_task_latest_snapshot(task) : task->gold;
     EVD_WANT(call, GOLD_SNAPSHOT, id, &state->snapshot);
     EVD_WANT(call, PIN_MAP, id, &state->answers.map);
     for (size_t i = 0; i < task->queries.count; i++)
@@ -133,7 +135,7 @@ static void gold_derive(struct evd_call *call) {
 
 const struct evd_command evd_command_get_gold = {
     EVD_VIEW("GetGold", EVD_TASK_PATH "/gold", EVD_CAN_READ),
-    .query = EVD_QUERY(&snapshot_parameter),
+    .query = EVD_QUERY(&snapshot_parameter, &retraction_parameter),
     .answer = &evd_type_gold_view,
     .read = gold_read,
     .refuse = gold_refuse,

@@ -8,6 +8,7 @@ import { Badge, Card, ErrorNote } from '../../ui/layout';
 import { useRead } from '../../api/query';
 import type { Stage, Study } from '../../components/study/filters';
 import { isIn, positionIn } from '../../components/study/status';
+import { QuotedAnswers } from './quoted-answers';
 
 async function readAnswers(api: ProjectApi, study: string, form: string) {
   const final = await readFinalAnswers(api, study, form);
@@ -39,6 +40,7 @@ export function AnswersCard({ stage, study }: { stage: Stage; study: Study }) {
         <FinalAnswers stage={stage.id} study={study.id} form={form} isInStage={isIn(study, stage)} />
       )}
       <FinalForm tree={value.tree} />
+      <QuotedAnswers tree={value.tree} />
       <ul class="list">
         {value.answers
           .filter((answer) => answer.queried || !value.tree.asks(answer))

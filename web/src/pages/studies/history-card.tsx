@@ -1,6 +1,6 @@
 import { useProject } from '../../api/context';
 import { nameOf, useMembers } from '../../components/members/members';
-import { dateTime } from '../../rules/format';
+import { count, dateTime } from '../../rules/format';
 import { Card, ErrorNote, Loaded } from '../../ui/layout';
 import { useRead } from '../../api/query';
 import type { Study } from '../../components/study/filters';
@@ -24,15 +24,28 @@ export function HistoryCard({ study }: { study: Study }) {
       <Loaded from={history}>
         {({ entries, citations }) => (
           <ul class="list">
-            {newestFirst([...entries, ...(changes.value ?? [])]).map(({ at, text, actor, note, otherStudy }) => (
-              <li>
-                <p>{otherStudy ? <a href={project.link('studies', otherStudy)}>{text}</a> : text}</p>
-                {note && <p class="muted lines">“{note}”</p>}
-                <small>
-                  {[actor && members.length > 0 && nameOf(actor, members), dateTime(at)].filter(Boolean).join(' · ')}
-                </small>
-              </li>
-            ))}
+            {newestFirst([...entries, ...(changes.value ?? [])]).map(
+              ({ at, text, actor, note, otherStudy, changes: values }) => (
+                <li>
+                  <p>{otherStudy ? <a href={project.link('studies', otherStudy)}>{text}</a> : text}</p>
+                  {note && <p class="muted lines">“{note}”</p>}
+                  {values?.[0] && (
+                    <details open={values.length <= 3}>
+                      <summary>{count(values.length, 'change')}</summary>
+                      <p class="muted lines">{values.join('\n')}</p>
+                    </details>
+                  )}
+                  <small>
+                    {[
+                      actor === project.me ? 'You' : actor && members.length > 0 && nameOf(actor, members),
+                      dateTime(at),
+                    ]
+                      .filter(Boolean)
+                      .join(' · ')}
+                  </small>
+                </li>
+              ),
+            )}
             {[...citations].reverse().map(({ result, source }) => (
               <li>
                 {result === 'added' ? 'Imported' : 'Found again'}

@@ -4,8 +4,18 @@ import { problemOf, type ProjectApi } from '../../api/project-api';
 import type { Project } from '../../api/context';
 import { RESULTS, type Stage, type Study } from '../../components/study/filters';
 import { screeningIn } from '../../components/study/status';
+import { STUDY_FIELDS } from '../../rules/file-options';
+import { words } from '../../rules/format';
+import { readFinalHistory } from './final-history';
 
-export type Entry = { at: string; text: string; actor?: string; note?: string; otherStudy?: string };
+export type Entry = {
+  at: string;
+  text: string;
+  actor?: string;
+  note?: string;
+  otherStudy?: string;
+  changes?: string[];
+};
 
 const EVENTS: Record<Schemas['StudyEventKind'], string> = {
   merged: 'Merged into another study',
@@ -46,6 +56,7 @@ async function readEvents(api: ProjectApi, study: string): Promise<Entry[]> {
 
 function causeOf(cause: Schemas['DecisionView'] | null): string {
   if (!cause) return 'the votes were counted again';
+  if (cause.withdrawn && cause.inputs?.length) return 'the decision on the conflict was undone';
   if (cause.withdrawn) return cause.actorId ? 'vote withdrawn by an administrator' : 'vote withdrawn';
   if (cause.overruleReason) return `overruled to ${cause.decision}`;
   return `${cause.inputs?.length ? 'conflict resolved' : 'vote'} to ${cause.decision}`;
@@ -75,6 +86,14 @@ async function readExtractions(api: ProjectApi, study: string, stages: Stage[]):
   });
 }
 
+async function readBulkUpdates(api: ProjectApi, study: string): Promise<Entry[]> {
+  const labels: Record<string, string> = STUDY_FIELDS;
+  return (await api.all('/studies/{study}/bulk-updates', { study })).map(({ at, actorId, undoes, fields = [] }) => {
+    const names = fields.map((field) => labels[field] ?? words(field)).join(', ');
+    return { at, actor: actorId, text: (undoes ? 'Bulk update undone' : 'Bulk update') + (names && `: ${names}`) };
+  });
+}
+
 export const newestFirst = (entries: Entry[]): Entry[] => entries.sort((a, b) => b.at.localeCompare(a.at));
 
 export async function readHistory({ api, stages, hasRole }: Project, study: Study): Promise<Entry[]> {
@@ -85,9 +104,12 @@ export async function readHistory({ api, stages, hasRole }: Project, study: Stud
       screeningIn(study, stage) &&
       stages.findIndex(({ profileId }) => profileId === stage.profileId) === at,
   );
+  const extracted = study.forms.flatMap(({ formId }) => stages.find((stage) => stage.formId === formId) ?? []);
   const parts = await Promise.all([
     hasRole('admin') ? readEvents(api, study.id) : [],
     readExtractions(api, study.id, stages),
+    readBulkUpdates(api, study.id),
+    ...extracted.map((stage) => readFinalHistory(api, study.id, stage).catch(noneIfHidden)),
     ...screened.map((stage) => (screeningIn(study, stage)?.outcome ? readVotes : readOwnVote)(api, study.id, stage)),
   ]);
   return parts.flat();

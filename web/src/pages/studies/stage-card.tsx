@@ -11,6 +11,9 @@ export function StageCard({ stage, study }: { stage: Stage; study: Study }) {
   const { link, hasRole } = useProject();
   const screening = screeningIn(study, stage);
   const result = screening?.outcome?.finalResult;
+  const isSettled =
+    screening?.outcome?.adjudicationId !== undefined &&
+    !['Included', 'Excluded'].includes(screening.outcome.candidateResult);
   const form = study.forms.find(({ formId }) => formId === stage.formId);
   const isOpen = isIn(study, stage);
   const linkTo = (page: string, text: string, isAllowed: boolean) =>
@@ -23,7 +26,12 @@ export function StageCard({ stage, study }: { stage: Stage; study: Study }) {
             {count(screening?.voteCount ?? 0, 'vote')}. {screening?.own && `Yours: ${choiceOf(screening.own)}.`}
           </span>
           {linkTo('screen', screening?.own ? 'Change' : 'Vote', hasRole('reviewer'))}
-          {linkTo('adjudicate', 'Overrule', hasRole('admin') && (result === 'Included' || result === 'Excluded'))}
+          {linkTo(
+            'adjudicate',
+            'Overrule',
+            hasRole('admin') && !isSettled && (result === 'Included' || result === 'Excluded'),
+          )}
+          {linkTo('adjudicate', 'Change the decision', isSettled)}
           {linkTo('adjudicate', 'Resolve', hasRole('admin', 'reconciler') && result === 'Conflict')}
         </p>
       )}

@@ -4,11 +4,14 @@ import { FilesCard } from '../../components/full-texts/files-card';
 import { RetrievalStatus } from '../../components/prisma/retrieval-status';
 import { ReportsCard } from '../../components/prisma/reports-card';
 import { StudyText } from '../../components/study/study';
+import { FullText } from '../../components/viewer/full-text';
+import { useReadableFiles } from '../../components/viewer/use-readable-files';
 import { Card, Loaded, Note, Page } from '../../ui/layout';
 import { useGet } from '../../api/query';
 import { AnswersCard } from './answers-card';
 import { HistoryCard } from './history-card';
 import { ManageCard } from './manage-card';
+import { OwnAnswersCard } from './own-answers-card';
 import { StageCard } from './stage-card';
 import { StudyTags } from '../../components/study/study-tags';
 
@@ -16,6 +19,7 @@ export function StudyPage({ study: id }: { study: string }) {
   const { stages, link, hasRole, archived } = useProject();
   const page = useGet('/studies/{study}', { study: id }, { details: true });
   const removed = page.value?.removed;
+  const hasPdf = useReadableFiles(id, true).value?.some(({ mediaType }) => mediaType === 'application/pdf');
   const forms = stages.filter(
     ({ formId }, at) => formId && stages.findIndex((other) => other.formId === formId) === at,
   );
@@ -32,30 +36,42 @@ export function StudyPage({ study: id }: { study: string }) {
       )}
       <Loaded from={page}>
         {(study) => (
-          <div class="columns reading">
+          <div class={hasPdf ? 'columns study-home' : undefined}>
             <div class="stack">
-              <StudyText study={study} />
-              {forms.map((stage) => (
-                <AnswersCard stage={stage} study={study} />
-              ))}
+              <div class="columns reading">
+                <div class="stack">
+                  <StudyText study={study} />
+                  {forms.map((stage) => (
+                    <>
+                      <AnswersCard stage={stage} study={study} />
+                      <OwnAnswersCard stage={stage} study={study} />
+                    </>
+                  ))}
+                </div>
+                <div class="stack">
+                  <FilesCard study={id} />
+                  {!removed && <ReportsCard study={id} />}
+                  {!removed && stages.map((stage) => <StageCard stage={stage} study={study} />)}
+                  {!removed && (
+                    <Card title="Tags">
+                      <StudyTags study={id} />
+                    </Card>
+                  )}
+                  {!removed && !archived && hasRole('admin', 'reviewer') && (
+                    <Card title="Retrieval">
+                      <RetrievalStatus study={id} />
+                    </Card>
+                  )}
+                  {!archived && hasRole('admin') && <ManageCard study={study} />}
+                </div>
+              </div>
               <HistoryCard study={study} />
             </div>
-            <div class="stack">
-              <FilesCard study={id} />
-              {!removed && <ReportsCard study={id} />}
-              {!removed && stages.map((stage) => <StageCard stage={stage} study={study} />)}
-              {!removed && (
-                <Card title="Tags">
-                  <StudyTags study={id} />
-                </Card>
-              )}
-              {!removed && !archived && hasRole('admin', 'reviewer') && (
-                <Card title="Retrieval">
-                  <RetrievalStatus study={id} />
-                </Card>
-              )}
-              {!archived && hasRole('admin') && <ManageCard study={study} />}
-            </div>
+            {hasPdf && (
+              <div class="stack study-source">
+                <FullText study={id} withLinked />
+              </div>
+            )}
           </div>
         )}
       </Loaded>

@@ -1,0 +1,36 @@
+// The versions of a study's final answers, each with what it changed.
+import type { Schemas } from '@evidenced/client';
+import { nullIfMissing, type ProjectApi } from '../../api/project-api';
+import type { Stage } from '../../components/study/filters';
+import { changesBetween } from '../../rules/answer-changes';
+import { FormTree } from '../../rules/tree';
+import type { Entry } from './history';
+
+type Version = Schemas['GoldView'] & { tree?: FormTree };
+
+function describe({ tree, consensus, retractionReason }: Version, earlier?: FormTree): Omit<Entry, 'at'> {
+  if (!tree) return { text: 'final answers retracted', note: retractionReason };
+  if (!earlier) return { text: `answers finalised${consensus ? ' by consensus' : ''}` };
+  const changes = changesBetween(earlier, tree);
+  return {
+    text: changes.length > 0 ? 'final answers corrected' : 'answers finalised again, with the same values',
+    changes,
+  };
+}
+
+export async function readFinalHistory(api: ProjectApi, study: string, stage: Stage): Promise<Entry[]> {
+  const form = stage.formId!;
+  const read = (goldId?: string) =>
+    api.get('/studies/{study}/forms/{form}/gold', { study, form }, { goldId, orRetraction: true }).catch(nullIfMissing);
+  const versions: Version[] = [];
+  for (let gold = await read(); gold; gold = gold.previousId ? await read(gold.previousId) : null) {
+    const tree = gold.retractionReason
+      ? undefined
+      : new FormTree(await api.questions(form, gold.formVersion), gold.answers);
+    versions.push({ ...gold, tree });
+  }
+  return versions.map((version, index) => {
+    const entry = describe(version, versions.slice(index + 1).find(({ tree }) => tree)?.tree);
+    return { ...entry, text: `${stage.name}: ${entry.text}`, at: version.publishedAt, actor: version.publishedBy };
+  });
+}

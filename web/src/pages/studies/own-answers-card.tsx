@@ -1,0 +1,43 @@
+import { useState } from 'preact/hooks';
+import { useProject } from '../../api/context';
+import { nullIfMissing, type ProjectApi } from '../../api/project-api';
+import { useRead } from '../../api/query';
+import { FinalForm } from '../../components/answers/final-form';
+import type { Stage, Study } from '../../components/study/filters';
+import { isIn, positionIn } from '../../components/study/status';
+import { words } from '../../rules/format';
+import { FormTree } from '../../rules/tree';
+import { Badge, Card, ErrorNote } from '../../ui/layout';
+import { QuotedAnswers } from './quoted-answers';
+
+async function readOwn(api: ProjectApi, study: string, form: string) {
+  const session = await api.get('/studies/{study}/forms/{form}/session', { study, form }).catch(nullIfMissing);
+  if (!session?.versionId) return null;
+  return { state: session.state, tree: new FormTree(await api.questions(form, session.formVersion!), session.answers) };
+}
+
+/** What the user last saved in the stage's form. Reading it takes no claim. */
+export function OwnAnswersCard({ stage, study }: { stage: Stage; study: Study }) {
+  const { api, link, hasRole, archived } = useProject();
+  const form = stage.formId!;
+  const { value, error } = useRead(['own answers', study.id, form], () => readOwn(api, study.id, form), {
+    enabled: study.forms.some(({ formId, own }) => formId === form && own),
+  });
+  // Beside final answers, a second set of numbers is shown only on request.
+  const [isShown, setShown] = useState(!positionIn(study, stage)?.hasGold);
+  if (!value) return <ErrorNote error={error} />;
+  return (
+    <Card title={`Your answers: ${stage.name}`} actions={<Badge>{words(value.state)}</Badge>}>
+      <div class="row">
+        <button type="button" aria-expanded={isShown} onClick={() => setShown(!isShown)}>
+          {isShown ? 'Hide' : 'Show'} your saved answers
+        </button>
+        {isIn(study, stage) && hasRole('reviewer') && !archived && (
+          <a href={link('extract', stage.id, study.id)}>Edit them</a>
+        )}
+      </div>
+      {isShown && <FinalForm tree={value.tree} />}
+      {isShown && <QuotedAnswers tree={value.tree} />}
+    </Card>
+  );
+}
