@@ -203,6 +203,20 @@ const struct evd_ctl_verb evd_ctl_verb_conflict_resolve = {
     .run = resolve_conflict,
 };
 
+static enum evd_ctl_exit reopen_conflict(struct evd_ctl *ctl) {
+    if (ctl->operand_count < 2) return evd_ctl_misuse(ctl, "Give the stage and the id of the adjudication.");
+    struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_REOPEN_CONFLICT, first_id(ctl), NULL);
+    json_t *body = json_pack("{s:s}", "baseDecision", evd_ctl_canonical_id(ctl, ctl->operands[1]));
+    return evd_ctl_make(ctl, &call, body, evd_ctl_id(ctl, EVD_CTL_OPTION_STUDY));
+}
+
+const struct evd_ctl_verb evd_ctl_verb_conflict_reopen = {
+    ON_ID("conflict reopen", "STAGE ADJUDICATION", 2, EVD_CTL_CHANGING, EVD_CTL_TAKES(STUDY)),
+    .summary = "Undo an adjudication.",
+    .details = "Its id is the adjudicationId in the export of outcomes.",
+    .run = reopen_conflict,
+};
+
 static enum evd_ctl_exit overrule_outcome(struct evd_ctl *ctl) {
     struct evd_text profile = {0};
     struct evd_ctl_answer response;

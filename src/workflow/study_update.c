@@ -190,6 +190,7 @@ static evd_uuid cause_of(const struct evd_study_update *update, const struct evd
                               *earlier = evd_screening_withdrawal(before, now->reviewer);
         if (earlier == NULL || !evd_uuid_equal(earlier->decision, now->decision)) return now->decision;
     }
+    if (before->adjudication != NULL && entry->adjudication == NULL) return update->decision;
     bool is_applied = evd_uuids_contain(entry->outcome->inputs, update->decision) ||
                       evd_uuid_equal(entry->outcome->adjudication, update->decision);
     return is_applied ? update->decision : evd_uuid_nil();

@@ -304,7 +304,7 @@ START_TEST(an_invitation_signs_up_until_it_expires) {
         reply_done(&last);
         last = ask_ok(&house, &evd_command_create_invitation, ids, house.admin, command_id(900 + i), body);
     }
-    ck_assert_int_eq(run(&bob, &evd_command_preview_invitation, 3, links[0].text), EVD_OK);
+    ck_assert_int_eq(run(&bob, &evd_command_preview_invitation, 5, links[0].text), EVD_OK);
     ck_assert_int_eq(run(&bob, &evd_command_sign_up, 16, links[0].text), EVD_OK);
     (void)snprintf(body, sizeof body,
                    "{" CREDENTIALS ",\"name\":\"Bob\",\"retrySecret\":\"6f1d2c3b-5a49-4e87-9c06-b5a4d3e2f100\",%.100s",

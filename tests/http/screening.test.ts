@@ -274,6 +274,8 @@ test('evidencectl manages profiles, batches, claims and conflicts', async () => 
   const votes = ctl(`conflict list ${screening.profile}`).match(/[0-9a-f-]{36}/g)!.slice(1);
   ctl(`conflict resolve ${stage} ${votes.join(' ')} --study ${study} --decision exclude`);
   assert.equal((await screening.read(admin, study)).outcome?.finalResult, 'Excluded');
+  ctl(`conflict reopen ${stage} ${(await screening.read(admin, study)).adjudication!.id} --study ${study}`);
+  assert.equal((await screening.read(admin, study)).outcome?.finalResult, 'Conflict');
   ctl(`conflict overrule ${stage} --study ${study} --decision include --reason Misread`);
   const { outcome, adjudication } = await screening.read(admin, study);
   assert.deepEqual([outcome?.finalResult, adjudication?.overruleReason], ['Included', 'Misread']);

@@ -22,7 +22,8 @@
 char *screening_body(const struct evd_command *command) {
     if (command == &evd_command_decide) return json_of("{" VOTE "}");
     if (command == &evd_command_adjudicate) return json_of("{" VOTE ",'inputs':[]}");
-    if (command == &evd_command_withdraw_vote) return json_of("{'baseDecision':" SOME_ID "}");
+    if (command == &evd_command_withdraw_vote || command == &evd_command_withdraw_adjudication)
+        return json_of("{'baseDecision':" SOME_ID "}");
     if (command->request == evd_command_link_report.request) return json_of("{'mainReportId':" SOME_ID "}");
     if (command == &evd_command_set_retrieval) return json_of("{'status':'sought'}");
     if (command == &evd_command_complete_and_decide) return json_of(COMPLETE_AND_DECIDE, SOME_ID);
@@ -214,6 +215,9 @@ struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const str
     step(&run, &evd_command_list_work, 1, 10, NULL);
     step(&run, &evd_command_list_conflicts, 0, 9, NULL);
     step(&run, &evd_command_adjudicate, 0, 17, json_of("{" VOTE ",'inputs':[%s,%s]}", first.text, second.text));
+    step(&run, &evd_command_withdraw_adjudication, 0, 17,
+         json_of("{'baseDecision':%s}", quote(imports_id(&run.last, "decisionId")).text));
+    step(&run, &evd_command_adjudicate, 0, 17, json_of("{" VOTE ",'inputs':[%s,%s]}", first.text, second.text));
     step(&run, &evd_command_get_screening, 0, 4, NULL);
     step(&run, &evd_command_list_outcomes, 0, 5, NULL);
     step(&run, &evd_command_list_own_votes, 2, 8, NULL);
@@ -236,6 +240,7 @@ struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const str
     step(&run, &evd_command_erase_person, 2, 4, NULL);
     step(&run, &evd_command_create_invitation, 0, 5, json_of("{'secret':" SOME_ID ",'roles':['reviewer']}"));
     run.ids.invitation = imports_id(&run.last, "id");
+    step(&run, &evd_command_preview_join, 2, 5, json_of("{'secret':" SOME_ID "}"));
     step(&run, &evd_command_accept_invitation, 2, 9, json_of("{'secret':" SOME_ID "}"));
     step(&run, &evd_command_list_invitations, 0, 3, NULL);
     step(&run, &evd_command_revoke_invitation, 0, 5, NULL);

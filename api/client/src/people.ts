@@ -28,6 +28,11 @@ export class People {
     return { ...await this.#commands.send('post', '/v1/projects/{project}/invitations', { path: { project }, body: { ...terms, secret } }, options), secret };
   }
 
+  /** Leaves the invitation unused. The body is an `InvitationPreview`. */
+  previewJoin(project: string, secret: string, options: Patience = {}): ReturnType<typeof attempt> {
+    return attempt(this.#wire, { method: 'POST', path: pathOf('/v1/projects/{project}/join/preview', { project }), body: JSON.stringify({ secret }) }, options);
+  }
+
   join(project: string, secret: string, { refuseNamesake, ...options }: Patience & { refuseNamesake?: boolean } = {}) {
     return this.#commands.send('post', '/v1/projects/{project}/join', { path: { project }, body: { secret, ...(refuseNamesake && { refuseNamesake }) } }, options);
   }

@@ -50,6 +50,12 @@ operations:
     summary: Revoke an invitation
     description: An accepted invitation cannot be revoked (`AlreadyDecided`).
     response: {id: 52a1a2a8-0d7c-8b1c-8c5e-1f0a9d3b6e70, roles: [reviewer], state: revoked, createdBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, createdAt: "2026-03-01T09:31:00.000Z", expiresAt: "2026-03-08T09:31:00.000Z"}
+  PreviewJoin:
+    tag: People
+    summary: Read an invitation before accepting it
+    description: PreviewInvitation for a signed-in caller. It also works where built-in sign-in is off.
+    request: {secret: 0c9e7b52-31d4-4f6a-8b27-d1e0f3a4c5b6}
+    response: {state: pending, projectName: Aspirin after stroke, inviterName: Ada Lovelace, roles: [reviewer]}
   AcceptInvitation:
     tag: People
     summary: Accept an invitation
@@ -69,7 +75,7 @@ operations:
     summary: Show whether an invitation can be used
     description: Leaves the invitation unused. An unknown secret is `NotFound`.
     request: {secret: 0c9e7b52-31d4-4f6a-8b27-d1e0f3a4c5b6}
-    response: {state: pending}
+    response: {state: pending, projectName: Aspirin after stroke, inviterName: Ada Lovelace, roles: [reviewer]}
   SignInWithPassword:
     tag: Sign-in
     summary: Sign in with a password
@@ -212,8 +218,8 @@ types:
     description: An invitation.
     members: {secret: The secret from the invitation link.}
   invitation_preview:
-    description: Whether an invitation can be used.
-    members: {state: Its state now.}
+    description: Whether an invitation can be used. Only a pending one has names and roles.
+    members: {state: Its state now., projectName: The project., inviterName: "Who created it, if they have a name.", roles: The roles that it adds.}
   password_sign_in_request:
     description: A name and its password.
     members: {signInName: The sign-in name., password: The password., device: A label for the list of sessions.}

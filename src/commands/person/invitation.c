@@ -191,23 +191,53 @@ const struct evd_command evd_command_accept_invitation = {
     .derive = accept_derive,
 };
 
+struct preview {
+    struct acceptance acceptance;
+    const struct evd_project *project;
+    const struct evd_person *inviter;
+};
+
 static void preview_read(struct evd_call *call) {
     const struct evd_invitation_preview_request *request = call->request;
-    (void)invitation_read(EVD_CALL_STATE(call, acceptance), call, request->secret);
+    struct preview *state = EVD_CALL_STATE(call, preview);
+    if (!invitation_read(&state->acceptance, call, request->secret)) return;
+    EVD_WANT(call, PROJECT, call->ids.project, &state->project);
+    EVD_WANT(call, PERSON, state->acceptance.invitation->created_by, &state->inviter);
 }
 
 static struct evd_outcome preview_refuse(struct evd_call *call) {
-    const struct acceptance *state = call->state;
-    return evd_outcome_of(state->invitation == NULL ? EVD_NOT_FOUND : EVD_OK);
+    const struct preview *state = call->state;
+    return evd_outcome_of(state->project == NULL ? EVD_NOT_FOUND : EVD_OK);
 }
 
 static void preview_derive(struct evd_call *call) {
-    const struct acceptance *state = call->state;
-    const struct evd_invitation_preview preview = {
-        .state =
-            evd_name_of(evd_invitation_state_of(state->invitation, state->inviter, state->restored_ms, call->now_ms))};
+    const struct preview *state = call->state;
+    const struct acceptance *read = &state->acceptance;
+    struct evd_invitation_preview preview = {.state = evd_name_of(evd_invitation_state_of(
+                                                 read->invitation, read->inviter, read->restored_ms, call->now_ms))};
+    /* A link that no longer admits anybody reveals no names either. */
+    if (preview.state.value == EVD_INVITATION_PENDING) {
+        preview.project_name = state->project->name;
+        preview.roles = read->invitation->roles;
+        if (state->inviter != NULL) preview.inviter_name = state->inviter->name;
+    }
     evd_call_receipt(call, &evd_type_invitation_preview, &preview);
 }
+
+/* For a signed-in caller, also where built-in sign-in is off. */
+const struct evd_command evd_command_preview_join = {
+    .name = "PreviewJoin",
+    .method = EVD_COMMAND_POST,
+    .path = "/v1/projects/{project}/join/preview",
+    .outside = true,
+    .commit = EVD_COMMIT_SWAP,
+    .scope = EVD_WRITES_DEFINITIONS,
+    EVD_ACCOUNT_BODY(invitation_preview_request),
+    .answer = &evd_type_invitation_preview,
+    .read = preview_read,
+    .refuse = preview_refuse,
+    .derive = preview_derive,
+};
 
 const struct evd_command evd_command_preview_invitation = {
     EVD_ACCOUNT_COMMAND("PreviewInvitation", POST, "/v1/projects/{project}/sign-up/preview"),

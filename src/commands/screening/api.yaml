@@ -78,6 +78,14 @@ operations:
       Recomputes the outcome and frees the slot. The vote stays in the history. A new vote has no `baseDecision`.
     request: {baseDecision: 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486}
     response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", decisionId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a, studyVersion: 4}
+  WithdrawAdjudication:
+    tag: Screening
+    summary: Undo an adjudication
+    description: |
+      Makes the study a Conflict again. Anybody who may adjudicate the study may do so. It is `Refused` for an overrule,
+      and if the votes alone are no conflict. The adjudication stays in the history.
+    request: {baseDecision: 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", decisionId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a, studyVersion: 5}
   GetScreening:
     tag: Screening
     summary: Read a study's screening
@@ -195,7 +203,7 @@ types:
       inputs: "Of an adjudication: the votes it settles."
       origin: "Of an adjudication. Left out when somebody who did not vote settled a conflict."
       overruleReason: "Why the outcome was overruled."
-      withdrawn: "This withdraws the vote `previousId`, whose `decision` it repeats."
+      withdrawn: "This withdraws the vote or adjudication `previousId`, whose `decision` it repeats."
       actorId: "The administrator who withdrew the vote, if its author did not."
       unblinded: "The vote is not independent: its author could have read other votes first."
   screening_entry_view:
@@ -264,6 +272,10 @@ types:
     members:
       baseDecision: "The vote."
       notes: "Free text."
+  withdraw_adjudication_request:
+    description: "Withdraws an adjudication."
+    members:
+      baseDecision: "The outcome's `adjudicationId`."
   complete_and_decide_request:
     description: "A Complete and a vote in one stage."
     members:

@@ -1,10 +1,12 @@
-/* Screening decisions: a vote or its correction, alone or with a completed form, its withdrawal, and an adjudication.
+/* Screening decisions: a vote or its correction, alone or with a completed form, an adjudication, and their withdrawal.
  */
 #include "commands/session/session.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/screening/ranking.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/workflow/study_event.h"
+
+#include <assert.h>
 
 struct deciding {
     struct evd_stage_study at;
@@ -252,6 +254,13 @@ static void adjudicate_read(struct evd_call *call) {
     read_decision(call, state);
 }
 
+static struct evd_outcome refuse_voter(const struct evd_call *call, const struct deciding *state) {
+    if (!evd_screening_took_part(entry_of(state), call->caller) || state->at.rules->profile->agreement->consensus)
+        return evd_ok();
+    return evd_refused(EVD_REASON_REVIEWED_THE_STUDY,
+                       EVD_TEXT("You voted on this study, so you can decide it only if its profile allows consensus."));
+}
+
 static struct evd_outcome adjudicate_refuse(struct evd_call *call) {
     const struct deciding *state = call->state;
     struct evd_outcome refusal = refuse_decision(call, state);
@@ -263,10 +272,8 @@ static struct evd_outcome adjudicate_refuse(struct evd_call *call) {
         return evd_refused(EVD_REASON_PERMISSION, EVD_TEXT("Only an administrator can overrule an outcome."));
     if (overrules && evd_text_is_blank(state->decision.overrule_reason))
         return invalid(call, state, "overruleReason", EVD_ERROR_BLANK);
-    if (evd_screening_took_part(entry, call->caller) && !state->at.rules->profile->agreement->consensus)
-        return evd_refused(
-            EVD_REASON_REVIEWED_THE_STUDY,
-            EVD_TEXT("You voted on this study, so you can decide it only if its profile allows consensus."));
+    refusal = refuse_voter(call, state);
+    if (refusal.code != EVD_OK) return refusal;
     if (outcome != NULL && !evd_uuids_match(outcome->inputs, state->decision.inputs))
         return (struct evd_outcome){.code = EVD_STALE_BASE,
                                     .detail = EVD_TEXT("The votes have changed since you loaded them."),
@@ -297,6 +304,54 @@ const struct evd_command evd_command_adjudicate = {
     .read = adjudicate_read,
     .refuse = adjudicate_refuse,
     .derive = adjudicate_derive,
+};
+
+static void reopen_read(struct evd_call *call) {
+    const struct evd_withdraw_adjudication_request *request = call->request;
+    struct deciding *state = EVD_CALL_STATE(call, deciding);
+    *state = (struct deciding){.at = evd_stage_study_read(call, 0),
+                               .decision = {.previous = request->base_decision, .withdrawn = true}};
+    if (state->at.update == NULL) return;
+    const struct evd_profile_summary *entry =
+        evd_screening_find(state->at.update->study, state->at.rules->settings->profile);
+    if (entry->adjudication != NULL) {
+        state->decision.verdict = entry->adjudication->verdict;
+        state->decision.profile_seq = entry->adjudication->profile_seq;
+        state->decision.inputs = entry->adjudicated_inputs;
+    }
+    read_decision(call, state);
+}
+
+static struct evd_outcome reopen_refuse(struct evd_call *call) {
+    const struct deciding *state = call->state;
+    struct evd_outcome refusal = refuse_closed(call, state);
+    if (refusal.code == EVD_OK) refusal = refuse_voter(call, state);
+    if (refusal.code != EVD_OK) return refusal;
+    const struct evd_profile_summary *entry = entry_of(state);
+    evd_uuid current = entry->outcome == NULL ? evd_uuid_nil() : entry->outcome->adjudication;
+    if (!evd_uuid_equal(state->decision.previous, current))
+        return evd_stale_id(call, "decision", state->decision.previous, current);
+    if (evd_screening_can_reopen(entry, state->at.rules->profile, evd_call_arena(call))) return evd_ok();
+    return evd_refused(EVD_REASON_ADMISSION,
+                       EVD_TEXT("Only a decision that settles conflicting votes can be undone, and no overrule. "
+                                "Record a new decision instead."));
+}
+
+static void reopen_derive(struct evd_call *call) {
+    struct deciding *state = call->state;
+    assert(state->decision.inputs.count > 0); /* without inputs, it would withdraw the caller's vote */
+    write_decision(call, state);
+}
+
+const struct evd_command evd_command_withdraw_adjudication = {
+    EVD_STAGE_WORK("WithdrawAdjudication", "/studies/{study}/adjudication/withdraw", EVD_CAN_SEE_OTHERS,
+                   withdraw_adjudication_request, decision_receipt),
+    .scope = EVD_WRITES_STUDY,
+    .lanes = evd_lane_of_study,
+    .outcomes = EVD_OUTCOMES(EVD_FENCED, EVD_STAGE_COMPLETED, EVD_STALE_BASE, EVD_SIZE_LIMIT_EXCEEDED),
+    .read = reopen_read,
+    .refuse = reopen_refuse,
+    .derive = reopen_derive,
 };
 
 static void combined_read(struct evd_call *call) {

@@ -216,6 +216,19 @@ bool evd_screening_is_adjudicable(const struct evd_profile_summary *entry) {
            entry->adjudication->origin.value != EVD_ADJUDICATION_OVERRULE;
 }
 
+static void drop_adjudication(struct evd_profile_summary *entry) {
+    entry->adjudication = NULL;
+    entry->adjudicated_inputs = (struct evd_uuids){0};
+}
+
+bool evd_screening_can_reopen(const struct evd_profile_summary *entry, const struct evd_profile *profile,
+                              struct evd_arena *arena) {
+    if (!is_adjudicated(entry, profile) || entry->adjudication->origin.value == EVD_ADJUDICATION_OVERRULE) return false;
+    struct evd_profile_summary reopened = *entry;
+    drop_adjudication(&reopened);
+    return evd_screening_evaluate(&reopened, profile, arena)->final.value == EVD_SCREENING_CONFLICT;
+}
+
 struct evd_name evd_adjudication_origin_of(const struct evd_profile_summary *entry,
                                            const struct evd_decision *decision) {
     int candidate = entry->outcome->candidate.value;
@@ -243,6 +256,10 @@ static void add_decision(struct evd_profile_summary *entry, const struct evd_dec
         EVD_LIST_PUT(arena, entry->votes, evd_screening_vote(entry, vote.reviewer), decision->withdrawn ? NULL : &vote);
         if (decision->withdrawn || withdrawal != NULL)
             EVD_LIST_PUT(arena, entry->withdrawals, withdrawal, decision->withdrawn ? &vote : NULL);
+        return;
+    }
+    if (decision->withdrawn) {
+        drop_adjudication(entry);
         return;
     }
     entry->adjudication = evd_arena_copy(arena, &vote, sizeof vote);

@@ -55,6 +55,13 @@ bool step_settle_by_consensus(struct chain *chain, struct target at) {
     return !evd_uuid_is_nil(own_vote(chain, at)) && rule(chain, at, at.who, "");
 }
 
+bool step_reopen_conflict(struct chain *chain, struct target at) {
+    const struct evd_screening_outcome *outcome = screening_of(chain, at)->outcome;
+    return outcome != NULL && !evd_uuid_is_nil(outcome->adjudication) &&
+           chain_try(chain, &evd_command_withdraw_adjudication, ADMIN,
+                     json_of("{'baseDecision':%s}", ID(outcome->adjudication)));
+}
+
 bool step_overrule(struct chain *chain, struct target at) {
     return rule(chain, at, ADMIN, ",'overruleReason':'Misread'");
 }

@@ -67,6 +67,10 @@ bool evd_screening_excluded_by_others(const struct evd_study *study, const struc
 /** For an entry with an outcome: is it a Conflict, or an adjudication that can be replaced without overruling? */
 bool evd_screening_is_adjudicable(const struct evd_profile_summary *entry);
 
+/** Does an adjudication apply that is no overrule, and without which the study would be a Conflict? */
+bool evd_screening_can_reopen(const struct evd_profile_summary *entry, const struct evd_profile *profile,
+                              struct evd_arena *arena);
+
 /**
  * The origin of an adjudication of the entry's outcome: overrule if it gives a reason for that or upholds an overrule,
  * consensus if its author took part, and otherwise none.

@@ -17,7 +17,10 @@ import { ScreeningFullText } from '../../components/viewer/screening-full-text';
 import { Badge, Card, Loaded, Note, Page, PagedList } from '../../ui/layout';
 import { FormConsensus } from './form-consensus';
 import { nextConflict } from './next-conflict';
-import { candidateLabel } from '../../rules/resolution';
+import { PartnerNote } from '../../components/members/partner-note';
+import { LastDecision } from './last-decision';
+import { UndoButton } from './undo-button';
+import { useVoters } from './use-voters';
 import { VoteConflicts } from './vote-conflicts';
 
 function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
@@ -81,6 +84,8 @@ export function ConflictsPage() {
       title="Conflicts"
       lead="You can decide the studies that you did not review, and your own where an administrator allows consensus."
     >
+      <LastDecision />
+      <PartnerNote />
       {stages.map(
         (stage) => stage.profileId && <VoteConflicts key={stage.id} stage={stage} profile={stage.profileId} />,
       )}
@@ -99,7 +104,7 @@ function Vote({
   profile: Schemas['ProfileView'];
 }) {
   return (
-    <Card title={`Reviewer ${label}`} actions={<VoteBadge vote={vote} />}>
+    <Card title={label} actions={<VoteBadge vote={vote} />}>
       {vote.reason && <p>{reasonText(vote, profile)}</p>}
       {vote.notes && <p class="muted lines">{vote.notes}</p>}
       <QuoteList quotes={vote.quotes} />
@@ -114,31 +119,42 @@ export function AdjudicatePage({ stage, study }: { stage: Schemas['StageView']; 
   const [overruleReason, setOverruleReason] = useState('');
   const { outcome, adjudication } = page.value?.state ?? {};
   const inForce = outcome?.adjudicationId ? adjudication : undefined;
-  const overrules = outcome !== undefined && outcome.finalResult !== 'Conflict';
+  const isSettled = inForce && inForce.origin !== 'overrule';
+  const overrules = outcome !== undefined && outcome.finalResult !== 'Conflict' && !isSettled;
+  const voters = useVoters(page.value?.state);
 
   async function adjudicate(decision: Decision) {
     if (overrules && !overruleReason.trim()) throw new Error('Say why you overrule the result first.');
-    await api.post(
+    const { decisionId } = await api.post(
       '/stages/{stage}/studies/{study}/adjudication',
       { stage: stage.id, study },
       { ...decision, inputs: outcome?.inputs ?? [], ...(overrules && { overruleReason }) },
       { label: `${words(decision.decision)} “${titleOf(page.value!.record)}”`, refresh: false },
     );
-    if (overrules) return navigate(link('studies', study));
+    if (overrules || isSettled) return navigate(link('studies', study));
     // The decision is stored, so a failure to find the next must not look like its own.
     const next = await nextConflict(api, page.value!.profile).catch(() => undefined);
-    navigate(next ? link('adjudicate', stage.id, next) : link('conflicts'));
+    const last = new URLSearchParams({ stage: stage.id, study, decision: decisionId });
+    navigate(`${next ? link('adjudicate', stage.id, next) : link('conflicts')}?${last}`);
   }
 
   return (
     <Page title={overrules ? 'Overrule a result' : 'Resolve a conflict'} lead={stage.name}>
+      {isSettled ? (
+        <Note>
+          <span class="grow">This conflict is settled: the study is {outcome!.finalResult.toLowerCase()}.</span>
+          <UndoButton stage={stage.id} study={study} decision={inForce.id} onUndone={page.reload} />
+        </Note>
+      ) : (
+        <LastDecision />
+      )}
       <Loaded from={page}>
-        {({ record, profile, state }) => (
+        {({ record, profile }) => (
           <div class="columns reading">
             <div class="stack">
               <div class="columns">
-                {state.votes?.map((vote, index) => (
-                  <Vote vote={vote} label={candidateLabel(index)} profile={profile} />
+                {voters.map(({ vote, label }) => (
+                  <Vote vote={vote} label={label} profile={profile} />
                 ))}
               </div>
               <MergedOutcomes study={study} profile={profile.id} />

@@ -1,6 +1,7 @@
 import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { links } from '../../api/auth';
+import { invitationText } from '../../rules/roles';
 import { Button } from '../../ui/controls';
 import { useLoad } from '../../ui/hooks';
 import { Card, ErrorNote, Loaded, Note } from '../../ui/layout';
@@ -28,8 +29,9 @@ export function Invitation({ project, secret }: { project: string; secret: strin
     );
   return (
     <Loaded from={preview}>
-      {() => (
+      {(invitation) => (
         <>
+          {invitation.projectName && <Note>{invitationText(invitation)}</Note>}
           <div class="row">
             <p class="grow">{hasAccount ? 'New here?' : 'Already have an account?'}</p>
             <Button onClick={() => setHasAccount(!hasAccount)}>

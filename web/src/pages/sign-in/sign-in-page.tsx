@@ -14,7 +14,7 @@ const LEADS: Record<string, string> = {
 export function SignInPage({ error }: { error: unknown }) {
   const [, section = '', project = '', secret = ''] = useLocation()[0].split('/');
   const signsUp = section === 'join' && hasLinks();
-  const lead = signsUp ? 'A colleague has asked you to join their review.' : LEADS[section];
+  const lead = signsUp ? undefined : LEADS[section];
   return (
     <Welcome title="Welcome to evidenced" lead={lead ?? 'Screen, extract and reconcile a systematic review together.'}>
       <ErrorNote error={error instanceof Failure ? error.message : error} />

@@ -5,9 +5,11 @@ import { consoleUrl } from '../../api/auth';
 import { ROLES } from '../../rules/roles';
 import { useProject } from '../../api/context';
 import { nameOf, useMembers } from '../../components/members/members';
+import { PartnerNote } from '../../components/members/partner-note';
+import { useIsPair } from '../../components/members/use-is-pair';
 import { Button, Choice, Field } from '../../ui/controls';
 import { count, dateTime, toggled, words } from '../../rules/format';
-import { Badge, Card, Note, Page, PagedList } from '../../ui/layout';
+import { Badge, Card, Loaded, Note, Page, PagedList } from '../../ui/layout';
 import { hasNamesake, sharedNames } from './namesakes';
 import { WithdrawWork } from './withdraw-work';
 import { tracked } from '../../api/commands';
@@ -102,10 +104,14 @@ function Member({ member, onWithdraw }: MemberProps) {
 
 export function TeamPage() {
   const { api } = useProject();
-  const [roles, setRoles] = useState<Role[]>(['reviewer']),
+  const [chosen, setRoles] = useState<Role[]>(),
     [url, setUrl] = useState(''),
     [copied, setCopied] = useState('');
   const members = useMembers();
+  const isPair = useIsPair();
+  // Somebody who joins a complete pair is not given the exports unasked.
+  const invitesPartner = isPair.value && members.filter((member) => member.roles.includes('reviewer')).length < 2;
+  const roles: Role[] = chosen ?? (invitesPartner ? ['reviewer', 'reconciler'] : ['reviewer']);
   const [withdrawing, setWithdrawing] = useState<Schemas['MemberView']>(),
     [done, setDone] = useState('');
   function endWithdrawal(message = '') {
@@ -127,6 +133,7 @@ export function TeamPage() {
           that is the case, choose Withdraw work beside one of the accounts. You see a preview first.
         </Note>
       ))}
+      <PartnerNote />
       {done && <Note tone="good">{done}</Note>}
       {withdrawing && (
         <WithdrawWork
@@ -144,17 +151,29 @@ export function TeamPage() {
         </PagedList>
       </Card>
       <Card title="Invite a colleague">
-        <RolePicker label="Roles of the invitation" roles={roles} onChange={setRoles} />
-        {roles.map((role) => (
-          <small>
-            {ROLES[role]}: {ABILITIES[role]}
-          </small>
-        ))}
-        <div class="row">
-          <Button kind="primary" disabled={roles.length === 0} onClick={invite}>
-            Create a link
-          </Button>
-        </div>
+        <Loaded from={isPair}>
+          {() => (
+            <>
+              <RolePicker label="Roles of the invitation" roles={roles} onChange={setRoles} />
+              {roles.map((role) => (
+                <small>
+                  {ROLES[role]}: {ABILITIES[role]}
+                </small>
+              ))}
+              {roles.includes('reviewer') && roles.includes('reconciler') && (
+                <small>
+                  With both roles, they see other votes and answers once a study has all its reviews. Only the exports
+                  and the API show extractions earlier.
+                </small>
+              )}
+              <div class="row">
+                <Button kind="primary" disabled={roles.length === 0} onClick={invite}>
+                  Create a link
+                </Button>
+              </div>
+            </>
+          )}
+        </Loaded>
         {url && (
           <Note tone="good">
             <div class="row inline grow">
