@@ -1796,6 +1796,105 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+  /v1/projects/{project}/join/preview:
+    post:
+      operationId: previewJoin
+      tags:
+        - People
+      summary: Read an invitation before accepting it
+      description: |-
+        PreviewInvitation for a signed-in caller. It also works where built-in sign-in is off.
+
+        The body has at most 4 KiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/InvitationPreviewRequest"
+            example:
+              secret: 0c9e7b52-31d4-4f6a-8b27-d1e0f3a4c5b6
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/InvitationPreview"
+              example:
+                state: pending
+                projectName: Aspirin after stroke
+                inviterName: Ada Lovelace
+                roles:
+                  - reviewer
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: PreviewJoin
+      x-capability: nothing
+      x-max-bytes: 4096
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
   /v1/projects/{project}/sign-up/preview:
     post:
       operationId: previewInvitation
@@ -1831,6 +1930,10 @@ paths:
                 $ref: "#/components/schemas/InvitationPreview"
               example:
                 state: pending
+                projectName: Aspirin after stroke
+                inviterName: Ada Lovelace
+                roles:
+                  - reviewer
         "400":
           $ref: "#/components/responses/Malformed"
         "401":
@@ -14158,6 +14261,95 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+  /v1/projects/{project}/studies/{study}/bulk-updates:
+    get:
+      operationId: listStudyBulkUpdates
+      tags:
+        - Bulk updates
+      summary: List the bulk updates that changed a study
+      description: |-
+        Newest first. A page can be short and still have a `next`. Once its row report is deleted, an update is listed if
+        it is among the study's latest 100 and was made by a release after 0.4.0.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StudyBulkUpdatePage"
+              example:
+                items:
+                  - operationId: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                    actorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                    at: 2026-03-01T09:40:00.000Z
+                    fields:
+                      - customId
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListStudyBulkUpdates
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
   /v1/projects/{project}/stages/{stage}/external-data:
     post:
       operationId: loadExternalData
@@ -21689,6 +21881,166 @@ paths:
         - LockNotHeld
         - LockUnavailable
         - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/studies/{study}/adjudication/withdraw:
+    post:
+      operationId: withdrawAdjudication
+      tags:
+        - Screening
+      summary: Undo an adjudication
+      description: |-
+        Makes the study a Conflict again. Anybody who may adjudicate the study may do so. It is `Refused` for an overrule,
+        and if the votes alone are no conflict. The adjudication stays in the history.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/WithdrawAdjudicationRequest"
+            example:
+              baseDecision: 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DecisionReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                decisionId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a
+                studyVersion: 5
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `StageCompleted`: The stage is completed.
+            - `LockNotHeld`: The lock is not held.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/LockNotHeld"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: WithdrawAdjudication
+      x-capability: seeOthers
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - StageCompleted
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
+        - OutOfMemory
   /v1/projects/{project}/studies/{study}/profiles/{profile}:
     get:
       operationId: getScreening
@@ -24396,6 +24748,12 @@ paths:
           schema:
             type: string
             format: uuid
+        - name: orRetraction
+          in: query
+          description: If the gold is retracted, return the retraction, whose `previousId` leads to the earlier snapshots.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -39635,6 +39993,177 @@ components:
         - open
         - approved
         - rejected
+    Chart:
+      type: object
+      description: The marks in a figure, from which its numbers can be computed again.
+      required:
+        - ticks
+        - logarithmic
+        - marks
+      properties:
+        ticks:
+          type: array
+          maxItems: 2
+          items:
+            $ref: "#/components/schemas/ChartTick"
+          description: Two ticks of the axis.
+        logarithmic:
+          type: boolean
+          description: Whether the axis is logarithmic.
+        baseline:
+          type: array
+          maxItems: 2
+          items:
+            $ref: "#/components/schemas/PagePoint"
+          description: Two points of equal value, if the figure is tilted. Otherwise the axis is parallel to an edge of the page.
+        marks:
+          type: array
+          maxItems: 200
+          items:
+            $ref: "#/components/schemas/ChartMark"
+          description: One for each number.
+    ChartInputOrNull:
+      type:
+        - object
+        - "null"
+      description: The marks in a figure, from which its numbers can be computed again.
+      required:
+        - ticks
+        - logarithmic
+        - marks
+      properties:
+        ticks:
+          type: array
+          maxItems: 2
+          items:
+            $ref: "#/components/schemas/ChartTickInput"
+          description: Two ticks of the axis.
+        logarithmic:
+          type: boolean
+          description: Whether the axis is logarithmic.
+        baseline:
+          type:
+            - array
+            - "null"
+          maxItems: 2
+          items:
+            $ref: "#/components/schemas/PagePointInput"
+          description: Two points of equal value, if the figure is tilted. Otherwise the axis is parallel to an edge of the page.
+        marks:
+          type: array
+          maxItems: 200
+          items:
+            $ref: "#/components/schemas/ChartMarkInput"
+          description: One for each number.
+      additionalProperties: false
+    ChartMark:
+      type: object
+      description: A point that a number was read from, in the units of a rectangle.
+      required:
+        - x
+        - y
+      properties:
+        x:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 10000
+          description: From the left edge.
+        y:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 10000
+          description: From the top edge.
+        from:
+          $ref: "#/components/schemas/PagePoint"
+          description: The start of a whisker. The number is then the difference between the two points' values, without a sign.
+        time:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The time of the point, in a series.
+    ChartMarkInput:
+      type: object
+      description: A point that a number was read from, in the units of a rectangle.
+      required:
+        - x
+        - y
+      properties:
+        x:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 10000
+          description: From the left edge.
+        y:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 10000
+          description: From the top edge.
+        from:
+          $ref: "#/components/schemas/PagePointInputOrNull"
+          description: The start of a whisker. The number is then the difference between the two points' values, without a sign.
+        time:
+          type:
+            - string
+            - "null"
+          maxLength: 40
+          x-max-bytes: 40
+          description: The time of the point, in a series.
+      additionalProperties: false
+    ChartTick:
+      type: object
+      description: A tick of an axis, in the units of a rectangle.
+      required:
+        - x
+        - y
+        - value
+      properties:
+        x:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 10000
+          description: From the left edge.
+        y:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 10000
+          description: From the top edge.
+        value:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: Its decimal value.
+    ChartTickInput:
+      type: object
+      description: A tick of an axis, in the units of a rectangle.
+      required:
+        - x
+        - y
+        - value
+      properties:
+        x:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 10000
+          description: From the left edge.
+        y:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 10000
+          description: From the top edge.
+        value:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: Its decimal value.
+      additionalProperties: false
     CitationPage:
       type: object
       description: One page of citations.
@@ -40868,7 +41397,7 @@ components:
           description: Why the outcome was overruled.
         withdrawn:
           type: boolean
-          description: This withdraws the vote `previousId`, whose `decision` it repeats.
+          description: This withdraws the vote or adjudication `previousId`, whose `decision` it repeats.
         actorId:
           type: string
           format: uuid
@@ -40960,7 +41489,7 @@ components:
           description: Why the outcome was overruled.
         withdrawn:
           type: boolean
-          description: This withdraws the vote `previousId`, whose `decision` it repeats.
+          description: This withdraws the vote or adjudication `previousId`, whose `decision` it repeats.
         actorId:
           type: string
           format: uuid
@@ -42133,6 +42662,8 @@ components:
         - `negativeError`: The error of an average cannot be negative.
         - `malformedDigest`: A quote names its file by SHA-256, in 64 lower-case hexadecimal digits.
         - `outsidePage`: A rectangle of this quote extends past the edge of the page.
+        - `unusableTicks`: A figure needs two ticks, at least 1% of the page apart, with different decimal values. On a logarithmic axis both are positive.
+        - `unusableBaseline`: A baseline has two points, at least 1% of the page apart, and runs across the axis.
         - `required`: This question must be answered.
         - `notApplicable`: The parent question's answer hides this question; withdraw this answer.
         - `belowMin`: The answer is smaller than the question allows.
@@ -42316,6 +42847,8 @@ components:
         - negativeError
         - malformedDigest
         - outsidePage
+        - unusableTicks
+        - unusableBaseline
         - required
         - notApplicable
         - belowMin
@@ -45148,13 +45681,31 @@ components:
           description: The `cursor` of the next page; null on the last.
     InvitationPreview:
       type: object
-      description: Whether an invitation can be used.
+      description: Whether an invitation can be used. Only a pending one has names and roles.
       required:
         - state
       properties:
         state:
           $ref: "#/components/schemas/InvitationState"
           description: Its state now.
+        projectName:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The project.
+        inviterName:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Who created it, if they have a name.
+        roles:
+          type: array
+          maxItems: 5
+          items:
+            type: string
+            maxLength: 40
+            x-max-bytes: 40
+          description: The roles that it adds.
     InvitationPreviewRequest:
       type: object
       description: An invitation.
@@ -47592,6 +48143,67 @@ components:
           type: string
           format: uuid
           description: Its screening profile at the time.
+    PagePoint:
+      type: object
+      description: A point on a page, in the units of a rectangle.
+      required:
+        - x
+        - y
+      properties:
+        x:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 10000
+          description: From the left edge.
+        y:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 10000
+          description: From the top edge.
+    PagePointInput:
+      type: object
+      description: A point on a page, in the units of a rectangle.
+      required:
+        - x
+        - y
+      properties:
+        x:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 10000
+          description: From the left edge.
+        y:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 10000
+          description: From the top edge.
+      additionalProperties: false
+    PagePointInputOrNull:
+      type:
+        - object
+        - "null"
+      description: A point on a page, in the units of a rectangle.
+      required:
+        - x
+        - y
+      properties:
+        x:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 10000
+          description: From the left edge.
+        y:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 10000
+          description: From the top edge.
+      additionalProperties: false
     PairAgreement:
       type: object
       description: Agreement between two reviewers.
@@ -49351,6 +49963,9 @@ components:
           items:
             $ref: "#/components/schemas/Rectangle"
           description: Where it is on the page.
+        figure:
+          $ref: "#/components/schemas/Chart"
+          description: Present if the answer was read from a figure. `text` then describes the reading.
     QuoteInput:
       type: object
       description: A passage of a full text. It is kept when its file is deleted.
@@ -49383,6 +49998,9 @@ components:
           items:
             $ref: "#/components/schemas/RectangleInput"
           description: Where it is on the page.
+        figure:
+          $ref: "#/components/schemas/ChartInputOrNull"
+          description: Present if the answer was read from a figure. `text` then describes the reading.
       additionalProperties: false
     RaiseQueryRequest:
       type: object
@@ -52845,6 +53463,58 @@ components:
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: StoreUnavailable
           retryable: true
+    StudyBulkUpdate:
+      type: object
+      description: A committed bulk update of one study.
+      required:
+        - operationId
+        - actorId
+        - at
+      properties:
+        operationId:
+          type: string
+          format: uuid
+          description: The update.
+        actorId:
+          type: string
+          format: uuid
+          description: Who requested it.
+        at:
+          type: string
+          format: date-time
+          description: When it ended.
+        undoes:
+          type: string
+          format: uuid
+          description: The update that it undid.
+        fields:
+          type: array
+          maxItems: 64
+          items:
+            type: string
+            maxLength: 120
+            x-max-bytes: 120
+          description: The study's fields that it changed, while its row report exists.
+    StudyBulkUpdatePage:
+      type: object
+      description: One page of a study's bulk updates.
+      required:
+        - items
+        - next
+      properties:
+        items:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/StudyBulkUpdate"
+          description: This page.
+        next:
+          type:
+            - string
+            - "null"
+          maxLength: 200
+          x-max-bytes: 200
+          description: The `cursor` of the next page; null on the last.
     StudyBusy:
       type: object
       description: Somebody is working on the study. Nothing was merged, split or removed.
@@ -54497,6 +55167,17 @@ components:
           pattern: ^[0-9]{1,20}$
           description: The stamp of the study's first vote, if Next chose the study in a priority stage. Only such studies enter
             the tails of the stopping test.
+    WithdrawAdjudicationRequest:
+      type: object
+      description: Withdraws an adjudication.
+      required:
+        - baseDecision
+      properties:
+        baseDecision:
+          type: string
+          format: uuid
+          description: The outcome's `adjudicationId`.
+      additionalProperties: false
     WithdrawRequest:
       type: object
       description: Which version is withdrawn.

@@ -12,7 +12,7 @@ import { QuotedAnswers } from './quoted-answers';
 
 async function readOwn(api: ProjectApi, study: string, form: string) {
   const session = await api.get('/studies/{study}/forms/{form}/session', { study, form }).catch(nullIfMissing);
-  if (!session?.versionId) return null;
+  if (!session?.state) return null;
   return { state: session.state, tree: new FormTree(await api.questions(form, session.formVersion!), session.answers) };
 }
 
