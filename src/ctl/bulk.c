@@ -94,13 +94,18 @@ static enum evd_ctl_exit exit_of(struct evd_ctl *ctl, const json_t *operation, c
 /* Closes the response. */
 static enum evd_ctl_exit report(struct evd_ctl *ctl, struct evd_ctl_answer *response, bool all_rows) {
     static const char *const hidden[] = {
-        "kind",    "skipRefused", "counts",         "result",           "requestedBy", "refusals", "busyStudies",
-        "message", "deadline",    "lastAppliedRow", "firstRestoredRow", "reviewers",   NULL};
+        "kind",    "skipRefused", "counts",         "result",           "requestedBy", "refusals",  "busyStudies",
+        "message", "deadline",    "lastAppliedRow", "firstRestoredRow", "reviewers",   "omissions", NULL};
+    static const struct evd_ctl_column omissions[] = {
+        {"NOT TAKEN", "what"}, {"COUNT", "count"}, {"FIRST ROW", "firstRow"}};
     json_t *summary = json_object_get(json_object_get(response->json, "result"), "bulkUpdate");
     if (!evd_ctl_print_json(ctl, response)) {
         (void)json_object_update(response->json, summary);
         evd_ctl_show_object(ctl, response->json, hidden);
         evd_ctl_show_decision_counts(ctl, summary);
+        const json_t *omitted = json_object_get(summary, "omissions");
+        if (json_array_size(omitted) > 0) (void)fputc('\n', stdout);
+        evd_ctl_show_table(ctl, omitted, omissions, sizeof omissions / sizeof *omissions);
         if (!all_rows) show_lines(ctl, json_object_get(summary, "refusals"));
         if (!all_rows) show_lines(ctl, json_object_get(summary, "busyStudies"));
     }

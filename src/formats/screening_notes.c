@@ -5,6 +5,8 @@
 
 #include <utf8proc.h>
 
+#define RAYYAN_VOTES "RAYYAN-INCLUSION:"
+
 /* Leaves what follows the last occurrence of the marker, if there is one. */
 static bool skip_past_last(struct evd_text *text, const char *marker) {
     size_t size_bytes = text->size_bytes;
@@ -28,6 +30,13 @@ static bool take_quoted(struct evd_text *text, struct evd_text *content) {
     return consume(text, "\"");
 }
 
+/* Older exports write true and false, without quotes. */
+static bool take_decision(struct evd_text *text, struct evd_text *decision) {
+    *text = strip(*text);
+    *decision = head(*text, span_letters(*text));
+    return consume(text, "true") || consume(text, "false") || take_quoted(text, decision);
+}
+
 /* `{"Ada"=>"Included", "Ben"=>"Maybe"}`. The BibTeX reader removes the braces. */
 static bool parse_rayyan_votes(struct evd_text text, struct evd_screening_notes *notes) {
     bool has_braces = take_token(&text, "{");
@@ -35,7 +44,7 @@ static bool parse_rayyan_votes(struct evd_text text, struct evd_screening_notes 
     do {
         struct evd_noted_vote vote = {.note = {0}};
         if (notes->count == EVD_LIMIT_SUMMARY_MEMBERS || !take_quoted(&text, &vote.reviewer) ||
-            !(take_token(&text, "=>") || take_token(&text, ":")) || !take_quoted(&text, &vote.decision))
+            !(take_token(&text, "=>") || take_token(&text, ":")) || !take_decision(&text, &vote.decision))
             return false;
         notes->votes[notes->count++] = vote;
     } while (take_token(&text, ","));
@@ -152,15 +161,51 @@ static void parse_asreview(struct evd_text text, struct evd_arena *arena, struct
     notes->notes_without_vote += notes->count == 0 && vote.note.size_bytes > 0;
 }
 
+/* Rayyan separates its entries by " | ". A bar without a space belongs to the value, unless an entry follows it. */
+static struct evd_text rayyan_entry(struct evd_text text, const char *marker) {
+    static const char *const separators[] = {" |", "| ", "|RAYYAN-", "|USER-NOTES:"};
+    if (!skip_past_last(&text, marker)) return EVD_TEXT("");
+    for (size_t i = 0; i < sizeof separators / sizeof *separators; i++)
+        text = head(text, find(text, separators[i]));
+    return strip(until(text, "\r\n"));
+}
+
+static bool has_unknown_entry(struct evd_text text) {
+    while (contains(text, "RAYYAN-")) {
+        text = tail(text, find(text, "RAYYAN-") + strlen("RAYYAN-"));
+        if (!begins(text, "LABELS:") && !begins(text, "EXCLUSION-REASONS:")) return true;
+    }
+    return false;
+}
+
+bool evd_screening_notes_have_votes(struct evd_text text) {
+    return contains(text, RAYYAN_VOTES) || contains(text, "ASReview_relevant") || contains(text, "ASReview_irrelevant");
+}
+
+struct evd_text evd_screening_notes_labels(struct evd_text text) {
+    (void)skip_past_last(&text, RAYYAN_VOTES);
+    return rayyan_entry(text, "RAYYAN-LABELS:");
+}
+
+struct evd_text evd_screening_notes_take_label(struct evd_text *list) {
+    struct evd_text label = {0};
+    while (label.size_bytes == 0 && list->size_bytes > 0) {
+        label = strip(until(*list, ","));
+        *list = tail(*list, find_any(*list, ",") + 1);
+    }
+    return label;
+}
+
 bool evd_screening_notes_parse(struct evd_text text, struct evd_arena *arena, struct evd_screening_notes *notes) {
+    const struct evd_text whole = text;
     notes->count = notes->notes_without_vote = 0;
-    notes->reason = EVD_TEXT("");
     parse_asreview(text, arena, notes);
     /* Rayyan appends to the notes, so an earlier list is from an earlier review. */
-    if (skip_past_last(&text, "RAYYAN-INCLUSION:")) {
-        struct evd_text reasons = text;
-        if (!parse_rayyan_votes(text, notes)) return false;
-        if (skip_past_last(&reasons, "RAYYAN-EXCLUSION-REASONS:")) notes->reason = strip(until(reasons, "|\r\n"));
-    }
+    bool has_votes = skip_past_last(&text, RAYYAN_VOTES);
+    notes->has_earlier_review =
+        has_votes && find(whole, "RAYYAN-") + strlen(RAYYAN_VOTES) + text.size_bytes < whole.size_bytes;
+    notes->has_unknown_entry = has_unknown_entry(text);
+    notes->reason = rayyan_entry(text, "RAYYAN-EXCLUSION-REASONS:");
+    if (has_votes && !parse_rayyan_votes(text, notes)) return false;
     return !skip_past_last(&text, "USER-NOTES:") || parse_rayyan_notes(text, arena, notes);
 }

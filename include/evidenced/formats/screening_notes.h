@@ -14,10 +14,21 @@ struct evd_screening_notes {
     size_t count;
     struct evd_text reason; /* for all exclusions */
     size_t notes_without_vote;
+    bool has_earlier_review; /* Rayyan's entries before its last list of votes, which are not read */
+    bool has_unknown_entry;  /* another entry that begins with RAYYAN- */
 };
 
 /** The result borrows `text` and the arena. False if a list of votes or notes is malformed or too long. */
 bool evd_screening_notes_parse(struct evd_text text, struct evd_arena *arena, struct evd_screening_notes *notes);
+
+/** Does the text hold votes from Rayyan or ASReview? */
+bool evd_screening_notes_have_votes(struct evd_text text);
+
+/** The list after `RAYYAN-LABELS:`. Borrows. May be empty. */
+struct evd_text evd_screening_notes_labels(struct evd_text text);
+
+/** Remove the first label from such a list and return it. Empty at the end. */
+struct evd_text evd_screening_notes_take_label(struct evd_text *list);
 
 /** The reason in Covidence's `Exclusion reason: Wrong population;`. Borrows. No bytes if there is no such note. */
 struct evd_text evd_screening_notes_covidence_reason(struct evd_text text);

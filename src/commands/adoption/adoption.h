@@ -62,7 +62,14 @@ void evd_adopted_decisions_write(const struct evd_adoption *adoption, struct evd
 void evd_adopted_session_write(const struct evd_adoption *adoption, const struct evd_adopted_study *adopted,
                                struct evd_study *study);
 
-/** Remove this reviewer's values in the stage, or for a nil reviewer the ids, from a mutable copy of a study. */
+/** Queue the reads that converting the studies' labels needs. Borrows the array. */
+const struct evd_adopted_tags *evd_adopted_tags_read(const struct evd_adoption *adoption,
+                                                     const struct evd_study *const *studies, size_t count);
+
+/** List the labels in the report, and with `writes` store them as tags. They leave a study together with its ids. */
+void evd_adopted_tags_convert(const struct evd_adoption *adoption, const struct evd_adopted_tags *tags, bool writes);
+
+/** Remove this reviewer's values in the stage (nil: the ids and labels) from a mutable copy of a study. */
 void evd_adopted_values_remove(const struct evd_adoption *adoption, struct evd_study *study, evd_uuid reviewer);
 
 #endif

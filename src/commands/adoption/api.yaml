@@ -73,6 +73,8 @@ types:
       studies: Studies with external data.
       decisions: Screening decisions.
       reviewers: Those decisions by reviewer, for the first 500 reviewers.
+      tags: The labels that become shared tags.
+      skippedLabels: The first 500 labels that are left out, because they exceed a limit on tags.
       unmatchedReasons: Exclusions whose reason the profile does not offer, or that lack a required one. The text becomes the vote's notes.
       completedSessions: Sessions that pass the checks of Complete.
       incompleteSessions: The other sessions.

@@ -36,6 +36,7 @@ struct batch {
     struct evd_adoption adoption;
     const struct evd_study *const *studies;
     const struct evd_adopted_study *adopted;
+    const struct evd_adopted_tags *tags;
     const struct evd_head *project;
     const struct evd_lock_obstacle *obstacles;
     const struct evd_study_update *updates;
@@ -61,6 +62,7 @@ static struct batch *read_batch(struct evd_call *call, struct evd_phase_step *st
     if (state->form_seq > 0)
         evd_reader_want_definition(call, evd_form_version_id(call->ids.project, state->form, state->form_seq),
                                    &adoption->definition);
+    batch->tags = evd_adopted_tags_read(adoption, batch->studies, step->count);
     evd_reader_fetch(call);
     if (adoption->profile != NULL)
         EVD_WANT(call, PROFILE_VERSION, evd_profile_version_id(adoption->profile, state->profile_seq),
@@ -113,6 +115,7 @@ static bool check_derive(struct evd_call *call, struct evd_phase_step *step) {
         problem->study = batch->studies[i]->base.id;
         EVD_LIST_PUT(evd_call_arena(call), report->problems, NULL, problem);
     }
+    evd_adopted_tags_convert(&batch->adoption, batch->tags, false);
     bool is_finished = evd_sweep_advance(call, step, 0, 0);
     if (is_finished) step->operation->row_count = step->operation->visited;
     if (!is_finished && !is_locking(step)) return false;
@@ -199,6 +202,7 @@ static bool convert_derive(struct evd_call *call, struct evd_phase_step *step) {
     const struct batch *batch = step->reads;
     const struct evd_adoption *adoption = &batch->adoption;
     size_t unfinished = 0;
+    evd_adopted_tags_convert(adoption, batch->tags, true);
     for (size_t i = 0; i < step->count; i++) {
         const struct evd_adopted_session *session = batch->adopted[i].sessions;
         struct evd_study *study = batch->updates[i].study;

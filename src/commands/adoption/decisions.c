@@ -91,7 +91,7 @@ void evd_adopted_values_remove(const struct evd_adoption *adoption, struct evd_s
 static void write_ids(const struct evd_adoption *adoption, struct evd_study *study) {
     for (size_t i = 0; i < study->external_values.count; i++) {
         const struct evd_external_value *value = &study->external_values.items[i];
-        if (!evd_uuid_equal(value->stage, adoption->state->stage) || !evd_uuid_is_nil(value->reviewer)) continue;
+        if (!evd_uuid_equal(value->stage, adoption->state->stage) || !evd_external_is_id(value)) continue;
         const struct evd_text key[] = {evd_uuid_part(&study->base.id), evd_uuid_part(&value->stage), value->value.text};
         struct evd_external_id id = {.base.id = evd_uuid_derive("externalId", key, 3),
                                      .digest = value->digest,

@@ -6,6 +6,7 @@
  */
 #include "commands/adoption/source.h"
 #include "evidenced/domain/forms/cell.h"
+#include "evidenced/domain/studies/tag.h"
 #include "evidenced/formats/screening_notes.h"
 #include "evidenced/formats/spreadsheet.h"
 #include "evidenced/records/bson.h"
@@ -47,6 +48,31 @@ static struct evd_text copy_text(const struct parser *parser, size_t at, struct 
         reject(parser, at, EVD_ERROR_FIELD_TOO_LONG)->message =
             evd_text_print(parser->arena, "The limit for this cell is %zu bytes.", max_bytes);
     return evd_text_copy(parser->arena, evd_text_cut(text, max_bytes));
+}
+
+/* Counts something that the load does not take as it is. `what` is a literal. */
+static void report_omission(const struct parser *parser, const char *what) {
+    struct evd_bulk_report *report = &parser->load->file.report;
+    const struct evd_load_omission first = {.what = evd_text_from(what), .first_row = parser->source->number};
+    size_t at = 0;
+    while (at < report->omissions.count && !evd_text_equal(report->omissions.items[at].what, first.what))
+        at++;
+    if (at == report->omissions.count) EVD_LIST_PUT(parser->call->arena, report->omissions, NULL, &first);
+    report->omissions.items[at].count++;
+}
+
+static struct evd_text copy_reason(const struct parser *parser, struct evd_text reason) {
+    if (reason.size_bytes > EVD_LIMIT_LOAD_NOTE_BYTES) report_omission(parser, "Reasons shortened to 8,000 bytes");
+    return evd_text_copy(parser->arena, evd_text_cut(reason, EVD_LIMIT_LOAD_NOTE_BYTES));
+}
+
+/* For a reason in the row, after its decisions have been read. */
+static void report_if_unused(const struct parser *parser, struct evd_text reason) {
+    const struct evd_study_patch *patch = parser->row->patch;
+    if (reason.size_bytes == 0 || evd_cell_is(reason, "NA;N/A;NaN;NULL")) return;
+    for (size_t i = 0; i < patch->decisions.count; i++)
+        if (evd_text_equal(patch->decisions.items[i].reason, evd_text_cut(reason, EVD_LIMIT_LOAD_NOTE_BYTES))) return;
+    report_omission(parser, "Reasons left out, because they belong to no exclusion");
 }
 
 static evd_uuid reviewer_named(const struct parser *parser, size_t at, struct evd_text name) {
@@ -92,9 +118,9 @@ static void parse_decision(const struct parser *parser, size_t at, struct evd_no
     if (reason == columns.count && decision.verdict.value == EVD_VERDICT_EXCLUDE)
         reason = evd_load_column_find(columns, EVD_LOAD_REASON, evd_uuid_nil());
     if (noted_reason.size_bytes > 0 && decision.verdict.value == EVD_VERDICT_EXCLUDE)
-        decision.reason = copy_text(parser, at, noted_reason, EVD_LIMIT_NAME_BYTES);
+        decision.reason = copy_reason(parser, noted_reason);
     else if (cell_at(parser, reason).size_bytes > 0)
-        decision.reason = copy_text(parser, reason, cell_at(parser, reason), EVD_LIMIT_NAME_BYTES);
+        decision.reason = copy_reason(parser, cell_at(parser, reason));
     for (size_t i = 0; i < patch->decisions.count; i++)
         if (evd_uuid_equal(patch->decisions.items[i].reviewer, decision.reviewer))
             (void)reject(parser, at, EVD_ERROR_EXISTING_DECISION);
@@ -136,6 +162,11 @@ static void parse_notes(const struct parser *parser, size_t at) {
     parser->load->file.report.notes_without_decision += (int64_t)notes.notes_without_vote;
     for (size_t i = 0; i < notes.count && parser->row->problem == NULL; i++)
         parse_decision(parser, at, notes.votes[i], notes.reason);
+    report_if_unused(parser, notes.reason);
+    if (notes.has_earlier_review)
+        report_omission(parser, "Votes and labels left out, because they are from an earlier Rayyan review");
+    if (notes.has_unknown_entry)
+        report_omission(parser, "Rayyan entries left out, because they are not votes, reasons, labels or notes");
 }
 
 /* Adds a comment to the decision of its column's member, or else to all of the row's decisions. */
@@ -188,6 +219,34 @@ static void parse_external_id(const struct parser *parser, size_t at) {
     if (parser->source->cells[at].lost_digits) (void)reject(parser, at, EVD_ERROR_LOST_DIGITS);
     if (evd_cell_is(value.text, "<clear>")) value.kind = EVD_ANSWER_NONE;
     add_value(parser, at, evd_uuid_nil(), &(struct evd_answer){.question = EVD_TEXT("externalId"), .value = &value});
+}
+
+static void parse_labels(const struct parser *parser, size_t at) {
+    struct evd_text list = evd_screening_notes_labels(cell_at(parser, at));
+    while (list.size_bytes > 0 && parser->row->problem == NULL) {
+        struct evd_text label = evd_screening_notes_take_label(&list);
+        struct evd_text name = evd_text_trim(evd_text_cut(label, EVD_TAG_NAME_BYTES));
+        if (evd_text_is_blank(name)) continue;
+        if (label.size_bytes > EVD_TAG_NAME_BYTES) report_omission(parser, "Labels shortened to 100 bytes");
+        const struct evd_answer_value value = {.kind = EVD_ANSWER_TEXT, .text = evd_text_copy(parser->arena, name)};
+        add_value(parser, at, evd_uuid_nil(),
+                  &(struct evd_answer){.question = EVD_TEXT(EVD_EXTERNAL_LABEL), .value = &value});
+        parser->load->file.report.labels++;
+        parser->load->has_noted_votes = true;
+    }
+}
+
+/* Reports what a cell holds that the row has not taken. */
+static void report_unread(const struct parser *parser, size_t at) {
+    enum evd_load_target target = parser->load->columns.items[at].target;
+    struct evd_text cell = cell_at(parser, at);
+    bool is_overruled = target == EVD_LOAD_NOTES && evd_load_whole_decision(parser->call).size_bytes > 0;
+    if (target == EVD_LOAD_REASON) report_if_unused(parser, cell);
+    if (!parser->load->has_other_notes) return;
+    if ((target == EVD_LOAD_IGNORE || is_overruled) && evd_screening_notes_have_votes(cell))
+        report_omission(parser, "Votes in the notes left out, because the decisions come from elsewhere");
+    if (target == EVD_LOAD_IGNORE && evd_screening_notes_labels(cell).size_bytes > 0)
+        report_omission(parser, "Lists of labels left out, because the notes are not read");
 }
 
 /* Parses the answers of the columns that have the same reviewer as the one at `first`. */
@@ -293,12 +352,15 @@ static bool read_row(struct evd_call *call, const struct evd_table_row *source, 
         if (column->target == EVD_LOAD_DECISION)
             parse_decision(&parser, at, (struct evd_noted_vote){.decision = code_at(&parser, at)}, EVD_TEXT(""));
         if (column->target == EVD_LOAD_NOTES) parse_notes(&parser, at);
+        if (column->target == EVD_LOAD_NOTES) parse_labels(&parser, at);
         if (column->target == EVD_LOAD_EXTERNAL_ID) parse_external_id(&parser, at);
     }
     parse_list_entry(&parser);
-    for (size_t at = 0; at < load->columns.count; at++)
-        if (load->columns.items[at].target == EVD_LOAD_COMMENT && cell_at(&parser, at).size_bytes > 0)
-            parse_comment(&parser, at);
+    for (size_t at = 0; at < load->columns.count; at++) {
+        if (cell_at(&parser, at).size_bytes == 0) continue;
+        if (load->columns.items[at].target == EVD_LOAD_COMMENT) parse_comment(&parser, at);
+        report_unread(&parser, at);
+    }
     load->has_work |= row->problem != NULL || patch->decisions.count > 0;
     if (row->problem == NULL && patch->decisions.count + patch->external.count == 0) return false;
     if (row->problem != NULL) patch->decisions.count = patch->external.count = 0;

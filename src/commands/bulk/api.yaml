@@ -79,6 +79,9 @@ types:
   decision_count:
     description: One reviewer's screening decisions.
     members: {reviewerId: The member., includes: Decisions to include., excludes: Decisions to exclude., maybes: The Maybes among the includes.}
+  load_omission:
+    description: One kind of content in a loaded file that is left out or shortened.
+    members: {what: "What happens to it, and why.", count: How often it occurs., firstRow: The row or line where it first occurs.}
   bulk_report:
     description: The summary of a bulk update.
     members:
@@ -87,6 +90,8 @@ types:
       ignoredColumns: Columns that were not read.
       reviewers: The decisions in the file's valid rows, new or not, for the first 500 reviewers.
       overwrittenCorrections: Studies in which the file replaces a value that was corrected or filled in after the import. An old export does that.
+      labels: Labels in the file, which become tags at the cutover.
+      omissions: What is left out or shortened, besides `ignoredColumns` and `notesWithoutDecision`.
       notesWithoutDecision: Notes that were not loaded, because their author has no decision in that row.
       planDigest: A digest of the planned results.
       changed: Studies that the plan changes.

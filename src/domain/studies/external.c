@@ -19,6 +19,20 @@ void evd_decision_counts_add(struct evd_decision_count **items, size_t *count,
     (*items)[at].excludes += decision->verdict.value == EVD_VERDICT_EXCLUDE;
 }
 
+bool evd_external_is_id(const struct evd_external_value *value) {
+    return evd_uuid_is_nil(value->reviewer) && !evd_text_equal(value->question, EVD_TEXT(EVD_EXTERNAL_LABEL));
+}
+
+struct evd_texts evd_external_labels(const struct evd_study *study, evd_uuid stage, struct evd_arena *arena) {
+    struct evd_texts labels = {.items = EVD_NEW_ARRAY(arena, struct evd_text, study->external_values.count)};
+    for (size_t i = 0; i < study->external_values.count; i++) {
+        const struct evd_external_value *value = &study->external_values.items[i];
+        if (evd_uuid_equal(value->stage, stage) && evd_uuid_is_nil(value->reviewer) && !evd_external_is_id(value))
+            labels.items[labels.count++] = value->value.text;
+    }
+    return labels;
+}
+
 evd_uuid evd_external_digest(const struct evd_answer_value *value) {
     struct evd_sha256 digest = evd_answer_digest(value, (struct evd_text){0});
     return evd_uuid_derive("externalValue", &(struct evd_text){(const char *)digest.bytes, sizeof digest.bytes}, 1);

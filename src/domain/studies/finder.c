@@ -5,6 +5,7 @@
 #include "evidenced/domain/references/digits.h"
 #include "evidenced/domain/references/identity_holder.h"
 #include "evidenced/domain/references/reference_features.h"
+#include "evidenced/domain/studies/external.h"
 #include "evidenced/domain/studies/study.h"
 
 #include <assert.h>
@@ -256,7 +257,7 @@ void evd_finder_add_study(struct evd_finder *finder, const struct evd_study *stu
     for (size_t i = 0; i < AUTHOR_WORDS && author.size_bytes > 0; i++)
         add_key(finder, AUTHORS, take_author_year(&author, entry->values[YEAR]), entry);
     for (size_t i = 0; i < study->external_values.count; i++)
-        if (evd_uuid_is_nil(study->external_values.items[i].reviewer))
+        if (evd_external_is_id(&study->external_values.items[i]))
             add_key(finder, EXTERNAL_ID, id_hash(study->external_values.items[i].value.text), entry);
 }
 

@@ -31,6 +31,54 @@ void evd_tag_names_count(struct evd_tag_names *names, const struct evd_tag *tag,
     if (stored != NULL || use.uses > 0) EVD_LIST_PUT(arena, names->names, stored, use.uses > 0 ? &use : NULL);
 }
 
+/* Adds the name if it is new. NULL when there is no room. */
+static struct evd_tag_use *reserve(struct evd_tag_names *names, struct evd_text name) {
+    const struct evd_tag_use *use = evd_tag_use_find(names, name);
+    if (use != NULL) return &names->names.items[use - names->names.items];
+    if (names->names.count == EVD_TAG_NAMES_OF_MEMBER) return NULL;
+    names->names.items[names->names.count].name = name;
+    return &names->names.items[names->names.count++];
+}
+
+struct evd_tag_names evd_tag_names_reserve(const struct evd_tag_names *stored, evd_uuid member,
+                                           struct evd_texts reserved, struct evd_arena *arena) {
+    struct evd_tag_names names = {.base.id = member};
+    if (stored != NULL) names = *stored;
+    assert(names.names.count <= EVD_TAG_NAMES_OF_MEMBER);
+    struct evd_tag_use *uses = EVD_NEW_ARRAY(arena, struct evd_tag_use, EVD_TAG_NAMES_OF_MEMBER);
+    for (size_t i = 0; i < names.names.count; i++)
+        uses[i] = names.names.items[i];
+    names.names.items = uses;
+    for (size_t i = 0; i < reserved.count; i++)
+        (void)reserve(&names, reserved.items[i]);
+    return names;
+}
+
+void evd_tags_share(struct evd_study_tags *record, struct evd_tag_names *names, struct evd_texts added,
+                    struct evd_arena *arena) {
+    struct evd_tag *tags = EVD_NEW_ARRAY(arena, struct evd_tag, record->tags.count + added.count);
+    for (size_t i = 0; i < record->tags.count; i++)
+        tags[i] = record->tags.items[i];
+    record->tags.items = tags;
+    for (size_t i = 0; i < added.count; i++) {
+        const struct evd_tag *old = evd_tag_find(record, names->base.id, added.items[i]);
+        if (old != NULL ? old->is_shared : record->tags.count == EVD_TAGS_OF_STUDY) continue;
+        struct evd_tag_use *use = reserve(names, added.items[i]);
+        if (use == NULL) continue;
+        use->uses += old == NULL;
+        use->shared_uses++;
+        size_t at = old == NULL ? record->tags.count++ : (size_t)(old - tags);
+        tags[at] = (struct evd_tag){.name = use->name, .author = names->base.id, .is_shared = true};
+    }
+}
+
+void evd_tag_names_drop_unused(struct evd_tag_names *names) {
+    size_t kept = 0;
+    for (size_t i = 0; i < names->names.count; i++)
+        if (names->names.items[i].uses > 0) names->names.items[kept++] = names->names.items[i];
+    names->names.count = kept;
+}
+
 static bool is_past_blinding(const struct evd_membership *viewer, evd_uuid id, const struct evd_profile_summary *entry,
                              const struct evd_profile *profile, struct evd_arena *arena) {
     const struct evd_screening_outcome *outcome = evd_screening_evaluate(entry, profile, arena);

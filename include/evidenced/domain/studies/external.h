@@ -16,6 +16,14 @@ enum {
     EVD_ADOPTED_STAGES = 256 /* of one project */
 };
 
+/* A value without a reviewer is a label if it has this question, and otherwise the study's id. */
+#define EVD_EXTERNAL_LABEL "tag"
+
+bool evd_external_is_id(const struct evd_external_value *value);
+
+/** The study's labels in the stage. Borrows the texts. */
+struct evd_texts evd_external_labels(const struct evd_study *study, evd_uuid stage, struct evd_arena *arena);
+
 evd_uuid evd_external_digest(const struct evd_answer_value *value);
 
 /** An answer as an external value. One without a value removes all values at its path. */

@@ -21,6 +21,17 @@ const struct evd_tag_use *evd_tag_use_find(const struct evd_tag_names *names, st
 /** Count a tag in (`sign` 1) or out (-1). A name without uses is dropped. */
 void evd_tag_names_count(struct evd_tag_names *names, const struct evd_tag *tag, int sign, struct evd_arena *arena);
 
+/** A copy of a member's names (NULL: none) for evd_tags_share, plus those of `reserved` that fit, without uses. */
+struct evd_tag_names evd_tag_names_reserve(const struct evd_tag_names *stored, evd_uuid member,
+                                           struct evd_texts reserved, struct evd_arena *arena);
+
+/** Give a study shared tags of that member, except those that exceed a limit. Repeating it changes nothing. */
+void evd_tags_share(struct evd_study_tags *record, struct evd_tag_names *names, struct evd_texts added,
+                    struct evd_arena *arena);
+
+/** Make the copy fit for storing. */
+void evd_tag_names_drop_unused(struct evd_tag_names *names);
+
 /**
  * May the viewer, whose id is `id`, see the tags that others share on this study? A tag can give a verdict away, so
  * each screening that the study is in must either show the viewer its votes or need nothing more from them: they have

@@ -42,6 +42,13 @@ export function Cutover({ stage }: { stage: string }) {
               other tool’s wording is kept as a note. To count it in PRISMA, first add that reason to the criteria.
             </Note>
           )}
+          {report.tags && <p>Labels that become shared tags: {report.tags.join(', ')}</p>}
+          {report.skippedLabels && (
+            <Note tone="warn">
+              One person can use 500 different tags, and a study can have 500. These labels are left out:{' '}
+              {report.skippedLabels.join(', ')}
+            </Note>
+          )}
           {report.problems?.map(({ studyId, message }) => (
             <p>
               <StudyLink study={studyId} />: {message}

@@ -35,17 +35,25 @@ function LoadReport({ operation }: { operation: OperationView }) {
     refusals = [],
     ignoredColumns = [],
     notesWithoutDecision = 0,
+    labels = 0,
+    omissions = [],
   } = operation.result.bulkUpdate;
   return (
     <>
       <Totals values={{ 'Studies with changes': changed, 'Loaded before': unchanged, 'Rows with problems': refused }} />
       <DecisionCounts reviewers={reviewers} />
+      {labels > 0 && <p>{count(labels, 'label becomes a tag', 'labels become tags')} when you finish.</p>}
       {ignoredColumns.length > 0 && <small>Columns that were not read: {ignoredColumns.join(', ')}</small>}
       {notesWithoutDecision > 0 && (
         <Note tone="warn">
           {count(notesWithoutDecision, 'note belongs', 'notes belong')} to no decision and will not be kept.
         </Note>
       )}
+      {omissions.map((omission) => (
+        <Note tone="warn" key={omission.what}>
+          {omission.what}: {omission.count}. The first is at row {omission.firstRow}.
+        </Note>
+      ))}
       {refusals.map((problem) => (
         <LoadProblem key={problem.row} problem={problem} />
       ))}
