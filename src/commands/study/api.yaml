@@ -119,6 +119,7 @@ types:
   study_page:
     description: One page of studies.
     members:
+      warnings: Sentences to show beside the `total`, such as how many studies lack a field that `query` searches.
       indexing: The index is catching up, so some matches may be missing and there is no `total`. Repeat the request.
       total: How many studies all pages hold for this caller. Only on the first page of a request with `query`.
   study_stage_view:
