@@ -47,8 +47,8 @@ static void add_name(struct evd_texts *names, struct evd_text name, struct evd_a
 void evd_adopted_tags_convert(const struct evd_adoption *adoption, const struct evd_adopted_tags *tags, bool writes) {
     struct evd_adoption_report *report = adoption->operation->result->adoption;
     struct evd_arena *arena = evd_call_arena(adoption->call);
-    assert(!writes || !adoption->operation->dry_run);
     if (tags->count == 0) return;
+    assert(!writes || !adoption->operation->dry_run);
     /* The names that the report has promised keep their room, whatever the order of the studies. */
     struct evd_tag_names names =
         evd_tag_names_reserve(tags->names, adoption->operation->requested_by, report->tags, arena);
