@@ -48,6 +48,7 @@ struct evd_report_gold {
     evd_uuid snapshot; /* at the cut */
     evd_uuid latest;
     int64_t answer_count;
+    bool has_figures;
 };
 
 struct evd_report_form {

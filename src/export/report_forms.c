@@ -104,6 +104,7 @@ static void add_heads(struct evd_call *call, evd_stamp stamp, struct evd_report_
         /* Damage is reported when the gold is read. */
         if (snapshot != NULL && snapshot->pin_count > 0 && snapshot->pin_count <= EVD_LIMIT_PINS)
             gold.answer_count = snapshot->pin_count;
+        gold.has_figures = snapshot != NULL && snapshot->has_figures;
         evd_uuid_map_put(&form->gold, head->study, evd_arena_copy(form->gold.arena, &gold, sizeof gold));
     }
 }
@@ -149,6 +150,8 @@ void evd_report_forms_add(struct evd_call *call, struct evd_report *report, stru
             int reason = reason_of(call, report, form, &studies.items[i]);
             if (reason == NOT_LISTED) continue;
             struct evd_labelled_study labelled = studies.items[i].labelled;
+            const struct evd_report_gold *gold = evd_uuid_map_get(&form->gold, labelled.id);
+            form->results.has_figures |= reason == EVD_NOT_OMITTED && gold->has_figures;
             labelled.tag = (uint8_t)reason;
             evd_study_labels_add(&form->studies, labelled, report->request.arena);
         }

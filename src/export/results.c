@@ -60,8 +60,10 @@ struct sending {
 };
 
 static struct evd_outcome begin(struct evd_call *call, const struct evd_result_format *format, struct sending *state) {
-    unsigned parts = format->study == NULL ? EVD_REPORT_COLUMNS : EVD_REPORT_RESULTS;
-    if (format->study != NULL && !format->names_others) parts |= EVD_REPORT_INCLUDED_ONLY;
+    /* The studies decide whether there is a column for figures. */
+    bool needs_studies = format->study != NULL || format->needs_columns;
+    unsigned parts = needs_studies ? EVD_REPORT_RESULTS : EVD_REPORT_COLUMNS;
+    if (needs_studies && !format->names_others) parts |= EVD_REPORT_INCLUDED_ONLY;
     if (evd_uuid_is_nil(call->ids.form)) return evd_outcome_of(EVD_NOT_FOUND);
     struct evd_outcome outcome = evd_export_report_read(call, parts, &state->report);
     if (outcome.code != EVD_OK) return outcome;
@@ -70,6 +72,7 @@ static struct evd_outcome begin(struct evd_call *call, const struct evd_result_f
     state->results = EVD_NEW(arena, struct evd_results);
     *state->results = (struct evd_results){.format = format, .form = &state->report->forms->results, .arena = arena};
     state->results->is_earlier_format = evd_call_argument(call, &evd_parameter_format_version).count > 0;
+    if (format->study == NULL) state->results->cursor.next = state->report->forms->studies.count;
     return evd_results_begin(state->results, evd_call_arena(call));
 }
 

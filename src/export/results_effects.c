@@ -67,10 +67,12 @@ static void effects_header(struct evd_results_page *page) {
     evd_sheet_header(&page->writer,
                      "study,outcome,time,subgroup,treatment,control,type,ai,n1i,ci,n2i,m1i,sd1i,m2i,sd2i,"
                      "sd_from_se,shared_control,control_comparisons,study_id");
-    if (!has_more_columns(page)) return;
-    for (size_t i = 0; i < sizeof reported_columns / sizeof *reported_columns; i++)
-        evd_sheet_header(&page->writer, reported_columns[i].name);
-    evd_sheet_header(&page->writer, "bi,di,yi,sei,vi,yi_method,sei_method,sd1i_method,sd2i_method");
+    if (has_more_columns(page)) {
+        for (size_t i = 0; i < sizeof reported_columns / sizeof *reported_columns; i++)
+            evd_sheet_header(&page->writer, reported_columns[i].name);
+        evd_sheet_header(&page->writer, "bi,di,yi,sei,vi,yi_method,sei_method,sd1i_method,sd2i_method");
+    }
+    if (page->form->has_figures) evd_sheet_header(&page->writer, "from_figure1,from_figure2");
 }
 
 /* An empty result where the row has none of that owner. */
@@ -139,6 +141,17 @@ static void write_more_columns(struct evd_sheet_writer *writer, const struct evd
     evd_sheet_text(writer, evd_text_from(methods[result_of(effect, CONTROL)->method]));
 }
 
+/* `result` may be NULL. */
+static void write_from_figures(struct evd_results_page *page, const struct evd_result *result) {
+    uint64_t measures = result == NULL ? 0 : evd_result_from_figures(result);
+    struct evd_buffer names;
+    evd_buffer_init(&names, page->arena, 32);
+    for (enum evd_measure measure = EVD_NONE_OF_measure + 1; measure < EVD_END_OF_measure; measure++)
+        if (evd_measure_is_in(measure, measures))
+            evd_buffer_print(&names, "%s%s", names.size_bytes > 0 ? "; " : "", evd_names_measure.names[measure]);
+    evd_sheet_text(&page->writer, evd_buffer_text(&names));
+}
+
 static void write_effect(struct evd_results_page *page, const struct evd_labelled_study *study,
                          const struct evd_effect *effect) {
     const struct evd_result *treatment = effect->treatment, *control = effect->control;
@@ -156,6 +169,10 @@ static void write_effect(struct evd_results_page *page, const struct evd_labelle
     evd_sheet_integer(writer, (int64_t)comparisons);
     evd_sheet_id(writer, study->id);
     if (has_more_columns(page)) write_more_columns(writer, effect);
+    if (page->form->has_figures) {
+        write_from_figures(page, treatment);
+        write_from_figures(page, control);
+    }
     evd_sheet_end_row(writer);
 }
 

@@ -1,15 +1,30 @@
 /* results.csv and its codebook. */
 #include "export/results.h"
 
+#include "evidenced/domain/studies/chart.h"
+
 static void results_header(struct evd_results_page *page) {
     evd_sheet_header(&page->writer, EVD_RESULT_FIXED_COLUMNS);
     for (size_t i = 0; i < page->results->columns.count; i++)
         evd_sheet_text(&page->writer, page->results->columns.items[i].name);
+    if (page->form->has_figures)
+        evd_sheet_text(&page->writer, evd_result_figure_column(&page->results->columns, page->arena));
+}
+
+static void add_name(struct evd_buffer *names, struct evd_text name) {
+    evd_buffer_print(names, "%s" EVD_TEXT_FMT, names->size_bytes > 0 ? "; " : "", EVD_TEXT_ARG(name));
+}
+
+static void add_marked_numbers(struct evd_buffer *names, struct evd_quotes quotes,
+                               const struct evd_answer_point *point) {
+    if (evd_quotes_read_figures(quotes, evd_point_average(point)).is_marked)
+        add_name(names, EVD_TEXT("series_average"));
+    if (evd_quotes_read_figures(quotes, evd_point_error(point)).is_marked) add_name(names, EVD_TEXT("series_error"));
 }
 
 /* `series` and `point` are NULL for the element's own row. */
 static void write_row(struct evd_results_page *page, const struct evd_result_study *study,
-                      const struct evd_element *element, const struct evd_dataset_question *series,
+                      const struct evd_element *element, const struct evd_dataset_answer *series,
                       const struct evd_answer_point *point) {
     static const struct evd_answer_point no_point;
     struct evd_sheet_writer *writer = &page->writer;
@@ -23,15 +38,20 @@ static void write_row(struct evd_results_page *page, const struct evd_result_stu
     evd_sheet_id(writer, study->labelled->id);
     evd_sheet_text(writer, evd_name_text(&evd_names_gold_state, study->gold_state));
     evd_sheet_text(writer, element->question == NULL ? EVD_TEXT("") : element->question->label);
-    evd_sheet_text(writer, series == NULL ? EVD_TEXT("") : series->label);
+    evd_sheet_text(writer, series == NULL ? EVD_TEXT("") : series->question->label);
     evd_sheet_number(writer, point->time);
     evd_sheet_number(writer, point->average);
     evd_sheet_number(writer, point->error);
+    struct evd_buffer from_figure;
+    evd_buffer_init(&from_figure, page->arena, 16);
+    if (series != NULL) add_marked_numbers(&from_figure, EVD_QUOTES(series->revision->quotes), point);
     for (size_t i = 0; i < page->results->columns.count; i++) {
         struct evd_result_cell cell =
             evd_result_cell(&study->elements, element, &page->results->columns.items[i], page->arena);
         (cell.is_number ? evd_sheet_number : evd_sheet_text)(writer, cell.text);
+        if (cell.is_from_figure) add_name(&from_figure, page->results->columns.items[i].name);
     }
+    if (page->form->has_figures) evd_sheet_text(writer, evd_buffer_text(&from_figure));
     evd_sheet_end_row(writer);
 }
 
@@ -42,7 +62,7 @@ static void results_rows(struct evd_results_page *page, const struct evd_result_
         for (size_t i = 0; i < element->answer_count; i++) {
             const struct evd_answer_value *value = &element->answers[i].revision->value;
             for (size_t k = 0; value->kind == EVD_ANSWER_POINTS && k < value->points.count; k++)
-                write_row(page, study, element, element->answers[i].question, &value->points.items[k]);
+                write_row(page, study, element, &element->answers[i], &value->points.items[k]);
         }
         if (page->row == before && !element->has_children) write_row(page, study, element, NULL, NULL);
     }
@@ -89,8 +109,17 @@ static void write_column(struct evd_results_page *page, const struct evd_result_
     evd_sheet_end_row(writer);
 }
 
+enum { CODEBOOK_COLUMNS = 8 };
+
+static void write_fixed_column(struct evd_results_page *page, const char *const cells[CODEBOOK_COLUMNS]) {
+    if (!evd_results_next_row(page)) return;
+    for (size_t at = 0; at < CODEBOOK_COLUMNS; at++)
+        evd_sheet_text(&page->writer, evd_text_from(cells[at]));
+    evd_sheet_end_row(&page->writer);
+}
+
 static void codebook_rows(struct evd_results_page *page) {
-    static const char *const fixed[][8] = {
+    static const char *const fixed[][CODEBOOK_COLUMNS] = {
         {"study", "First author and year", "text"},
         {"year", "Year of publication", "integer"},
         {"study_id", "The id of the study", "text"},
@@ -101,14 +130,13 @@ static void codebook_rows(struct evd_results_page *page) {
         {"series_average", "The point's average", "decimal"},
         {"series_error", "The point's error, as entered", "decimal"},
     };
-    for (size_t i = 0; i < sizeof fixed / sizeof *fixed; i++) {
-        if (!evd_results_next_row(page)) continue;
-        for (size_t at = 0; at < sizeof *fixed / sizeof **fixed; at++)
-            evd_sheet_text(&page->writer, evd_text_from(fixed[i][at]));
-        evd_sheet_end_row(&page->writer);
-    }
+    for (size_t i = 0; i < sizeof fixed / sizeof *fixed; i++)
+        write_fixed_column(page, fixed[i]);
     for (size_t i = 0; i < page->results->columns.count; i++)
         if (evd_results_next_row(page)) write_column(page, &page->results->columns.items[i]);
+    const char *const figures[CODEBOOK_COLUMNS] = {evd_result_figure_column(&page->results->columns, page->arena).bytes,
+                                                   "The columns of this row that were read from a figure", "text"};
+    if (page->form->has_figures) write_fixed_column(page, figures);
 }
 
 EVD_RESULT_SOURCE(codebook, .needs_columns = true, .header = codebook_header, .end = codebook_rows);

@@ -15,6 +15,7 @@ static const struct {
     [EVD_META_MARK_CLUSTER] = {"§", "Cluster trial, adjusted by its design effect."},
     [EVD_META_MARK_CORRECTED] = {"¶", "A cell is zero, so 0.5 is added to each cell for this study's effect."},
     [EVD_META_MARK_REPORTED] = {"#", "From the estimate that the study reports."},
+    [EVD_META_MARK_FIGURE] = {"^", "Numbers were read from a figure."},
 };
 
 struct notes {

@@ -8,7 +8,7 @@
 struct table {
     struct evd_csv_writer writer;
     const struct evd_meta_report *report;
-    bool is_heading;
+    bool is_heading, has_figures;
 };
 
 struct line {
@@ -87,11 +87,14 @@ static void put_line(struct table *table, struct line line) {
         bool is_judged = line.row != NULL && line.row->judgements != NULL;
         put_text(table, column, evd_text_from(is_judged ? evd_judgement_name(line.row->judgements[i]) : ""));
     }
+    if (table->has_figures)
+        put_number(table, "from_figure", line.computed != NULL, line.row != NULL && line.row->is_from_figure);
     evd_csv_write_end(&table->writer);
 }
 
 void evd_meta_write_csv(const struct evd_meta_report *report, struct evd_buffer *out) {
-    struct table table = {.report = report, .is_heading = true};
+    struct table table = {
+        .report = report, .is_heading = true, .has_figures = evd_meta_has_mark(report->result, EVD_META_MARK_FIGURE)};
     evd_csv_writer_init(&table.writer, out, true);
     put_line(&table, (struct line){0});
     table.is_heading = false;

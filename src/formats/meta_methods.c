@@ -47,6 +47,8 @@ static void write_preparation(const struct evd_meta_result *result, struct evd_b
     bool has_no_events = false, is_corrected = evd_meta_has_mark(result, EVD_META_MARK_CORRECTED);
     for (size_t i = 0; i < result->row_count; i++)
         has_no_events |= result->row_results[i].effect.estimability == EVD_META_NO_EVENTS;
+    add_if(evd_meta_has_mark(result, EVD_META_MARK_FIGURE),
+           "Some numbers were read from figures, after calibrating the axis at two ticks.", out);
     add_if(evd_meta_has_mark(result, EVD_META_MARK_ARMS), "Arms of the same intervention were combined.", out);
     add_if(evd_meta_has_mark(result, EVD_META_MARK_EXPERIMENTS), experiments_sentence(result->settings.measure), out);
     add_if(result->overall.row_count > result->overall.study_count,

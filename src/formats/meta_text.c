@@ -82,6 +82,7 @@ bool evd_meta_row_has_mark(const struct evd_meta_result *result, size_t row, enu
     case EVD_META_MARK_CLUSTER: return data->design_effect > 1;
     case EVD_META_MARK_CORRECTED: return result->row_results[row].effect.is_corrected;
     case EVD_META_MARK_REPORTED: return data->kind == EVD_META_ESTIMATE && result->settings.measure != EVD_META_HR;
+    case EVD_META_MARK_FIGURE: return result->rows[row].is_from_figure;
     case EVD_META_MARKS: break;
     }
     return false;

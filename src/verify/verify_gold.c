@@ -51,18 +51,21 @@ static bool follows_from_inputs(struct gold_records *found, struct evd_arena *ar
     evd_errors_init(&errors, arena);
     evd_compare(&found->comparison, resolution, &errors);
     struct evd_gold_answers gold = evd_resolve(&found->comparison, resolution, true, &errors);
+    bool has_figures = false;
     for (size_t i = 0; i < gold.count; i++) {
         const struct evd_answer *answer = &gold.answers[i];
         const struct evd_pin *pin =
             evd_pins_find(pins, evd_answer_context(answer->question, answer->path, answer->path_count));
         if (pin == NULL) return false;
+        has_figures |= evd_quotes_have_figure(answer->quotes);
         const struct evd_annotation_revision *revision = found->answers.revisions[pin - pins.items];
         struct evd_sha256 digest = evd_revision_digest(answer->value, answer->notes, answer->quotes);
         if (revision->origin.value != (int)gold.origins[i] ||
             memcmp(revision->digest.bytes, digest.bytes, sizeof digest.bytes) != 0)
             return false;
     }
-    return gold.count == pins.count && (int64_t)pins.count == found->snapshot->pin_count;
+    return gold.count == pins.count && (int64_t)pins.count == found->snapshot->pin_count &&
+           has_figures == found->snapshot->has_figures;
 }
 
 static void check_head(struct evd_call *call, const struct evd_gold_head *head, struct gold_records *found) {

@@ -102,6 +102,8 @@ enum {
     VALUES_A_POINT = 4,
     VALUES_A_QUOTE = 5,
     VALUES_A_RECTANGLE = 5,
+    VALUES_A_FIGURE = 19,
+    VALUES_A_MARK = 7,
     VALUES_OF_A_SAVE = 100
 };
 
@@ -129,11 +131,20 @@ static void count_value(struct extent *extent, const struct evd_answer_value *va
     }
 }
 
+static void count_figure(struct extent *extent, const struct evd_chart *chart) {
+    extent->values += VALUES_A_FIGURE + VALUES_A_MARK * chart->marks.count;
+    for (size_t i = 0; i < chart->ticks.count; i++)
+        extent->text_bytes += chart->ticks.items[i].value.size_bytes;
+    for (size_t i = 0; i < chart->marks.count; i++)
+        extent->text_bytes += chart->marks.items[i].time.size_bytes;
+}
+
 static void count_quotes(struct extent *extent, const struct evd_quote *quotes, size_t count) {
     extent->values += count > 0;
     for (size_t i = 0; i < count; i++) {
         extent->values += VALUES_A_QUOTE + VALUES_A_RECTANGLE * quotes[i].rectangles.count;
         extent->text_bytes += quotes[i].sha256.size_bytes + quotes[i].text.size_bytes;
+        if (quotes[i].figure != NULL) count_figure(extent, quotes[i].figure);
     }
 }
 

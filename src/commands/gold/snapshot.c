@@ -105,6 +105,8 @@ void evd_gold_write(struct evd_call *call, const struct evd_task_reads *read,
     snapshot->seq = publication->previous == NULL ? 1 : publication->previous->seq + 1;
     snapshot->previous = evd_task_latest_snapshot(task);
     snapshot->pin_count = (int64_t)count;
+    for (size_t i = 0; i < count; i++)
+        snapshot->has_figures |= evd_quotes_have_figure(publication->gold.answers[i].quotes);
     snapshot->published_at = call->now_ms;
     snapshot->base.id = head.snapshot = task->gold =
         evd_made_id("goldSnapshot", head.base.id, call->command_id, (uint64_t)snapshot->seq);

@@ -2,6 +2,7 @@
 
 #include "domain/results/arm_results.h"
 #include "domain/results/reported.h"
+#include "evidenced/domain/studies/chart.h"
 #include "evidenced/records/bson.h"
 
 #include <assert.h>
@@ -117,14 +118,15 @@ static void find_compared_arms(const struct copying *copying, const struct evd_r
 
 /* Results. */
 
-static void add_number(const struct copying *copying, const struct evd_dataset_answer *answer, struct evd_text value,
-                       struct evd_analysis_number *ret_number) {
+static void add_number(const struct copying *copying, const struct evd_dataset_answer *answer,
+                       struct evd_answer_number number, struct evd_analysis_number *ret_number) {
     const struct evd_annotation_revision *revision = answer->revision;
+    const struct evd_quotes quotes = evd_quotes_of_number(EVD_QUOTES(revision->quotes), number, copying->scratch);
     const struct evd_analysis_number borrowed = {.label = answer->question->label,
-                                                 .value = value,
+                                                 .value = number.text,
                                                  .question = revision->question,
                                                  .path = {revision->path.items, revision->path.count},
-                                                 .quotes = {revision->quotes.items, revision->quotes.count}};
+                                                 .quotes = EVD_QUOTES_INIT(quotes)};
     /* The codec makes the deep copy. */
     struct evd_image image = evd_bson_encode(&evd_type_analysis_number, &borrowed, copying->scratch);
     enum evd_decoded decoded =
@@ -140,11 +142,13 @@ static void copy_numbers(const struct copying *copying, const struct evd_result 
         EVD_MEASURE_PARTICIPANTS, EVD_MEASURE_PERSON_TIME, EVD_MEASURE_CLUSTER_SIZE, EVD_MEASURE_ICC};
     struct evd_analysis_number numbers[1 + sizeof beside / sizeof *beside] = {0};
     assert(from->answer != NULL);
-    add_number(copying, from->answer, from->value, &numbers[result->number_count++]);
+    add_number(copying, from->answer, (struct evd_answer_number){.text = from->value, .time = from->point_time},
+               &numbers[result->number_count++]);
     for (size_t i = 0; i < sizeof beside / sizeof *beside; i++) {
         bool is_of_point = beside[i] == from->point_measure;
-        struct evd_text value = evd_result_reported(from, beside[i]);
-        if (value.size_bytes == 0) continue;
+        struct evd_answer_number value = {.text = evd_result_reported(from, beside[i]), .is_error = is_of_point};
+        if (value.text.size_bytes == 0) continue;
+        if (is_of_point) value.time = from->point_time;
         struct evd_analysis_number *number = &numbers[result->number_count++];
         add_number(copying, is_of_point ? from->answer : from->reported->answers[beside[i]], value, number);
         if (is_of_point) number->label = beside[i] == EVD_MEASURE_SD ? EVD_TEXT("SD") : EVD_TEXT("SE");
@@ -187,6 +191,7 @@ static struct evd_study_result copy_result(const struct copying *copying, const 
                       : 0,
         .states_better = from->reported->answers[EVD_MEASURE_DIRECTION] != NULL,
         .is_crossover = evd_text_equal(values[EVD_MEASURE_DESIGN], EVD_TEXT("crossover")),
+        .is_from_figure = evd_result_from_figures(from) != 0,
         .design_effect = design_effect_of(values, scratch),
         .value = number_of(is_estimate ? from->effect : from->value, scratch),
         .spread = number_of(from->spread, scratch),

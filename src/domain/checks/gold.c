@@ -4,6 +4,7 @@
 #include "evidenced/domain/checks/registrations.h"
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/stages/summary.h"
+#include "evidenced/domain/studies/chart.h"
 #include "evidenced/domain/studies/quoted_number.h"
 #include "evidenced/records/list.h"
 
@@ -70,27 +71,36 @@ static void add_item(struct evd_buffer *list, struct evd_text item) {
     evd_buffer_add_text(list, shortened(item, list->arena));
 }
 
-static void add_unless_quoted(struct evd_buffer *list, const struct evd_annotation_revision *revision,
-                              struct evd_text number) {
+static void add_unless_quoted(struct evd_buffer *list, struct evd_quotes quotes, struct evd_answer_number number) {
     struct evd_arena_mark mark = evd_arena_mark(list->arena);
-    bool is_quoted = number.size_bytes == 0;
-    for (size_t i = 0; i < revision->quotes.count && !is_quoted; i++)
-        is_quoted = evd_text_has_number(revision->quotes.items[i].text, number, list->arena);
+    struct evd_chart_reading reading = evd_quotes_read_figures(quotes, number);
+    bool is_quoted = number.text.size_bytes == 0 || reading.matches;
+    /* A figure's text is not the paper's, so it proves nothing. */
+    for (size_t i = 0; i < quotes.count && !is_quoted; i++)
+        is_quoted =
+            quotes.items[i].figure == NULL && evd_text_has_number(quotes.items[i].text, number.text, list->arena);
     evd_arena_rewind(list->arena, mark);
-    if (!is_quoted) add_item(list, number);
+    if (is_quoted) return;
+    add_item(list, number.text);
+    if (reading.is_marked) evd_buffer_print(list, " (its marks give %.5g)", reading.value);
 }
 
 static void check_quotes(const struct evd_form_checks *results, const struct evd_result_study *study,
                          const struct evd_element *element, const struct evd_dataset_answer *answer) {
     const struct evd_annotation_revision *revision = answer->revision;
     struct evd_buffer missing, detail;
-    if (revision->quotes.count == 0) return;
+    struct evd_quotes quotes = EVD_QUOTES(revision->quotes);
+    if (quotes.count == 0) return;
     evd_buffer_init(&missing, results->checks->scratch, SHOWN_BYTES);
     if (answer->question->kind == EVD_QUESTION_INTEGER || answer->question->kind == EVD_QUESTION_DECIMAL)
-        add_unless_quoted(&missing, revision, evd_dataset_value_text(&revision->value, results->checks->scratch));
+        add_unless_quoted(
+            &missing, quotes,
+            (struct evd_answer_number){.text = evd_dataset_value_text(&revision->value, results->checks->scratch),
+                                       .is_integer = revision->value.kind == EVD_ANSWER_INTEGER});
     for (size_t i = 0; revision->value.kind == EVD_ANSWER_POINTS && i < revision->value.points.count; i++) {
-        add_unless_quoted(&missing, revision, revision->value.points.items[i].average);
-        add_unless_quoted(&missing, revision, revision->value.points.items[i].error);
+        const struct evd_answer_point *point = &revision->value.points.items[i];
+        add_unless_quoted(&missing, quotes, evd_point_average(point));
+        add_unless_quoted(&missing, quotes, evd_point_error(point));
     }
     if (missing.size_bytes == 0) return;
     evd_buffer_init(&detail, results->checks->scratch, EVD_KIB);

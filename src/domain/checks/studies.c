@@ -17,6 +17,7 @@ enum { EXPECTED_STUDIES = 8192 };
 struct evd_included_study {
     evd_uuid id;
     const char *retraction; /* where it is stated; NULL: nowhere */
+    bool has_concern;
     struct evd_included_study *next;
 };
 
@@ -194,6 +195,7 @@ static void add_included(struct evd_study_checks *studies, const struct evd_stud
     included->id = study->base.id;
     evd_check_record_registrations(studies->checks, study);
     if (evd_reference_is_retracted(&row)) included->retraction = "Its record says so.";
+    included->has_concern = study->concern.size_bytes > 0;
     *studies->next_included = included;
     studies->next_included = &included->next;
     evd_uuid_map_put(&studies->included, included->id, included);
@@ -231,4 +233,6 @@ void evd_study_checks_finish(struct evd_study_checks *studies) {
             note(studies, (struct evd_checklist_case){.kind = EVD_CHECKLIST_RETRACTED,
                                                       .study = each->id,
                                                       .detail = evd_text_from(each->retraction)});
+        else if (each->has_concern)
+            note(studies, (struct evd_checklist_case){.kind = EVD_CHECKLIST_CONCERN, .study = each->id});
 }

@@ -209,10 +209,10 @@ static void add_checked(struct search *search, const struct evd_found_result *mo
 static void add_points(struct search *search, struct evd_found_result model, const struct evd_answer_points *points) {
     const struct evd_text declared = model.result.subject.time;
     for (size_t i = 0; i < points->count; i++) {
-        model.point_time = model.result.subject.time = points->items[i].time;
+        model.result.point_time = model.result.subject.time = points->items[i].time;
         if (declared.size_bytes > 0)
             model.result.subject.time = evd_text_print(search->arena, EVD_TEXT_FMT ", " EVD_TEXT_FMT,
-                                                       EVD_TEXT_ARG(declared), EVD_TEXT_ARG(model.point_time));
+                                                       EVD_TEXT_ARG(declared), EVD_TEXT_ARG(model.result.point_time));
         model.result.value = points->items[i].average;
         model.result.point_error = points->items[i].error;
         add_checked(search, &model);

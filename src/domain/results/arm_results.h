@@ -8,7 +8,6 @@ struct evd_found_result {
     struct evd_result result;
     const struct evd_element *arm; /* NULL with a reason, or if it needs no control */
     struct evd_text key;           /* equal for the same outcome, time and subgroup */
-    struct evd_text point_time;    /* a decimal; empty unless it is a point of a series */
     size_t order;
     enum evd_omission_reason reason;
     bool is_sought; /* another arm's result looked for it as its control */

@@ -104,8 +104,10 @@ static int compare_without_arm(const struct evd_found_result *a, const struct ev
 static int compare_groups(const struct evd_found_result *a, const struct evd_found_result *b) {
     int order = compare_elements(a->arm->parent, b->arm->parent);
     if (order == 0) order = compare_subjects(a, b);
-    if (order == 0) order = (a->point_time.size_bytes > 0) - (b->point_time.size_bytes > 0);
-    return order == 0 && a->point_time.size_bytes > 0 ? evd_decimal_compare(a->point_time, b->point_time) : order;
+    if (order == 0) order = (a->result.point_time.size_bytes > 0) - (b->result.point_time.size_bytes > 0);
+    return order == 0 && a->result.point_time.size_bytes > 0
+               ? evd_decimal_compare(a->result.point_time, b->result.point_time)
+               : order;
 }
 
 /* Equal for one arm's results of one outcome and time. Results without an arm come first. */

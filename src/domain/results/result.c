@@ -1,6 +1,8 @@
 #include "evidenced/domain/results/result.h"
 
 #include "domain/results/quantile.h"
+#include "evidenced/domain/results/dataset.h"
+#include "evidenced/domain/studies/chart.h"
 
 #include <assert.h>
 #include <math.h>
@@ -214,6 +216,20 @@ struct evd_text evd_result_reported(const struct evd_result *result, enum evd_me
     if (measure == types[result->type].value) return result->value;
     if (measure == result->point_measure) return result->point_error;
     return evd_measure_is_in(measure, measures_read(result)) ? result->reported->values[measure] : EVD_TEXT("");
+}
+
+uint64_t evd_result_from_figures(const struct evd_result *result) {
+    uint64_t measures = 0;
+    for (enum evd_measure measure = EVD_NONE_OF_measure + 1; measure < EVD_END_OF_measure; measure++) {
+        bool is_error = measure == result->point_measure, is_own = is_error || measure == types[result->type].value;
+        const struct evd_dataset_answer *answer = is_own ? result->answer : result->reported->answers[measure];
+        if (answer == NULL || !evd_quotes_have_figure(EVD_QUOTES(answer->revision->quotes))) continue;
+        struct evd_answer_number number = {.text = evd_result_reported(result, measure), .is_error = is_error};
+        if (is_own) number.time = result->point_time;
+        if (evd_quotes_read_figures(EVD_QUOTES(answer->revision->quotes), number).is_marked)
+            measures |= EVD_MEASURE_BIT(measure);
+    }
+    return measures;
 }
 
 bool evd_result_is_ratio(const struct evd_result *result) {

@@ -2,6 +2,7 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/base/buffer.h"
+#include "evidenced/domain/studies/quote.h"
 
 #include <assert.h>
 
@@ -65,6 +66,19 @@ static void name_columns(struct evd_result_columns *columns, struct evd_arena *a
         sorted[i]->name = evd_text_print(arena, EVD_TEXT_FMT "_%02x%02x%02x%02x", EVD_TEXT_ARG(name), hash.bytes[0],
                                          hash.bytes[1], hash.bytes[2], hash.bytes[3]);
     }
+}
+
+static bool has_column(const struct evd_result_columns *columns, struct evd_text name) {
+    for (size_t i = 0; i < columns->count; i++)
+        if (evd_text_equal(columns->items[i].name, name)) return true;
+    return false;
+}
+
+struct evd_text evd_result_figure_column(const struct evd_result_columns *columns, struct evd_arena *arena) {
+    struct evd_text name = EVD_TEXT("from_figure");
+    while (has_column(columns, name))
+        name = evd_text_print(arena, EVD_TEXT_FMT "_", EVD_TEXT_ARG(name));
+    return name;
 }
 
 /* Counts the columns, and stores them once there is room. */
@@ -178,6 +192,7 @@ static struct evd_result_cell own_cell(const struct evd_elements *elements, cons
     for (size_t i = 0; i < answers.count; i++)
         cell.text = joined(cell.text, i, evd_elements_answer_text(elements, &answers.items[i], arena), &storage);
     cell.is_number = column->question->kind == EVD_QUESTION_INTEGER || column->question->kind == EVD_QUESTION_DECIMAL;
+    cell.is_from_figure = evd_quotes_have_figure(EVD_QUOTES(answers.items->revision->quotes));
     return cell;
 }
 
@@ -193,7 +208,8 @@ struct evd_result_cell evd_result_cell(const struct evd_elements *elements, cons
     for (size_t i = 0; i < ids->count; i++) {
         struct evd_result_cell one = own_cell(elements, evd_elements_find(elements, ids->items[i]), column, arena);
         all = (struct evd_result_cell){.text = joined(all.text, i, one.text, &storage),
-                                       .is_number = one.is_number && i == 0};
+                                       .is_number = one.is_number && i == 0,
+                                       .is_from_figure = all.is_from_figure || one.is_from_figure};
     }
     return all;
 }

@@ -2,6 +2,16 @@
 
 #include "evidenced/base/limits.h"
 
+static size_t figure_size_bytes(const struct evd_chart *chart) {
+    size_t size_bytes = sizeof *chart + chart->baseline.count * sizeof *chart->baseline.items;
+    for (size_t i = 0; i < chart->ticks.count; i++)
+        size_bytes += sizeof *chart->ticks.items + chart->ticks.items[i].value.size_bytes;
+    for (size_t i = 0; i < chart->marks.count; i++)
+        size_bytes +=
+            sizeof *chart->marks.items + sizeof(struct evd_page_point) + chart->marks.items[i].time.size_bytes;
+    return size_bytes;
+}
+
 size_t evd_answer_size_bytes(const struct evd_answer *answer) {
     const struct evd_answer_value *value = answer->value;
     size_t size_bytes = value->text.size_bytes + answer->notes.size_bytes;
@@ -15,6 +25,7 @@ size_t evd_answer_size_bytes(const struct evd_answer *answer) {
         const struct evd_quote *quote = &answer->quotes.items[i];
         size_bytes +=
             sizeof *quote + quote->text.size_bytes + quote->rectangles.count * sizeof *quote->rectangles.items;
+        if (quote->figure != NULL) size_bytes += figure_size_bytes(quote->figure);
     }
     return size_bytes;
 }

@@ -76,9 +76,14 @@ export function contentFrom(given: DraftContent | null | undefined): Map<string,
 
 type Given = { value: AnswerValue; notes?: string | null | undefined; quotes?: QuoteInput[] | null | undefined };
 
+const normalizedFigure = ({ ticks, logarithmic, baseline, marks }: NonNullable<QuoteInput['figure']>): NonNullable<Quote['figure']> => ({
+  ticks, logarithmic, ...(baseline?.length ? { baseline } : {}),
+  marks: marks.map(({ x, y, from, time }) => ({ x, y, ...(from ? { from } : {}), ...(time ? { time } : {}) })),
+});
+
 /** As the service returns them: without empty or null members. */
-const normalized = ({ sha256, page, text, rectangles }: QuoteInput): Quote =>
-  ({ sha256, page, text, ...(rectangles?.length ? { rectangles } : {}) });
+const normalized = ({ sha256, page, text, rectangles, figure }: QuoteInput): Quote =>
+  ({ sha256, page, text, ...(rectangles?.length ? { rectangles } : {}), ...(figure ? { figure: normalizedFigure(figure) } : {}) });
 
 /** The member `quotes`, if there are any. */
 export const quotesOf = ({ quotes }: Given): { quotes?: Quote[] } => quotes?.length ? { quotes: quotes.map(normalized) } : {};

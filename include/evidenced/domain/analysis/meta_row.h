@@ -77,6 +77,7 @@ struct evd_meta_row {
     evd_uuid study_id;
     const enum evd_judgement *judgements; /* one for each bias column of the report, or NULL */
     struct evd_meta_data data;
+    bool is_from_figure; /* any of its numbers */
     /* Set by evd_meta_rows_combine. `data` then has only the marks and the summed counts, for display. */
     const struct evd_meta_data *experiments;
     size_t experiment_count;

@@ -13,6 +13,7 @@ struct evd_result_form {
     struct evd_dataset dataset;
     struct evd_effect_form effects;
     struct evd_bias_form bias;
+    bool has_figures; /* the gold of an included study has a number from a figure */
 };
 
 /* A study in a stage of the form, or one that a reader might miss there. */

@@ -49,6 +49,7 @@ struct evd_result {
     const struct evd_reported *reported;
     const struct evd_dataset_answer *answer; /* that holds `value` */
     struct evd_text value;                   /* the events, mean, median, estimate, cases or correlation */
+    struct evd_text point_time;              /* a decimal; empty unless it is a point of a series */
     struct evd_text point_error;             /* of a point of a series, */
     enum evd_measure point_measure;          /* which is an SD or an SE; none for other results */
     size_t comparisons; /* that use it as their control; of an estimate, that have the same control */
@@ -68,6 +69,9 @@ const char *evd_result_type_name(enum evd_result_type type);
 
 /** The answer as it was entered. Empty if there is none, or if it is no part of this type of result. */
 struct evd_text evd_result_reported(const struct evd_result *result, enum evd_measure measure);
+
+/** The measures of its numbers that were read from a figure, as a set. */
+uint64_t evd_result_from_figures(const struct evd_result *result);
 
 /** A reported or derived number. NaN for the empty text. */
 double evd_result_number(struct evd_text text, struct evd_arena *scratch);

@@ -31,9 +31,12 @@ struct evd_result_columns {
 bool evd_result_columns(const struct evd_dataset *dataset, const struct evd_definition *newest,
                         struct evd_result_columns *ret_columns);
 
+/** `from_figure`, with as many underscores after it as keep it apart from the questions' columns. */
+struct evd_text evd_result_figure_column(const struct evd_result_columns *columns, struct evd_arena *arena);
+
 struct evd_result_cell {
     struct evd_text text;
-    bool is_number;
+    bool is_number, is_from_figure;
 };
 
 /** The cell of every row in this element. Values of several referenced instances are joined by `; `. */

@@ -26,12 +26,16 @@ struct evd_sha256 evd_quotes_digest(struct evd_sha256 digest, struct evd_quotes 
 /** The same quotes in the same order. */
 bool evd_quotes_equal(struct evd_quotes a, struct evd_quotes b);
 
-/** Note each malformed digest, blank text and rectangle that leaves the page, below `pointer`/quotes. */
+bool evd_quotes_have_figure(struct evd_quotes quotes);
+
+/** Note each malformed digest, blank text, unusable figure and rectangle that leaves the page, below `pointer`/quotes.
+ */
 void evd_quotes_check(struct evd_quotes quotes, struct evd_text pointer, struct evd_errors *errors);
 
 /**
  * The distinct quotes of several lists: the first of each list, then the second of each, up to EVD_LIMIT_QUOTES.
  * The same text at about the same place counts once, because rectangles vary with the reviewer's zoom.
+ * Figures count once only if their marks are the same.
  */
 struct evd_quotes evd_quotes_merge(const struct evd_quotes *lists, size_t count, struct evd_arena *arena);
 
