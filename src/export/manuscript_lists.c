@@ -53,7 +53,8 @@ void evd_list_write_table(const struct evd_report_list *list, const struct evd_l
 
 void evd_list_write_ris(const struct evd_list_batch *batch, struct evd_buffer *out) {
     for (size_t i = 0; i < batch->count; i++)
-        evd_reference_write_ris(&batch->studies[i], out);
+        evd_reference_write_ris(&batch->studies[i], evd_other_fields_of(batch->citations[i], false, out->arena),
+                                EVD_TEXT(""), out);
 }
 
 struct listing {

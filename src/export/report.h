@@ -123,8 +123,9 @@ struct evd_gold_batch evd_gold_batch_read(struct evd_call *call, const struct ev
                                           const struct evd_report_form *form, struct evd_gold_cursor cursor);
 
 struct evd_list_batch {
-    struct evd_outcome outcome; /* StoreCorrupt */
-    struct evd_study *studies;  /* with the fields of the cut */
+    struct evd_outcome outcome;            /* StoreCorrupt */
+    struct evd_study *studies;             /* with the fields of the cut */
+    const struct evd_citation **citations; /* by included study: the one with its other fields, if any */
     size_t first, count;
 };
 

@@ -82,9 +82,13 @@ struct evd_list_batch evd_list_batch_read(struct evd_call *call, const struct ev
         EVD_WANT(call, STUDY, list->studies.items[first + i].id, &stored[i]);
     evd_reader_fetch(call);
     batch.studies = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_study, batch.count);
+    batch.citations = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_citation *, batch.count);
     for (size_t i = 0; i < batch.count; i++) {
         if (stored[i] == NULL) return (struct evd_list_batch){.outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT)};
         batch.studies[i] = evd_study_extended_by(stored[i], evd_stamp_ms(report->request.stamp));
+        if (list == &report->included)
+            EVD_WANT(call, CITATION, batch.studies[i].other_fields_from, &batch.citations[i]);
     }
+    evd_reader_fetch(call);
     return batch;
 }

@@ -1,6 +1,7 @@
 #include "export/studies.h"
 
 #include "evidenced/domain/references/study_fields.h"
+#include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/studies/link.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/formats/reference_write.h"
@@ -116,8 +117,21 @@ static size_t removed_reference_row(struct evd_study_export_page *page, const st
     return entry->removal == NULL ? 0 : reference_row(page, entry);
 }
 
+static void ris_read(struct evd_call *call, const struct evd_export_part *part, struct evd_study_export_page *page) {
+    (void)part;
+    page->shows_notes = evd_screening_is_visible(call->membership, NULL);
+    for (size_t i = 0; i < page->count; i++)
+        EVD_WANT(call, CITATION, page->entries[i].study->other_fields_from, &page->entries[i].citation);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < page->count; i++)
+        if (page->entries[i].citation != NULL && page->entries[i].citation->added_at > evd_stamp_ms(call->cut.stamp))
+            page->entries[i].citation = NULL;
+}
+
 static size_t ris_record(struct evd_study_export_page *page, const struct evd_study_entry *entry) {
-    evd_reference_write_ris(entry->study, page->writer.csv.buffer);
+    struct evd_buffer *out = page->writer.csv.buffer;
+    evd_reference_write_ris(entry->study, evd_other_fields_of(entry->citation, page->shows_notes, out->arena),
+                            EVD_TEXT(""), out);
     return 1;
 }
 
@@ -142,5 +156,5 @@ static size_t status_row(struct evd_study_export_page *page, const struct evd_st
 
 EVD_STUDY_SOURCE(references, .is_editable = true, .header = references_header, .rows = reference_row);
 EVD_STUDY_SOURCE(removed_references, .lists_removed = true, .header = references_header, .rows = removed_reference_row);
-EVD_STUDY_SOURCE(references_ris, .rows = ris_record);
+EVD_STUDY_SOURCE(references_ris, .read = ris_read, .rows = ris_record);
 EVD_STUDY_SOURCE(studies, .lists_removed = true, .header = status_header, .rows = status_row);

@@ -10,6 +10,7 @@ struct evd_study_entry {
     evd_uuid main_report;                    /* at the cut; nil unless it is linked */
     bool is_exported;
     struct evd_study_screening *screenings; /* by profile */
+    const struct evd_citation *citation;    /* for RIS: the one with its other fields, if any */
 };
 
 struct evd_study_export_page {
@@ -17,7 +18,7 @@ struct evd_study_export_page {
     struct evd_sheet_writer writer;
     struct evd_study_entry *entries;
     size_t count;
-    bool has_more, is_corrupt;
+    bool has_more, is_corrupt, shows_notes;
     const struct evd_profile **profiles; /* published in the cut, by id */
     size_t profile_count;
 };

@@ -1,6 +1,7 @@
 #include "evidenced/export/tagged_list.h"
 
 #include "evidenced/domain/results/dataset.h"
+#include "evidenced/domain/screening/blinding.h"
 #include "evidenced/formats/reference_write.h"
 #include "export/studies.h"
 
@@ -10,7 +11,7 @@
 struct tagged_list {
     struct evd_export_sheet sheet;
     struct evd_study_cursor after;
-    bool is_ris, has_started;
+    bool is_ris, has_started, shows_notes;
 };
 
 struct evd_tagged_rows evd_tagged_list_read(struct evd_call *call) {
@@ -27,6 +28,10 @@ struct evd_tagged_rows evd_tagged_list_read(struct evd_call *call) {
     struct evd_tagged_row *rows = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_tagged_row, batch.count);
     for (size_t i = 0; i < batch.count; i++)
         rows[i].study = batch.items[i];
+    for (size_t i = 0; list->is_ris && i < batch.count; i++)
+        EVD_WANT(call, CITATION, rows[i].study->other_fields_from, &rows[i].citation);
+    evd_reader_fetch(call);
+    list->shows_notes = evd_screening_is_visible(call->membership, NULL);
     return (struct evd_tagged_rows){.items = rows, .count = batch.count, .has_more = batch.has_more};
 }
 
@@ -50,7 +55,8 @@ static void write_row(const struct tagged_list *list, struct evd_sheet_writer *w
     const struct evd_answer_value tags = {.kind = EVD_ANSWER_TEXTS, .texts = row->tags};
     struct evd_buffer *out = writer->csv.buffer;
     if (list->is_ris)
-        evd_reference_write_labelled_ris(row->study, evd_dataset_value_text(&tags, out->arena), out);
+        evd_reference_write_ris(row->study, evd_other_fields_of(row->citation, list->shows_notes, out->arena),
+                                evd_dataset_value_text(&tags, out->arena), out);
     else
         evd_export_reference_row(writer, row->study, EVD_REFERENCE_COLUMNS, &row->tags);
 }

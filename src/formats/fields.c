@@ -116,10 +116,25 @@ static struct evd_text labelled_word(struct evd_text text, const char *label) {
     return until(strip(tail(text, at + strlen(label))), spaces);
 }
 
-static struct evd_text embedded_doi(struct evd_text text) {
+/* `biorxiv.org/content/10.1101/2020.01.02.000001v2.full`. bioRxiv and medRxiv have one DOI for all versions. */
+static struct evd_text preprint_doi(struct evd_text url) {
+    url = until(url, "?#; \t\r\n");
+    struct evd_text host = until(tail(url, find(url, "//") + 2), "/"), doi = tail(url, doi_start(url));
+    if (!contains(host, "biorxiv") && !contains(host, "medrxiv"))
+        return contains(host, "rxiv") || contains(host, "authorea") || contains(host, "essopenarchive") ? doi : nothing;
+    size_t prefix = find(doi, "/") + 1;
+    doi = head(doi, prefix + span(tail(doi, prefix), "0123456789."));
+    if (ends(doi, ".")) doi.size_bytes--;
+    return doi.size_bytes > prefix ? doi : nothing;
+}
+
+static struct evd_text embedded_doi(struct evd_text text, bool is_guess) {
+    if (is_guess && find_any(text, spaces) < text.size_bytes && !begins(text, "doi")) return nothing;
+    if (is_guess && clean_doi(text, true).size_bytes > 0) return clean_doi(text, true);
     if (!is_url(text)) return labelled_word(text, "DOI:");
     size_t at = find(text, "doi=10.");
-    return is_among(char_at(text, at - 1), "?&;") ? until(tail(text, at + strlen("doi=")), "&#; \t\r\n") : nothing;
+    return is_among(char_at(text, at - 1), "?&;") ? until(tail(text, at + strlen("doi=")), "&#; \t\r\n")
+                                                  : preprint_doi(text);
 }
 
 /* PubMed gives `e1234 [pii]`, but also a publisher's long item id under that label. */
@@ -132,8 +147,12 @@ static struct evd_text clean_article_number(struct evd_text text, bool is_guess)
     return digits > 0 && letters + digits == text.size_bytes && text.size_bytes <= NUMBER_BYTES ? text : nothing;
 }
 
-static struct evd_text clean_retraction(struct evd_text text, bool is_guess) {
-    if (is_guess) return strip(until(evd_text_cut(evd_retraction_in_note(text), EVD_LIMIT_NAME_BYTES), "\r\n"));
+static struct evd_text clean_mark(enum evd_reference_field field, struct evd_text text, bool is_guess) {
+    if (is_guess) {
+        text = field == EVD_REFERENCE_CONCERN ? evd_concern_in_note(text) : evd_retraction_in_note(text);
+        text = head(text, find(text, "RAYYAN-")); /* the votes that follow are blinded */
+        return strip(until(evd_text_cut(text, EVD_LIMIT_NAME_BYTES), "|\r\n"));
+    }
     if (evd_given_is_none(text) || is_listed(text, "false|no|n|0|not retracted")) return nothing;
     return text;
 }
@@ -147,10 +166,13 @@ struct evd_text evd_reference_clean(enum evd_reference_field field, struct evd_t
         return value;
     }
     if (field == EVD_REFERENCE_TYPE) return evd_reference_type_code(value);
-    if (field == EVD_REFERENCE_RETRACTION) return clean_retraction(value, is_guess);
+    if (field == EVD_REFERENCE_RETRACTION || field == EVD_REFERENCE_CONCERN) return clean_mark(field, value, is_guess);
+    /* Some publishers put the DOI there, and Web of Science a letter. */
+    if (field == EVD_REFERENCE_PUBLICATION_TYPES)
+        return value.size_bytes == 1 || is_url(value) || doi_start(value) < value.size_bytes ? nothing : value;
     if (field == EVD_REFERENCE_RETRACTED_FLAG) return is_listed(value, "true|yes|y|1|retracted") ? value : nothing;
     if (field == EVD_REFERENCE_ARTICLE_NUMBER) return clean_article_number(value, is_guess);
-    if (field == EVD_REFERENCE_EMBEDDED_DOI) return embedded_doi(value);
+    if (field == EVD_REFERENCE_EMBEDDED_DOI) return embedded_doi(value, is_guess);
     if (field == EVD_REFERENCE_EMBEDDED_PMID) return clean_pmid(labelled_word(value, "PMID:"), false);
     if (field == EVD_REFERENCE_DOI) return clean_doi(value, is_guess);
     if (field == EVD_REFERENCE_PMID) return clean_pmid(value, is_guess);
@@ -167,9 +189,21 @@ struct evd_text evd_reference_clean(enum evd_reference_field field, struct evd_t
     return contains(value, "://") ? nothing : value; /* a PDF path, not a link such as internal-pdf:// */
 }
 
+const char *evd_reference_separator(enum evd_reference_field field) {
+    static const char *const separators[EVD_REFERENCE_SLOTS] = {
+        [EVD_REFERENCE_ABSTRACT] = "\n",          [EVD_REFERENCE_SUPPLEMENT_PATHS] = "\n",
+        [EVD_REFERENCE_ATTACHMENTS] = "\n",       [EVD_REFERENCE_AUTHORS] = "; ",
+        [EVD_REFERENCE_OTHER_AUTHORS] = "; ",     [EVD_REFERENCE_EDITORS] = "; ",
+        [EVD_REFERENCE_KEYWORDS] = "; ",          [EVD_REFERENCE_HEADINGS] = "; ",
+        [EVD_REFERENCE_PUBLICATION_TYPES] = "; ", [EVD_REFERENCE_LANGUAGE] = "; ",
+        [EVD_REFERENCE_DATABASE] = "; "};
+    return separators[field];
+}
+
 bool evd_reference_is_prose(enum evd_reference_field field) {
     return field <= EVD_REFERENCE_AUTHORS || field == EVD_REFERENCE_JOURNAL || field == EVD_REFERENCE_KEYWORDS ||
-           field == EVD_REFERENCE_PUBLISHER || field == EVD_REFERENCE_EDITORS || field == EVD_REFERENCE_OTHER_AUTHORS;
+           field == EVD_REFERENCE_PUBLISHER || field == EVD_REFERENCE_EDITORS || field == EVD_REFERENCE_OTHER_AUTHORS ||
+           field == EVD_REFERENCE_HEADINGS;
 }
 
 bool evd_reference_is_identifier(enum evd_reference_field field) {

@@ -42,7 +42,7 @@ enum evd_reference_field {
     EVD_REFERENCE_GIVEN_NAME, /* of the latest author */
     EVD_REFERENCE_EDITOR_GIVEN_NAME,
     EVD_REFERENCE_OTHER_AUTHORS, /* the list in a second notation, used if it has more names */
-    EVD_REFERENCE_EMBEDDED_DOI,  /* in a link's query, or in Zotero's Extra */
+    EVD_REFERENCE_EMBEDDED_DOI,  /* in a link, in Zotero's Extra, or in an unknown column */
     EVD_REFERENCE_EMBEDDED_PMID,
     EVD_REFERENCE_RETRACTED_FLAG,
     EVD_REFERENCE_ATTACHMENTS,
@@ -53,6 +53,13 @@ enum evd_reference_field {
     EVD_REFERENCE_EMBASE_NUMBER,
     EVD_REFERENCE_OVID_NUMBER,
     EVD_REFERENCE_NOTE,
+    EVD_REFERENCE_RETRACTION_OF, /* these two cite the papers that a notice is about */
+    EVD_REFERENCE_CONCERN_FOR,
+    /* These hold no value. They give the kind of a record's other field. */
+    EVD_REFERENCE_ISSN,
+    EVD_REFERENCE_ACCESSION,
+    EVD_REFERENCE_AFFILIATION,
+    EVD_REFERENCE_DETAIL, /* bibliographic, so no reviewer's decision; where a format lists none, every name is */
     EVD_REFERENCE_SLOTS
 };
 
@@ -75,6 +82,10 @@ extern const struct evd_vocabulary evd_vocabulary_table, evd_vocabulary_ris, evd
 /* Lower is better. */
 enum { EVD_RANK_NONE, EVD_RANK_MAPPED, EVD_RANK_BEST, EVD_RANK_GUESS = 128 };
 
+static inline bool evd_rank_is_certain(uint8_t rank) {
+    return rank != EVD_RANK_NONE && rank < EVD_RANK_GUESS;
+}
+
 /** The rank of a column or tag name for each slot. */
 void evd_vocabulary_rank(const struct evd_vocabulary *vocabulary, struct evd_text name,
                          uint8_t ret_ranks[EVD_REFERENCE_SLOTS]);
@@ -90,6 +101,9 @@ struct evd_text evd_reference_type_code(struct evd_text name);
 
 /** Are the secondary authors (`A2`) of this RIS type its editors? PsycINFO lists an article's cited authors there. */
 bool evd_reference_type_is_edited(struct evd_text code);
+
+/** What joins repeated values; NULL if only the first counts. */
+const char *evd_reference_separator(enum evd_reference_field field);
 
 /** Is it prose or names, in which HTML entities are decoded? */
 bool evd_reference_is_prose(enum evd_reference_field field);

@@ -4,6 +4,7 @@
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/references/study_fields.h"
 #include "evidenced/domain/references/study_identity.h"
+#include "evidenced/domain/references/subjects.h"
 #include "formats/attachments.h"
 #include "formats/entities.h"
 #include "formats/markup.h"
@@ -42,6 +43,7 @@ static struct evd_column describe_column(const struct evd_record_builder *builde
         column.ranks[EVD_REFERENCE_CUSTOM_ID] = is_named(&column, options->custom_id) ? EVD_RANK_MAPPED : EVD_RANK_NONE;
     for (size_t i = 0; i < options->label_count && column.label == 0; i++)
         if (is_named(&column, options->labels[i])) column.label = i + 1;
+    column.kind = evd_column_kind(&column, builder->vocabulary);
     return column;
 }
 
@@ -66,6 +68,9 @@ void evd_builder_begin(struct evd_record_builder *builder) {
     clear_slots(builder->former, EVD_REFERENCE_FIELDS, builder->arena);
     builder->digest = 0;
     builder->has_study_id = false;
+    builder->named_paper_count = 0;
+    for (size_t i = 0; i < builder->column_count; i++)
+        builder->columns[i].value_count = 0;
     clear_slots(&builder->notes, 1, builder->arena);
     clear_slots(&builder->exported_labels, 1, builder->arena);
     clear_slots(builder->labels, builder->options->label_count, builder->arena);
@@ -90,16 +95,6 @@ static void append(struct evd_slot *slot, const struct evd_column *column, const
     evd_buffer_add_text(&slot->value, value);
 }
 
-/* What joins repeated values; NULL if only the first counts. */
-static const char *separator_of(enum evd_reference_field field) {
-    if (field == EVD_REFERENCE_ABSTRACT || field == EVD_REFERENCE_SUPPLEMENT_PATHS ||
-        field == EVD_REFERENCE_ATTACHMENTS)
-        return "\n";
-    if (field == EVD_REFERENCE_EDITORS || field == EVD_REFERENCE_OTHER_AUTHORS) return "; ";
-    return field == EVD_REFERENCE_AUTHORS || field == EVD_REFERENCE_KEYWORDS || field == EVD_REFERENCE_DATABASE ? "; "
-                                                                                                                : NULL;
-}
-
 static bool is_damaged(const struct evd_record_builder *builder, enum evd_reference_field field, struct evd_text value,
                        enum evd_error_code *ret_code) {
     if (field == EVD_REFERENCE_END_PAGE) field = EVD_REFERENCE_PAGES;
@@ -110,7 +105,7 @@ static bool is_damaged(const struct evd_record_builder *builder, enum evd_refere
 static void store(struct evd_record_builder *builder, enum evd_reference_field field, struct evd_column *column,
                   uint8_t rank, struct evd_text value) {
     struct evd_slot *slot = &builder->slots[field];
-    const char *separator = separator_of(field);
+    const char *separator = evd_reference_separator(field);
     bool is_better = slot->rank == EVD_RANK_NONE || rank < slot->rank;
     if (value.size_bytes == 0 || (!is_better && (rank > slot->rank || separator == NULL))) return;
     if (!is_better && field == EVD_REFERENCE_ABSTRACT && evd_text_equal(value, value_of(builder, field))) return;
@@ -187,7 +182,7 @@ static bool has_former_reading(enum evd_reference_field field) {
 static void store_former(struct evd_record_builder *builder, enum evd_reference_field field,
                          const struct evd_column *column, struct evd_text value) {
     struct evd_slot *slot = &builder->former[field];
-    const char *separator = separator_of(field);
+    const char *separator = evd_reference_separator(field);
     uint8_t rank = column->ranks[field];
     if (slot->rank == EVD_RANK_NONE || rank < slot->rank)
         clear_slots(slot, 1, builder->arena);
@@ -230,6 +225,16 @@ static void add_attachments(struct evd_record_builder *builder, struct evd_colum
               evd_attachments_take(&list, builder->vocabulary == &evd_vocabulary_bibtex, &builder->decoded));
 }
 
+static void add_languages(struct evd_record_builder *builder, struct evd_column *column, struct evd_text list) {
+    const enum evd_reference_field field = EVD_REFERENCE_LANGUAGE;
+    while (list.size_bytes > 0) {
+        struct evd_text code = until(list, ";,\r\n");
+        store(builder, field, column, column->ranks[field],
+              evd_language_name(evd_reference_clean(field, strip(code), false)));
+        list = tail(list, code.size_bytes + 1);
+    }
+}
+
 void evd_builder_add_parsed(struct evd_record_builder *builder, enum evd_reference_field field, struct evd_text name,
                             struct evd_text value) {
     struct evd_column *column = &builder->unnamed;
@@ -257,7 +262,8 @@ void evd_builder_add(struct evd_record_builder *builder, struct evd_column *colu
     if (column->label != 0 && evd_spreadsheet_is_error(value))
         set_problem(&builder->labels[column->label - 1], column, EVD_ERROR_SPREADSHEET_ERROR);
     if (column->label != 0) append(&builder->labels[column->label - 1], column, "; ", value, EVD_LIMIT_NAME_BYTES);
-    for (enum evd_reference_field field = 0; field < EVD_REFERENCE_SLOTS; field++) {
+    evd_builder_keep(builder, column, value);
+    for (enum evd_reference_field field = 0; field < EVD_REFERENCE_ISSN; field++) {
         uint8_t rank = column->ranks[field];
         bool is_guess = rank >= EVD_RANK_GUESS && !is_exported_field(builder, column, field);
         if (rank == EVD_RANK_NONE || ((is_guess || field == EVD_REFERENCE_EMBEDDED_DOI) && builder->is_exact)) continue;
@@ -273,6 +279,10 @@ void evd_builder_add(struct evd_record_builder *builder, struct evd_column *colu
         } else if (field == EVD_REFERENCE_EDITOR_GIVEN_NAME) {
             append(&builder->slots[EVD_REFERENCE_EDITORS], column, ", ", value, max_bytes(EVD_REFERENCE_EDITORS));
             column->read_as = "editors";
+        } else if (field == EVD_REFERENCE_RETRACTION_OF || field == EVD_REFERENCE_CONCERN_FOR) {
+            evd_named_papers_add(builder, field, column, value);
+        } else if (field == EVD_REFERENCE_LANGUAGE) {
+            add_languages(builder, column, value);
         } else if (field == EVD_REFERENCE_ATTACHMENTS) {
             add_attachments(builder, column, value, is_guess);
         } else if (evd_reference_is_prose(field) && !builder->is_exact) {
@@ -360,6 +370,22 @@ static bool fill_from(struct evd_record_builder *builder, enum evd_reference_fie
     if (evd_builder_has(builder, field) || is_mapped(builder, field)) return false;
     store(builder, field, builder->slots[from].column, UINT8_MAX, value_of(builder, from));
     return evd_builder_has(builder, field);
+}
+
+/* Beside `author_keywords`, the `keywords` of Scopus's BibTeX are its index terms. */
+static void derive_headings(struct evd_record_builder *builder) {
+    struct evd_column *terms = NULL;
+    bool is_scopus = false;
+    for (size_t i = 0; builder->vocabulary == &evd_vocabulary_bibtex && i < builder->column_count; i++) {
+        struct evd_column *column = &builder->columns[i];
+        if (column->value_count == 0) continue;
+        if (equals(column->name, "keywords")) terms = column;
+        is_scopus |= equals(column->name, "author_keywords") ||
+                     (equals(column->name, "source") && equals(evd_buffer_text(&column->values), "Scopus"));
+    }
+    if (is_scopus && terms != NULL)
+        store(builder, EVD_REFERENCE_HEADINGS, terms, EVD_RANK_GUESS,
+              evd_entities_decode(evd_buffer_text(&terms->values), &builder->decoded));
 }
 
 static void derive_contributors(struct evd_record_builder *builder) {
@@ -544,9 +570,14 @@ struct evd_reference_row evd_builder_finish(struct evd_record_builder *builder, 
     derive_fields(builder);
     add_subtitle(builder);
     derive_contributors(builder);
+    derive_headings(builder);
     revise_fields(builder, &row.source);
     derive_retraction(builder);
     row.source.former = former_fields(builder);
+    evd_named_papers_finish(builder, &row.source);
+    evd_builder_finish_rest(builder, &row.source);
+    add_warning(builder, &row, &builder->slots[EVD_REFERENCE_RETRACTION_OF], 0);
+    add_warning(builder, &row, &builder->slots[EVD_REFERENCE_CONCERN_FOR], 0);
     for (enum evd_reference_field field = 0; field < EVD_REFERENCE_FIELDS; field++) {
         const struct evd_field *declared = &evd_type_study_row.fields[field];
         struct evd_column *column = builder->slots[field].column;

@@ -12,9 +12,12 @@ struct evd_column {
     struct evd_text name;
     size_t number; /* in a table, from 1; otherwise 0 */
     uint8_t ranks[EVD_REFERENCE_SLOTS];
-    size_t label;        /* index into the options' labels, from 1; 0: none */
-    bool is_mapped;      /* by the user, to a field or to "ignore" */
-    const char *read_as; /* for the summary; NULL: not read */
+    size_t label;             /* index into the options' labels, from 1; 0: none */
+    bool is_mapped;           /* by the user, to a field or to "ignore" */
+    const char *read_as;      /* for the summary; NULL: not read */
+    const char *kind;         /* as one of the other fields; NULL: unknown */
+    struct evd_buffer values; /* of the current record, one on each line */
+    size_t value_count;
 };
 
 struct evd_slot {
@@ -43,6 +46,7 @@ struct evd_record_builder {
     struct evd_column unnamed;                         /* of values that have no tag, such as a BibTeX entry's type */
     const struct evd_column *key; /* if set, rows with equal fields are told apart by this column alone */
     bool is_table;                /* it may have been through a spreadsheet */
+    size_t named_paper_count;
 };
 
 /** Register a column and rank it by the vocabulary and the user's mappings. There must be room for it. */
@@ -69,5 +73,15 @@ struct evd_reference_row evd_builder_finish(struct evd_record_builder *builder, 
 /** Turn a finished row into a refused one. */
 void evd_builder_refuse(const struct evd_record_builder *builder, struct evd_reference_row *row,
                         enum evd_error_code code);
+
+/* The other fields, in record_rest.c. */
+const char *evd_column_kind(const struct evd_column *column, const struct evd_vocabulary *vocabulary);
+void evd_builder_keep(struct evd_record_builder *builder, struct evd_column *column, struct evd_text value);
+void evd_builder_finish_rest(const struct evd_record_builder *builder, struct evd_source_record *source);
+
+/* The papers that a notice names, in named_papers.c. */
+void evd_named_papers_add(struct evd_record_builder *builder, enum evd_reference_field field,
+                          const struct evd_column *column, struct evd_text value);
+void evd_named_papers_finish(const struct evd_record_builder *builder, struct evd_source_record *source);
 
 #endif

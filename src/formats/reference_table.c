@@ -22,17 +22,13 @@ static struct evd_text requested_name(const struct evd_reference_options *option
     return strip(index < options->mapping_count ? options->mappings[index].column : options->custom_id);
 }
 
-static bool is_certain(uint8_t rank) {
-    return rank != EVD_RANK_NONE && rank < EVD_RANK_GUESS;
-}
-
 bool evd_reference_column_is_known(const void *context, struct evd_text name) {
     uint8_t ranks[EVD_REFERENCE_SLOTS];
     for (size_t i = 0; i < requested_count(context); i++)
         if (evd_text_equal_ignoring_case(name, requested_name(context, i))) return true;
     evd_vocabulary_rank(&evd_vocabulary_table, name, ranks);
     for (size_t i = 0; i < EVD_REFERENCE_CORE_FIELDS; i++)
-        if (is_certain(ranks[i])) return true;
+        if (evd_rank_is_certain(ranks[i])) return true;
     return false;
 }
 
@@ -66,7 +62,7 @@ static bool assign_field(struct evd_references *references, enum evd_reference_f
     struct evd_column *columns = references->builder.columns, *end = columns + references->builder.column_count;
     const struct evd_column *best = NULL;
     for (const struct evd_column *column = columns; column < end; column++)
-        if (is_certain(column->ranks[field]) && (best == NULL || column->ranks[field] < best->ranks[field]))
+        if (evd_rank_is_certain(column->ranks[field]) && (best == NULL || column->ranks[field] < best->ranks[field]))
             best = column;
     if (best == NULL) return false;
     for (struct evd_column *column = columns; column < end; column++) {
@@ -75,11 +71,29 @@ static bool assign_field(struct evd_references *references, enum evd_reference_f
             column->read_as = evd_type_study_row.fields[field].key;
             if (column != best && best->ranks[field] == EVD_RANK_BEST && field < EVD_REFERENCE_VOLUME)
                 refuse_pair(references, best, column);
-        } else if (is_certain(column->ranks[field]) || field == EVD_REFERENCE_CUSTOM_ID) {
+        } else if (evd_rank_is_certain(column->ranks[field]) || field == EVD_REFERENCE_CUSTOM_ID) {
             column->ranks[field] = EVD_RANK_NONE;
         }
     }
     return true;
+}
+
+/* In a table without a DOI column, an unknown one may hold them, unless its name says that they are another work's. */
+static void guess_doi_columns(struct evd_record_builder *builder) {
+    static const char *const others[] = {"cite",    "citing",    "references", "book",     "parent",  "related",
+                                         "review",  "meta",      "source",     "seed",     "retract", "errat",
+                                         "correct", "duplicate", "preprint",   "protocol", "regist",  "data",
+                                         "code",    "suppl",     "fund",       "note",     "comment"};
+    for (size_t i = 0; i < builder->column_count; i++) {
+        struct evd_column *column = &builder->columns[i];
+        bool is_candidate = column->read_as == NULL && column->kind == NULL && !column->is_mapped &&
+                            column->ranks[EVD_REFERENCE_EMBEDDED_DOI] == EVD_RANK_NONE;
+        for (size_t at = 0; at < sizeof others / sizeof *others; at++)
+            is_candidate &= !contains(column->name, others[at]);
+        if (is_candidate)
+            column->ranks[EVD_REFERENCE_EMBEDDED_DOI] =
+                contains(column->name, "doi") ? EVD_RANK_GUESS : EVD_RANK_GUESS + 1;
+    }
 }
 
 /* Three words or more, or a phrase in a script without spaces. */
@@ -97,7 +111,7 @@ static void add_cells(struct evd_references *references, const struct table_pars
         if (!parser->has_title && column->read_as == NULL && column->label == 0 && !column->is_mapped &&
             could_be_title(strip(cell.text)))
             evd_source_fail(references->source, EVD_ERROR_NO_TITLE_COLUMN, place, 0);
-        if (cell.lost_digits && is_certain(column->ranks[EVD_REFERENCE_CUSTOM_ID])) {
+        if (cell.lost_digits && evd_rank_is_certain(column->ranks[EVD_REFERENCE_CUSTOM_ID])) {
             references->builder.slots[EVD_REFERENCE_CUSTOM_ID].problem_column = column;
             references->builder.slots[EVD_REFERENCE_CUSTOM_ID].problem = EVD_ERROR_LOST_DIGITS;
         } else {
@@ -202,9 +216,18 @@ void evd_reference_table_open(struct evd_references *references) {
     for (size_t i = 0; i < header->count; i++)
         evd_builder_new_column(&references->builder, header->names[i])->number = i + 1;
     references->builder.key = study_number_column(&references->builder);
+    /* There, a language or a publication type is one reviewer's answer. */
+    for (size_t i = 0; i < header->count && references->builder.key != NULL; i++) {
+        struct evd_column *column = &references->builder.columns[i];
+        if (!column->is_mapped)
+            memset(column->ranks + EVD_REFERENCE_TABLE_FIELDS, EVD_RANK_NONE,
+                   EVD_REFERENCE_FIELDS - EVD_REFERENCE_TABLE_FIELDS);
+    }
     parser->has_title = assign_field(references, EVD_REFERENCE_TITLE);
     for (enum evd_reference_field field = EVD_REFERENCE_ABSTRACT; field < EVD_REFERENCE_FIELDS; field++)
         (void)assign_field(references, field);
+    if (!assign_field(references, EVD_REFERENCE_DOI) && references->builder.key == NULL)
+        guess_doi_columns(&references->builder);
     /* Without a volume, "Number" counts the rows. */
     for (size_t i = 0; i < header->count; i++) {
         struct evd_column *column = &references->builder.columns[i];

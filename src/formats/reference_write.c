@@ -136,7 +136,27 @@ static void write_extended_fields(const struct evd_study *study, struct evd_text
     write_value(NULL, EVD_REFERENCE_SUPPLEMENT_PATHS, study->supplement_paths, out);
 }
 
-void evd_reference_write_labelled_ris(const struct evd_study *study, struct evd_text label, struct evd_buffer *out) {
+static void write_descriptive_fields(const struct evd_study *study, struct evd_buffer *out) {
+    write_value("M3", EVD_REFERENCE_PUBLICATION_TYPES, study->publication_types, out);
+    write_value("LA", EVD_REFERENCE_LANGUAGE, study->language, out);
+    write_value(NULL, EVD_REFERENCE_HEADINGS, study->headings, out);
+    write_value(NULL, EVD_REFERENCE_CONCERN, study->concern, out);
+}
+
+/* `written` is a value that the tag has already. */
+static void write_other_fields(const char *tag, const char *kind, struct evd_other_fields fields,
+                               struct evd_text written, struct evd_buffer *out) {
+    for (size_t i = 0; i < fields.count; i++)
+        for (struct evd_text rest = fields.items[i].value; equals(fields.items[i].kind, kind) && rest.size_bytes > 0;) {
+            struct evd_text line = strip(take_line(&rest)), number = line;
+            (void)consume(&number, "PMID:");
+            if (line.size_bytes > 0 && !evd_text_equal(strip(number), written) && !begins(line, EVD_EXACT_NOTE))
+                (void)write_tag(tag, EVD_REFERENCE_NOTE, line, out);
+        }
+}
+
+void evd_reference_write_ris(const struct evd_study *study, struct evd_other_fields others, struct evd_text label,
+                             struct evd_buffer *out) {
     static const char *const tags[EVD_REFERENCE_FIELDS] = {
         [EVD_REFERENCE_TITLE] = "TI", [EVD_REFERENCE_ABSTRACT] = "AB", [EVD_REFERENCE_AUTHORS] = "AU",
         [EVD_REFERENCE_YEAR] = "PY",  [EVD_REFERENCE_JOURNAL] = "T2",  [EVD_REFERENCE_DOI] = "DO",
@@ -149,11 +169,11 @@ void evd_reference_write_labelled_ris(const struct evd_study *study, struct evd_
     for (enum evd_reference_field field = 0; field < EVD_REFERENCE_CORE_FIELDS; field++)
         write_value(tags[field], field, evd_reference_cell(study, field + 1, out->arena), out);
     write_extended_fields(study, type, out);
+    write_descriptive_fields(study, out);
+    write_other_fields("SN", EVD_OTHER_ISSN, others, EVD_TEXT(""), out);
+    write_other_fields("AN", EVD_OTHER_ACCESSION, others, study->pmid, out);
+    write_other_fields("N1", EVD_OTHER_NOTE, others, EVD_TEXT(""), out);
     if (study->labels.count > 0) write_exact_note("labels", labels_cell(study, out->arena), out);
     if (label.size_bytes > 0) (void)write_tag("LB", EVD_REFERENCE_KEYWORDS, label, out);
     evd_buffer_add_text(out, EVD_TEXT("ER  - \r\n\r\n"));
-}
-
-void evd_reference_write_ris(const struct evd_study *study, struct evd_buffer *out) {
-    evd_reference_write_labelled_ris(study, EVD_TEXT(""), out);
 }

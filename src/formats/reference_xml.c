@@ -115,7 +115,28 @@ static void read_start_tag(struct evd_record_builder *builder, const struct xml_
             evd_builder_add_named(builder, evd_text_from(ebsco[i].name), evd_xml_attribute(event, ebsco[i].attribute));
 }
 
-/* Of the other publications that a record names, only its retraction is read. */
+/* PubMed's link to a notice, or from it, becomes one value as in its text format. False for any other element. */
+static bool read_notice_link(struct evd_references *references, struct xml_parser *parser) {
+    static const char *const types[] = {"RetractionOf", "ExpressionOfConcernIn", "ExpressionOfConcernFor", "ErratumIn",
+                                        "ErratumFor"};
+    struct evd_xml_event *event = &parser->event;
+    if (!evd_xml_starts(event, "CommentsCorrections")) return false;
+    for (size_t i = 0; i < sizeof types / sizeof *types; i++) {
+        if (!equals(evd_xml_attribute(event, "RefType"), types[i])) continue;
+        parser->value.size_bytes = 0;
+        for (size_t depth = event->depth; evd_xml_next_in(parser->xml, depth, event);) {
+            if (event->kind == EVD_XML_START)
+                add_text(&parser->value, evd_text_from(equals(event->text, "PMID") ? " PMID: " : " "));
+            if (event->kind == EVD_XML_TEXT) add_text(&parser->value, event->text);
+        }
+        evd_builder_add_named(&references->builder, evd_text_from(types[i]), evd_buffer_text(&parser->value));
+        parser->value.size_bytes = 0;
+        return true;
+    }
+    return false;
+}
+
+/* Of the remaining publications that a record names, only its retraction is read. */
 static bool is_about_others(const struct xml_parser *parser) {
     const struct evd_xml_event *event = &parser->event;
     if (evd_xml_starts(event, "CommentsCorrections"))
@@ -134,6 +155,7 @@ static bool next_record(struct evd_references *references, struct evd_reference_
     parser->names[depth][0] = '\0';
     while (evd_xml_next_in(parser->xml, depth, event)) {
         read_start_tag(&references->builder, parser);
+        if (read_notice_link(references, parser)) continue;
         if (is_about_others(parser))
             evd_xml_skip(parser->xml, event->depth);
         else if (event->depth > depth + 1 && evd_xml_starts(event, "style|i|b|u|sub|sup|em|p|math"))

@@ -67,6 +67,24 @@ const struct evd_vocabulary evd_vocabulary_table = {{
     [EVD_REFERENCE_ATTACHMENTS] = "fileattachments|fileattachments1|fileattachments2|attachments",
     [EVD_REFERENCE_EMBEDDED_DOI] = "extra url|urls|link|links",
     [EVD_REFERENCE_EMBEDDED_PMID] = "extra",
+    [EVD_REFERENCE_PUBLICATION_TYPES] =
+        "publicationtypes documenttype doctypes doctype dt publicationtype typeofwork pt",
+    [EVD_REFERENCE_LANGUAGE] = "language languages languageoforiginaldocument articlelanguage la",
+    [EVD_REFERENCE_HEADINGS] =
+        "headings|subjectheadings|indexkeywords|indexedkeywords|keywordsplus|mesh|meshterms|meshheadings|ieeeterms|"
+        "subjects|subjectterms|mh|emtreedrugindexterms|emtreemedicalindexterms",
+    [EVD_REFERENCE_CONCERN] =
+        "? retractionnature documenttype|doctype|doctypes|publicationtype|publicationtypes|dt|pt|notes|extra",
+    [EVD_REFERENCE_RETRACTION_OF] = "? notes|extra",
+    [EVD_REFERENCE_CONCERN_FOR] = "? notes|extra",
+    [EVD_REFERENCE_ISSN] = "issn|issns|eissn|isbn|isbns|sn",
+    [EVD_REFERENCE_ACCESSION] = "accessionnumber|an|ut|utuniquewosid|eid|embaseaccessionid",
+    [EVD_REFERENCE_AFFILIATION] =
+        "affiliation|affiliations|authoraffiliations|addresses|authoraddress|authoraddresses|correspondenceaddress",
+    [EVD_REFERENCE_DETAIL] =
+        "pmcid|publicationdate|month|edition|series|place|conferencename|conferencetitle|conferencedate|"
+        "conferencelocation|fundingdetails|fundingtext|fundingorgs|citedby|openaccess|publicationstage|shorttitle|"
+        "clinicaltrialnumbers",
 }};
 // NOLINTEND(bugprone-suspicious-missing-comma)
 
@@ -100,6 +118,16 @@ const struct evd_vocabulary evd_vocabulary_ris = {{
     [EVD_REFERENCE_RETRACTION] = "rin ? n1|m3|pt|cm",
     [EVD_REFERENCE_ATTACHMENTS] = "l1|l4 ? ur|l2|lk",
     [EVD_REFERENCE_EMBEDDED_DOI] = "ur|l2|lk",
+    [EVD_REFERENCE_PUBLICATION_TYPES] = "m3|pt",
+    [EVD_REFERENCE_LANGUAGE] = "la",
+    [EVD_REFERENCE_HEADINGS] = "mh",
+    [EVD_REFERENCE_CONCERN] = "eci ? n1|m3|pt|cm",
+    [EVD_REFERENCE_RETRACTION_OF] = "rof ? n1|cm",
+    [EVD_REFERENCE_CONCERN_FOR] = "ecf ? n1|cm",
+    [EVD_REFERENCE_ISSN] = "sn",
+    [EVD_REFERENCE_ACCESSION] = "an",
+    [EVD_REFERENCE_AFFILIATION] = "ad",
+    [EVD_REFERENCE_DETAIL] = "a2|a3|a4|cy|da|et|nv|op|pp|se|t3|ta|rof|ecf",
 }};
 
 const struct evd_vocabulary evd_vocabulary_medline = {{
@@ -121,27 +149,64 @@ const struct evd_vocabulary evd_vocabulary_medline = {{
     [EVD_REFERENCE_EDITORS] = "fed ed",
     [EVD_REFERENCE_ARTICLE_NUMBER] = "? lid",
     [EVD_REFERENCE_RETRACTION] = "rin ? pt",
+    [EVD_REFERENCE_PUBLICATION_TYPES] = "pt",
+    [EVD_REFERENCE_LANGUAGE] = "la",
+    [EVD_REFERENCE_HEADINGS] = "mh",
+    [EVD_REFERENCE_CONCERN] = "eci ? pt",
+    [EVD_REFERENCE_RETRACTION_OF] = "rof",
+    [EVD_REFERENCE_CONCERN_FOR] = "ecf",
+    [EVD_REFERENCE_ISSN] = "is|isbn",
+    [EVD_REFERENCE_AFFILIATION] = "ad",
 }};
 
 const struct evd_vocabulary evd_vocabulary_wos = {{
-    [EVD_REFERENCE_TITLE] = "ti",        [EVD_REFERENCE_ABSTRACT] = "ab",         [EVD_REFERENCE_AUTHORS] = "au|ca gp",
-    [EVD_REFERENCE_YEAR] = "py ? ea pd", [EVD_REFERENCE_JOURNAL] = "so ji j9",    [EVD_REFERENCE_CUSTOM_ID] = "? ut",
-    [EVD_REFERENCE_DOI] = "di",          [EVD_REFERENCE_PMID] = "pm ? ut",        [EVD_REFERENCE_VOLUME] = "vl",
-    [EVD_REFERENCE_ISSUE] = "is",        [EVD_REFERENCE_PAGES] = "bp ps",         [EVD_REFERENCE_KEYWORDS] = "de|id",
-    [EVD_REFERENCE_END_PAGE] = "ep",     [EVD_REFERENCE_OTHER_AUTHORS] = "af|ca", [EVD_REFERENCE_TYPE] = "dt pt",
-    [EVD_REFERENCE_PUBLISHER] = "pu",    [EVD_REFERENCE_EDITORS] = "be ed",       [EVD_REFERENCE_ARTICLE_NUMBER] = "ar",
-    [EVD_REFERENCE_RETRACTION] = "? dt",
+    [EVD_REFERENCE_TITLE] = "ti",         [EVD_REFERENCE_ABSTRACT] = "ab",
+    [EVD_REFERENCE_AUTHORS] = "au|ca gp", [EVD_REFERENCE_YEAR] = "py ? ea pd",
+    [EVD_REFERENCE_JOURNAL] = "so ji j9", [EVD_REFERENCE_CUSTOM_ID] = "? ut",
+    [EVD_REFERENCE_DOI] = "di",           [EVD_REFERENCE_PMID] = "pm ? ut",
+    [EVD_REFERENCE_VOLUME] = "vl",        [EVD_REFERENCE_ISSUE] = "is",
+    [EVD_REFERENCE_PAGES] = "bp ps",      [EVD_REFERENCE_KEYWORDS] = "de|id",
+    [EVD_REFERENCE_END_PAGE] = "ep",      [EVD_REFERENCE_OTHER_AUTHORS] = "af|ca",
+    [EVD_REFERENCE_TYPE] = "dt pt",       [EVD_REFERENCE_PUBLISHER] = "pu",
+    [EVD_REFERENCE_EDITORS] = "be ed",    [EVD_REFERENCE_ARTICLE_NUMBER] = "ar",
+    [EVD_REFERENCE_RETRACTION] = "? dt",  [EVD_REFERENCE_PUBLICATION_TYPES] = "dt",
+    [EVD_REFERENCE_LANGUAGE] = "la",      [EVD_REFERENCE_HEADINGS] = "id",
+    [EVD_REFERENCE_CONCERN] = "? dt",     [EVD_REFERENCE_ISSN] = "sn|ei|bn",
+    [EVD_REFERENCE_ACCESSION] = "ut",     [EVD_REFERENCE_AFFILIATION] = "c1",
 }};
 
 const struct evd_vocabulary evd_vocabulary_endnote = {{
-    [EVD_REFERENCE_TITLE] = "t q",      [EVD_REFERENCE_ABSTRACT] = "x",       [EVD_REFERENCE_AUTHORS] = "a",
-    [EVD_REFERENCE_YEAR] = "d ? 8",     [EVD_REFERENCE_JOURNAL] = "j b",      [EVD_REFERENCE_CUSTOM_ID] = "? m",
-    [EVD_REFERENCE_DOI] = "r ? u|1|o",  [EVD_REFERENCE_PMID] = "? m|u|z",     [EVD_REFERENCE_URL] = "u",
-    [EVD_REFERENCE_VOLUME] = "v",       [EVD_REFERENCE_ISSUE] = "n",          [EVD_REFERENCE_PAGES] = "p",
-    [EVD_REFERENCE_KEYWORDS] = "k",     [EVD_REFERENCE_DATABASE] = "w|~",     [EVD_REFERENCE_PUBMED_NUMBER] = "m",
-    [EVD_REFERENCE_NOTE] = "z",         [EVD_REFERENCE_TYPE] = "0",           [EVD_REFERENCE_PUBLISHER] = "i",
-    [EVD_REFERENCE_EDITORS] = "? e",    [EVD_REFERENCE_RETRACTION] = "? z|9", [EVD_REFERENCE_ATTACHMENTS] = "> ? u",
+    [EVD_REFERENCE_TITLE] = "t q",
+    [EVD_REFERENCE_ABSTRACT] = "x",
+    [EVD_REFERENCE_AUTHORS] = "a",
+    [EVD_REFERENCE_YEAR] = "d ? 8",
+    [EVD_REFERENCE_JOURNAL] = "j b",
+    [EVD_REFERENCE_CUSTOM_ID] = "? m",
+    [EVD_REFERENCE_DOI] = "r ? u|1|o",
+    [EVD_REFERENCE_PMID] = "? m|u|z",
+    [EVD_REFERENCE_URL] = "u",
+    [EVD_REFERENCE_VOLUME] = "v",
+    [EVD_REFERENCE_ISSUE] = "n",
+    [EVD_REFERENCE_PAGES] = "p",
+    [EVD_REFERENCE_KEYWORDS] = "k",
+    [EVD_REFERENCE_DATABASE] = "w|~",
+    [EVD_REFERENCE_PUBMED_NUMBER] = "m",
+    [EVD_REFERENCE_NOTE] = "z",
+    [EVD_REFERENCE_TYPE] = "0",
+    [EVD_REFERENCE_PUBLISHER] = "i",
+    [EVD_REFERENCE_EDITORS] = "? e",
+    [EVD_REFERENCE_RETRACTION] = "? z|9",
+    [EVD_REFERENCE_ATTACHMENTS] = "> ? u",
     [EVD_REFERENCE_EMBEDDED_DOI] = "u",
+    [EVD_REFERENCE_PUBLICATION_TYPES] = "9",
+    [EVD_REFERENCE_LANGUAGE] = "g",
+    [EVD_REFERENCE_CONCERN] = "? z|9",
+    [EVD_REFERENCE_RETRACTION_OF] = "? z",
+    [EVD_REFERENCE_CONCERN_FOR] = "? z",
+    [EVD_REFERENCE_ISSN] = "@",
+    [EVD_REFERENCE_ACCESSION] = "m",
+    [EVD_REFERENCE_AFFILIATION] = "+",
+    [EVD_REFERENCE_DETAIL] = "c|e|s|y|6|7|8",
 }};
 
 const struct evd_vocabulary evd_vocabulary_refworks = {{
@@ -166,6 +231,14 @@ const struct evd_vocabulary evd_vocabulary_refworks = {{
     [EVD_REFERENCE_EDITORS] = "? a2",
     [EVD_REFERENCE_RETRACTION] = "? no",
     [EVD_REFERENCE_EMBEDDED_DOI] = "ul|lk",
+    [EVD_REFERENCE_LANGUAGE] = "la",
+    [EVD_REFERENCE_CONCERN] = "? no",
+    [EVD_REFERENCE_RETRACTION_OF] = "? no",
+    [EVD_REFERENCE_CONCERN_FOR] = "? no",
+    [EVD_REFERENCE_ISSN] = "sn",
+    [EVD_REFERENCE_ACCESSION] = "an",
+    [EVD_REFERENCE_AFFILIATION] = "ad",
+    [EVD_REFERENCE_DETAIL] = "a2|ds|ed|fd|ot|pp|t3",
 }};
 
 /* The plain text of Ovid and of the Cochrane Library, which share most tags. */
@@ -188,6 +261,15 @@ const struct evd_vocabulary evd_vocabulary_ovid = {{
     [EVD_REFERENCE_TYPE] = "pt",
     [EVD_REFERENCE_PUBLISHER] = "pb",
     [EVD_REFERENCE_RETRACTION] = "? cm pt",
+    [EVD_REFERENCE_PUBLICATION_TYPES] = "pt",
+    [EVD_REFERENCE_LANGUAGE] = "lg la",
+    [EVD_REFERENCE_HEADINGS] = "ky|mh|de",
+    [EVD_REFERENCE_CONCERN] = "? cm pt",
+    [EVD_REFERENCE_RETRACTION_OF] = "? cm",
+    [EVD_REFERENCE_CONCERN_FOR] = "? cm",
+    [EVD_REFERENCE_ISSN] = "is|ib",
+    [EVD_REFERENCE_ACCESSION] = "an|ui",
+    [EVD_REFERENCE_AFFILIATION] = "in|ad",
 }};
 
 /* Ovid's spelled-out names, and the parts of its Source. */
@@ -211,6 +293,15 @@ const struct evd_vocabulary evd_vocabulary_ovid_labelled = {{
     [EVD_REFERENCE_PUBLISHER] = "publisher",
     [EVD_REFERENCE_EDITORS] = "editor",
     [EVD_REFERENCE_RETRACTION] = "? comments publicationtype",
+    [EVD_REFERENCE_PUBLICATION_TYPES] = "publicationtype",
+    [EVD_REFERENCE_LANGUAGE] = "language",
+    [EVD_REFERENCE_HEADINGS] = "meshsubjectheadings|subjectheadings",
+    [EVD_REFERENCE_CONCERN] = "? comments publicationtype",
+    [EVD_REFERENCE_RETRACTION_OF] = "? comments",
+    [EVD_REFERENCE_CONCERN_FOR] = "? comments",
+    [EVD_REFERENCE_ISSN] = "issn|issnprint|issnelectronic|isbn",
+    [EVD_REFERENCE_ACCESSION] = "accessionnumber|uniqueidentifier",
+    [EVD_REFERENCE_AFFILIATION] = "institution",
 }};
 
 const struct evd_vocabulary evd_vocabulary_csl = {{
@@ -233,6 +324,13 @@ const struct evd_vocabulary evd_vocabulary_csl = {{
     [EVD_REFERENCE_ARTICLE_NUMBER] = "articlenumber",
     [EVD_REFERENCE_RETRACTION] = "? note|genre|updatedbytype",
     [EVD_REFERENCE_EMBEDDED_DOI] = "url",
+    [EVD_REFERENCE_PUBLICATION_TYPES] = "genre",
+    [EVD_REFERENCE_LANGUAGE] = "language",
+    [EVD_REFERENCE_CONCERN] = "? note|genre|updatedbytype",
+    [EVD_REFERENCE_RETRACTION_OF] = "? note",
+    [EVD_REFERENCE_CONCERN_FOR] = "? note",
+    [EVD_REFERENCE_ISSN] = "issn|isbn",
+    [EVD_REFERENCE_DETAIL] = "pmcid|source|edition|publisherplace|collectiontitle|eventtitle|eventplace|numberofpages",
 }};
 
 const struct evd_vocabulary evd_vocabulary_bibtex = {{
@@ -257,6 +355,17 @@ const struct evd_vocabulary evd_vocabulary_bibtex = {{
     [EVD_REFERENCE_ARTICLE_NUMBER] = "articlenumber artnumber articleno ? eid",
     [EVD_REFERENCE_RETRACTION] = "? note|type|documenttype",
     [EVD_REFERENCE_EMBEDDED_DOI] = "url",
+    [EVD_REFERENCE_PUBLICATION_TYPES] = "documenttype type",
+    [EVD_REFERENCE_LANGUAGE] = "language langid",
+    [EVD_REFERENCE_HEADINGS] = "keywordsplus",
+    [EVD_REFERENCE_CONCERN] = "? note|type|documenttype",
+    [EVD_REFERENCE_RETRACTION_OF] = "? note",
+    [EVD_REFERENCE_CONCERN_FOR] = "? note",
+    [EVD_REFERENCE_ISSN] = "issn|eissn|isbn",
+    [EVD_REFERENCE_ACCESSION] = "uniqueid",
+    [EVD_REFERENCE_AFFILIATION] = "affiliation|affiliations",
+    [EVD_REFERENCE_DETAIL] =
+        "address|location|month|date|edition|editor|series|chapter|organization|source|pmcid|eprint",
 }};
 
 /* An XML value is named by its parent, its element and its identifier type, if any. */
@@ -285,6 +394,15 @@ const struct evd_vocabulary evd_vocabulary_endnote_xml = {{
     [EVD_REFERENCE_RETRACTION] = "? notes|worktype",
     [EVD_REFERENCE_ATTACHMENTS] = "pdfurlsurl ? relatedurlsurl|texturlsurl",
     [EVD_REFERENCE_EMBEDDED_DOI] = "relatedurlsurl|weburlsurl",
+    [EVD_REFERENCE_PUBLICATION_TYPES] = "worktype",
+    [EVD_REFERENCE_LANGUAGE] = "language",
+    [EVD_REFERENCE_CONCERN] = "? notes|worktype",
+    [EVD_REFERENCE_RETRACTION_OF] = "? notes",
+    [EVD_REFERENCE_CONCERN_FOR] = "? notes",
+    [EVD_REFERENCE_ISSN] = "isbn",
+    [EVD_REFERENCE_ACCESSION] = "accessionnum",
+    [EVD_REFERENCE_AFFILIATION] = "authaddress",
+    [EVD_REFERENCE_DETAIL] = "publocation|edition|pubdatesdate|origpub|titlestertiarytitle",
 }};
 
 const struct evd_vocabulary evd_vocabulary_pubmed_xml = {{
@@ -307,6 +425,14 @@ const struct evd_vocabulary evd_vocabulary_pubmed_xml = {{
     [EVD_REFERENCE_EDITOR_GIVEN_NAME] = "editorforename",
     [EVD_REFERENCE_ARTICLE_NUMBER] = "? articleelocationidpii",
     [EVD_REFERENCE_RETRACTION] = "commentscorrectionsrefsource ? publicationtypelistpublicationtype",
+    [EVD_REFERENCE_PUBLICATION_TYPES] = "publicationtypelistpublicationtype",
+    [EVD_REFERENCE_LANGUAGE] = "articlelanguage bookdocumentlanguage",
+    [EVD_REFERENCE_HEADINGS] = "meshheadingdescriptorname",
+    [EVD_REFERENCE_CONCERN] = "expressionofconcernin ? publicationtypelistpublicationtype",
+    [EVD_REFERENCE_RETRACTION_OF] = "retractionof",
+    [EVD_REFERENCE_CONCERN_FOR] = "expressionofconcernfor",
+    [EVD_REFERENCE_ISSN] = "journalissn|bookisbn",
+    [EVD_REFERENCE_AFFILIATION] = "affiliationinfoaffiliation",
 }};
 
 const struct evd_vocabulary evd_vocabulary_ebsco_xml = {{
@@ -327,6 +453,13 @@ const struct evd_vocabulary evd_vocabulary_ebsco_xml = {{
     [EVD_REFERENCE_TYPE] = "artinfodoctype artinfopubtype",
     [EVD_REFERENCE_PUBLISHER] = "pubinfopub",
     [EVD_REFERENCE_RETRACTION] = "? artinfodoctype",
+    [EVD_REFERENCE_PUBLICATION_TYPES] = "artinfodoctype",
+    [EVD_REFERENCE_LANGUAGE] = "controlinfolanguage",
+    [EVD_REFERENCE_HEADINGS] = "sugsubj|artinfosu",
+    [EVD_REFERENCE_CONCERN] = "? artinfodoctype",
+    [EVD_REFERENCE_ISSN] = "jinfoissn|bkinfoisbn",
+    [EVD_REFERENCE_ACCESSION] = "uiterm",
+    [EVD_REFERENCE_AFFILIATION] = "augaffil",
 }};
 
 /* A registry's record has no abstract, so the fields that screening needs stand in for one. */
@@ -394,6 +527,7 @@ void evd_vocabulary_rank(const struct evd_vocabulary *vocabulary, struct evd_tex
                          uint8_t ret_ranks[EVD_REFERENCE_SLOTS]) {
     char bytes[KEY_BYTES];
     struct evd_text key = fold(in_english(name), bytes);
+    if (is_listed(name, "%@|%+")) key = tail(name, 1); /* EndNote's ISSN and address */
     memset(ret_ranks, EVD_RANK_NONE, EVD_REFERENCE_SLOTS);
     for (size_t i = 0; i < EVD_REFERENCE_SLOTS && key.size_bytes > 0; i++)
         if (vocabulary->names[i] != NULL) ret_ranks[i] = rank_in(vocabulary->names[i], key);

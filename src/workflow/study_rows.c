@@ -50,6 +50,10 @@ void evd_study_rows_want(struct evd_study_rows *rows, size_t at, const struct ev
     row->citation = *citation;
     row->citation.record = record;
     row->citation.added_at = call->now_ms;
+    row->citation.other_fields.items = source->other_fields.items;
+    row->citation.other_fields.count = source->other_fields.count;
+    row->citation.named_papers.items = source->named_papers.items;
+    row->citation.named_papers.count = source->named_papers.count;
     row->malformed = evd_study_row_normalise(record, evd_call_arena(call));
     evd_study_set_fields(&study, record, EVD_FIELDS_ALL);
     if (source->former != NULL) study.former_title_key = evd_title_key(source->former->title, evd_call_arena(call));
@@ -181,13 +185,15 @@ static struct evd_study *study_to_write(struct evd_call *call, const struct evd_
 static void fill_study(struct evd_study *study, struct evd_incoming_row *row) {
     struct evd_study_row current = evd_study_row_of(study);
     unsigned fields = (unsigned)row->keys.holder.fields & ~evd_study_row_fields(&current) & ~row->match.withheld;
-    if (fields == 0) return;
+    bool gives_others = evd_uuid_is_nil(study->other_fields_from) && row->citation.other_fields.count > 0;
+    if (fields == 0 && !gives_others) return;
     if (study->bulk_lock != NULL) {
         row->match.has_warning = true;
         row->match.code = EVD_ERROR_STUDY_LOCKED;
         return;
     }
     evd_study_set_fields(study, row->citation.record, fields);
+    if (gives_others) study->other_fields_from = row->citation.base.id;
     if (row->stored != NULL) study->metadata_seq = row->stored->metadata_seq + 1; /* once per write */
     row->citation.filled = fields;
 }

@@ -103,6 +103,13 @@ static void take_row(struct reading *reading, const struct evd_reference_options
     EXPECT(evd_text_is_utf8(evd_screening_notes_covidence_note(row->notes)));
     for (size_t i = 0; i < EVD_STUDY_FIELDS; i++)
         EXPECT(evd_text_is_utf8(evd_study_row_text(&row->study, i)));
+    size_t other_bytes = 0;
+    for (size_t i = 0; i < row->source.other_fields.count; i++) {
+        const struct evd_other_field *field = &row->source.other_fields.items[i];
+        EXPECT(evd_text_is_utf8(field->name) && evd_text_is_utf8(field->value));
+        other_bytes += field->value.size_bytes;
+    }
+    EXPECT(other_bytes <= EVD_LIMIT_OTHER_FIELDS_BYTES && row->source.named_papers.count <= EVD_LIMIT_NAMED_PAPERS);
     texts_of(&row->study, texts);
     for (size_t i = 0; i < TEXTS; i++)
         expect_text(texts[i]);

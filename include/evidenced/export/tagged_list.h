@@ -11,6 +11,7 @@
 
 struct evd_tagged_row {
     const struct evd_study *study;
+    const struct evd_citation *citation; /* for RIS: the one with its other fields, if any */
     struct evd_texts tags;
     bool is_chosen;
 };

@@ -5,7 +5,7 @@
 #define EVIDENCED_FORMATS_REFERENCE_WRITE_H
 
 #include "evidenced/base/buffer.h"
-#include "evidenced/records/dictionary.h"
+#include "evidenced/domain/references/other_fields.h"
 
 enum {
     EVD_REFERENCE_CORE_COLUMNS = 17, /* studyId, the fields of study_row up to keywords, labels */
@@ -17,9 +17,8 @@ const char *evd_reference_column_name(size_t column);
 /** The study's value in that column; empty if it has none. Borrows from the study or is in the arena. */
 struct evd_text evd_reference_cell(const struct evd_study *study, size_t column, struct evd_arena *arena);
 
-void evd_reference_write_ris(const struct evd_study *study, struct evd_buffer *out);
-
-/** The same with `label`, unless it is empty, in LB. The reader ignores that. */
-void evd_reference_write_labelled_ris(const struct evd_study *study, struct evd_text label, struct evd_buffer *out);
+/** Of `others`, it writes ISSNs, accession numbers and notes. `label`, unless it is empty, goes in LB. */
+void evd_reference_write_ris(const struct evd_study *study, struct evd_other_fields others, struct evd_text label,
+                             struct evd_buffer *out);
 
 #endif

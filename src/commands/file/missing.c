@@ -13,6 +13,7 @@ static const struct evd_list_view by_random_key = {.index = EVD_INDEX_studies,
 struct missing {
     struct evd_page_scan page;
     bool is_missing[EVD_LIMIT_PAGE];
+    const struct evd_citation *citations[EVD_LIMIT_PAGE]; /* for the export: a library orders by ISSN */
     bool has_stage;
 };
 
@@ -89,12 +90,21 @@ const struct evd_command evd_command_list_missing_full_texts = {
     .derive = list_derive,
 };
 
+static void export_read(struct evd_call *call) {
+    missing_read(call);
+    struct missing *state = call->state;
+    for (size_t i = 0; i < state->page.count; i++)
+        if (state->is_missing[i]) EVD_WANT(call, CITATION, study_at(state, i)->other_fields_from, &state->citations[i]);
+}
+
 static void export_derive(struct evd_call *call) {
     const struct missing *state = call->state;
     struct evd_buffer out;
     evd_buffer_init(&out, evd_call_arena(call), 64 * EVD_KIB);
     for (size_t i = 0; i < state->page.count; i++)
-        if (state->is_missing[i]) evd_reference_write_ris(study_at(state, i), &out);
+        if (state->is_missing[i])
+            evd_reference_write_ris(study_at(state, i), evd_other_fields_of(state->citations[i], false, out.arena),
+                                    EVD_TEXT(""), &out);
     call->receipt = evd_buffer_text(&out);
     call->stream.more = state->page.more;
     if (state->page.more)
@@ -106,7 +116,7 @@ const struct evd_command evd_command_export_missing_full_texts = {
     .streamed = true,
     .content_type = "application/x-research-info-systems; charset=utf-8",
     .query = EVD_QUERY(&stage_parameter),
-    .read = missing_read,
+    .read = export_read,
     .refuse = missing_refuse,
     .derive = export_derive,
 };

@@ -1,7 +1,9 @@
 /* The records that were imported for one study, oldest first. */
 #include "commands/import/citations.h"
 
+#include "evidenced/domain/references/other_fields.h"
 #include "evidenced/domain/references/study_fields.h"
+#include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/studies/study.h"
 
 struct evd_texts evd_view_field_names(struct evd_call *call, int64_t fields) {
@@ -14,6 +16,8 @@ struct evd_texts evd_view_field_names(struct evd_call *call, int64_t fields) {
 static void show(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {
     const struct evd_citation *citation = (const struct evd_citation *)record;
     struct evd_texts filled = evd_view_field_names(call, citation->filled);
+    bool is_blinded = !evd_screening_is_visible(call->membership, NULL);
+    struct evd_other_fields others = evd_other_fields_of(citation, !is_blinded, evd_call_arena(call));
     (void)at;
     *(struct evd_citation_view *)ret_item = (struct evd_citation_view){
         .id = record->id,
@@ -23,6 +27,8 @@ static void show(struct evd_call *call, const struct evd_record *record, size_t 
         .place = citation->place,
         .record = citation->record,
         .labels = {citation->labels.items, citation->labels.count},
+        .other_fields = {others.items, others.count},
+        .is_blinded = is_blinded,
         .filled = {filled.items, filled.count}};
 }
 

@@ -5,6 +5,7 @@
 #include "evidenced/domain/references/study_fields.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/json.h"
+#include "evidenced/records/list.h"
 
 #include <assert.h>
 
@@ -128,6 +129,7 @@ static size_t text_bytes(struct evd_text text) {
 static size_t row_bytes(const struct evd_reference_row *row) {
     size_t bytes = ROW_BYTES + text_bytes(row->refusal.message) + text_bytes(row->refusal.name);
     bytes += text_bytes(row->source.unrevised_title) + text_bytes(row->source.unrevised_path);
+    bytes += row->source.named_papers.count * (LABEL_BYTES + EVD_LIMIT_NAME_BYTES); /* also bounds a batch's reads */
     for (size_t i = 0; i < EVD_STUDY_FIELDS && row->source.former != NULL; i++)
         bytes += text_bytes(evd_study_row_text(row->source.former, i));
     for (size_t i = 0; i < EVD_STUDY_FIELDS; i++)
@@ -137,6 +139,25 @@ static size_t row_bytes(const struct evd_reference_row *row) {
     for (size_t i = 0; i < row->warning_count; i++)
         bytes += LABEL_BYTES + text_bytes(row->warnings[i].message) + text_bytes(row->warnings[i].name);
     return bytes;
+}
+
+static size_t other_bytes(const struct evd_reference_row *row) {
+    size_t bytes = 0;
+    for (size_t i = 0; i < row->source.other_fields.count; i++) {
+        const struct evd_other_field *field = &row->source.other_fields.items[i];
+        bytes += text_bytes(field->name) + text_bytes(field->value);
+    }
+    return bytes;
+}
+
+/* A file that fits only without its other fields is still imported. */
+static void drop_other_fields(struct evd_reference_row *row, struct evd_arena *arena) {
+    const struct evd_table_refusal warning = {
+        .code = EVD_ERROR_TOO_MANY_BYTES,
+        .message = EVD_TEXT("The file is too large to keep its other fields. Split it to keep them.")};
+    if (row->source.other_fields.count == 0) return;
+    row->source.other_fields.count = 0;
+    row->warnings = evd_list_put(arena, row->warnings, &row->warning_count, sizeof warning, NULL, &warning);
 }
 
 /* Borrows from the reader's row. */
@@ -190,7 +211,8 @@ static void read_batch(struct evd_call *call, struct evd_import_file *file, int6
     for (size_t bytes = 0; file->has_row && bytes < EVD_LIMIT_IMPORT_BATCH_BYTES / divisor &&
                            file->batch.rows.count < EVD_LIMIT_IMPORT_BATCH / divisor;
          read_row(call, file)) {
-        bytes += row_bytes(&file->row);
+        if (file->staged_bytes + file->other_bytes > EVD_LIMIT_IMPORT_KEPT_BYTES) drop_other_fields(&file->row, arena);
+        bytes += row_bytes(&file->row) + other_bytes(&file->row);
         add_row(arena, file);
     }
 }
@@ -216,9 +238,10 @@ static void finish_validation(struct evd_call *call, struct evd_import_file *fil
 
 void evd_import_file_validate(struct evd_call *call, struct evd_import_file *file) {
     if (file->reader == NULL) open_file(call, file);
-    for (size_t end = file->staged_bytes + VALIDATED_BYTES; file->has_row && file->staged_bytes < end;
-         read_row(call, file)) {
+    for (size_t end = file->staged_bytes + file->other_bytes + VALIDATED_BYTES;
+         file->has_row && file->staged_bytes + file->other_bytes < end; read_row(call, file)) {
         file->staged_bytes += row_bytes(&file->row);
+        file->other_bytes += other_bytes(&file->row);
         file->row_count += file->row.result != EVD_REFERENCE_EMPTY;
         if (file->row.result == EVD_REFERENCE_REFUSED) note(&file->row_errors, &file->row.refusal);
     }

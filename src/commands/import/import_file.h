@@ -26,8 +26,8 @@ struct evd_import_file {
     struct evd_outcome refusal;
     struct evd_errors row_errors;
     int64_t row_count;
-    size_t staged_bytes;
-    struct evd_import_batch batch; /* once the file is valid; it is the last one unless `has_row` */
+    size_t staged_bytes, other_bytes; /* without the other fields, and of those */
+    struct evd_import_batch batch;    /* once the file is valid; it is the last one unless `has_row` */
 };
 
 /** In parse: take the options from the query. Malformed when a mapping is not COLUMN=FIELD. */

@@ -1,6 +1,8 @@
 #include "evidenced/domain/references/retraction.h"
 
+#include "evidenced/base/buffer.h"
 #include "evidenced/domain/references/study_fields.h"
+#include "evidenced/domain/references/subjects.h"
 
 #include <string.h>
 
@@ -46,10 +48,23 @@ static bool has_capital_mark(struct evd_text title) {
 }
 
 bool evd_reference_is_retracted(const struct evd_study_row *reference) {
-    static const char *const prefixes[] = {
-        "retracted:",   "retracted :",          "retracted article:",  "retracted chapter:",      "withdrawn:",
-        "retraction:",  "retraction note",      "retraction notice",   "notice of retraction",    "retracted - ",
-        "retracted – ", "retracted article - ", "[retracted article]", "statement of retraction", NULL};
+    static const char *const prefixes[] = {"retracted:",
+                                           "retracted :",
+                                           "retracted article:",
+                                           "retracted chapter:",
+                                           "withdrawn:",
+                                           "retraction:",
+                                           "retraction note",
+                                           "retraction notice",
+                                           "notice of retraction",
+                                           "retracted - ",
+                                           "retracted – ",
+                                           "retracted article - ",
+                                           "[retracted article]",
+                                           "statement of retraction",
+                                           "retracted.",
+                                           "retracted article.",
+                                           NULL};
     static const char *const notes[] = {
         "[retracted]",        "(retracted)", "(retracted article", "[retracted in", "[retraction in",
         "(retraction of vol", NULL};
@@ -79,4 +94,35 @@ struct evd_text evd_retraction_in_note(struct evd_text note) {
             if (starts_with_any(rest, (const char *const[]){types[i], NULL})) return evd_text_from(types[i]);
     }
     return EVD_TEXT("");
+}
+
+struct evd_text evd_concern_in_note(struct evd_text note) {
+    static const char *const citing[] = {"expression of concern in:", "expression of concern in (eci)", NULL};
+    static const char *const types[] = {"expression of concern", "publication with expression of concern",
+                                        "expression_of_concern"};
+    for (size_t at = 0; at < note.size_bytes; at++) {
+        struct evd_text rest = {note.bytes + at, note.size_bytes - at};
+        if (note.bytes[at] == 'E' && starts_with_any(rest, citing)) return rest;
+    }
+    for (struct evd_text term; (term = evd_terms_take(&note)).size_bytes > 0;)
+        for (size_t i = 0; i < sizeof types / sizeof *types; i++)
+            if (evd_text_equal_ignoring_case(term, evd_text_from(types[i]))) return EVD_TEXT("Expression of Concern");
+    return EVD_TEXT("");
+}
+
+struct evd_text evd_notice_citation(const struct evd_study_row *notice, struct evd_arena *arena) {
+    enum { NAME_BYTES = 200 };
+    struct evd_text name = evd_text_cut(notice->journal.size_bytes > 0 ? notice->journal : notice->title, NAME_BYTES);
+    struct evd_buffer text;
+    evd_buffer_init(&text, arena, EVD_LIMIT_NAME_BYTES);
+    evd_buffer_add_text(&text, EVD_TEXT("Notice:"));
+    if (name.size_bytes > 0)
+        evd_buffer_print(&text, " " EVD_TEXT_FMT "%s", EVD_TEXT_ARG(name),
+                         name.bytes[name.size_bytes - 1] == '.' ? "" : ".");
+    if (notice->year != 0) evd_buffer_print(&text, " %lld.", (long long)notice->year);
+    if (notice->pmid.size_bytes > 0)
+        evd_buffer_print(&text, " PMID: " EVD_TEXT_FMT, EVD_TEXT_ARG(notice->pmid));
+    else if (notice->doi.size_bytes > 0)
+        evd_buffer_print(&text, " doi: " EVD_TEXT_FMT, EVD_TEXT_ARG(notice->doi));
+    return evd_text_cut(evd_buffer_text(&text), EVD_LIMIT_NAME_BYTES);
 }

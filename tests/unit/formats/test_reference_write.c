@@ -33,7 +33,7 @@ START_TEST(each_author_gets_a_tag) {
         evd_arena_init(&arena, EVD_MIB);
         evd_buffer_init(&ris, &arena, 0);
         evd_buffer_init(&names, &arena, 0);
-        evd_reference_write_ris(&study, &ris);
+        evd_reference_write_ris(&study, (struct evd_other_fields){0}, EVD_TEXT(""), &ris);
         struct evd_text file = evd_text_copy(&arena, evd_buffer_text(&ris));
         for (const char *at = file.bytes; (at = strstr(at, "\nAU  - ")) != NULL;) {
             at += strlen("\nAU  - ");

@@ -15,4 +15,10 @@ bool evd_study_is_retracted(const struct evd_study *study);
 /** The part of a publication type or a database's note that reports a retraction; empty if none does. Borrows. */
 struct evd_text evd_retraction_in_note(struct evd_text note);
 
+/** Likewise for an expression of concern. */
+struct evd_text evd_concern_in_note(struct evd_text note);
+
+/** A short citation of a notice, for the paper that it names. In the arena. */
+struct evd_text evd_notice_citation(const struct evd_study_row *notice, struct evd_arena *arena);
+
 #endif
