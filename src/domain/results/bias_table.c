@@ -1,5 +1,6 @@
 #include "evidenced/domain/results/bias_table.h"
 
+#include "domain/results/reported.h"
 #include "evidenced/base/arena.h"
 
 #include <assert.h>
@@ -31,10 +32,18 @@ static enum evd_judgement judgement_in(const struct evd_element *element, const 
     return EVD_JUDGEMENT_NONE;
 }
 
+/* As in the effect table, so that an analysis finds the judgements of an outcome that was renamed or assigned later. */
+static struct evd_text name_of(const struct evd_element *element) {
+    const struct evd_dataset_option *listed = evd_element_listed_outcome(element);
+    return listed == NULL ? element->name : listed->label;
+}
+
 static struct evd_text full_name(const struct evd_element *element, struct evd_arena *arena) {
-    struct evd_text name = element->parent == NULL ? EVD_TEXT("") : element->name;
-    for (element = element->parent; element != NULL && element->parent != NULL; element = element->parent)
-        name = evd_text_print(arena, EVD_TEXT_FMT ", " EVD_TEXT_FMT, EVD_TEXT_ARG(element->name), EVD_TEXT_ARG(name));
+    struct evd_text name = element->parent == NULL ? EVD_TEXT("") : name_of(element);
+    for (element = element->parent; element != NULL && element->parent != NULL; element = element->parent) {
+        const struct evd_text outer = name_of(element);
+        name = evd_text_print(arena, EVD_TEXT_FMT ", " EVD_TEXT_FMT, EVD_TEXT_ARG(outer), EVD_TEXT_ARG(name));
+    }
     return name;
 }
 
@@ -73,6 +82,7 @@ size_t evd_bias_rows(const struct evd_bias_form *form, const struct evd_elements
             first = i;
         else
             rows[i].name = evd_text_print(arena, EVD_TEXT_FMT " #%zu", EVD_TEXT_ARG(rows[i].name), i - first + 1);
+        rows[i].number_bytes = rows[i].name.size_bytes - rows[first].name.size_bytes;
     }
     return count;
 }
