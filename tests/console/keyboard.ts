@@ -31,5 +31,6 @@ export async function typeInto(control: Locator, text: string): Promise<void> {
 /** The keys of a vote, once the study has been on the screen long enough to take one. */
 export async function voteByKeys(page: Page, keys: string): Promise<void> {
   await page.locator('.verdicts button:not([aria-disabled])').first().waitFor();
+  await page.keyboard.press('Escape'); // at this speed, two votes could spell a word
   await page.keyboard.type(keys);
 }

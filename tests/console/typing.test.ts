@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
-import { DEFER_MS, Keystrokes, PAUSE_MS, RUN_MS, SEEN_MS, type Hold, type Shortcut } from '../../web/src/rules/keystrokes.js';
+import { DEFER_MS, Keystrokes, PAUSE_MS, RUN_MS, SEEN_MS, WORD_MS, type Hold, type Shortcut } from '../../web/src/rules/keystrokes.js';
 import { until } from '../http/locks/cluster.js';
 import { find, paper, read } from '../http/support/merging.js';
 import { Review } from '../http/support/review.js';
@@ -48,6 +48,8 @@ const CASES: [text: string, gapMs: number, expected: Partial<ReturnType<typeof p
   ['used', DEFER_MS - 1, {}],
   ['include', 200, {}],
   ['i see', 200, {}],
+  ['me', WORD_MS, { ran: 'me' }],
+  ['sss', 200, { ran: 'sss' }],
   ['ix', RUN_MS - 1, {}],
   ['ix', RUN_MS, { ran: 'i' }],
   ['xi', PAUSE_MS - 1, {}],
@@ -71,6 +73,8 @@ test('a run of typing triggers nothing, and deliberate keys do', () => {
   for (const first of 'abcdefghijklmopqrstuvwxyz')
     for (const rest of ['ystematic review', ' see', 'esus'])
       for (const gap of [SEEN_MS, 300, DEFER_MS - 1]) assert.equal(play(first + rest, gap).ran, '', first + rest);
+  for (const word of ['me', 'is', 'see', 'seems', 'miss', 'issue', 'semi', 'use', 'sum', 'ms'])
+    for (const gap of [20, SEEN_MS, WORD_MS - 1]) assert.equal(play(word, gap).ran, '', `${word} at ${gap} ms`);
   assert.equal(play('mice is used', 20).ran, '');
 });
 
@@ -110,8 +114,8 @@ story('the tag field keeps its focus, typing without one casts no vote, and quic
   assert.equal(await tag.inputValue(), 'systematic review');
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Exclude' }).first().focus();
-  for (const text of ['sy r\n', 'I see', 'in', 'must', 'mice is used']) await type(page, text, 380);
-  await type(page, 'small size', 450, () => sees(page, 'S, M did not count'));
+  for (const text of ['sy r\n', 'I see', 'in', 'must', 'me', 'sum', 'small size', 'mice is used']) await type(page, text, 380);
+  await type(page, 'eight rats', 450, () => sees(page, 'E, I did not count'));
   assert.deepEqual([await shown(page), writes], [first, []]);
   await type(page, 'euiiie', 200);
   await sees(page, 'You have screened 4,');

@@ -1,7 +1,7 @@
 // Tells single-key shortcuts from text that is typed while no field has the focus.
 //
 // Keys in quick succession form a run. A run with a key that is no shortcut is typing, and is cancelled. So a shortcut
-// sends nothing until its run has ended.
+// sends nothing until its run has ended. A quick word made only of shortcuts is typing too.
 
 /** A run ends after a pause this long. */
 export const RUN_MS = 1000;
@@ -13,6 +13,14 @@ export const PAUSE_MS = 1500;
 export const MAX_HOLD_MS = 3000;
 /** A key that comes sooner after its subject appeared is a bounce. */
 export const SEEN_MS = 120;
+/** Keys closer than this may be the letters of a word. */
+export const WORD_MS = 500;
+
+/**
+ * A sure reviewer alternates Include and Exclude quickly, but Maybe and Skip take thought. Next to another vote key they
+ * spell a word: "me", "is", "see", "sum", "she".
+ */
+const WORD = /m[uh]*[ies]|s[uh]*[iem]|[ie][uh]*[ms]/;
 
 /** A shortcut sends nothing before `ended`. It sets `cancel` to what reverts it, which is called before that. */
 export type Hold = { isActive: boolean; ended: Promise<void>; cancel?: () => void };
@@ -27,6 +35,8 @@ export type Shortcut = {
 
 type Run = {
   isTyping: boolean;
+  /** The latest keys that were less than `WORD_MS` apart. */
+  letters: string;
   held: { key: string; hold: Hold; release: () => void }[];
   deferred?: { key: string; shortcut: Shortcut };
   /** Of typing: the keys that it cancelled, and those whose hold had expired. */
@@ -40,7 +50,7 @@ type Schedule = (run: () => void, ms: number) => () => void;
 
 function verdictOf(run: Run | undefined, key: string, shortcut?: Shortcut): Verdict {
   if (!run && (key === ' ' || key === 'enter')) return 'browser';
-  if (!shortcut || run?.isTyping) return 'typing';
+  if (!shortcut || run?.isTyping || (run && WORD.test(run.letters + key))) return 'typing';
   if (run?.deferred) return run.deferred.key === key ? 'early' : 'typing';
   // The field would take the rest of a word such as "include".
   if (shortcut.kind === 'focus' && run?.held.some(({ hold }) => hold.cancel)) return 'typing';
@@ -61,6 +71,7 @@ function cancel(run: Run): void {
 export class Keystrokes {
   run?: Run;
   #stopTimer?: () => void;
+  #stopWordTimer?: () => void;
 
   constructor(readonly schedule: Schedule) {}
 
@@ -68,7 +79,10 @@ export class Keystrokes {
   press(key: string, shortcut?: Shortcut): Verdict {
     const verdict = verdictOf(this.run, key, shortcut);
     if (verdict === 'browser') return verdict;
-    const run = (this.run ??= { isTyping: false, held: [], cancelled: [], kept: [] });
+    const run = (this.run ??= { isTyping: false, letters: '', held: [], cancelled: [], kept: [] });
+    run.letters += key;
+    this.#stopWordTimer?.();
+    this.#stopWordTimer = this.schedule(() => (run.letters = ''), WORD_MS);
     if (verdict === 'typing') cancel(run);
     else if (verdict === 'deferred') run.deferred = { key, shortcut: shortcut! };
     else if (verdict !== 'early') shortcut!.run(this.#hold(run, key));
