@@ -9,6 +9,7 @@ import { StudyTags } from '../../components/study/study-tags';
 import { useBallot, type BallotOptions } from '../../components/votes/ballot';
 import { BallotFields } from '../../components/votes/ballot-fields';
 import { useHighlights } from '../../components/study/highlights';
+import { CriteriaChange } from './criteria-change';
 import { HighlightsCard } from './highlights-card';
 import { useShortcuts } from '../../ui/shortcuts';
 import { VoteButtons } from '../../components/votes/vote-buttons';
@@ -37,6 +38,7 @@ export function Desk({ study, children, onNotRetrieved, ...options }: Props) {
         <div class="card stack tight vote-bar">
           <VoteButtons ballot={ballot} />
         </div>
+        <CriteriaChange profile={options.profile} />
         {children}
         {/* Whatever is added to `.documents`, such as a full text, stands beside the study where there is room.
  Children of StudyText stand under its title. */}

@@ -44,7 +44,7 @@ export function NothingLeft({
       </Empty>
       <div class="row centered">
         <a class="button primary" href={link()}>
-          Back to my work
+          Back to the overview
         </a>
         {reason === 'onlySkipped' ? (
           <button onClick={onSkipped}>Review a skipped study</button>

@@ -7,10 +7,9 @@ import { NothingLeft } from './nothing-left';
 import { Button } from '../../ui/controls';
 import { useNavigate, useRedraw, useWindowEvent } from '../../ui/hooks';
 import { Loaded, Note, Page } from '../../ui/layout';
-import { useGet } from '../../api/query';
 import { useShortcuts } from '../../ui/shortcuts';
 import { Desk } from './desk';
-import { REFRESH_MS } from '../../components/study/highlights';
+import { useLiveProfile } from './live-profile';
 import { ListEnd } from './list-end';
 import { ListProgress } from './list-progress';
 import { LiveProgress } from './live-progress';
@@ -37,9 +36,7 @@ export function QueuePage({ stage, list }: { stage: Schemas['StageView']; list?:
   const navigate = useNavigate();
   const queue = useStudyQueue(stage, list);
   const { current, end, steps } = queue;
-  const profile = useGet('/profiles/{profile}', { profile: stage.profileId! }, undefined, {
-    refetchInterval: REFRESH_MS,
-  });
+  const profile = useLiveProfile(stage);
   useLayoutEffect(() => {
     if (end?.claim) navigate(link('extract', stage.id, end.claim.studyId), 'replace');
   }, [end]);

@@ -11,6 +11,7 @@ import { useLoad, useNavigate } from '../../ui/hooks';
 import { Loaded, Note, Page } from '../../ui/layout';
 import { useQueryState } from '../../ui/location';
 import { loadScreening } from '../../components/votes/decision';
+import { useLiveProfile } from './live-profile';
 import { lastVotes } from './last-vote';
 import { holdClaim } from '../../components/study/claim';
 import { outbox } from '../../api/commands';
@@ -31,6 +32,7 @@ export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; stud
     const endClaim = screening.state.own ? null : await holdClaim(api, stage.id, study, signal, keepNotes);
     return { ...screening, endClaim, skipNotes, signal };
   });
+  const latest = useLiveProfile(stage);
   const refused = unsent().find(({ state }) => state === 'refused');
 
   function advance() {
@@ -69,7 +71,7 @@ export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; stud
         {({ record, profile, state: { own }, skipNotes }) => (
           <Desk
             study={record}
-            profile={profile}
+            profile={latest.value ?? profile}
             initial={(refused?.body as Decision | undefined) ?? own ?? { notes: skipNotes }}
             baseDecision={own?.id}
             onDecide={vote}
