@@ -47,7 +47,7 @@ async function startReview(t: TestContext, teamSize: string): Promise<Page> {
   await page.getByLabel('Eligibility criteria').fill(searches.criteria);
   await page.getByLabel(teamSize).check();
   await page.getByLabel('Your name').fill('Ada');
-  await look(page, 'new-project', 830);
+  await look(page, 'new-project', 1020);
   await click(page, 'Create project');
   await sees(page, 'To get started');
   return page;
@@ -117,7 +117,7 @@ async function recordConsensus(page: Page) {
   await sees(card(page, ABSTRACTS), disputed);
   await look(page, 'conflicts');
   await click(page, 'Record our consensus');
-  await sees(page, 'Reviewer B');
+  await card(page, 'You').waitFor();
   await look(page, 'consensus', 640);
   await voteByKeys(page, 'i');
   await sees(card(page, ABSTRACTS), 'No votes are in conflict');

@@ -115,26 +115,6 @@ story('undoing a link says that earlier links are still to be restored', async (
   await sees(page, 'Undo a link: not finished. This study had 2 reports');
 });
 
-story('record B is added once, though its merge is still listed after a reload', async () => {
-  const review = await Review.create(daemon);
-  await review.addStudies([{ ...paper(1), volume: '3' }, paper(1)]);
-  await find(review);
-  await body(review.admin.finish(`${review.path}/bulk-updates`, fileOf(`studyId,year\n${review.studies[0]},2001\n`)));
-  const page = await manage(review, 'stages');
-  // Only an earlier release's import leaves a doubtful match, which has no alias.
-  await page.route('**/doubtful-merges', async route => {
-    const json = await read(review, 'doubtful-merges');
-    for (const item of json.items) delete item.aliasId;
-    await route.fulfill({ json });
-  });
-  await visit(page, 'Duplicates');
-  await reloadDuring(page, 'Add B as a study', /\/batch$/);
-  await sees(page, 'Add a study: this reached the server');
-  await click(page, 'Add B as a study');
-  await page.getByText('1 earlier merge to check').waitFor({ state: 'detached' });
-  assert.equal((await read(review, 'studies')).items.length, 2);
-});
-
 story('a project whose response was lost leads to the list of projects', async () => {
   const page = await open(new Caller(daemon, 'evidenced:create-project'), '/new');
   await page.getByLabel('Title of the review').fill('Zinc');

@@ -1,10 +1,10 @@
-// Outcome tables in the form that a new project comes with.
+// Outcome tables in the form that releases up to 0.4.0 gave a new project.
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { test } from 'node:test';
 import type { Question } from '../../../web/src/rules/tree.js';
 import { withOutcomeTables } from '../../../web/src/pages/forms/outcomes.js';
-import { SAMPLE_QUESTIONS } from '../../../web/src/components/stages/template.js';
+import { SAMPLE_QUESTIONS } from '../sample_form.js';
 import { complete } from '../../http/support/results.js';
 import { body } from '../../http/support/screening.js';
 import { audit, click, question, sees, textbox } from '../browser.js';

@@ -7,6 +7,7 @@ import { attach, audit, card, click, download, faults, launch, MARKUP, newProfil
 import { voteByKeys } from '../keyboard.js';
 import { unfoldExports } from '../exports.js';
 import { TestProvider } from '../provider.js';
+import { SAMPLE_QUESTIONS } from '../sample_form.js';
 
 const TRIAL = `Nurse-led education for adults with asthma ${MARKUP}`;
 const POPULATION = `Adults in primary care, typed during the outage ${MARKUP}`;
@@ -38,6 +39,16 @@ async function createProject() {
   await ada.getByLabel('Eligibility criteria').fill('Randomised trials in adults with asthma.');
   assert.equal(await ada.getByLabel('Your name').inputValue(), 'ada');
   await audit(ada, 'new-project');
+  // The form of an older project, which has every type of question.
+  await ada.evaluate(questions => {
+    const send = window.fetch;
+    window.fetch = (url, options) => {
+      if (options?.method !== 'POST' || !String(url).endsWith('/v1/projects')) return send(url, options);
+      const request = JSON.parse(options.body as string);
+      request.setup.stages[2].form.questions = questions;
+      return send(url, { ...options, body: JSON.stringify(request) });
+    };
+  }, SAMPLE_QUESTIONS);
   await click(ada, 'Create project');
   await sees(ada, 'To get started');
   await audit(ada, 'work-empty');
@@ -299,11 +310,12 @@ async function publishNewVersions() {
   await click(dialog, 'Publish');
   await sees(ada, 'Version 2');
   await visit(ada, 'Forms and criteria');
+  await click(ada, 'Edit each stage separately');
   await criteria.getByLabel('Eligibility criteria').fill('Randomised trials in adults.');
   await audit(ada, 'forms');
   await click(criteria, 'Preview the change');
-  await sees(criteria, 'Votes cast4');
-  await click(criteria, 'Publish');
+  await sees(dialog, 'has 4 votes');
+  await click(dialog, 'Publish');
   await sees(criteria, 'Version 2');
   await ben.reload();
   await sees(ben, 'newer version');

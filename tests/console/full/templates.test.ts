@@ -1,11 +1,11 @@
-// Forms from a template, in a project that has the sample form.
+// Forms from a template, in a project that has the default form.
 import assert from 'node:assert/strict';
 import { OUTCOMES } from '../../../web/src/templates/outcome-table.js';
 import { Review } from '../../http/support/review.js';
 import { click, sees, visit } from '../browser.js';
 import { daemon, open, story } from '../stories.js';
 
-story('the Outcomes template shares no answers with the sample form', async () => {
+story('the Outcomes template shares no answers with the default form', async () => {
   const { admin } = await Review.create(daemon), page = await open(admin, '/new');
   await page.getByLabel('Title of the review').fill('Sleep');
   await page.getByLabel('Your name').fill('Ada');

@@ -89,7 +89,6 @@ export const OUTCOMES = template(
       target: 'arm',
       parent: { questionId: 'control', anyOf: ['false'] },
     }),
-    // With the same id and label, it would share its answers with “Outcomes” in a new project's sample form.
     measured('outcome', 'Reported outcomes', 'unit'),
     measured('listedOutcome', 'Outcome of the review', 'choice', {
       id: 'listed',

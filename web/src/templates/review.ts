@@ -84,7 +84,7 @@ const REASONS = options({
   design: 'Wrong study design',
 });
 
-type Plan = {
+export type Plan = {
   kind: ReviewKind;
   /** One or two for each study, and whether they may settle their own differences. */
   team: { reviewers: number; consensus: boolean };

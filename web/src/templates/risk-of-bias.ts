@@ -1,18 +1,21 @@
 // Domains and judgement scales in our own words. The tools' signalling questions are not ours to distribute.
 import { options, template, withFirst, type QuestionInput } from './template';
 
-type Tool = {
+export type Tool = {
   prefix: string;
   guidance: string;
   scale: Record<string, string>;
   domains: Record<string, string>;
 };
 
+export const judgesBias = ({ measures }: QuestionInput): boolean =>
+  measures === 'biasDomain' || measures === 'biasOverall';
+
 /** With a `unit`, each of its instances is judged, and gets an overall judgement too. Otherwise the study is judged. */
 function judgements({ prefix, scale, domains }: Tool, unit?: string): QuestionInput[] {
   const judgement = (id: string, label: string, measures: QuestionInput['measures']): QuestionInput[] => [
     { id: `${prefix}.${id}`, label, kind: 'choice', required: true, options: options(scale), unit, measures },
-    { id: `${prefix}.${id}.support`, label: `${label}: reasons for the judgement`, kind: 'text', unit },
+    { id: `${prefix}.${id}.support`, label: `${label}: reasons`, kind: 'text', unit },
   ];
   return [
     ...Object.entries(domains).flatMap(([id, label]) => judgement(id, label, 'biasDomain')),
@@ -49,7 +52,7 @@ export const BIAS_RANDOMISED = template(
   namedResults(ROB_2),
 );
 
-const ROBINS_I: Tool = {
+export const ROBINS_I: Tool = {
   prefix: 'robins',
   guidance: 'Follow the guidance of ROBINS-I (Sterne et al., BMJ 2016;355:i4919).',
   scale: {

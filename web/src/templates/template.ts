@@ -20,3 +20,16 @@ export const options = (labels: Record<string, string>): Schemas['QuestionOption
 
 export const withFirst = (changes: Partial<QuestionInput>, questions: QuestionInput[]): QuestionInput[] =>
   questions.map((question, at) => (at === 0 ? { ...question, ...changes } : question));
+
+/** Renames the questions, and their references to one another. */
+export const withIds = <Q extends QuestionInput>(questions: Q[], idOf: (id: string) => string): Q[] =>
+  questions.map((question) => {
+    const { id, unit, target, parent } = question;
+    return {
+      ...question,
+      id: idOf(id),
+      unit: unit && idOf(unit),
+      target: target && idOf(target),
+      parent: parent && { ...parent, questionId: idOf(parent.questionId) },
+    };
+  });

@@ -6,10 +6,18 @@ import { isWorkAtRisk, KEEP_TAB_OPEN } from '../../api/storage';
 import { Button, Download } from '../../ui/controls';
 import { useAction, useRedraw } from '../../ui/hooks';
 import { Badge, ErrorNote, Note, type Tone } from '../../ui/layout';
-import { inOrder } from './edit';
+import { inOrder, provisionalId } from './edit';
 import type { FormDraft } from './form-draft';
-import { OutcomeList } from './outcome-list';
-import { outcomeListOf, replacedByTables, withOutcomeTables } from './outcomes';
+import { OutcomeList } from '../../components/outcome-list/outcome-list';
+import { judgesBias, ROB_2, ROBINS_I } from '../../templates/risk-of-bias';
+import {
+  outcomeListOf,
+  outcomesIn,
+  replacedByTables,
+  withOutcomeBias,
+  withOutcomes,
+  withOutcomeTables,
+} from './outcomes';
 import { Outline } from './outline';
 import { Preview } from './preview';
 import { describeProblem, fileError, problemsOf, readQuestions } from './problems';
@@ -108,7 +116,22 @@ export function Builder({ draft, reopen }: { draft: FormDraft; reopen: () => Pro
       </div>
       {outcomeList && (
         <fieldset class="card stack" disabled={archived || action.busy}>
-          <OutcomeList draft={draft} list={outcomeList} />
+          <OutcomeList
+            outcomes={outcomesIn(outcomeList)}
+            newId={provisionalId}
+            onChange={(outcomes, step) => draft.edit(withOutcomes(draft.questions, outcomeList, outcomes), step)}
+          />
+          {!draft.questions.some(judgesBias) && (
+            <div class="row">
+              <span>Judge the risk of bias of each outcome:</span>
+              <Button onClick={() => draft.edit(withOutcomeBias(draft.questions, outcomeList, ROB_2))}>
+                Add RoB 2
+              </Button>
+              <Button onClick={() => draft.edit(withOutcomeBias(draft.questions, outcomeList, ROBINS_I))}>
+                Add ROBINS-I
+              </Button>
+            </div>
+          )}
         </fieldset>
       )}
       <div class="columns">

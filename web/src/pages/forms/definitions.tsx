@@ -4,7 +4,8 @@ import { NewForm } from './new-form';
 import { useProject } from '../../api/context';
 import { Loaded, Page } from '../../ui/layout';
 import { useRead } from '../../api/query';
-import { ProfileCard } from './profile-card';
+import { CriteriaCards } from './criteria-cards';
+import { chainsOf } from './criteria';
 
 export function DefinitionsPage() {
   const { api, stages, archived } = useProject();
@@ -29,8 +30,8 @@ export function DefinitionsPage() {
             {forms.map((view) => (
               <FormCard key={view.id} view={view} />
             ))}
-            {profiles.map((view) => (
-              <ProfileCard key={view.id + view.publishedVersion} view={view} />
+            {chainsOf(profiles, stages).map((chain) => (
+              <CriteriaCards key={chain.map(({ id }) => id).join()} chain={chain} />
             ))}
           </>
         )}

@@ -10,12 +10,10 @@ type Props = {
   noun: string;
   items: Item[];
   newId: () => string;
-  /** With the item's id, it names each box in a submitted form. */
-  namePrefix?: string;
   onChange: (items: Item[]) => void;
 };
 
-export function LabelList({ title, hint, noun, items, newId, namePrefix, onChange }: Props) {
+export function LabelList({ title, hint, noun, items, newId, onChange }: Props) {
   const list = useId();
   const focusNext = useRef('');
   useLayoutEffect(() => {
@@ -60,7 +58,6 @@ export function LabelList({ title, hint, noun, items, newId, namePrefix, onChang
           <div key={item.id} class="label-row">
             <input
               id={list + item.id}
-              name={namePrefix && namePrefix + item.id}
               aria-label={`${noun} ${index + 1}`}
               value={item.label}
               onInput={({ currentTarget: { value: label } }) =>

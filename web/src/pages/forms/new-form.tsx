@@ -4,6 +4,8 @@ import { useProject } from '../../api/context';
 import { readTeamSize } from '../../components/stages/stage-team';
 import { TEAM_SIZES } from '../../rules/team-size';
 import { TEMPLATES } from '../../templates';
+import { withIds, type QuestionInput } from '../../templates/template';
+import type { ProjectApi } from '../../api/project-api';
 import { Choice, Field, Form, textOf } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
 import { useNavigate } from '../../ui/hooks';
@@ -17,6 +19,20 @@ const STARTS = [
   ...TEMPLATES.map(({ name, description, definition }) => ({ name, description, questions: definition.questions })),
   { name: 'A file', description: 'A form that was downloaded from this or another review.', questions: undefined },
 ];
+
+/** Forms share the answer to a question with the same id and label, and a project's first form is made of templates. */
+async function unshared(api: ProjectApi, questions: QuestionInput[]): Promise<QuestionInput[]> {
+  if (questions.includes(PLACEHOLDER)) return questions;
+  const forms = await Promise.all(
+    (await api.all('/forms', {})).map(({ id }) => api.get('/forms/{form}', { form: id })),
+  );
+  const taken = new Set(forms.flatMap((form) => form.draft ?? []).map(({ id }) => id));
+  return withIds(questions, (id) => {
+    let free = id;
+    for (let copy = 2; taken.has(free); copy++) free = `${id}_${copy}`;
+    return free;
+  });
+}
 
 export function NewForm() {
   const { api, link, stages } = useProject();
@@ -32,7 +48,7 @@ export function NewForm() {
 
   async function create(data: FormData) {
     const file = data.get('file') as File | null;
-    const questions = start.questions ?? (await readQuestions(file!));
+    const questions = start.questions ? await unshared(api, start.questions) : await readQuestions(file!);
     const capacity = { target: Number(data.get('reviewers')) };
     const request = { name: textOf(data, 'name'), capacity, consensus: team.value?.consensus, questions };
     const { id } = await api.post('/forms', {}, request).catch((error: unknown) => {

@@ -1,10 +1,10 @@
 // The review's list of outcomes: the options of the question that measures `listedOutcome`. Pure.
-import { FormTree, type Option, type Question } from '../../rules/tree';
-import { SAMPLE_QUESTIONS } from '../../components/stages/template';
+import { FormTree, type Question } from '../../rules/tree';
+import type { ListedOutcome } from '../../components/outcome-list/listed-outcome';
+import { biasSection, type Tool } from '../../templates/risk-of-bias';
+import { withIds } from '../../templates/template';
 import { OUTCOMES } from '../../templates/outcome-table';
-import { inOrder, provisionalId, remove, update } from './edit';
-
-export type ListedOutcome = Option & { outcome: NonNullable<Option['outcome']> };
+import { containerOf, inOrder, provisionalId, remove, update } from './edit';
 
 export const outcomeListOf = (questions: Question[]): Question | undefined =>
   questions.find(({ measures }) => measures === 'listedOutcome');
@@ -16,18 +16,15 @@ export const outcomesIn = (list: Question): ListedOutcome[] =>
 export const withOutcomes = (questions: Question[], list: Question, outcomes: ListedOutcome[]): Question[] =>
   update(questions, list.id, { options: [...outcomes, ...(list.options ?? []).filter(({ outcome }) => !outcome)] });
 
-/** Commas and semicolons separate, except the decimal comma of "1,5 years". */
-export const parseTimes = (text: string): string[] => [
-  ...new Set(
-    text
-      .split(/;|,(?!\d)|(?<!\d),/)
-      .map((time) => time.trim())
-      .filter(Boolean),
-  ),
+/** Of the sample form, which releases up to 0.4.0 gave a new project. */
+const SAMPLE_OUTCOMES = [
+  { id: 'outcome', label: 'Outcomes', kind: 'unit' },
+  { id: 'outcomeArm', label: 'Measured in', kind: 'reference' },
+  { id: 'results', label: 'Results', kind: 'series' },
 ];
 
 const isFromSample = ({ id, label, kind, measures }: Question): boolean =>
-  !measures && SAMPLE_QUESTIONS.some((sample) => sample.id === id && sample.label === label && sample.kind === kind);
+  !measures && SAMPLE_OUTCOMES.some((sample) => sample.id === id && sample.label === label && sample.kind === kind);
 
 /** The sample form's group of outcomes, unless the lead has built on it. */
 export function replacedByTables(questions: Question[]): Question | undefined {
@@ -40,18 +37,18 @@ export function replacedByTables(questions: Question[]): Question | undefined {
 function tableQuestions(existing: Question[], arms?: Question): Question[] {
   const prefix = provisionalId();
   const idOf = (id: string) => (id === arms?.id ? id : prefix + id);
-  return (OUTCOMES.definition.questions as Question[]).map(({ id, label, unit, target, parent, ...rest }) => {
-    if (id === arms?.id) return { ...arms, section: undefined, measures: 'arm' };
-    const isTaken = id === 'design' && existing.some((other) => other.label === label);
-    return {
-      ...rest,
-      id: idOf(id),
-      label: isTaken ? 'Arrangement of the arms' : label,
-      unit: unit && idOf(unit),
-      target: target && idOf(target),
-      parent: parent && { ...parent, questionId: idOf(parent.questionId) },
-    };
+  return withIds(OUTCOMES.definition.questions as Question[], idOf).map((question) => {
+    if (question.id === arms?.id) return { ...arms, section: undefined, measures: 'arm' };
+    const isTaken = question.measures === 'design' && existing.some(({ label }) => label === question.label);
+    return isTaken ? { ...question, label: 'Arrangement of the arms' } : question;
   });
+}
+
+/** Asks the tool's judgements for each reported outcome. */
+export function withOutcomeBias(questions: Question[], list: Question, tool: Tool): Question[] {
+  const unit = containerOf(new FormTree(questions, []), list);
+  const added = biasSection({ ...tool, prefix: provisionalId() }, unit) as Question[];
+  return inOrder(new FormTree([...questions, ...added], []));
 }
 
 /** The tables use the sample form's arms, and go where those are. In another form they come last. */

@@ -15,15 +15,19 @@ const CHOICES: Record<'forms' | 'votes', Partial<Record<Policy, string>>> = {
   },
 };
 
-export const policyOf = (data: FormData) => ({ completed: (data.get('policy') ?? 'keepCounted') as Policy });
+export const policyOf = (data: FormData, name = 'policy') => ({
+  completed: (data.get(name) ?? 'keepCounted') as Policy,
+});
 
-export function PolicyField({ work, suggested = 'keepCounted' }: { work: keyof typeof CHOICES; suggested?: Policy }) {
+type Props = { work: keyof typeof CHOICES; suggested?: Policy; name?: string };
+
+export function PolicyField({ work, suggested = 'keepCounted', name = 'policy' }: Props) {
   return (
     <fieldset class="stack tight">
       <legend>What happens to the {work === 'forms' ? 'forms that are completed' : 'votes that were cast'}?</legend>
       {Object.entries(CHOICES[work]).map(([policy, text]) => (
         <label class="choice">
-          <input type="radio" name="policy" value={policy} defaultChecked={policy === suggested} />
+          <input type="radio" name={name} value={policy} defaultChecked={policy === suggested} />
           <span>{text}</span>
         </label>
       ))}

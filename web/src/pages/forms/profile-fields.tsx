@@ -1,79 +1,65 @@
-// The fields of a screening profile's definition, for an uncontrolled form.
-import type { Schemas } from '@evidenced/client';
-import { useRef, useState } from 'preact/hooks';
+// The fields of profiles that have the same criteria. What they share is asked once.
+import { Choice, Field } from '../../ui/controls';
+import { namesOf, runsOf, shares } from './criteria';
+import type { CriteriaEdit } from './criteria-edit';
 import { LabelList } from './label-list';
-import { Field, textOf } from '../../ui/controls';
+import { VersionBadge } from './version-badge';
 
-type Definition = Schemas['ProfileDefinition'];
+const AGREEMENT_RULES = [
+  ['reasonsMustMatch', 'Different exclusion reasons are a conflict'],
+  ['unsureIsConflict', 'Maybes alone are a conflict, not an inclusion'],
+  ['consensus', 'Settle by consensus: people may decide conflicts that they voted on'],
+] as const;
 
-/** Each reason has its own input, named by its id, so that it keeps the id when it is reworded. */
-const REASON_PREFIX = 'reason:';
+/** Random, because a reason with the id of a removed one, in any of the stages, would take over its votes. */
+const newReasonId = () => `reason-${crypto.randomUUID().slice(0, 8)}`;
 
-export function editedProfile(definition: Definition, data: FormData): Schemas['ProfileDefinitionInput'] {
-  const exclusionReasons = [...data.keys()]
-    .filter((name) => name.startsWith(REASON_PREFIX) && textOf(data, name))
-    .map((name) => {
-      const id = name.slice(REASON_PREFIX.length);
-      return { ...definition.exclusionReasons?.find((reason) => reason.id === id), id, label: textOf(data, name) };
-    });
-  const agreement = {
-    ...definition.agreement,
-    consensus: data.has('consensus'),
-    reasonsMustMatch: data.has('reasonsMustMatch'),
-    unsureIsConflict: data.has('unsureIsConflict'),
-  };
-  const reasonRequired = data.has('reasonRequired');
-  return {
-    ...definition,
-    criteria: textOf(data, 'criteria') || undefined,
-    agreement,
-    exclusionReasons,
-    reasonRequired,
-  };
-}
-
-/** `nextVersion` makes the ids of new reasons differ from those of removed ones. */
-export function ProfileFields({ definition, nextVersion }: { definition: Definition; nextVersion: number }) {
-  const [reasons, setReasons] = useState(definition.exclusionReasons ?? []);
-  const added = useRef(reasons.length);
-  function newId(): string {
-    const id = `v${nextVersion}-reason-${++added.current}`;
-    return reasons.some((reason) => reason.id === id) ? newId() : id;
-  }
+export function ProfileFields({ edits }: { edits: CriteriaEdit[] }) {
+  const lists = runsOf(edits, (a, b) => shares('exclusionReasons', a, b));
   return (
-    <div class="columns">
-      <div class="stack">
+    <>
+      <div class="columns">
         <Field label="Eligibility criteria" hint="Shown beside every study.">
-          <textarea name="criteria" rows={4} defaultValue={definition.criteria} />
+          <textarea
+            rows={4}
+            value={edits[0]!.definition.criteria ?? ''}
+            onInput={({ currentTarget: { value: criteria } }) => edits.forEach(({ change }) => change({ criteria }))}
+          />
         </Field>
-        <label class="choice">
-          <input type="checkbox" name="consensus" defaultChecked={definition.agreement.consensus} />
-          <span>Settle by consensus: an administrator or reconciler may decide conflicts that they voted on</span>
-        </label>
-        <label class="choice">
-          <input type="checkbox" name="reasonRequired" defaultChecked={definition.reasonRequired} />
-          <span>Every exclusion needs a reason</span>
-        </label>
-        <label class="choice">
-          <input type="checkbox" name="reasonsMustMatch" defaultChecked={definition.agreement.reasonsMustMatch} />
-          <span>Different exclusion reasons are a conflict</span>
-        </label>
-        <label class="choice">
-          <input type="checkbox" name="unsureIsConflict" defaultChecked={definition.agreement.unsureIsConflict} />
-          <span>Maybes alone are a conflict, not an inclusion</span>
-        </label>
+        <div class="stack">
+          {lists.map((sharing) => (
+            <LabelList
+              key={sharing[0]!.view.id}
+              title={lists.length > 1 ? `Exclusion reasons of ${namesOf(sharing)}` : 'Exclusion reasons'}
+              hint="A reworded reason keeps its studies."
+              noun="Exclusion reason"
+              items={sharing[0]!.definition.exclusionReasons ?? []}
+              newId={newReasonId}
+              onChange={(exclusionReasons) => sharing.forEach(({ change }) => change({ exclusionReasons }))}
+            />
+          ))}
+        </div>
       </div>
-      <div>
-        <LabelList
-          title="Exclusion reasons"
-          hint="A reworded reason keeps its studies."
-          noun="Exclusion reason"
-          items={reasons}
-          newId={newId}
-          namePrefix={REASON_PREFIX}
-          onChange={setReasons}
-        />
+      <div class="columns">
+        {edits.map(({ view, definition: { agreement, reasonRequired = false }, change }) => (
+          <fieldset key={view.id} class="stack tight">
+            <legend>
+              Rules of “{view.name}” <VersionBadge version={view.publishedVersion} />
+            </legend>
+            <Choice checked={reasonRequired} onChange={() => change({ reasonRequired: !reasonRequired })}>
+              Every exclusion needs a reason
+            </Choice>
+            {AGREEMENT_RULES.map(([rule, label]) => (
+              <Choice
+                checked={Boolean(agreement[rule])}
+                onChange={() => change({ agreement: { ...agreement, [rule]: !agreement[rule] } })}
+              >
+                {label}
+              </Choice>
+            ))}
+          </fieldset>
+        ))}
       </div>
-    </div>
+    </>
   );
 }

@@ -1,16 +1,14 @@
 // Choosing, creating and joining a project.
-import type { Schemas } from '@evidenced/client';
-import { useState } from 'preact/hooks';
 import { NameField, saveName, type User } from '../../components/account/user';
 import { ROLES } from '../../rules/roles';
-import { projectSetup } from '../../components/stages/template';
+import { ReviewForm } from '../../components/stages/review-form';
+import { newReview, type Plan } from '../../templates/review';
 import { command, tracked } from '../../api/commands';
 import { ok } from '../../api/project-api';
 import { projectLink } from '../../api/context';
-import type { TeamSize } from '../../rules/team-size';
-import { TeamSizePicker } from '../../components/stages/team-size-picker';
+import { InvitationText } from '../../components/account/invitation-text';
 import { JoinForm } from '../../components/account/join-form';
-import { Choice, Field, Form, textOf } from '../../ui/controls';
+import { Field, textOf } from '../../ui/controls';
 import { useNavigate } from '../../ui/hooks';
 import { Badge, Card, Page, PagedList } from '../../ui/layout';
 
@@ -54,15 +52,10 @@ export function ProjectsPage({ client, me }: User) {
 
 export function NewProjectPage(user: User) {
   const navigate = useNavigate();
-  const [size, setSize] = useState<TeamSize>('team');
-  const [alsoReviews, setAlsoReviews] = useState(false);
-  async function create(data: FormData) {
+  async function create(plan: Plan, data: FormData) {
     await saveName(user, data);
-    const body: Schemas['CreateProjectRequest'] = {
-      name: textOf(data, 'name'),
-      roles: size !== 'team' || alsoReviews ? ['admin', 'reviewer'] : ['admin'],
-      setup: projectSetup(size, textOf(data, 'criteria')),
-    };
+    const reviews = plan.team.consensus || data.has('alsoReviews');
+    const body = newReview({ ...plan, name: textOf(data, 'name'), roles: reviews ? ['admin', 'reviewer'] : ['admin'] });
     const { id } = await command<{ id: string }>(
       { label: `Create “${body.name}”`, path: '/v1/projects', body },
       { resultPage: '#/' },
@@ -72,27 +65,26 @@ export function NewProjectPage(user: User) {
   return (
     <Page
       title="New project"
-      lead="It starts with title and abstract screening, full-text screening, and an extraction form that you can replace."
+      lead="It starts with title and abstract screening, full-text screening, and an extraction form. Criteria and outcomes can be added later."
     >
       <Card>
-        <Form submit="Create project" onSubmit={create}>
-          <Field label="Title of the review">
-            <input name="name" required />
-          </Field>
-          <Field
-            label="Eligibility criteria"
-            hint="Shown beside every study during screening. You can change them later."
-          >
-            <textarea name="criteria" rows={4} />
-          </Field>
-          <TeamSizePicker legend="Who does the review?" size={size} onChange={setSize} />
-          {size === 'team' && (
-            <Choice checked={alsoReviews} onChange={() => setAlsoReviews(!alsoReviews)}>
-              I will screen and extract too
-            </Choice>
-          )}
+        <ReviewForm
+          submit="Create project"
+          onSubmit={create}
+          first={
+            <Field label="Title of the review">
+              <input name="name" required />
+            </Field>
+          }
+          forLargeTeam={
+            <label class="choice">
+              <input type="checkbox" name="alsoReviews" />
+              <span>I will screen and extract too</span>
+            </label>
+          }
+        >
           {!user.me.name && <NameField me={user.me} />}
-        </Form>
+        </ReviewForm>
       </Card>
     </Page>
   );
@@ -106,7 +98,8 @@ export function JoinPage({ project, secret, ...user }: User & { project: string;
     navigate(projectLink(project), 'replace');
   }
   return (
-    <Page title="You are invited" lead="A colleague has asked you to join their review.">
+    <Page title="You are invited">
+      <InvitationText client={user.client} project={project} secret={secret} />
       <Card>
         <JoinForm join={join}>
           {user.me.name && (

@@ -11,7 +11,8 @@ import { Badge, Card, Empty, Loaded, Note, Page, Table } from '../../ui/layout';
 import { AbandonedWork, hasLeft } from './abandoned-work';
 import { ChainRepair } from '../../components/stages/chain-repair';
 import { OperationProgress } from '../../ui/operation';
-import { projectSetup } from '../../components/stages/template';
+import { ReviewForm } from '../../components/stages/review-form';
+import { reviewSetup } from '../../templates/review';
 
 type Props = { stage: Schemas['StageView']; members: Schemas['MemberView'][] };
 
@@ -182,11 +183,10 @@ export function StagesPage() {
       {stages.length === 0 && (
         <Card>
           <Empty>This project has no stages yet.</Empty>
-          <div class="row centered">
-            <Button kind="primary" onClick={() => api.post('/setup', {}, projectSetup('team'))}>
-              Add screening and extraction
-            </Button>
-          </div>
+          <ReviewForm
+            submit="Add screening and extraction"
+            onSubmit={(plan) => api.post('/setup', {}, reviewSetup(plan))}
+          />
         </Card>
       )}
       <Loaded from={members}>

@@ -4,13 +4,17 @@ import type { Editor } from '../editor';
 import { removeInstances } from '../remove';
 import { AnswerTable } from '../table/answer-table';
 import { RemoveButton } from '../table/remove-button';
+import { splitBias } from './bias';
 import { ListStatus } from './list-status';
 import { NameInput } from './name-input';
 import { joined, measuring, type Outcome, type TimePoint } from './outcome';
+import { OutcomeBias } from './outcome-bias';
 import { OutcomeSettings } from './outcome-settings';
 
 type Props = {
   outcome: Outcome;
+  /** The outcome above it. */
+  previous?: Outcome;
   /** The names of all outcomes. */
   taken: string[];
   editor: Editor;
@@ -50,7 +54,7 @@ function TimeHead({
   );
 }
 
-export function OutcomeTable({ outcome, taken, editor, onPerRow }: Props) {
+export function OutcomeTable({ outcome, previous, taken, editor, onPerRow }: Props) {
   const { form, readOnly } = editor;
   const { name, listed, instances, columns, times, addTime } = outcome;
   const label = name || 'Unnamed';
@@ -72,7 +76,11 @@ export function OutcomeTable({ outcome, taken, editor, onPerRow }: Props) {
         <small>{joined(unit, direction && DIRECTIONS[direction].toLowerCase())}</small>
         {!readOnly && <RemoveButton name={label} onClick={() => removeInstances(form, label, instances)} />}
       </div>
-      <OutcomeSettings outcome={outcome} editor={editor} onPerRow={onPerRow} />
+      <OutcomeSettings
+        outcome={{ ...outcome, fields: splitBias(outcome.fields).settings }}
+        editor={editor}
+        onPerRow={onPerRow}
+      />
       <ListStatus lists={outcome.lists} editor={editor} compact />
       {groups.length > 0 && rows.length === 0 && <small>Each arm above gets a row here.</small>}
       {rows.length > 0 && columns.length > 0 && (
@@ -93,6 +101,7 @@ export function OutcomeTable({ outcome, taken, editor, onPerRow }: Props) {
           onCommit={(time) => form.apply(addTime(time))}
         />
       )}
+      <OutcomeBias outcome={outcome} previous={previous} editor={editor} />
     </div>
   );
 }

@@ -34,8 +34,8 @@ export function Outcomes({ node, editor }: NodeProps) {
           ))}
         </div>
       )}
-      {outcomes.map((outcome) => (
-        <OutcomeTable key={outcome.key} outcome={outcome} taken={names} editor={editor} />
+      {outcomes.map((outcome, at) => (
+        <OutcomeTable key={outcome.key} outcome={outcome} previous={outcomes[at - 1]} taken={names} editor={editor} />
       ))}
       {!readOnly && <NameInput label="Add an outcome" placeholder="+ Add an outcome" taken={names} onCommit={add} />}
     </>

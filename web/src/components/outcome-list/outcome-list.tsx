@@ -1,13 +1,18 @@
 // The lead lists the review's outcomes once. Reviewers then tick those that a paper reports.
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Question } from '../../rules/tree';
-import { provisionalId } from './edit';
-import type { FormDraft } from './form-draft';
+import type { Format } from '../../templates/outcome-table';
+import type { ListedOutcome } from './listed-outcome';
 import { OutcomeFields } from './outcome-fields';
-import { outcomesIn, withOutcomes, type ListedOutcome } from './outcomes';
 
-export function OutcomeList({ draft, list }: { draft: FormDraft; list: Question }) {
-  const outcomes = outcomesIn(list);
+type Props = {
+  outcomes: ListedOutcome[];
+  newId: () => string;
+  newFormat?: Format;
+  /** `step` is the same for successive edits of one field. */
+  onChange: (outcomes: ListedOutcome[], step?: string) => void;
+};
+
+export function OutcomeList({ outcomes, newId, newFormat = 'events', onChange }: Props) {
   const focusNext = useRef('');
   useLayoutEffect(() => {
     if (focusNext.current) document.getElementById(`outcome/${focusNext.current}`)?.focus();
@@ -16,12 +21,19 @@ export function OutcomeList({ draft, list }: { draft: FormDraft; list: Question 
 
   function replace(index: number, count: number, added: ListedOutcome[], step?: string) {
     const changed = [...outcomes.slice(0, index), ...added, ...outcomes.slice(index + count)];
-    draft.edit(withOutcomes(draft.questions, list, changed), step);
+    onChange(changed, step);
   }
 
   function add() {
-    focusNext.current = provisionalId();
-    replace(outcomes.length, 0, [{ id: focusNext.current, label: '', outcome: { type: 'events' } }]);
+    focusNext.current = newId();
+    replace(outcomes.length, 0, [{ id: focusNext.current, label: '', outcome: { type: newFormat } }]);
+  }
+
+  // Enter would submit a surrounding form after its first outcome.
+  function addOnEnter(event: KeyboardEvent) {
+    if (event.key !== 'Enter' || event.isComposing || !(event.target instanceof HTMLInputElement)) return;
+    event.preventDefault();
+    add();
   }
 
   function moveUp(index: number) {
@@ -43,23 +55,35 @@ export function OutcomeList({ draft, list }: { draft: FormDraft; list: Question 
         </small>
       </div>
       {outcomes.map((listed, index) => (
-        <div key={listed.id} class="listed-outcome" role="group" aria-label={`Outcome ${index + 1}`}>
+        <div
+          key={listed.id}
+          class="listed-outcome"
+          role="group"
+          aria-label={`Outcome ${index + 1}`}
+          onKeyDown={addOnEnter}
+        >
           <OutcomeFields
             listed={listed}
             onChange={(changed, member) => replace(index, 1, [changed], `${listed.id} ${member}`)}
           />
           <div class="label-row">
-            <button class="quiet" aria-label="Move up" disabled={index === 0} onClick={() => moveUp(index)}>
+            <button
+              type="button"
+              class="quiet"
+              aria-label="Move up"
+              disabled={index === 0}
+              onClick={() => moveUp(index)}
+            >
               ↑
             </button>
-            <button class="quiet" aria-label="Remove" onClick={() => remove(index)}>
+            <button type="button" class="quiet" aria-label="Remove" onClick={() => remove(index)}>
               ×
             </button>
           </div>
         </div>
       ))}
       <div>
-        <button id="outcome//add" onClick={add}>
+        <button type="button" id="outcome//add" onClick={add}>
           Add an outcome
         </button>
       </div>

@@ -1,17 +1,7 @@
-// The workflow of a new project: two screening stages and an extraction form.
-import type { Schemas } from '@evidenced/client';
-import { agreementOf, TEAM_SIZES, type TeamSize } from '../../rules/team-size';
-import { options } from '../../templates/template';
+// The extraction form that releases up to 0.4.0 gave a new project. It must keep working.
+import { options, type QuestionInput } from '../../web/src/templates/template.js';
 
-const REASONS = options({
-  population: 'Wrong population',
-  intervention: 'Wrong intervention',
-  comparator: 'Wrong comparator',
-  outcome: 'Wrong outcomes',
-  design: 'Wrong study design',
-});
-
-export const SAMPLE_QUESTIONS: Schemas['QuestionInput'][] = [
+export const SAMPLE_QUESTIONS: QuestionInput[] = [
   {
     id: 'design',
     section: 'Methods and participants',
@@ -63,20 +53,3 @@ export const SAMPLE_QUESTIONS: Schemas['QuestionInput'][] = [
   },
   { id: 'biasSupport', label: 'Support for the judgement', kind: 'text', parent: { questionId: 'bias' } },
 ];
-
-export function projectSetup(size: TeamSize, criteria?: string): Schemas['SetupRequest'] {
-  const { reviewers, consensus } = TEAM_SIZES[size];
-  const profile = (isFullText: boolean) => ({
-    criteria: criteria || undefined,
-    agreement: { ...agreementOf(size), unsureIsConflict: isFullText },
-    exclusionReasons: REASONS,
-    reasonRequired: isFullText,
-  });
-  return {
-    stages: [
-      { name: 'Title and abstract', profile: profile(false) },
-      { name: 'Full text', profile: profile(true) },
-      { name: 'Data extraction', form: { capacity: { target: reviewers }, consensus, questions: SAMPLE_QUESTIONS } },
-    ],
-  };
-}

@@ -2,7 +2,7 @@
 import { useState } from 'preact/hooks';
 import { DIRECTIONS, FORMATS } from '../../templates/outcome-table';
 import { Field } from '../../ui/controls';
-import { parseTimes, type ListedOutcome } from './outcomes';
+import { parseTimes, type ListedOutcome } from './listed-outcome';
 
 type Details = ListedOutcome['outcome'];
 type Props = { listed: ListedOutcome; onChange: (changed: ListedOutcome, member: string) => void };
