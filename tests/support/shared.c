@@ -13,9 +13,9 @@ static char *revision_of(const struct reply *reply, const char *question) {
 }
 
 void shared_change(struct house *house, struct shared *shared) {
-    static const char *const members = "'formVersion':1,'answers':["
-                                       "{'question':'q1','value':'%s','baseRevision':%s},"
-                                       "{'question':'q2','value':'%s','baseRevision':%s}]";
+    static const char members[] = "'formVersion':1,'answers':["
+                                  "{'question':'q1','value':'%s','baseRevision':%s},"
+                                  "{'question':'q2','value':'%s','baseRevision':%s}]";
     char *first = json_of(members, "old", "null", "old", "null");
     struct reply in_f = extraction_ask(house, &evd_command_save, shared->f, 1, 1, NULL, first);
     struct reply in_g = extraction_ask(house, &evd_command_save, shared->g, 1, 2, NULL, first);
