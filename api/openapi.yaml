@@ -29878,6 +29878,110 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+  /v1/projects/{project}/overview:
+    get:
+      operationId: getOverview
+      tags:
+        - Progress and notices
+      summary: Get the review's steps and what waits in each
+      description: |-
+        The steps in order, for the caller's roles. It reads stored counts and does not walk the project, so a step may be
+        `partial`.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - name: complete
+          in: query
+          description: Count whatever would be partial, and run the checks if they are due. This may be a long read.
+          schema:
+            type: boolean
+            default: false
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Overview"
+              example:
+                complete: true
+                steps:
+                  - kind: screening
+                    stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                    stageName: Abstracts
+                    state: yours
+                    done: 100
+                    total: 120
+                    waiting:
+                      - kind: votes
+                        forYou: 12
+                        forOthers: 5
+                      - kind: conflicts
+                        forYou: 3
+                        forOthers: 0
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetOverview
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
   /v1/projects/{project}/stages/{stage}/progress:
     get:
       operationId: getProgress
@@ -48026,6 +48130,96 @@ components:
         cause:
           $ref: "#/components/schemas/DecisionViewOrNull"
           description: "Null: a re-evaluation after the profile changed."
+    Overview:
+      type: object
+      description: Where a review stands, for one member.
+      required:
+        - complete
+        - steps
+      properties:
+        complete:
+          type: boolean
+          description: No step is partial.
+        steps:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/OverviewStep"
+          description: In the order of the work.
+    OverviewState:
+      type: string
+      description: |-
+        The first that applies. `yours`: work waits for the caller. `others`: work waits. `unknown`: the step is partial.
+        `later`: an earlier step may bring work. `blinded`: the caller may not know whether work waits. `optional`: the step was
+        not taken, and need not be. Otherwise `done`.
+      enum:
+        - yours
+        - others
+        - unknown
+        - blinded
+        - later
+        - optional
+        - done
+    OverviewStep:
+      type: object
+      description: One step of a review.
+      required:
+        - kind
+        - state
+        - done
+        - total
+        - waiting
+      properties:
+        kind:
+          $ref: "#/components/schemas/OverviewStepKind"
+          description: A stage has a step for its profile, and two for its form.
+        stageId:
+          type: string
+          format: uuid
+          description: The stage whose studies are counted.
+        stageName:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its name.
+        state:
+          $ref: "#/components/schemas/OverviewState"
+          description: Whose turn it is.
+        partial:
+          type: boolean
+          description: More may wait than is listed. Request `complete=true`.
+        blinded:
+          type: boolean
+          description: The caller may not see all that waits. In screening, `done` then counts a reviewer's own votes, and for
+            others the studies with a vote.
+        done:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies that are imported, decided, retrieved, extracted or reconciled; or the number of analyses.
+        total:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Out of how many. 0 for duplicates and checks, and while a stage is not counted.
+        waiting:
+          type: array
+          maxItems: 20
+          items:
+            $ref: "#/components/schemas/WaitingWork"
+          description: In the order in which to do it.
+    OverviewStepKind:
+      type: string
+      description: A step of a review.
+      enum:
+        - import
+        - duplicates
+        - screening
+        - fullTexts
+        - extraction
+        - comparison
+        - checks
+        - analyses
     OwnScreening:
       type: object
       description: The caller's part of the screening.
@@ -48044,7 +48238,7 @@ components:
             has open. 0 in a completed or external stage, and in an archived project.
         batched:
           type: boolean
-          description: The stage uses batches, and `left` includes the studies that are not open yet.
+          description: The stage uses batches, so both numbers count only the studies that it has opened.
     OwnVotePage:
       type: object
       description: One page of the caller's votes.
@@ -55167,6 +55361,50 @@ components:
           pattern: ^[0-9]{1,20}$
           description: The stamp of the study's first vote, if Next chose the study in a priority stage. Only such studies enter
             the tails of the stopping test.
+    WaitingKind:
+      type: string
+      description: What waits. `docs/api/progress.md` defines each kind.
+      enum:
+        - firstImport
+        - operation
+        - unsearched
+        - pairs
+        - unpublished
+        - external
+        - votes
+        - conflicts
+        - fullTexts
+        - unfinished
+        - forms
+        - comparisons
+        - queries
+        - corrections
+        - outdated
+        - changeRequests
+        - frozen
+        - unopened
+        - findings
+    WaitingWork:
+      type: object
+      description: Work of one kind.
+      required:
+        - kind
+        - forYou
+        - forOthers
+      properties:
+        kind:
+          $ref: "#/components/schemas/WaitingKind"
+          description: What it is.
+        forYou:
+          type: integer
+          format: int64
+          minimum: 0
+          description: What the caller could do, including studies that are skipped or that a colleague has open.
+        forOthers:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The rest.
     WithdrawAdjudicationRequest:
       type: object
       description: Withdraws an adjudication.

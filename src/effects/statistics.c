@@ -22,7 +22,7 @@ static void flush(struct evd_call *call) {
 static void append(struct evd_progress_batch *batch, struct evd_progress_entry entry) {
     if (entry.key == 0) return;
     batch->entries[batch->count++] = entry;
-    batch->weight += 1 + entry.facts.count;
+    batch->weight += 1 + entry.facts.count + entry.grants.count;
 }
 
 void evd_statistics_record(struct evd_call *call, const struct evd_study *before, const struct evd_study *after) {

@@ -5,11 +5,20 @@
 #include "verify/verify.h"
 
 /* Linear in the counts, so the checksums of batches add up to that of the whole. */
-static uint64_t weigh(const int64_t *counts, size_t count) {
-    uint64_t sum = 0;
+static uint64_t weigh(uint64_t sum, const int64_t *counts, size_t count) {
     for (size_t i = 0; i < count; i++)
         sum = sum * UINT64_C(0x9E3779B97F4A7C15) + (uint64_t)counts[i];
     return sum;
+}
+
+static uint64_t weigh_step(uint64_t sum, const struct evd_step_totals *step) {
+    const int64_t counts[] = {step->total, step->done, step->open, step->unsettled, step->frozen, step->unopened};
+    return weigh(sum, counts, sizeof counts / sizeof *counts);
+}
+
+static uint64_t weigh_own(uint64_t sum, const struct evd_own_totals *own) {
+    const int64_t counts[] = {own->votes, own->conflicts, own->forms, own->unfinished, own->comparisons, own->screened};
+    return weigh(sum, counts, sizeof counts / sizeof *counts);
 }
 
 static uint64_t checksum_of(const struct evd_stage_totals *totals) {
@@ -17,15 +26,18 @@ static uint64_t checksum_of(const struct evd_stage_totals *totals) {
     const struct evd_extraction_progress *extraction = totals->extraction;
     const int64_t counts[] = {totals->studies,     screening->untouched, screening->pending,    screening->conflict,
                               screening->included, screening->excluded,  extraction->untouched, extraction->in_progress,
-                              extraction->ready,   totals->need_votes,   totals->set_aside};
-    uint64_t sum = weigh(counts, sizeof counts / sizeof *counts);
+                              extraction->ready,   totals->retrieved,    totals->need_text,     totals->set_aside};
+    uint64_t sum = weigh(0, counts, sizeof counts / sizeof *counts);
+    sum = weigh_step(sum, totals->votes);
+    sum = weigh_step(sum, totals->forms);
+    sum = weigh_step(sum, totals->tasks);
+    sum = weigh_own(sum, totals->for_anybody);
     for (size_t i = 0; i < totals->reviewers.count; i++) {
         const struct evd_reviewer_totals *row = &totals->reviewers.items[i];
-        const int64_t own[] = {row->included,  row->excluded,       row->incomplete,
-                               row->completed, row->needs_updating, row->left_to_others};
+        const int64_t own[] = {row->included, row->excluded, row->incomplete, row->completed, row->needs_updating};
         uint64_t id[2];
         memcpy(id, row->reviewer.bytes, sizeof id);
-        sum += ((id[0] ^ id[1]) | 1U) * weigh(own, sizeof own / sizeof *own);
+        sum += ((id[0] ^ id[1]) | 1U) * weigh(weigh_own(0, row->difference), own, sizeof own / sizeof *own);
     }
     return sum;
 }

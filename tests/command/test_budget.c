@@ -46,7 +46,7 @@ static void compare(const struct evd_command *command, const char *expected) {
 /* Asks, and compares the store calls; the reply is the caller's. */
 static struct reply pin(const struct evd_command *command, struct evd_ids ids, evd_uuid caller, const char *body,
                         const char *expected) {
-    static unsigned id = 500;
+    static unsigned id = 50000; /* above the keys that the tests choose */
     calls_watch(&house);
     struct reply reply = ask_ok(&house, command, ids, caller, command_id(id++), body);
     compare(command, expected);
@@ -147,6 +147,10 @@ static void pin_forms_and_stages(void) {
                                              "formVersionId");
     pin_view(&evd_command_get_form, ids, person(1), "get membership 1\nget form 1\nget formDraft 1\n");
     pin_view(&evd_command_list_forms, ids, person(1), "get membership 1\nscan form 1\n");
+    pin_view(&evd_command_get_overview, ids, house.admin,
+             "get membership 1\nget analysisHead 1\nscan stage 1\nget settingsVersion 1\nget stagePool 1\nget form 1\n"
+             "get stageTotals 1\nscan pendingProgress 0\nscan changeRequest 0\nscan study 0\n"
+             "scan operation 0\nscan operation 0\nscan operation 0\nscan operation 0\nscan duplicatePair 0\n");
     pin_view(&evd_command_get_form_version, ids, person(1), "get membership 1\nget formVersion 1\n");
     pin_view(&evd_command_get_form_version, ids, person(1), "get membership 1\n"); /* from the cache */
     pin_view(&evd_command_get_stage, ids, person(1),

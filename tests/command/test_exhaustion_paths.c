@@ -341,6 +341,7 @@ static void analyse(void) {
     view(&evd_command_export_effects, ids, house.admin);
     view(&evd_command_export_effects_xlsx, ids, house.admin);
     view(&evd_command_export_bias_table_xlsx, ids, house.admin);
+    view(&evd_command_get_overview, ids, house.admin);
     view(&evd_command_export_checks, ids, house.admin);
     view(&evd_command_export_paper, ids, house.admin);
     view(&evd_command_export_bias_table, ids, house.admin);

@@ -60,6 +60,8 @@ static const struct target {
                {"next-scale-used", "time relative to 1,000 studies", RATIO, false, 1.3},
                {"command-scale-decide", "time relative to 1,000 studies", RATIO, false, 1.3},
                {"command-scale-complete", "time relative to 1,000 studies", RATIO, false, 1.3},
+               {"overview-scale", "time relative to 1,000 studies", RATIO, false, 1.3},
+               {"overview-scale-used", "time relative to 1,000 studies", RATIO, false, 1.3},
                {"progress-scale", "time relative to 1,000 studies", RATIO, false, 1.3},
                {"progress-scale-used", "time relative to 1,000 studies", RATIO, false, 1.3},
                {"list-scale", "time relative to 1,000 studies", RATIO, false, 1.3},

@@ -220,7 +220,11 @@ static void measure_command_scale(const char *name, enum action action, struct p
     bench_row(name, large, "us", small, large / small, NAN);
 }
 
-static void measure_progress(const struct bench_setting *setting, const char *name, const struct project projects[2]) {
+/* The screening's progress as a reviewer, or the overview as an administrator, who gets every step. */
+enum totals_view { PROGRESS, OVERVIEW };
+
+static void measure_totals(const struct bench_setting *setting, const char *name, enum totals_view view,
+                           const struct project projects[2]) {
     enum { FOLDED_SECONDS = 5 }; /* more than two periods of the fold */
     char paths[2][BENCH_PATH_BYTES];
     struct bench_fleet *fleets[2];
@@ -230,13 +234,22 @@ static void measure_progress(const struct bench_setting *setting, const char *na
     (void)sleep(FOLDED_SECONDS);
     for (size_t i = 0; i < 2; i++) {
         (void)snprintf(paths[i], sizeof paths[i], "%s/stages/%s/progress", projects[i].path, projects[i].screening);
+        if (view == OVERVIEW) {
+            (void)snprintf(paths[i], sizeof paths[i], "%s/overview", projects[i].path);
+            add_reviewer(&projects[i], 1, true);
+            json_t *overview = request(&projects[i], "overview", "", "", NULL);
+            if (!json_is_true(json_object_get(overview, "complete"))) bench_fail("the overview is partial");
+            json_decref(overview);
+        }
         fleets[i] = bench_fleet_new(projects[i].asker.self, 1, bench_readers(paths[i], 200));
         sides[i] = bench_fleet_side(fleets[i]);
     }
     bench_compare(sides, 2, setting->rounds, setting->seconds, results);
     bench_row(name, 1e6 / results[1].round.rate, "us", 1e6 / results[0].round.rate, 1 / results[1].ratio, NAN);
-    bench_fleet_free(fleets[0]);
-    bench_fleet_free(fleets[1]);
+    for (size_t i = 0; i < 2; i++) {
+        bench_fleet_free(fleets[i]);
+        if (view == OVERVIEW) add_reviewer(&projects[i], 1, false);
+    }
 }
 
 static void await_listings(const struct project *project, const char *query) {
@@ -335,7 +348,8 @@ void bench_review(const struct bench_setting *setting) {
     const char *scale = getenv("BENCH_REVIEW_SCALE");
     unsigned size = scale == NULL ? LARGE : (unsigned)strtoul(scale, NULL, 10);
     bool scales = bench_wants(setting, "next-scale-used"), publishes = bench_wants(setting, "publish-scale");
-    scales |= bench_wants(setting, "progress-scale-used") || bench_wants(setting, "list-scale-used");
+    scales |= bench_wants(setting, "progress-scale-used") || bench_wants(setting, "list-scale-used") ||
+              bench_wants(setting, "overview-scale-used");
     bool commands = bench_wants(setting, "command-scale");
     char directory[BENCH_DIRECTORY_BYTES + 16];
     if (!commands && !scales && !publishes && !bench_wants(setting, "next-32") && !bench_wants(setting, "decide-10"))
@@ -346,7 +360,8 @@ void bench_review(const struct bench_setting *setting) {
     struct bench_process *process = bench_process_start(setting->binary, directory, BENCH_WORKERS);
     struct project projects[] = {project_of(bench_http_asker(process), SMALL),
                                  project_of(bench_http_asker(process), size)};
-    measure_progress(setting, "progress-scale", projects);
+    measure_totals(setting, "progress-scale", PROGRESS, projects);
+    measure_totals(setting, "overview-scale", OVERVIEW, projects);
     measure_list(setting, "list-scale", projects);
     measure_throughput(setting, &projects[1], false);
     if (scales || commands) measure_next_scale(setting, "next-scale", projects);
@@ -359,7 +374,8 @@ void bench_review(const struct bench_setting *setting) {
         use_up(&projects[1], size / 10 * 9);
         measure_next_scale(setting, "next-scale-used", projects);
         use_up(&projects[0], projects[0].decided + CLIENTS); /* so that both responses list the same reviewers */
-        measure_progress(setting, "progress-scale-used", projects);
+        measure_totals(setting, "progress-scale-used", PROGRESS, projects);
+        measure_totals(setting, "overview-scale-used", OVERVIEW, projects);
         measure_list(setting, "list-scale-used", projects);
     }
     if (publishes) measure_publications(projects);

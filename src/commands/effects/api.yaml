@@ -93,7 +93,7 @@ types:
     members:
       screened: The caller's votes that count.
       left: Studies that need a vote which the caller could give, including those that are skipped or that a colleague has open. 0 in a completed or external stage, and in an archived project.
-      batched: The stage uses batches, and `left` includes the studies that are not open yet.
+      batched: The stage uses batches, so both numbers count only the studies that it has opened.
   blinded_progress:
     description: Screening totals that do not depend on how anyone voted.
     members: {untouched: No vote yet., started: At least one vote.}

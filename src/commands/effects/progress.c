@@ -39,17 +39,10 @@ static void blind(struct evd_stage_progress *view, struct evd_arena *arena) {
     view->extraction = NULL;
 }
 
-/* A tie that needs a third vote adds to both terms of `left`, so its two voters learn nothing from it. */
 static struct evd_own_screening *own_screening(struct evd_call *call, const struct progress *state) {
-    struct evd_own_screening own = {.left = state->totals->need_votes,
-                                    .is_batched = evd_stage_is_batched(state->rules)};
-    for (size_t i = 0; i < state->totals->reviewers.count; i++) {
-        const struct evd_reviewer_totals *row = &state->totals->reviewers.items[i];
-        if (!evd_uuid_equal(row->reviewer, call->caller)) continue;
-        own.screened = row->included + row->excluded;
-        own.left -= row->left_to_others;
-    }
-    if (call->membership->archived || evd_stage_takes_no_votes(state->rules)) own.left = 0;
+    const struct evd_own_totals totals = evd_totals_for(state->totals, state->rules, call->membership);
+    const struct evd_own_screening own = {
+        .screened = totals.screened, .left = totals.votes, .is_batched = evd_stage_is_batched(state->rules)};
     return evd_arena_copy(evd_call_arena(call), &own, sizeof own);
 }
 

@@ -1,16 +1,18 @@
 #include "evidenced/domain/stages/progress.h"
 
+#include "evidenced/domain/people/authority.h"
+#include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/sessions/standing.h"
-#include "evidenced/domain/stages/position.h"
 #include "evidenced/domain/stages/summary.h"
+#include "evidenced/domain/stages/waiting.h"
 #include "evidenced/domain/studies/link.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 
 /* Change this name when the counting rules change: every stage is then recounted. */
-static const char counting_rules[] = "stageTotals3";
+static const char counting_rules[] = "stageTotals4";
 
 static struct evd_progress_fact *add_fact(struct evd_progress_entry *entry, evd_uuid scope, evd_uuid reviewer,
                                           enum evd_progress_state state) {
@@ -19,12 +21,20 @@ static struct evd_progress_fact *add_fact(struct evd_progress_entry *entry, evd_
     return fact;
 }
 
-static void add_form(struct evd_progress_entry *entry, const struct evd_form_summary *form) {
-    if (form->places > 0)
-        add_fact(entry, form->form, evd_uuid_nil(), form->ready ? EVD_COUNTED_DONE : EVD_COUNTED_STARTED);
+static void add_form(struct evd_progress_entry *entry, const struct evd_study *study,
+                     const struct evd_form_summary *form) {
+    const struct evd_gold_task *task = evd_task_find(study, form->form);
+    struct evd_progress_fact *fact = add_fact(entry, form->form, evd_uuid_nil(), EVD_COUNTED_UNTOUCHED);
+    if (form->places > 0) fact->state = evd_name_of(form->ready ? EVD_COUNTED_DONE : EVD_COUNTED_STARTED);
+    fact->is_reconciled = evd_task_state_of(study, form->form) == EVD_TASK_RECONCILED;
+    fact->is_queried = task->queries.count > 0;
+    if (task->assignment != NULL) fact->assignee = task->assignment->assignee;
+    if (task->review != NULL) fact->requested = task->review->reviewer;
     for (size_t i = 0; i < form->members.count; i++) {
         const struct evd_summary_member *member = &form->members.items[i];
         bool qualifies = evd_standing_qualifies((enum evd_standing)member->standing.value);
+        if (member->state.value == EVD_SESSION_WITHDRAWN)
+            add_fact(entry, form->form, member->reviewer, EVD_COUNTED_UNTOUCHED);
         if (member->state.value == EVD_SESSION_SAVED_INCOMPLETE)
             add_fact(entry, form->form, member->reviewer, EVD_COUNTED_STARTED);
         if (member->state.value == EVD_SESSION_COMPLETED)
@@ -52,10 +62,17 @@ static void add_profile(struct evd_progress_entry *entry, const struct evd_profi
         enum evd_progress_state state = counts ? verdict_state(vote->verdict) : EVD_COUNTED_OUTDATED;
         add_fact(entry, profile->profile, vote->reviewer, state)->needs_vote = needs_vote && counts;
     }
-    for (size_t i = 0; needs_vote && i < profile->adjudicators.count; i++) {
+    for (size_t i = 0; i < profile->adjudicators.count; i++) {
         evd_uuid adjudicator = profile->adjudicators.items[i];
-        if (evd_screening_vote(profile, adjudicator) == NULL)
-            add_fact(entry, profile->profile, adjudicator, EVD_COUNTED_UNTOUCHED)->needs_vote = true;
+        if (evd_screening_vote(profile, adjudicator) != NULL) continue;
+        struct evd_progress_fact *fact = add_fact(entry, profile->profile, adjudicator, EVD_COUNTED_UNTOUCHED);
+        fact->needs_vote = needs_vote;
+        fact->is_adjudicator = !evd_screening_took_part(profile, adjudicator);
+    }
+    for (size_t i = 0; i < profile->withdrawals.count; i++) {
+        evd_uuid reviewer = profile->withdrawals.items[i].reviewer;
+        if (evd_progress_fact_find(entry, profile->profile, reviewer) == NULL)
+            add_fact(entry, profile->profile, reviewer, EVD_COUNTED_UNTOUCHED);
     }
 }
 
@@ -65,16 +82,20 @@ struct evd_progress_entry evd_progress_entry_of(const struct evd_study *study, s
     struct evd_progress_entry entry = {.key = study->random_key,
                                        .added_at = study->added_at,
                                        .is_linked = evd_link_exists(study),
+                                       .open_in = study->open_in,
+                                       .grants = {summary->grants.items, summary->grants.count},
+                                       .is_retrieved = study->retrieval.value == EVD_RETRIEVAL_RETRIEVED,
                                        .is_not_retrieved = study->retrieval.value == EVD_RETRIEVAL_NOT_RETRIEVED};
     size_t capacity = study->external_decisions.count;
     for (size_t i = 0; i < summary->forms.count; i++)
         capacity += 1 + summary->forms.items[i].members.count;
     for (size_t i = 0; i < summary->profiles.count; i++)
-        capacity += 1 + summary->profiles.items[i].votes.count + summary->profiles.items[i].adjudicators.count;
+        capacity += 1 + summary->profiles.items[i].votes.count + summary->profiles.items[i].adjudicators.count +
+                    summary->profiles.items[i].withdrawals.count;
     if (capacity == 0) return entry;
     entry.facts.items = EVD_NEW_ARRAY(arena, struct evd_progress_fact, capacity);
     for (size_t i = 0; i < summary->forms.count; i++)
-        add_form(&entry, &summary->forms.items[i]);
+        add_form(&entry, study, &summary->forms.items[i]);
     for (size_t i = 0; i < summary->profiles.count; i++)
         add_profile(&entry, &summary->profiles.items[i]);
     for (size_t i = 0; i < study->external_decisions.count; i++) {
@@ -84,16 +105,25 @@ struct evd_progress_entry evd_progress_entry_of(const struct evd_study *study, s
     return entry;
 }
 
+static bool facts_equal(const struct evd_progress_fact *a, const struct evd_progress_fact *b) {
+    return a->state.value == b->state.value && evd_uuid_equal(a->scope, b->scope) &&
+           evd_uuid_equal(a->reviewer, b->reviewer) && a->needs_vote == b->needs_vote &&
+           a->is_adjudicator == b->is_adjudicator && a->is_reconciled == b->is_reconciled &&
+           a->is_queried == b->is_queried && evd_uuid_equal(a->assignee, b->assignee) &&
+           evd_uuid_equal(a->requested, b->requested);
+}
+
 bool evd_progress_entries_equal(const struct evd_progress_entry *a, const struct evd_progress_entry *b) {
-    if (a->key != b->key || a->is_not_retrieved != b->is_not_retrieved || a->is_linked != b->is_linked ||
-        a->facts.count != b->facts.count)
+    if (a->key != b->key || a->is_not_retrieved != b->is_not_retrieved || a->is_retrieved != b->is_retrieved ||
+        a->is_linked != b->is_linked || a->facts.count != b->facts.count || a->grants.count != b->grants.count ||
+        !evd_uuids_match(a->open_in, b->open_in))
         return false;
-    for (size_t i = 0; i < a->facts.count; i++) {
-        const struct evd_progress_fact *left = &a->facts.items[i], *right = &b->facts.items[i];
-        if (left->state.value != right->state.value || !evd_uuid_equal(left->scope, right->scope) ||
-            !evd_uuid_equal(left->reviewer, right->reviewer) || left->needs_vote != right->needs_vote)
+    for (size_t i = 0; i < a->facts.count; i++)
+        if (!facts_equal(&a->facts.items[i], &b->facts.items[i])) return false;
+    for (size_t i = 0; i < a->grants.count; i++)
+        if (!evd_uuid_equal(a->grants.items[i].stage, b->grants.items[i].stage) ||
+            !evd_uuid_equal(a->grants.items[i].reviewer, b->grants.items[i].reviewer))
             return false;
-    }
     return true;
 }
 
@@ -107,6 +137,11 @@ static void reallocate_reviewers(struct evd_stage_totals *totals, struct evd_are
     totals->reviewers.items = items;
 }
 
+static void mix(evd_uuid *digest, evd_uuid part) {
+    for (size_t at = 0; at < sizeof digest->bytes; at++)
+        digest->bytes[at] ^= part.bytes[at];
+}
+
 /* A digest of which profile requires which, whatever the order of the stages. Nil for a stage without a chain. */
 static evd_uuid chain_digest(const struct evd_stage_rules *rules) {
     evd_uuid digest = evd_uuid_nil();
@@ -115,36 +150,69 @@ static evd_uuid chain_digest(const struct evd_stage_rules *rules) {
         if (evd_uuid_is_nil(other->profile)) continue;
         const struct evd_text parts[] = {evd_uuid_part(&other->stage), evd_uuid_part(&other->profile),
                                          evd_uuid_part(&other->requires_include)};
-        evd_uuid link = evd_uuid_derive("chain", parts, sizeof parts / sizeof *parts);
-        for (size_t at = 0; at < sizeof digest.bytes; at++)
-            digest.bytes[at] ^= link.bytes[at];
+        mix(&digest, evd_uuid_derive("chain", parts, sizeof parts / sizeof *parts));
     }
     return digest;
 }
 
-struct evd_stage_totals *evd_totals_resume(const struct evd_stage_totals *stored, const struct evd_stage_rules *rules,
-                                           struct evd_arena *arena) {
+/* Of all that positions in the stage depend on. */
+static evd_uuid position_digest(const struct evd_stage_rules *rules) {
     const struct evd_settings_version *settings = rules->settings;
-    evd_uuid chain = chain_digest(rules);
+    evd_uuid chain = evd_made_id("batches", chain_digest(rules), settings->stage, evd_stage_is_batched(rules));
     if (settings->closure != NULL)
         chain = evd_made_id("closure", chain, settings->stage, (uint64_t)settings->closure->added_until);
     const struct evd_text parts[] = {evd_uuid_part(&settings->form), evd_uuid_part(&settings->profile),
                                      evd_uuid_part(&settings->requires_include), evd_uuid_part(&chain)};
+    return evd_uuid_derive("position", parts, sizeof parts / sizeof *parts);
+}
+
+static bool share_work(const struct evd_settings_version *a, const struct evd_settings_version *b) {
+    return (!evd_uuid_is_nil(a->profile) && evd_uuid_equal(a->profile, b->profile)) ||
+           (!evd_uuid_is_nil(a->form) && evd_uuid_equal(a->form, b->form));
+}
+
+static evd_uuid fingerprint_of(const struct evd_stage_rules *rules) {
+    evd_uuid stages = position_digest(rules);
+    for (size_t i = 0; i < rules->workflow->count; i++) {
+        const struct evd_stage_rules *other = &rules->workflow->stages[i];
+        if (other == rules || !share_work(other->settings, rules->settings)) continue;
+        bool is_completed = other->stage->status.value == EVD_STAGE_STATUS_COMPLETED;
+        if (is_completed || evd_stage_is_batched(rules))
+            mix(&stages, evd_made_id("sibling", position_digest(other), evd_uuid_nil(), is_completed));
+    }
+    const struct evd_form *form = rules->form;
+    const struct evd_profile *profile = rules->profile;
+    const int64_t numbers[] = {form == NULL ? 0 : form->capacity->target, form == NULL ? 0 : form->capacity->cap,
+                               form != NULL && form->consensus,
+                               profile == NULL || profile->agreement == NULL ? -1 : profile->agreement->consensus};
+    const struct evd_text parts[] = {evd_uuid_part(&stages), {(const char *)numbers, sizeof numbers}};
+    return evd_uuid_derive(counting_rules, parts, sizeof parts / sizeof *parts);
+}
+
+/* Replaces a nested record by a mutable copy, or NULL by zeros. */
+#define MAKE_MUTABLE(arena, nested) ((nested) = mutable_copy((arena), (nested), sizeof *(nested)))
+
+static void *mutable_copy(struct evd_arena *arena, const void *stored, size_t size_bytes) {
+    return stored == NULL ? evd_arena_alloc_array(arena, 1, size_bytes) : evd_arena_copy(arena, stored, size_bytes);
+}
+
+struct evd_stage_totals *evd_totals_resume(const struct evd_stage_totals *stored, const struct evd_stage_rules *rules,
+                                           struct evd_arena *arena) {
     struct evd_stage_totals *totals = EVD_NEW(arena, struct evd_stage_totals);
-    totals->base = stored == NULL ? ((struct evd_record){.id = settings->stage}) : stored->base;
-    totals->fingerprint = evd_uuid_derive(counting_rules, parts, sizeof parts / sizeof *parts);
-    totals->screening = EVD_NEW(arena, struct evd_screening_progress);
-    totals->extraction = EVD_NEW(arena, struct evd_extraction_progress);
-    if (stored == NULL || !evd_uuid_equal(stored->fingerprint, totals->fingerprint)) return totals;
-    totals->counted_to = stored->counted_to;
-    totals->studies = stored->studies;
-    totals->need_votes = stored->need_votes;
-    totals->set_aside = stored->set_aside;
-    *totals->screening = *stored->screening;
-    *totals->extraction = *stored->extraction;
-    totals->reviewers = stored->reviewers;
-    totals->unknown = stored->unknown;
-    reallocate_reviewers(totals, arena);
+    totals->base = stored == NULL ? ((struct evd_record){.id = rules->settings->stage}) : stored->base;
+    totals->fingerprint = fingerprint_of(rules);
+    if (stored != NULL && evd_uuid_equal(stored->fingerprint, totals->fingerprint)) {
+        *totals = *stored;
+        reallocate_reviewers(totals, arena);
+    }
+    MAKE_MUTABLE(arena, totals->screening);
+    MAKE_MUTABLE(arena, totals->extraction);
+    MAKE_MUTABLE(arena, totals->votes);
+    MAKE_MUTABLE(arena, totals->forms);
+    MAKE_MUTABLE(arena, totals->tasks);
+    MAKE_MUTABLE(arena, totals->for_anybody);
+    for (size_t i = 0; i < totals->reviewers.count; i++)
+        MAKE_MUTABLE(arena, totals->reviewers.items[i].difference);
     return totals;
 }
 
@@ -164,52 +232,88 @@ static struct evd_reviewer_totals *reviewer_row(struct evd_stage_totals *totals,
     struct evd_reviewer_totals *row = &totals->reviewers.items[low];
     memmove(row + 1, row, (totals->reviewers.count - low) * sizeof *row);
     totals->reviewers.count++;
-    *row = (struct evd_reviewer_totals){.reviewer = reviewer};
+    *row = (struct evd_reviewer_totals){.reviewer = reviewer, .difference = EVD_NEW(arena, struct evd_own_totals)};
     return row;
 }
 
-static const struct evd_progress_fact *fact_in(const struct evd_progress_entry *entry, evd_uuid scope) {
-    static const struct evd_progress_fact untouched = {.state.value = EVD_COUNTED_UNTOUCHED, .needs_vote = true};
-    for (size_t i = 0; i < entry->facts.count; i++) {
-        const struct evd_progress_fact *fact = &entry->facts.items[i];
-        if (evd_uuid_equal(fact->scope, scope) && evd_uuid_is_nil(fact->reviewer)) return fact;
-    }
-    return &untouched;
-}
+struct fact_lists {
+    evd_uuid included[EVD_LIMIT_SUMMARY_FORMS], started[2 * EVD_LIMIT_SUMMARY_FORMS];
+    evd_uuid opened[EVD_LIMIT_BOUND_STAGES + EVD_LIMIT_SUMMARY_MEMBERS];
+};
 
-/* Enough for a position that counts or not: excluded and waiting are not told apart, and batches are ignored. */
-static struct evd_position_facts facts_of(const struct evd_progress_entry *entry,
-                                          evd_uuid included[static EVD_LIMIT_SUMMARY_FORMS],
-                                          evd_uuid started[static 2 * EVD_LIMIT_SUMMARY_FORMS]) {
+/* Excluded and waiting are not told apart. The result points into `lists`. */
+static struct evd_position_facts facts_of(const struct evd_progress_entry *entry, struct fact_lists *lists) {
     struct evd_position_facts facts = {.is_not_retrieved = entry->is_not_retrieved,
                                        .is_linked = entry->is_linked,
-                                       .included_by.items = included,
-                                       .voted_under.items = started,
+                                       .included_by.items = lists->included,
+                                       .voted_under.items = lists->started,
+                                       .opened_in.items = lists->opened,
                                        .added_at = entry->added_at};
     for (size_t i = 0; i < entry->facts.count && facts.included_by.count < EVD_LIMIT_SUMMARY_FORMS; i++) {
         const struct evd_progress_fact *fact = &entry->facts.items[i];
         if (evd_uuid_is_nil(fact->reviewer) && facts.voted_under.count < (size_t)2 * EVD_LIMIT_SUMMARY_FORMS)
-            started[facts.voted_under.count++] = fact->scope; /* forms too, which match no profile */
+            lists->started[facts.voted_under.count++] = fact->scope; /* forms too, which match no profile */
         if (evd_uuid_is_nil(fact->reviewer) && fact->state.value == EVD_COUNTED_INCLUDED)
-            included[facts.included_by.count++] = fact->scope;
+            lists->included[facts.included_by.count++] = fact->scope;
     }
+    for (size_t i = 0; i < entry->open_in.count && i < EVD_LIMIT_BOUND_STAGES; i++)
+        lists->opened[facts.opened_in.count++] = entry->open_in.items[i];
+    for (size_t i = 0; i < entry->grants.count && i < EVD_LIMIT_SUMMARY_MEMBERS; i++)
+        lists->opened[facts.opened_in.count++] = entry->grants.items[i].stage;
     return facts;
+}
+
+static void take_if_next(evd_uuid *next, evd_uuid after, evd_uuid person) {
+    if (evd_uuid_compare(person, after) > 0 && (evd_uuid_is_nil(*next) || evd_uuid_compare(person, *next) < 0))
+        *next = person;
+}
+
+/* The people whom the entry names for this stage, each once and without allocating. Nil after the last. */
+static evd_uuid next_person(const struct evd_progress_entry *entry, const struct evd_settings_version *settings,
+                            evd_uuid after) {
+    evd_uuid next = evd_uuid_nil();
+    for (size_t i = 0; i < entry->facts.count; i++) {
+        const struct evd_progress_fact *fact = &entry->facts.items[i];
+        if (!evd_uuid_equal(fact->scope, settings->form) && !evd_uuid_equal(fact->scope, settings->profile)) continue;
+        take_if_next(&next, after, fact->reviewer);
+        take_if_next(&next, after, fact->assignee);
+        take_if_next(&next, after, fact->requested);
+    }
+    for (size_t i = 0; i < entry->grants.count; i++)
+        if (evd_uuid_equal(entry->grants.items[i].stage, settings->stage))
+            take_if_next(&next, after, entry->grants.items[i].reviewer);
+    return next;
+}
+
+static void count_waiting(struct evd_stage_totals *totals, const struct evd_waiting_study *study, int64_t sign,
+                          struct evd_arena *arena) {
+    const struct evd_settings_version *settings = study->rules->settings;
+    const struct evd_own_totals anybody = evd_waiting_for(study, evd_uuid_nil());
+    evd_waiting_count(study, sign, totals);
+    evd_own_totals_add(totals->for_anybody, &anybody, sign);
+    for (evd_uuid person = next_person(study->entry, settings, evd_uuid_nil()); !evd_uuid_is_nil(person);
+         person = next_person(study->entry, settings, person)) {
+        struct evd_own_totals difference = evd_waiting_for(study, person);
+        evd_own_totals_add(&difference, &anybody, -1);
+        evd_own_totals_add(reviewer_row(totals, person, arena)->difference, &difference, sign);
+    }
 }
 
 void evd_totals_apply(struct evd_stage_totals *totals, const struct evd_stage_rules *rules,
                       const struct evd_progress_entry *entry, struct evd_arena *arena) {
     const struct evd_settings_version *settings = rules->settings;
     if (entry->key == 0 || entry->key > totals->counted_to) return;
-    evd_uuid included[EVD_LIMIT_SUMMARY_FORMS], started[2 * EVD_LIMIT_SUMMARY_FORMS];
-    struct evd_position_facts facts = facts_of(entry, included, started);
+    struct fact_lists lists;
+    struct evd_position_facts facts = facts_of(entry, &lists);
     enum evd_position position = evd_position_in_stage(rules->workflow, rules, &facts, arena);
     int64_t sign = entry->subtract ? -1 : 1;
     totals->set_aside += sign * (position == EVD_POSITION_SET_ASIDE);
     if (!evd_position_counts(position)) return;
-    int screening = fact_in(entry, settings->profile)->state.value,
-        extraction = fact_in(entry, settings->form)->state.value;
+    const struct evd_waiting_study study = evd_waiting_study_of(rules, entry, &facts, arena);
+    count_waiting(totals, &study, sign, arena);
+    int screening = evd_progress_fact_find(entry, settings->profile, evd_uuid_nil())->state.value,
+        extraction = evd_progress_fact_find(entry, settings->form, evd_uuid_nil())->state.value;
     totals->studies += sign;
-    totals->need_votes += sign * fact_in(entry, settings->profile)->needs_vote;
     totals->screening->untouched += sign * (screening == EVD_COUNTED_UNTOUCHED);
     totals->screening->pending += sign * (screening == EVD_COUNTED_STARTED);
     totals->screening->conflict += sign * (screening == EVD_COUNTED_CONFLICT);
@@ -231,23 +335,22 @@ void evd_totals_apply(struct evd_stage_totals *totals, const struct evd_stage_ru
         row->incomplete += sign * (fact->state.value == EVD_COUNTED_STARTED);
         row->completed += sign * (fact->state.value == EVD_COUNTED_DONE);
         row->needs_updating += sign * (fact->state.value == EVD_COUNTED_OUTDATED);
-        row->left_to_others += sign * fact->needs_vote;
     }
 }
 
-static bool holds_all_of(const struct evd_stage_rules *other, const struct evd_stage_rules *rules) {
-    const struct evd_settings_version *settings = other->settings;
-    return evd_uuid_equal(settings->profile, rules->settings->profile) && !evd_stage_is_batched(other) &&
-           settings->closure == NULL &&
-           (evd_uuid_is_nil(settings->requires_include) ||
-            evd_uuid_equal(settings->requires_include, rules->settings->requires_include));
-}
-
-bool evd_stage_takes_no_votes(const struct evd_stage_rules *rules) {
-    for (size_t i = 0; i < rules->workflow->count; i++) {
-        const struct evd_stage_rules *other = &rules->workflow->stages[i];
-        if (other->stage->status.value == EVD_STAGE_STATUS_COMPLETED && (other == rules || holds_all_of(other, rules)))
-            return true;
+struct evd_own_totals evd_totals_for(const struct evd_stage_totals *totals, const struct evd_stage_rules *rules,
+                                     const struct evd_membership *member) {
+    struct evd_own_totals own = *totals->for_anybody;
+    bool is_external = evd_stage_refuse_external(rules->stage).code != EVD_OK;
+    for (size_t i = 0; i < totals->reviewers.count; i++) {
+        const struct evd_reviewer_totals *row = &totals->reviewers.items[i];
+        if (!evd_uuid_equal(row->reviewer, member->investigator)) continue;
+        evd_own_totals_add(&own, row->difference, 1);
+        if (is_external) own.screened = row->included + row->excluded;
     }
-    return evd_stage_refuse_external(rules->stage).code != EVD_OK;
+    if (member->archived || is_external || rules->stage->status.value == EVD_STAGE_STATUS_COMPLETED)
+        return (struct evd_own_totals){.screened = own.screened};
+    if (!evd_authority_has(member, EVD_CAN_EXTRACT)) own.votes = own.forms = own.unfinished = 0;
+    if (!evd_authority_has(member, EVD_CAN_SEE_OTHERS)) own.conflicts = own.comparisons = 0;
+    return own;
 }

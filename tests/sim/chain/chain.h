@@ -201,6 +201,7 @@ static inline study_set by_anybody(const study_set sets[static MEMBERS]) {
 /** Compare every reader with the oracle. The exports and the flow are one part of that. */
 void chain_check_readers(struct chain *chain);
 void chain_check_files(struct chain *chain, const struct expected *expected);
+void chain_check_overview(struct chain *chain, const struct expected *expected);
 void chain_check_reports(struct chain *chain, const struct expected *expected);
 
 /** Compare the checks before publishing with what reaches a paper. Returns the number of findings. */

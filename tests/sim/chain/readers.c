@@ -239,5 +239,6 @@ void chain_check_readers(struct chain *chain) {
     const struct expected expected = chain_expected(chain);
     check_stages(chain, &expected);
     check_lists(chain, &expected);
+    chain_check_overview(chain, &expected);
     chain_check_reports(chain, &expected);
 }

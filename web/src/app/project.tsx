@@ -8,6 +8,7 @@ import { useInbox } from '../pages/inbox/inbox';
 import { MENU, type PageProps, type PageRoute } from './routes';
 import { Badge, Card, Empty, Loaded, Note, Page } from '../ui/layout';
 import { useRead } from '../api/query';
+import { MissingRole } from '../components/members/missing-role';
 import { Banner } from './banner';
 
 /** A paper and a form need the menu's room. */
@@ -50,7 +51,9 @@ function Workspace({ name, isCurrent }: { name: string; isCurrent: boolean }) {
   const isAllowed = ({ roles }: Pick<PageRoute, 'roles'>) => !roles || hasRole(...roles);
   const menu = MENU.filter(isAllowed).map(({ group, routes }) => ({ group, routes: routes.filter(isAllowed) }));
   const allowed = menu.flatMap(({ routes }) => routes);
-  const match = useMatch(allowed);
+  const match = useMatch(MENU.flatMap(({ routes }) => routes));
+  const section = match && MENU.find(({ routes }) => routes.includes(match.route));
+  const missingRoles = [section, match?.route].find((each) => each && !isAllowed(each))?.roles;
   const current = match?.route.parent ?? match?.route.path;
   const tabs = match?.route.tab ? allowed.filter((route) => route.tab && (route.parent ?? route.path) === current) : [];
   const inbox = useInbox();
@@ -93,7 +96,11 @@ function Workspace({ name, isCurrent }: { name: string; isCurrent: boolean }) {
           </div>
         )}
         <Banner />
-        {match ? <match.route.page {...match.props} /> : isCurrent && <NotFound />}
+        {match && !missingRoles && <match.route.page {...match.props} />}
+        {isCurrent && match && missingRoles && (
+          <MissingRole title={match.route.label ?? match.route.tab ?? 'Another role is needed'} roles={missingRoles} />
+        )}
+        {isCurrent && !match && <NotFound />}
       </main>
     </div>
   );

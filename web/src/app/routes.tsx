@@ -37,7 +37,7 @@ import { ExtractPage } from '../pages/extraction/extract';
 import { InboxPage } from '../pages/inbox/inbox';
 import { NextPage } from '../pages/screening/next';
 import { ScreenPage } from '../pages/screening/screen';
-import { WorkPage } from '../pages/work/work';
+import { OverviewPage } from '../pages/overview/overview-page';
 import { ScreenListPage } from '../pages/screening/list-page';
 import { MyVotesPage } from '../pages/screening/my-votes';
 import { IncludedPage, StudiesPage } from '../pages/studies/studies-page';
@@ -65,8 +65,8 @@ const UNBLINDED: Schemas['Role'][] = ['admin', 'reconciler'];
 export const MENU: { group?: string; roles?: Schemas['Role'][]; routes: PageRoute[] }[] = [
   {
     routes: [
-      { path: 'overview', page: WorkPage, label: 'Overview' },
-      { path: 'work', page: WorkPage, parent: 'overview' }, // in bookmarks
+      { path: 'overview', page: OverviewPage, label: 'Overview' },
+      { path: 'work', page: OverviewPage, parent: 'overview' }, // in bookmarks
       { path: 'next/:stage', page: NextPage, parent: 'overview' },
       { path: 'screen/:stage/:study', page: ScreenPage, parent: 'overview' },
       { path: 'votes/:stage', page: MyVotesPage, parent: 'overview' },

@@ -18,11 +18,10 @@ struct evd_stage_totals *evd_totals_resume(const struct evd_stage_totals *stored
 void evd_totals_apply(struct evd_stage_totals *totals, const struct evd_stage_rules *rules,
                       const struct evd_progress_entry *entry, struct evd_arena *arena);
 
-/**
- * Is every vote in this stage refused until an administrator acts? It is external or completed, or a completed stage
- * with the same profile holds all its studies.
- */
-bool evd_stage_takes_no_votes(const struct evd_stage_rules *rules);
+/** What waits for a member, given their roles. Nothing does in an external or completed stage, or in an archived
+ * project. */
+struct evd_own_totals evd_totals_for(const struct evd_stage_totals *totals, const struct evd_stage_rules *rules,
+                                     const struct evd_membership *member);
 
 static inline bool evd_totals_are_complete(const struct evd_stage_totals *totals) {
     return totals->counted_to == INT64_MAX;

@@ -10,7 +10,7 @@ export function OwnProgress({ progress: { ownScreening, complete } }: { progress
     <div class="own-progress">
       <p>
         You have screened <b>{screened.toLocaleString('en')}</b>, {count(left, 'is', 'are')} left for you
-        {batched && left > 0 && ', counting batches that are not open yet'}.
+        {batched && ' in the open batches'}.
       </p>
       <progress aria-label="Your screening" value={screened} max={Math.max(screened + left, 1)} />
     </div>

@@ -21,6 +21,8 @@ export function ChangeRequestItem({ stage, request }: Props) {
   const members = useMembers();
   const action = useAction();
   const [comment, setComment] = useState('');
+  const change = details.value?.change;
+  const changesVote = Boolean(change?.decide ?? change?.withdrawVote ?? change?.completeAndDecide);
   const decide = (verdict: 'approve' | 'reject') =>
     api.post(`/change-requests/{change}/${verdict}`, ids, { comment: comment.trim() || undefined });
   return (
@@ -36,6 +38,9 @@ export function ChangeRequestItem({ stage, request }: Props) {
           {dateTime(request.requestedAt)}
         </small>
         {request.comment && <p class="muted lines">Reply: {request.comment}</p>}
+        {request.state === 'open' && hasRole('admin') && changesVote && (
+          <small>If the votes then differ, or one is missing, the study is undecided until you reopen the stage.</small>
+        )}
         {request.state === 'open' && hasRole('admin') && (
           <div class="row inline">
             <Field label="Your reply (optional)">

@@ -1,6 +1,7 @@
 import { useProject } from '../../api/context';
 import { Card, Page, PagedList } from '../../ui/layout';
 import { ChangeRequestItem } from './change-request-item';
+import { FrozenWork } from './frozen-work';
 import { StudyFinder } from '../../components/study/study-finder';
 
 export function ChangeRequestsPage() {
@@ -10,6 +11,7 @@ export function ChangeRequestsPage() {
     <Page title="Change requests" lead="Work in a completed stage changes only when an administrator approves.">
       {stages.map((stage) => (
         <Card key={stage.id} title={stage.name}>
+          {hasRole('admin') && stage.status === 'Completed' && <FrozenWork stage={stage} />}
           <PagedList
             load={(page) => api.get('/stages/{stage}/change-requests', { stage: stage.id }, page)}
             empty="There are no requests."

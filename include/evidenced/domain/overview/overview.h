@@ -1,0 +1,53 @@
+/* A review's steps in order, with what waits in each for one member and for the others. Pure. */
+#ifndef EVIDENCED_DOMAIN_OVERVIEW_H
+#define EVIDENCED_DOMAIN_OVERVIEW_H
+
+#include "evidenced/domain/checks/checklist.h"
+#include "evidenced/domain/stages/admission.h"
+
+#define EVD_SCHEMA_FILE "domain/overview/views.def"
+#include "evidenced/records/schema_declare.h"
+#undef EVD_SCHEMA_FILE
+
+/* A finding that nobody has accepted. It holds no pointer, so it can be cached. */
+struct evd_open_finding {
+    enum evd_checklist_kind kind;
+    evd_uuid form;
+};
+
+struct evd_open_findings {
+    bool is_known;
+    const struct evd_open_finding *items;
+    size_t count;
+};
+
+struct evd_overview_stage {
+    const struct evd_stage_rules *rules;
+    const struct evd_stage_totals *totals; /* NULL: not counted */
+    int64_t change_requests;               /* open ones; only for administrators */
+};
+
+struct evd_overview_facts {
+    const struct evd_membership *viewer;
+    const struct evd_overview_stage *stages;
+    size_t stage_count;
+    bool has_studies;
+    /* Only for administrators. */
+    int64_t running_imports, running_searches;
+    int64_t unsearched; /* studies */
+    bool is_search_due; /* the checks report those, and nobody has accepted that */
+    int64_t pairs;
+    bool has_more_pairs;
+    /* Only for those who may export. */
+    int64_t analyses;
+    struct evd_open_findings findings;
+};
+
+/**
+ * The steps that the viewer's roles can read. A step is done only if nothing waits in it, it is fully counted, and the
+ * steps that supply it are done. Findings are not missed, and make no step partial, until there are final answers or
+ * analyses, or nothing else is left.
+ */
+struct evd_overview evd_overview_of(const struct evd_overview_facts *facts, struct evd_arena *arena);
+
+#endif

@@ -1,0 +1,40 @@
+operations:
+  GetOverview:
+    tag: Progress and notices
+    summary: Get the review's steps and what waits in each
+    description: |
+      The steps in order, for the caller's roles. It reads stored counts and does not walk the project, so a step may be
+      `partial`.
+    query: {complete: "Count whatever would be partial, and run the checks if they are due. This may be a long read."}
+    response: {complete: true, steps: [{kind: screening, stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, stageName: Abstracts, state: yours, done: 100, total: 120, waiting: [{kind: votes, forYou: 12, forOthers: 5}, {kind: conflicts, forYou: 3, forOthers: 0}]}]}
+
+enums:
+  overview_step_kind: A step of a review.
+  overview_state: |
+    The first that applies. `yours`: work waits for the caller. `others`: work waits. `unknown`: the step is partial.
+    `later`: an earlier step may bring work. `blinded`: the caller may not know whether work waits. `optional`: the step was
+    not taken, and need not be. Otherwise `done`.
+  waiting_kind: What waits. `docs/api/progress.md` defines each kind.
+
+types:
+  overview:
+    description: Where a review stands, for one member.
+    members: {complete: No step is partial., steps: In the order of the work.}
+  overview_step:
+    description: One step of a review.
+    members:
+      kind: A stage has a step for its profile, and two for its form.
+      stageId: The stage whose studies are counted.
+      stageName: Its name.
+      state: Whose turn it is.
+      partial: More may wait than is listed. Request `complete=true`.
+      blinded: The caller may not see all that waits. In screening, `done` then counts a reviewer's own votes, and for others the studies with a vote.
+      done: Studies that are imported, decided, retrieved, extracted or reconciled; or the number of analyses.
+      total: Out of how many. 0 for duplicates and checks, and while a stage is not counted.
+      waiting: In the order in which to do it.
+  waiting_work:
+    description: Work of one kind.
+    members:
+      kind: What it is.
+      forYou: What the caller could do, including studies that are skipped or that a colleague has open.
+      forOthers: The rest.

@@ -1,0 +1,195 @@
+/* The overview reads stored totals and the heads of a few queues. Only with `complete` may it walk the project. */
+#include "commands/support.h"
+#include "evidenced/domain/checks/project.h"
+#include "evidenced/domain/references/duplicate.h"
+#include "evidenced/effects/statistics.h"
+#include "evidenced/export/open_findings.h"
+#include "evidenced/runtime/walk.h"
+#include "evidenced/workflow/analysis_plan.h"
+#include "evidenced/workflow/duplicate_search.h"
+#include "evidenced/workflow/merge.h"
+#include "evidenced/workflow/study_update.h"
+
+enum { PAIR_PAGE = 50, NEWEST_OPERATIONS = 8 };
+
+static const struct evd_parameter complete_parameter = {.name = "complete", .kind = EVD_PARAMETER_FLAG};
+
+struct overview {
+    struct evd_outcome outcome;
+    struct evd_overview view;
+};
+
+static bool may_walk(const struct evd_call *call) {
+    return evd_call_argument(call, &complete_parameter).number != 0;
+}
+
+/* The stages. */
+
+static const struct evd_stage_totals *read_totals(struct evd_call *call, const struct evd_overview_stage *stage,
+                                                  struct evd_pending pending) {
+    if (!stage->rules->stage->fold_off && !pending.more) {
+        struct evd_stage_totals *totals = evd_statistics_fold(call, stage->totals, stage->rules, pending);
+        if (evd_totals_are_complete(totals)) return totals;
+    }
+    return may_walk(call) ? evd_statistics_count(call, stage->rules) : NULL;
+}
+
+static int64_t count_change_requests(struct evd_call *call, const struct evd_stage *stage) {
+    const struct evd_value id = {.kind = EVD_VALUE_UUID, .uuid = stage->base.id};
+    const struct evd_scan scan = {
+        .index = EVD_INDEX_open_change_requests, .equal = &id, .equal_count = 1, .limit = EVD_LIMIT_PAGE};
+    const struct evd_change_request *const *requests;
+    size_t count = 0;
+    if (evd_authority_has(call->membership, EVD_CAN_ADMINISTER)) evd_reader_scan(call, &scan, &requests, &count);
+    return (int64_t)count;
+}
+
+static void read_stages(struct evd_call *call, struct evd_overview_facts *facts) {
+    const struct evd_workflow *workflow = evd_workflow_read(call);
+    struct evd_overview_stage *stages = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_overview_stage, workflow->count);
+    for (size_t i = 0; i < workflow->count; i++) {
+        stages[i].rules = &workflow->stages[i];
+        EVD_WANT(call, STAGE_TOTALS, stages[i].rules->stage->base.id, &stages[i].totals);
+    }
+    const struct evd_pending pending = evd_statistics_pending(call, EVD_PENDING_READ);
+    for (size_t i = 0; i < workflow->count; i++) {
+        stages[i].totals = read_totals(call, &stages[i], pending);
+        stages[i].change_requests = count_change_requests(call, stages[i].rules->stage);
+        facts->has_studies |= stages[i].totals != NULL && stages[i].totals->studies > 0;
+    }
+    facts->stages = stages;
+    facts->stage_count = workflow->count;
+}
+
+/* The records. */
+
+static bool has_studies(struct evd_call *call) {
+    const struct evd_study *const *studies;
+    size_t count;
+    evd_reader_scan(call, &(struct evd_scan){.index = EVD_INDEX_studies, .limit = 1}, &studies, &count);
+    return count > 0;
+}
+
+static int64_t count_running(struct evd_call *call, enum evd_operation_kind kind) {
+    const struct evd_value name = {.kind = EVD_VALUE_TEXT,
+                                   .text = evd_name_text(&evd_names_operation_kind, evd_name_of(kind))};
+    const struct evd_scan scan = {.index = EVD_INDEX_operations_of_kind,
+                                  .equal = &name,
+                                  .equal_count = 1,
+                                  .descending = true,
+                                  .limit = NEWEST_OPERATIONS};
+    const struct evd_operation *const *operations;
+    size_t count;
+    int64_t running = 0;
+    evd_reader_scan(call, &scan, &operations, &count);
+    for (size_t i = 0; i < count; i++)
+        running += operations[i]->status.value == EVD_OPERATION_RUNNING && !operations[i]->dry_run;
+    return running;
+}
+
+static bool is_search_due(struct evd_call *call, struct evd_unsearched unsearched) {
+    if (!evd_unsearched_is_finding(&unsearched)) return false;
+    struct evd_checks checks = {0};
+    const struct evd_finding_acceptance *acceptance;
+    evd_checks_init(&checks, call->membership, evd_call_arena(call), evd_call_arena(call));
+    evd_check_unsearched(&checks, unsearched);
+    const evd_uuid finding = checks.checklist->findings[EVD_CHECKLIST_DUPLICATES_NOT_SEARCHED][0]->id;
+    EVD_WANT(call, FINDING_ACCEPTANCE, evd_acceptance_id(call->ids.project, finding), &acceptance);
+    evd_reader_fetch(call);
+    return acceptance == NULL;
+}
+
+/* Merges may have led a pair to two studies that have a pair of their own. The queue lists only that one. */
+static int64_t count_listed(struct evd_call *call, const struct evd_duplicate_pair *const *pairs, size_t count) {
+    const struct evd_pair_studies *studies = evd_pair_studies_read(call, pairs, count);
+    const struct evd_duplicate_pair *direct[PAIR_PAGE] = {NULL};
+    int64_t listed = 0;
+    for (size_t i = 0; i < count; i++)
+        if (studies[i].is_open)
+            EVD_WANT(call, DUPLICATE_PAIR, evd_pair_id(studies[i].primary->base.id, studies[i].duplicate->base.id),
+                     &direct[i]);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++)
+        listed += studies[i].is_open && (direct[i] == NULL || evd_uuid_equal(direct[i]->base.id, pairs[i]->base.id));
+    return listed;
+}
+
+static void read_pairs(struct evd_call *call, struct evd_overview_facts *facts) {
+    const struct evd_value queued = {.kind = EVD_VALUE_TEXT,
+                                     .text = evd_name_text(&evd_names_pair_state, evd_name_of(EVD_PAIR_QUEUED))};
+    const struct evd_scan scan = {
+        .index = EVD_INDEX_duplicate_pairs, .equal = &queued, .equal_count = 1, .limit = PAIR_PAGE};
+    struct evd_walk walk = {0};
+    do {
+        if (facts->has_more_pairs) evd_reader_begin_long(call);
+        struct evd_reader_scope scope = evd_reader_scope_begin(call);
+        const struct evd_duplicate_pair *const *pairs;
+        size_t count = evd_walk_read(call, &walk, scan, &pairs);
+        facts->pairs += count_listed(call, pairs, count);
+        facts->has_more_pairs = count == PAIR_PAGE;
+        if (facts->has_more_pairs) evd_walk_pass(&walk, &scan, pairs[count - 1]);
+        evd_reader_scope_end(call, &scope);
+    } while (facts->has_more_pairs && may_walk(call));
+}
+
+static void read_records(struct evd_call *call, struct evd_overview_facts *facts) {
+    const struct evd_unsearched unsearched = evd_unsearched_read(call);
+    facts->unsearched = unsearched.study_count;
+    facts->is_search_due = is_search_due(call, unsearched);
+    facts->running_imports = count_running(call, EVD_OPERATION_IMPORT);
+    facts->running_searches = count_running(call, EVD_OPERATION_DUPLICATE_SEARCH);
+    read_pairs(call, facts);
+}
+
+/* The whole. */
+
+static bool needs_findings(const struct evd_overview *view) {
+    for (size_t i = 0; i < view->steps.count; i++)
+        if (view->steps.items[i].kind.value == EVD_OVERVIEW_CHECKS) return view->steps.items[i].is_partial;
+    return false;
+}
+
+static void overview_read(struct evd_call *call) {
+    struct overview *state = EVD_CALL_STATE(call, overview);
+    struct evd_overview_facts facts = {0};
+    const struct evd_analysis_head *head;
+    EVD_WANT(call, ANALYSIS_HEAD, call->ids.project, &head);
+    read_stages(call, &facts);
+    facts.viewer = call->membership;
+    facts.has_studies = facts.has_studies || has_studies(call);
+    if (evd_authority_has(call->membership, EVD_CAN_ADMINISTER)) read_records(call, &facts);
+    if (evd_authority_has(call->membership, EVD_CAN_EXPORT)) {
+        const struct evd_analysis_plan *plan = evd_analysis_plan_at(call, head, UINT64_MAX);
+        state->outcome = evd_outcome_of(plan == NULL ? EVD_STORE_IS_CORRUPT : EVD_OK);
+        if (plan == NULL) return;
+        facts.analyses = (int64_t)plan->analyses.count;
+    }
+    state->view = evd_overview_of(&facts, evd_call_arena(call));
+    if (!needs_findings(&state->view)) return;
+    facts.findings = evd_open_findings_cached(call, head);
+    if (!facts.findings.is_known && may_walk(call))
+        state->outcome = evd_open_findings_read(call, head, &facts.findings);
+    state->view = evd_overview_of(&facts, evd_call_arena(call));
+}
+
+static struct evd_outcome overview_refuse(struct evd_call *call) {
+    const struct overview *state = call->state;
+    return state->outcome;
+}
+
+static void overview_derive(struct evd_call *call) {
+    const struct overview *state = call->state;
+    evd_call_receipt(call, &evd_type_overview, &state->view);
+}
+
+const struct evd_command evd_command_get_overview = {
+    EVD_VIEW("GetOverview", "/v1/projects/{project}/overview", EVD_CAN_READ),
+    .consistency = "projection",
+    .arena_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES,
+    .query = EVD_QUERY(&complete_parameter),
+    .outcomes = EVD_OUTCOMES(EVD_SIZE_LIMIT_EXCEEDED),
+    .answer = &evd_type_overview,
+    .read = overview_read,
+    .refuse = overview_refuse,
+    .derive = overview_derive,
+};

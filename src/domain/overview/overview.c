@@ -1,0 +1,339 @@
+#include "evidenced/domain/overview/overview.h"
+
+#include "evidenced/domain/people/authority.h"
+#include "evidenced/domain/stages/position.h"
+#include "evidenced/domain/stages/progress.h"
+#include "evidenced/records/list.h"
+
+#include <assert.h>
+
+enum { PROJECT_STEPS = 5, STEPS_OF_STAGE = 3 };
+
+struct builder {
+    const struct evd_overview_facts *facts;
+    struct evd_arena *arena;
+    struct evd_overview view;
+};
+
+static bool may(const struct builder *builder, enum evd_capability capability) {
+    return evd_authority_has(builder->facts->viewer, capability);
+}
+
+/* A step. */
+
+static struct evd_overview_step *add_step(struct builder *builder, enum evd_overview_step_kind kind) {
+    assert(builder->view.steps.count < PROJECT_STEPS + STEPS_OF_STAGE * builder->facts->stage_count);
+    struct evd_overview_step *step = &builder->view.steps.items[builder->view.steps.count++];
+    step->kind = evd_name_of(kind);
+    return step;
+}
+
+/* `own` of the `count` are the viewer's. */
+static void add_work(const struct builder *builder, struct evd_overview_step *step, enum evd_waiting_kind kind,
+                     int64_t count, int64_t own) {
+    if (count <= 0) return;
+    if (builder->facts->viewer->archived) own = 0;
+    const struct evd_waiting_work work = {.kind = evd_name_of(kind), .for_you = own, .for_others = count - own};
+    EVD_LIST_PUT(builder->arena, step->waiting, NULL, &work);
+}
+
+static void add_role_work(const struct builder *builder, struct evd_overview_step *step, enum evd_waiting_kind kind,
+                          int64_t count, enum evd_capability needs) {
+    add_work(builder, step, kind, count, may(builder, needs) ? count : 0);
+}
+
+static enum evd_overview_state state_of(const struct evd_overview_step *step, enum evd_overview_state when_idle) {
+    for (size_t i = 0; i < step->waiting.count; i++)
+        if (step->waiting.items[i].for_you > 0) return EVD_OVERVIEW_YOURS;
+    if (step->waiting.count > 0) return EVD_OVERVIEW_OTHERS;
+    return step->is_partial ? EVD_OVERVIEW_UNKNOWN : when_idle;
+}
+
+static void finish(struct builder *builder, struct evd_overview_step *step, enum evd_overview_state when_idle) {
+    step->state = evd_name_of(state_of(step, builder->facts->has_studies ? when_idle : EVD_OVERVIEW_LATER));
+    builder->view.is_complete &= !step->is_partial;
+}
+
+static bool is_settled(const struct evd_overview_step *step) {
+    return step->state.value == EVD_OVERVIEW_DONE || step->state.value == EVD_OVERVIEW_OPTIONAL;
+}
+
+/* A nil form stands for all. */
+static int64_t count_findings(const struct builder *builder, enum evd_checklist_kind kind, evd_uuid form) {
+    const struct evd_open_findings *findings = &builder->facts->findings;
+    int64_t count = 0;
+    for (size_t i = 0; i < findings->count; i++)
+        count +=
+            findings->items[i].kind == kind && (evd_uuid_is_nil(form) || evd_uuid_equal(findings->items[i].form, form));
+    return count;
+}
+
+/* The records. */
+
+static void add_import(struct builder *builder) {
+    const struct evd_overview_facts *facts = builder->facts;
+    struct evd_overview_step *step = add_step(builder, EVD_OVERVIEW_IMPORT);
+    for (size_t i = 0; i < facts->stage_count; i++) {
+        const struct evd_stage_totals *totals = facts->stages[i].totals;
+        if (totals != NULL && facts->stages[i].rules->required == NULL &&
+            totals->studies + totals->set_aside > step->total)
+            step->done = step->total = totals->studies + totals->set_aside;
+    }
+    add_role_work(builder, step, EVD_WAITING_FIRST_IMPORT, !facts->has_studies && facts->running_imports == 0,
+                  EVD_CAN_ADMINISTER);
+    add_work(builder, step, EVD_WAITING_OPERATION, facts->running_imports, 0);
+    finish(builder, step, EVD_OVERVIEW_DONE);
+}
+
+static void add_duplicates(struct builder *builder) {
+    const struct evd_overview_facts *facts = builder->facts;
+    struct evd_overview_step *step = add_step(builder, EVD_OVERVIEW_DUPLICATES);
+    step->is_partial = facts->has_more_pairs;
+    add_role_work(builder, step, EVD_WAITING_PAIRS, facts->pairs, EVD_CAN_ADMINISTER);
+    add_work(builder, step, EVD_WAITING_OPERATION, facts->running_searches, 0);
+    if (facts->is_search_due && facts->running_searches == 0)
+        add_role_work(builder, step, EVD_WAITING_UNSEARCHED, facts->unsearched, EVD_CAN_ADMINISTER);
+    enum evd_overview_state when_idle = facts->unsearched > 0 ? EVD_OVERVIEW_OPTIONAL : EVD_OVERVIEW_DONE;
+    finish(builder, step, facts->running_imports > 0 ? EVD_OVERVIEW_LATER : when_idle);
+}
+
+/* The stages. */
+
+static bool is_completed(const struct evd_overview_stage *stage) {
+    return stage->rules->stage->status.value == EVD_STAGE_STATUS_COMPLETED;
+}
+
+/* As in a stage's progress: its totals depend on how the others voted. */
+static bool is_blinded(const struct builder *builder, const struct evd_overview_stage *stage) {
+    return stage->rules->profile != NULL && !may(builder, EVD_CAN_SEE_OTHERS);
+}
+
+/* May the earlier step still bring work to this one? */
+static bool supplies(const struct builder *builder, const struct evd_overview_step *earlier,
+                     const struct evd_stage_rules *rules) {
+    if (earlier->kind.value == EVD_OVERVIEW_IMPORT) return true;
+    if (evd_uuid_equal(earlier->stage, rules->settings->stage)) return earlier->kind.value != EVD_OVERVIEW_FULL_TEXTS;
+    return earlier->kind.value == EVD_OVERVIEW_SCREENING &&
+           evd_chain_contains(rules->workflow, rules->settings,
+                              evd_workflow_stage(rules->workflow, earlier->stage)->settings->profile, builder->arena);
+}
+
+static enum evd_overview_state idle_state(const struct builder *builder, const struct evd_overview_stage *stage,
+                                          const struct evd_overview_step *step) {
+    bool is_hidden = step->is_blinded;
+    for (const struct evd_overview_step *earlier = builder->view.steps.items; earlier < step; earlier++) {
+        if (is_settled(earlier) || !supplies(builder, earlier, stage->rules)) continue;
+        if (earlier->state.value != EVD_OVERVIEW_BLINDED) return EVD_OVERVIEW_LATER;
+        is_hidden = true;
+    }
+    return is_hidden ? EVD_OVERVIEW_BLINDED : EVD_OVERVIEW_DONE;
+}
+
+typedef void step_counter(const struct builder *builder, const struct evd_overview_stage *stage,
+                          struct evd_overview_step *step);
+
+static void add_stage_step(struct builder *builder, const struct evd_overview_stage *stage,
+                           enum evd_overview_step_kind kind, step_counter *count) {
+    struct evd_overview_step *step = add_step(builder, kind);
+    step->stage = stage->rules->stage->base.id;
+    step->stage_name = stage->rules->stage->name;
+    step->is_partial = stage->totals == NULL;
+    if (stage->totals != NULL) count(builder, stage, step);
+    finish(builder, step, idle_state(builder, stage, step));
+}
+
+/* Adds what keeps all reviewers out of the slot, if anything does. */
+static bool add_obstacle(const struct builder *builder, struct evd_slot slot, struct evd_overview_step *step) {
+    bool is_external = evd_stage_refuse_external(slot.rules->stage).code != EVD_OK;
+    if (!is_external && !evd_uuid_is_nil(evd_slot_scope(slot))) return false;
+    add_role_work(builder, step, is_external ? EVD_WAITING_EXTERNAL : EVD_WAITING_UNPUBLISHED, 1, EVD_CAN_ADMINISTER);
+    return true;
+}
+
+/* The progress, and what only an administrator can move on. */
+static void add_totals(const struct builder *builder, const struct evd_overview_stage *stage,
+                       const struct evd_step_totals *totals, struct evd_overview_step *step) {
+    int64_t active = totals->open + totals->unsettled;
+    int64_t frozen = totals->frozen + (is_completed(stage) ? active : 0);
+    if (frozen > totals->total - totals->done) frozen = totals->total - totals->done; /* a conflict may be open too */
+    step->done = totals->done;
+    step->total = totals->total;
+    add_role_work(builder, step, EVD_WAITING_FROZEN, frozen, EVD_CAN_ADMINISTER);
+    /* The next batch is due when this one is finished. */
+    if (active == 0) add_role_work(builder, step, EVD_WAITING_UNOPENED, totals->unopened, EVD_CAN_ADMINISTER);
+}
+
+static void count_screening(const struct builder *builder, const struct evd_overview_stage *stage,
+                            struct evd_overview_step *step) {
+    const struct evd_own_totals own = evd_totals_for(stage->totals, stage->rules, builder->facts->viewer);
+    const struct evd_step_totals *totals = stage->totals->votes;
+    if (add_obstacle(builder, (struct evd_slot){stage->rules, EVD_SLOT_PROFILE}, step)) return;
+    step->is_blinded = is_blinded(builder, stage);
+    if (step->is_blinded) {
+        bool is_reviewer = may(builder, EVD_CAN_EXTRACT);
+        if (!is_reviewer && evd_stage_is_batched(stage->rules)) return; /* `studies` has the unopened ones */
+        step->done = is_reviewer ? own.screened : stage->totals->studies - stage->totals->screening->untouched;
+        step->total = is_reviewer ? own.screened + own.votes : stage->totals->studies;
+        add_work(builder, step, EVD_WAITING_VOTES, own.votes, own.votes);
+        return;
+    }
+    if (!is_completed(stage)) {
+        add_work(builder, step, EVD_WAITING_VOTES, totals->open, own.votes);
+        add_work(builder, step, EVD_WAITING_CONFLICTS, totals->unsettled, own.conflicts);
+    }
+    add_role_work(builder, step, EVD_WAITING_CHANGE_REQUESTS, stage->change_requests, EVD_CAN_ADMINISTER);
+    add_totals(builder, stage, totals, step);
+}
+
+/* A study that was decided without a file was read elsewhere. Blinded members must not learn which those are. */
+static void count_full_texts(const struct builder *builder, const struct evd_overview_stage *stage,
+                             struct evd_overview_step *step) {
+    const struct evd_stage_totals *totals = stage->totals;
+    bool may_upload = may(builder, EVD_CAN_EXTRACT) || may(builder, EVD_CAN_ADMINISTER);
+    step->done = totals->retrieved;
+    step->total = totals->studies;
+    int64_t missing = totals->need_text;
+    if (is_blinded(builder, stage)) {
+        bool has_votes = evd_totals_for(totals, stage->rules, builder->facts->viewer).votes > 0;
+        step->is_blinded = step->done < step->total;
+        missing = has_votes ? step->total - step->done : 0;
+    }
+    add_work(builder, step, EVD_WAITING_FULL_TEXTS, missing, may_upload ? missing : 0);
+}
+
+static void count_extraction(const struct builder *builder, const struct evd_overview_stage *stage,
+                             struct evd_overview_step *step) {
+    const struct evd_own_totals own = evd_totals_for(stage->totals, stage->rules, builder->facts->viewer);
+    const struct evd_step_totals *totals = stage->totals->forms;
+    if (add_obstacle(builder, (struct evd_slot){stage->rules, EVD_SLOT_FORM}, step)) return;
+    step->is_blinded = is_blinded(builder, stage);
+    if (step->is_blinded) return;
+    if (!is_completed(stage)) {
+        add_work(builder, step, EVD_WAITING_UNFINISHED, own.unfinished, own.unfinished);
+        add_work(builder, step, EVD_WAITING_FORMS, totals->open + totals->unsettled - own.unfinished, own.forms);
+    }
+    if (stage->rules->profile == NULL)
+        add_role_work(builder, step, EVD_WAITING_CHANGE_REQUESTS, stage->change_requests, EVD_CAN_ADMINISTER);
+    add_totals(builder, stage, totals, step);
+}
+
+static void count_comparison(const struct builder *builder, const struct evd_overview_stage *stage,
+                             struct evd_overview_step *step) {
+    const struct evd_own_totals own = evd_totals_for(stage->totals, stage->rules, builder->facts->viewer);
+    const struct evd_step_totals *totals = stage->totals->tasks;
+    const evd_uuid form = stage->rules->settings->form;
+    step->is_blinded = !may(builder, EVD_CAN_EXPORT); /* only the checks find corrections */
+    if (is_blinded(builder, stage)) return;
+    if (!is_completed(stage)) {
+        add_work(builder, step, EVD_WAITING_COMPARISONS, totals->open, own.comparisons);
+        add_role_work(builder, step, EVD_WAITING_QUERIES, totals->unsettled, EVD_CAN_RESOLVE_QUERIES);
+    }
+    add_totals(builder, stage, totals, step);
+    add_role_work(builder, step, EVD_WAITING_CORRECTIONS,
+                  count_findings(builder, EVD_CHECKLIST_UNFINISHED_CORRECTION, form), EVD_CAN_EXPORT);
+    /* Until then, these findings would count the studies of the open comparisons and queries again. */
+    if (totals->open + totals->unsettled + totals->frozen == 0)
+        add_role_work(builder, step, EVD_WAITING_OUTDATED,
+                      count_findings(builder, EVD_CHECKLIST_GOLD_OUTDATED, form) +
+                          count_findings(builder, EVD_CHECKLIST_GOLD_QUERIED, form),
+                      EVD_CAN_EXPORT);
+    step->is_partial = totals->done > 0 && !step->is_blinded && !builder->facts->findings.is_known;
+}
+
+/* Twice the number of stages above it, and a pilot before its main stage. */
+static size_t rank_of(const struct builder *builder, const struct evd_stage_rules *rules) {
+    size_t rank = !evd_stage_is_batched(rules);
+    for (size_t i = 0; i < rules->workflow->count; i++)
+        if (evd_chain_contains(rules->workflow, rules->settings, rules->workflow->stages[i].settings->profile,
+                               builder->arena))
+            rank += 2;
+    return rank;
+}
+
+static const struct evd_overview_stage *in_order(const struct builder *builder) {
+    size_t count = builder->facts->stage_count;
+    struct evd_overview_stage *sorted = EVD_NEW_ARRAY(builder->arena, struct evd_overview_stage, count);
+    size_t *ranks = EVD_NEW_ARRAY(builder->arena, size_t, count);
+    for (size_t i = 0; i < count; i++) {
+        struct evd_arena_mark mark = evd_arena_mark(builder->arena);
+        size_t at = i, rank = rank_of(builder, builder->facts->stages[i].rules);
+        evd_arena_rewind(builder->arena, mark);
+        for (; at > 0 && ranks[at - 1] > rank; at--) {
+            sorted[at] = sorted[at - 1];
+            ranks[at] = ranks[at - 1];
+        }
+        sorted[at] = builder->facts->stages[i];
+        ranks[at] = rank;
+    }
+    return sorted;
+}
+
+/* The first stage that requires an inclusion, or else has a form, but not the pilot of another. May be NULL. */
+static const struct evd_overview_stage *full_text_stage(const struct evd_overview_stage *stages, size_t count) {
+    const struct evd_overview_stage *first = NULL;
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_stage_rules *rules = stages[i].rules;
+        if (rules->required == NULL && rules->form == NULL) continue;
+        if (first == NULL || (first->rules->required == NULL && rules->required != NULL) ||
+            (evd_stage_is_batched(first->rules) &&
+             evd_uuid_equal(first->rules->settings->requires_include, rules->settings->requires_include)))
+            first = &stages[i];
+    }
+    return first;
+}
+
+static void add_stages(struct builder *builder) {
+    size_t count = builder->facts->stage_count;
+    const struct evd_overview_stage *stages = in_order(builder), *reading = full_text_stage(stages, count);
+    for (size_t i = 0; i < count; i++) {
+        if (&stages[i] == reading) add_stage_step(builder, reading, EVD_OVERVIEW_FULL_TEXTS, count_full_texts);
+        if (stages[i].rules->profile != NULL)
+            add_stage_step(builder, &stages[i], EVD_OVERVIEW_SCREENING, count_screening);
+    }
+    for (size_t i = 0; i < count; i++)
+        if (stages[i].rules->form != NULL)
+            add_stage_step(builder, &stages[i], EVD_OVERVIEW_EXTRACTION, count_extraction);
+    for (size_t i = 0; i < count && may(builder, EVD_CAN_RESOLVE_QUERIES); i++)
+        if (stages[i].rules->form != NULL)
+            add_stage_step(builder, &stages[i], EVD_OVERVIEW_COMPARISON, count_comparison);
+}
+
+/* The results. */
+
+static void add_results(struct builder *builder) {
+    const struct evd_overview_facts *facts = builder->facts;
+    bool is_rest_settled = facts->has_studies, has_gold = false;
+    for (size_t i = 0; i < builder->view.steps.count; i++) {
+        const struct evd_overview_step *step = &builder->view.steps.items[i];
+        is_rest_settled &= is_settled(step);
+        has_gold |= step->kind.value == EVD_OVERVIEW_COMPARISON && step->done > 0;
+    }
+    struct evd_overview_step *checks = add_step(builder, EVD_OVERVIEW_CHECKS);
+    checks->is_partial = !facts->findings.is_known && (is_rest_settled || has_gold || facts->analyses > 0);
+    add_role_work(builder, checks, EVD_WAITING_FINDINGS, (int64_t)facts->findings.count, EVD_CAN_EXPORT);
+    enum evd_overview_state when_idle = is_rest_settled ? EVD_OVERVIEW_DONE : EVD_OVERVIEW_LATER;
+    finish(builder, checks, when_idle);
+
+    struct evd_overview_step *analyses = add_step(builder, EVD_OVERVIEW_ANALYSES);
+    analyses->done = analyses->total = facts->analyses;
+    analyses->is_partial = checks->is_partial && facts->analyses > 0;
+    add_role_work(builder, analyses, EVD_WAITING_FINDINGS,
+                  count_findings(builder, EVD_CHECKLIST_ANALYSIS, evd_uuid_nil()), EVD_CAN_EXPORT);
+    if (!is_settled(checks)) when_idle = EVD_OVERVIEW_LATER;
+    finish(builder, analyses,
+           facts->analyses == 0 && (has_gold || is_rest_settled) ? EVD_OVERVIEW_OPTIONAL : when_idle);
+}
+
+struct evd_overview evd_overview_of(const struct evd_overview_facts *facts, struct evd_arena *arena) {
+    assert(facts->findings.is_known || facts->findings.count == 0);
+    struct builder builder = {.facts = facts, .arena = arena, .view.is_complete = true};
+    builder.view.steps.items =
+        EVD_NEW_ARRAY(arena, struct evd_overview_step, PROJECT_STEPS + STEPS_OF_STAGE * facts->stage_count);
+    if (may(&builder, EVD_CAN_ADMINISTER)) {
+        add_import(&builder);
+        add_duplicates(&builder);
+    }
+    add_stages(&builder);
+    if (may(&builder, EVD_CAN_EXPORT)) add_results(&builder);
+    return builder.view;
+}

@@ -1,0 +1,146 @@
+// The overview says what waits for whom, and calls nothing done that is open or unknown.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { until } from './locks/cluster.js';
+import type { Caller, Schemas } from './support/caller.js';
+import { Chain } from './support/chain.js';
+import { Daemon } from './support/daemon.js';
+import { approve, start, taskPath } from './support/gold.js';
+import { importCsv } from './support/flow.js';
+import { find } from './support/merging.js';
+import { Review } from './support/review.js';
+import { Screening, body } from './support/screening.js';
+import { Tab } from './support/tab.js';
+import { verified } from './support/upgrade.js';
+
+let daemon: Daemon;
+before(async () => { daemon = await Daemon.start(); });
+after(() => daemon.done());
+
+const read = (review: Review, person: Caller, complete = true): Promise<Schemas['Overview']> => body(person.get(`${review.path}/overview?complete=${complete}`));
+
+/** The state, the progress, and each kind of work as "for you+for others". */
+const line = ({ state, done, total, waiting }: Schemas['OverviewStep']) =>
+  [`${state} ${done}/${total}`, ...waiting.map(({ kind, forYou, forOthers }) => `${kind} ${forYou}+${forOthers}`)].join(', ');
+
+/** The step of this kind, or the screening of this stage. */
+async function step(review: Review, person: Caller, which: string, complete = true): Promise<string> {
+  const { steps } = await read(review, person, complete);
+  return line(steps.find(({ kind, stageId }) => kind === which || (kind === 'screening' && stageId === which))!);
+}
+
+const counted = (review: Review) => until('the fold', async () => (await read(review, review.admin, false)).complete);
+
+test('an empty project waits for its import', async () => {
+  const review = await Review.create(daemon);
+  assert.deepEqual((await read(review, review.admin, false)).steps.map(line), ['yours 0/0, firstImport 1+0', 'later 0/0', 'later 0/0', 'later 0/0']);
+});
+
+test('the steps follow a review to its end, and a correction takes the end back', async () => {
+  const chain = await Chain.ready(daemon, 2), { review, ada, ben } = chain, { admin } = review;
+  const [study, other] = review.studies as [string, string];
+  await chain.screen(study, 'include');
+  await counted(review);
+  assert.deepEqual((await read(review, admin, false)).steps.map(each => `${each.kind}: ${line(each)}`), [
+    'import: done 2/2', 'duplicates: done 0/0', 'screening: others 1/2, votes 0+1', 'fullTexts: yours 0/1, fullTexts 1+0', 'screening: others 0/1, votes 0+1',
+    'extraction: later 0/0', 'comparison: later 0/0', 'checks: later 0/0', 'analyses: later 0/0']);
+
+  await chain.screen(other, 'exclude');
+  await body(chain.fullText.decide(ada, study, 'include'));
+  await chain.extract(ada, study, 'complete');
+  assert.deepEqual([await step(review, ada, 'extraction'), await step(review, ben, 'extraction')], ['others 0/1, forms 0+1', 'yours 0/1, forms 1+0']);
+  await chain.extract(ben, study, 'complete');
+  assert.equal(await step(review, admin, 'comparison', false), 'yours 0/1, comparisons 1+0');
+
+  await approve(review);
+  assert.deepEqual([await step(review, admin, 'comparison', false), await step(review, admin, 'checks', false)], ['unknown 1/1', 'unknown 0/0']);
+  assert.deepEqual([await step(review, admin, 'comparison'), await step(review, admin, 'checks')], ['done 1/1', 'done 0/0']);
+  await until('the cached checks', async () => (await read(review, admin)).complete && (await read(review, admin, false)).complete);
+
+  const tab = new Tab(review, ada, study);
+  tab.base = (await body(ada.get(review.session(study)))).versionId;
+  tab.etag = (await body(ada.get(tab.at))).etag;
+  await tab.put({ participants: 2 });
+  assert.equal(await step(review, admin, 'comparison', false), 'unknown 1/1');
+  assert.deepEqual([await step(review, admin, 'comparison'), await step(review, admin, 'checks')], ['yours 1/1, corrections 1+0', 'yours 0/0, findings 1+0']);
+  await verified(review);
+});
+
+test('an assigned comparison and a requested review wait for one person', async () => {
+  const chain = await Chain.ready(daemon, 1), { review, ada, ben } = chain, study = review.studies[0]!, path = taskPath(review, study);
+  const cleo = await review.member('reconciler'), dan = await review.member('reviewer');
+  await chain.include(study);
+  for (const reviewer of [ada, ben]) await chain.extract(reviewer, study, 'complete');
+  await counted(review);
+  await body(review.admin.post(`${path}/task/assign`, { assigneeId: cleo.id }));
+  assert.deepEqual([await step(review, review.admin, 'comparison'), await step(review, cleo, 'comparison')], ['others 0/1, comparisons 0+1', 'yours 0/1, comparisons 1+0']);
+  const { generation } = (await start(cleo, path)).bases;
+  await body(cleo.post(`${path}/task/request-review`, { generation, reviewerId: dan.id, message: 'Please look' }));
+  assert.deepEqual([await step(review, dan, 'extraction'), await step(review, ada, 'extraction')], ['yours 0/1, unfinished 1+0', 'others 0/1, forms 0+1']);
+});
+
+test('a pilot counts its own studies, and once completed keeps them from the main stage', async () => {
+  const review = await Review.ready(daemon, 20), { admin, studies } = review, ada = await review.member('reviewer'), ben = await review.member('reviewer');
+  const pilot = await Screening.add(review, { agreement: { mode: 'dual' } });
+  const own = async (person: Caller, stage: string) => (await body(person.get(`${review.path}/stages/${stage}/progress`))).ownScreening;
+  await body(admin.post(`${pilot.path}/batches`, { planVersion: 0, studies: studies.slice(0, 6) }));
+  await counted(review);
+  await body(admin.post(`${pilot.path}/batches`, { planVersion: 1, studies: [studies[6]], reviewerId: ben.id }));
+  assert.deepEqual([(await own(ada, pilot.stage)).left, (await own(ben, pilot.stage)).left], [6, 7]);
+
+  const { id: main } = await body(admin.post(`${review.path}/stages`, { name: 'Main', profileId: pilot.profile }));
+  await body(pilot.decide(ada, studies[0]!, 'include'));
+  await body(ada.post(`${review.path}/stages/${main}/studies/${studies[19]}/decision`, { profileVersion: 1, decision: 'include' }));
+  assert.deepEqual([await own(ada, pilot.stage), await own(ada, main)], [{ screened: 1, left: 5, batched: true }, { screened: 2, left: 18 }]);
+  assert.equal(await step(review, admin, pilot.stage), 'others 0/7, votes 0+7');
+
+  await counted(review);
+  await body(admin.finish(`${pilot.path}/complete`, { body: {} }));
+  assert.deepEqual([(await own(ada, pilot.stage)).left, (await own(ada, main)).left], [0, 12]);
+  assert.equal(await step(review, admin, main), 'yours 0/20, votes 0+13, frozen 7+0');
+  await verified(review);
+});
+
+test('a finished batch is not a finished stage', async () => {
+  const review = await Review.ready(daemon, 3), screening = await Screening.add(review, { agreement: { mode: 'single' } });
+  await body(review.admin.post(`${screening.path}/batches`, { planVersion: 0, studies: [review.studies[0]] }));
+  await body(screening.decide(await review.member('reviewer'), review.studies[0]!, 'include'));
+  assert.equal(await step(review, review.admin, screening.stage), 'yours 1/1, unopened 2+0');
+});
+
+for (const mode of ['dual', 'tieBreak'] as const)
+  test(`a reviewer’s overview is the same however a colleague voted (${mode})`, async () => {
+    const seen = [];
+    for (const decision of ['include', 'exclude']) {
+      const chain = await Chain.ready(daemon, 1, mode), study = chain.review.studies[0]!;
+      await chain.screen(study, 'include');
+      await body(chain.fullText.decide(chain.ben, study, decision));
+      await body(chain.fullText.decide(chain.ada, study, 'exclude'));
+      seen.push((await read(chain.review, chain.ada)).steps.map(line));
+    }
+    const expected = ['blinded 1/1', 'blinded 0/1', 'blinded 1/1', 'blinded 0/0'];
+    assert.deepEqual(seen, [expected, expected]);
+  });
+
+test('with the fold off, only the complete overview counts', async () => {
+  const review = await Review.ready(daemon, 3);
+  await body(review.admin.finish(`${review.path}/statistics`, { body: { fold: false } }));
+  assert.deepEqual([await step(review, review.admin, 'extraction', false), await step(review, review.admin, 'extraction')], ['unknown 0/0', 'others 0/3, forms 0+3']);
+});
+
+test('duplicates wait until they are searched for, and a long queue is counted only on request', async () => {
+  const review = await Review.create(daemon), { admin, path } = review;
+  const titles = Array.from({ length: 60 }, (_, n) => `Early walking after hip surgery part ${n + 1}`);
+  await importCsv(review, `title\n${titles.join('\n')}\n`, '?source=A');
+  assert.equal(await step(review, admin, 'duplicates'), 'optional 0/0');
+  await importCsv(review, `title,year\n${titles.join(',2015\n')},2015\n`, '?source=B');
+  assert.equal(await step(review, admin, 'duplicates'), 'yours 0/0, unsearched 120+0');
+  const { id } = (await body(admin.get(`${path}/checks`))).findings.find(({ kind }: Schemas['ReviewFinding']) => kind === 'duplicatesNotSearched');
+  await body(admin.post(`${path}/checks/accept`, { findingId: id, reason: 'Done elsewhere' }));
+  assert.equal(await step(review, admin, 'duplicates'), 'optional 0/0');
+
+  await find(review);
+  assert.equal((await body(admin.get(`${path}/duplicates?limit=100`))).items.length, 60);
+  assert.deepEqual([await step(review, admin, 'duplicates', false), await step(review, admin, 'duplicates')], ['yours 0/0, pairs 50+0', 'yours 0/0, pairs 60+0']);
+  assert.equal((await read(review, admin, false)).complete, false);
+});

@@ -1,0 +1,168 @@
+// The overview's steps in a reviewer's words, and the one button of each.
+import type { Schemas } from '@evidenced/client';
+import { count } from './format';
+
+export type Step = Schemas['OverviewStep'];
+type Kind = Schemas['WaitingKind'];
+export type Action = { label: string; path: string };
+
+const studies = (n: number) => count(n, 'study', 'studies');
+
+const WORK: Record<Kind, (n: number, step: Step) => string> = {
+  firstImport: () => 'your search results to import',
+  operation: (_, { kind }) => (kind === 'import' ? 'an import is running' : 'the search for duplicates is running'),
+  unsearched: (n) => `${studies(n)} to search for duplicates`,
+  pairs: (n, { partial }) => `${partial ? 'at least ' : ''}${count(n, 'pair')} to check`,
+  unpublished: (_, { kind }) => (kind === 'screening' ? 'the criteria to publish' : 'the form to publish'),
+  external: () => 'work to move in from another tool',
+  votes: (n) => `${studies(n)} to screen`,
+  conflicts: (n) => `${count(n, 'conflict')} to resolve`,
+  fullTexts: (n) => `${count(n, 'full text')} to find`,
+  unfinished: (n) => `${count(n, 'form')} to finish`,
+  forms: (n) => `${studies(n)} to extract`,
+  comparisons: (n) => `${studies(n)} to compare`,
+  queries: (n) => `${studies(n)} with a query`,
+  corrections: (n) => `${count(n, 'correction')} not handed in`,
+  outdated: (n) => `${studies(n)} with outdated final answers`,
+  changeRequests: (n) => `${count(n, 'change request')} to decide`,
+  frozen: (n, { kind }) => `${studies(n)} ${kind === 'screening' ? 'undecided' : 'unfinished'} in a completed stage`,
+  unopened: (n) => `${studies(n)} in no batch yet`,
+  findings: (n) => `${count(n, 'finding')} to settle`,
+};
+
+/** Empty if nothing waits for them. */
+export function waitingText(step: Step, ...whom: ('forYou' | 'forOthers')[]): string {
+  return step.waiting
+    .flatMap((work) => {
+      const n = whom.reduce((sum, each) => sum + work[each], 0);
+      return n > 0 ? [WORK[work.kind](n, step)] : [];
+    })
+    .join(', ');
+}
+
+const TITLES = {
+  import: 'Import',
+  duplicates: 'Duplicates',
+  fullTexts: 'PDFs',
+  checks: 'Checks',
+  analyses: 'Analyses',
+};
+
+export function stepTitle({ kind, stageId, stageName = '' }: Step, steps: Step[]): string {
+  if (kind === 'screening') return stageName;
+  if (kind === 'extraction')
+    return steps.some((other) => other.kind === 'screening' && other.stageId === stageId)
+      ? `Extraction: ${stageName}`
+      : stageName;
+  if (kind === 'comparison')
+    return steps.filter((other) => other.kind === kind).length > 1 ? `Comparison: ${stageName}` : 'Comparison';
+  return TITLES[kind];
+}
+
+const DONE = { screening: 'decided', fullTexts: 'retrieved', extraction: 'extracted', comparison: 'finalised' };
+
+export function progressText({ kind, done, total, blinded }: Step, isReviewer: boolean): string {
+  if (total === 0 || kind === 'duplicates' || kind === 'checks') return '';
+  if (kind === 'import') return studies(total);
+  if (kind === 'analyses') return count(total, 'analysis', 'analyses');
+  const share = `${done.toLocaleString('en')} of ${total.toLocaleString('en')}`;
+  if (kind === 'screening' && blinded) return `${share} ${isReviewer ? 'screened by you' : 'with a vote'}`;
+  return `${share} ${DONE[kind]}`;
+}
+
+/** For a step that lists no work. */
+export function idleText({ kind, state, blinded, total }: Step): string {
+  if (state === 'done') return 'Done';
+  if (state === 'unknown') return 'Not checked yet';
+  if (state === 'optional') return kind === 'duplicates' ? 'Not searched for duplicates' : 'No analysis yet';
+  if (kind === 'extraction' && blinded) return 'Counts are hidden, because they would reveal votes';
+  if (state === 'blinded') return 'Nothing for you now. Your colleagues’ part is hidden';
+  return total > 0 ? 'Earlier steps may change this' : 'After the earlier steps';
+}
+
+/** Drafts are in no total, so the reviewer's own list says how many of their forms are unfinished. */
+export function withUnfinished(step: Step, forYou: number): Step {
+  if (forYou === 0) return step;
+  const rest = step.waiting.filter(({ kind }) => kind !== 'unfinished');
+  return { ...step, state: 'yours', waiting: [{ kind: 'unfinished', forYou, forOthers: 0 }, ...rest] };
+}
+
+export type Viewer = {
+  isReviewer: boolean;
+  /** They have the role, and the step's stage takes work. */
+  mayReview: boolean;
+  seesConflicts: boolean;
+  /** The study of their first unfinished form in the step. */
+  unfinished?: string;
+};
+
+function actionFor(kind: Kind, { stageId }: Step, { unfinished }: Viewer): Action | undefined {
+  const checks = { label: 'See the checks', path: 'checks' };
+  const actions: Record<Kind, Action | undefined> = {
+    firstImport: { label: 'Import a search', path: 'import' },
+    operation: undefined,
+    unsearched: { label: 'Find duplicates', path: 'duplicates' },
+    pairs: { label: 'Check the pairs', path: 'duplicates' },
+    unpublished: { label: 'Open the setup', path: 'forms' },
+    external: { label: 'Finish moving in', path: `move-in/${stageId}` },
+    votes: { label: 'Screen studies', path: `next/${stageId}` },
+    conflicts: { label: 'Resolve conflicts', path: 'conflicts' },
+    fullTexts: { label: 'Add full texts', path: 'full-texts' },
+    unfinished: unfinished ? { label: 'Finish your form', path: `extract/${stageId}/${unfinished}` } : undefined,
+    forms: { label: 'Extract data', path: `next/${stageId}` },
+    comparisons: { label: 'Compare', path: 'conflicts' },
+    queries: { label: 'See the queries', path: 'queries' },
+    corrections: checks,
+    outdated: checks,
+    changeRequests: { label: 'See the requests', path: 'changes' },
+    frozen: { label: 'Reopen the stage', path: 'stages' },
+    unopened: { label: 'Open a batch', path: `stages/${stageId}` },
+    findings: checks,
+  };
+  return actions[kind];
+}
+
+function idleAction(step: Step, viewer: Viewer): Action | undefined {
+  const conflicts = viewer.seesConflicts ? { label: 'See the conflicts', path: 'conflicts' } : undefined;
+  const list = { label: 'See the studies', path: `studies?stage=${step.stageId}` };
+  const mayReview = viewer.mayReview && step.state !== 'done';
+  switch (step.kind) {
+    case 'import':
+      return { label: 'Import more', path: 'import' };
+    case 'duplicates':
+      return actionFor('unsearched', step, viewer);
+    case 'screening':
+      if (step.waiting.some(({ kind }) => kind === 'conflicts')) return conflicts;
+      if (viewer.isReviewer && step.done > 0) return { label: 'My votes', path: `votes/${step.stageId}` };
+      return mayReview ? actionFor('votes', step, viewer) : list;
+    case 'fullTexts':
+      return { label: 'See the full texts', path: 'full-texts' };
+    case 'extraction':
+      return mayReview ? actionFor('forms', step, viewer) : list;
+    case 'comparison':
+      return (step.waiting.length > 0 && conflicts) || list;
+    case 'checks':
+      return actionFor('findings', step, viewer);
+    case 'analyses':
+      return { label: step.total > 0 ? 'See the forest plot' : 'Create an analysis', path: 'analyses' };
+  }
+}
+
+/** Leads to the first work that waits for the viewer, or else to the step's page. An analysis shows its own findings. */
+export function stepAction(step: Step, viewer: Viewer): Action | undefined {
+  const first = step.kind !== 'analyses' && step.waiting.find(({ forYou }) => forYou > 0);
+  return (first && actionFor(first.kind, step, viewer)) || idleAction(step, viewer);
+}
+
+/** The unfinished steps of a stage, and those before it that can still change its studies. */
+export function openAround(stage: Schemas['StageView'], stages: Schemas['StageView'][], steps: Step[]): Step[] {
+  const chain = new Set([stage]);
+  for (const { requiresInclude } of chain)
+    for (const other of stages) if (requiresInclude && other.profileId === requiresInclude) chain.add(other);
+  const matters = ({ kind, stageId }: Step) =>
+    kind === 'import' ||
+    kind === 'duplicates' ||
+    (stageId === stage.id && kind !== 'fullTexts') ||
+    (kind === 'screening' && [...chain].some(({ id }) => id === stageId));
+  return steps.filter((step) => matters(step) && (step.waiting.length > 0 || step.partial));
+}
