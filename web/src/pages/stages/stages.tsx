@@ -2,6 +2,7 @@ import type { OperationView, Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { nameOf } from '../../components/members/members';
+import { OpenWork } from '../../components/overview/open-work';
 import { StudyTitle } from '../../components/study/study-link';
 import { ProgressBars } from '../../components/stages/progress';
 import { Button, Field, Form, textOf } from '../../ui/controls';
@@ -46,6 +47,11 @@ function Completion({ stage, members }: Props) {
         <Button onClick={() => complete({ dryRun: true })}>Check for completion</Button>
       </div>
       <OperationProgress operation={operation} />
+      {operation && operation.status !== 'running' && (
+        <OpenWork stage={stage}>
+          This is still open. Completing the stage stops all work in it, also on studies that reach it later.
+        </OpenWork>
+      )}
       {operation && operation.status !== 'running' && (
         <Note tone={blockerCount + belowTarget + unopened > 0 ? 'warn' : 'good'}>
           <div class="grow">
@@ -149,6 +155,9 @@ function StageCard({ stage, members }: Props) {
           </>
         )}
       </Loaded>
+      {stage.status === 'Completed' && (
+        <OpenWork stage={stage}>This stage is completed, but work is open in it or before it.</OpenWork>
+      )}
       {stage.status !== 'Completed' ? (
         <Completion stage={stage} members={members} />
       ) : (

@@ -1,0 +1,68 @@
+// The overview, and the notes that it supplies to other pages.
+import assert from 'node:assert/strict';
+import { Chain } from '../http/support/chain.js';
+import { approve } from '../http/support/gold.js';
+import { body } from '../http/support/screening.js';
+import { Tab } from '../http/support/tab.js';
+import { audit, card, click, sees, visit } from './browser.js';
+import { daemon, open, story } from './stories.js';
+
+story('a review looks finished only once it is checked, and not while a correction waits', async () => {
+  const chain = await Chain.ready(daemon, 1), { review, ada, ben } = chain, study = review.studies[0]!;
+  await chain.include(study);
+  for (const reviewer of [ada, ben]) await chain.extract(reviewer, study, 'complete');
+  await approve(review);
+  const page = await open(review.admin, `/projects/${review.project}/inbox`);
+  let release!: () => void;
+  const released = new Promise<void>(resolve => (release = resolve));
+  await page.route(/overview\?complete/, route => released.then(() => route.continue()));
+  await visit(page, 'Overview');
+  await sees(card(page, 'Comparison'), 'Not checked yet');
+  assert.equal(await page.getByText('the checks are clean').count(), 0);
+  release();
+  await sees(page, 'the checks are clean');
+
+  const tab = new Tab(review, ada);
+  tab.base = (await body(ada.get(review.session(study)))).versionId;
+  tab.etag = (await body(ada.get(tab.at))).etag;
+  await tab.put({ participants: 2 });
+  await page.reload();
+  await sees(card(page, 'Comparison'), '1 correction not handed in');
+  await audit(page, 'overview');
+
+  const own = await open(ada, `/projects/${review.project}/conflicts`);
+  await sees(own, 'Reconciler');
+  await visit(own, 'Overview');
+  await sees(own, 'For you: 1 form to finish');
+  await audit(own, 'overview-of-reviewer');
+  await click(own, 'Finish your form');
+  await own.waitForURL(new RegExp(`extract/${review.stage}/${study}`));
+});
+
+story('completing a stage, and approving a change in it, say what is then open', async () => {
+  const chain = await Chain.ready(daemon, 2, 'dual'), { review, fullText, ada, ben } = chain, study = review.studies[0]!;
+  await chain.include(study);
+  await body(fullText.decide(ben, study, 'include'));
+  const page = await open(review.admin, `/projects/${review.project}/stages`), stage = card(page, 'Screening').last();
+  await click(stage, 'Check for completion');
+  await sees(stage, 'Screening: 1 study to screen');
+  await audit(page, 'open-before-completion');
+  await click(stage, 'Complete the stage');
+  await sees(stage, 'This stage is completed, but work is open');
+
+  const decide = { profileVersion: 1, decision: 'exclude', baseDecision: (await fullText.read(ben, study)).own!.id };
+  await body(ben.post(`${fullText.path}/change-requests`, { studyId: study, reason: 'Misread', change: { decide } }));
+  await visit(page, 'Overview');
+  await click(page, 'See the requests');
+  await sees(page, 'the study is undecided until you reopen the stage');
+  await click(page, 'Approve');
+  await sees(page, '1 study undecided in a completed stage');
+  await audit(page, 'open-after-approval');
+  await visit(page, 'Overview');
+  await click(page, 'Reopen the stage');
+  await page.getByLabel('Reason for reopening').fill('A conflict');
+  await click(page, 'Reopen');
+  await page.getByLabel('Reason for reopening').waitFor({ state: 'detached' });
+  await visit(page, 'Overview');
+  await sees(page, 'For you: 1 conflict to resolve');
+});
