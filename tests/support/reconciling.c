@@ -14,7 +14,7 @@ static const struct {
     const char *body;
 } script[] = {
     {&evd_command_list_tasks, 3, 7, NULL},
-    {&evd_command_assign_task, 0, 13, "{'assigneeId':$person,'expiresInMinutes':100}"},
+    {&evd_command_assign_task, 0, 14, "{'assigneeId':$person,'expiresInMinutes':100}"},
     {&evd_command_list_own_tasks, 3, 7, NULL},
     {&evd_command_next_task, 3, 11, NULL},
     {&evd_command_release_task, 0, 13, "{'generation':$generation}"},
@@ -23,11 +23,11 @@ static const struct {
     {&evd_command_put_reconciliation_draft, 3, 9,
      "{'generation':$generation,'draftEtag':$draftEtag,'baseVersion':null," RECONCILING_CHOICE("typed") "}"},
     {&evd_command_list_requested_reviews, 1, 3, NULL},
-    {&evd_command_request_review, 3, 18, "{'generation':$generation,'candidate':'A'}"},
+    {&evd_command_request_review, 3, 19, "{'generation':$generation,'candidate':'A'}"},
     {&evd_command_save_reconciliation, 3, 18, SAVE},
-    {&evd_command_complete_reconciliation, 3, 26, SAVE},
+    {&evd_command_complete_reconciliation, 3, 27, SAVE},
     {&evd_command_get_gold, 1, 7, NULL},
-    {&evd_command_raise_query, 1, 14, "{'revision':$revision,'message':'Why?'}"},
+    {&evd_command_raise_query, 1, 15, "{'revision':$revision,'message':'Why?'}"},
     {&evd_command_list_queries, 3, 8, NULL},
     {&evd_command_claim_query, 3, 13, "{}"},
     {&evd_command_resolve_query, 3, 16, "{'generation':1,'accept':false,'reply':'No.'}"},
