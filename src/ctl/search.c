@@ -34,6 +34,10 @@ static enum evd_ctl_exit show_first_page(struct evd_ctl *ctl, enum evd_ctl_path 
                          has_more ? " `export matches` writes all of them." : "");
     else if (has_more)
         evd_ctl_complain(ctl, "There may be more matches. Add a rarer word.");
+    const json_t *warnings = json_object_get(response.json, "warnings");
+    for (size_t i = 0; i < json_array_size(warnings); i++)
+        if (json_is_string(json_array_get(warnings, i)))
+            evd_ctl_complain(ctl, "%s", json_string_value(json_array_get(warnings, i)));
     if (json_is_true(json_object_get(response.json, "indexing")))
         evd_ctl_complain(ctl, "Some studies are still being indexed.");
     evd_ctl_answer_done(&response);

@@ -89,7 +89,7 @@ int64_t evd_sql_text_hash(const struct evd_study *study, struct evd_arena *scrat
 /** Runs an insert that ends with EVD_SQL_WORDS_ROW. */
 void evd_sql_words_write(struct evd_sql *sql, const char *literal, int64_t rowid, const struct evd_study *study,
                          struct evd_arena *scratch);
-#define EVD_SQL_WORDS_ROW "(rowid, " EVD_SEARCH_COLUMN_NAMES ") VALUES (?, ?, ?, ?, ?, ?, ?)"
+#define EVD_SQL_WORDS_ROW "(rowid, " EVD_SEARCH_COLUMN_NAMES ") VALUES (?, " EVD_SEARCH_COLUMN_VALUES ")"
 
 /* match.c */
 

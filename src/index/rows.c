@@ -69,7 +69,7 @@ static enum evd_sql_presence presence_of(const struct evd_study *study) {
 /* Covers the sort keys too: `added` never changes. */
 int64_t evd_sql_text_hash(const struct evd_study *study, struct evd_arena *scratch) {
     struct evd_text parts[EVD_SEARCH_FIELDS];
-    for (enum evd_search_field field = EVD_SEARCH_TITLE; field <= EVD_SEARCH_CODES; field++)
+    for (unsigned field = 0; field < EVD_SEARCH_FIELDS; field++)
         parts[field] = evd_search_field_text(study, field, scratch);
     return evd_sql_hash(evd_uuid_derive("text", parts, sizeof parts / sizeof *parts));
 }
@@ -134,7 +134,6 @@ static int compare_rowids(const void *a, const void *b) {
 
 void evd_sql_words_write(struct evd_sql *sql, const char *literal, int64_t rowid, const struct evd_study *study,
                          struct evd_arena *scratch) {
-    _Static_assert(EVD_SEARCH_FIELDS == 6, "a parameter for each");
     sqlite3_stmt *insert = evd_sql_statement(sql, literal);
     evd_sql_bind_number(sql, insert, 1, rowid);
     for (int column = 0; column < EVD_SEARCH_FIELDS; column++)

@@ -19,6 +19,9 @@ test('a search result is highlighted, tagged, exported and screened in turn', { 
   const page = await newProfile(browser), dialog = page.getByRole('dialog');
   const search = (query: string) => page.getByRole('searchbox').fill(query).then(() => click(page, 'Search'));
   await page.goto(`${daemon.api}/app/#/projects/${review.project}/studies?token=${ben.token}`);
+  await search('TITLE-ABS-KEY ( zinc ) AND NOT LANGUAGE ( german )');
+  await sees(page, '214 studies have no language');
+  await audit(page, 'search-warning');
   await search('zinc for pneumonia?');
   await sees(page, 'At character 19');
   await page.getByText('Search tips').click();

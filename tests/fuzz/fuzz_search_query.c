@@ -28,6 +28,15 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     EXPECT(query != NULL || (error.position <= size + 1 && evd_text_is_utf8(error.message)));
     check_query(query, text, &arena);
     check_query(evd_search_query_of_words(text, &arena), text, &arena);
+    check_query(evd_search_pasted_candidates(text, query != NULL, &arena), text, &arena);
+    struct evd_search_caveat caveats[EVD_SEARCH_CAVEATS];
+    for (size_t i = query == NULL ? 0 : evd_search_query_caveats(query, &arena, caveats); i-- > 0;)
+        check_query(caveats[i].studies, text, &arena);
+    const struct evd_study study = {.title = text, .keywords = text, .headings = text, .language = text};
+    EXPECT(evd_search_pasted_names(text, &study, &arena) ==
+           (evd_search_column(&study, EVD_SEARCH_TITLE, &arena).size_bytes > 0));
+    for (unsigned field = 0; field < EVD_SEARCH_FIELDS; field++)
+        EXPECT(evd_text_is_utf8(evd_search_column(&study, field, &arena)));
     evd_arena_done(&arena);
     return 0;
 }

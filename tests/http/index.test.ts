@@ -18,18 +18,31 @@ const pick = <T>(items: readonly T[]) => items[below(items.length)]!;
 
 const vocabulary = ['aspirin', 'rats', 'random', 'randomised', 'stroke', 'trial', 'zinc'];
 const sentence = (length: number) => Array.from({ length }, () => pick(vocabulary)).join(' ');
-const fields = () => ({ title: sentence(3), abstract: sentence(5), year: 2000 + below(5) });
+const terms = () => `${sentence(1)}; ${sentence(2)}`;
+
+/** The last keyword is the authors' own. */
+function fields() {
+  const headings = terms();
+  return {
+    title: sentence(3), abstract: sentence(5), year: 2000 + below(5), headings, keywords: `${headings}; ${sentence(1)}`,
+    publicationTypes: terms(), language: pick(['English', 'German']),
+  };
+}
 
 type Study = ReturnType<typeof fields> & { id: string; removed?: boolean; primary?: Study | undefined; tagged?: boolean; vote?: string };
 type Rule = [text: string, holds: (study: Study) => boolean];
 
-const has = (text: string) => (study: Study) => ` ${study.title} | ${study.abstract} `.includes(` ${text}`);
+const has = (text: string) => (study: Study) => ` ${study.title} | ${study.abstract} | ${study.keywords.replaceAll(';', ' |')} `.includes(` ${text}`);
 
 function randomQuery(depth: number): Rule {
   const word = pick(vocabulary), phrase = sentence(2), year = 2000 + below(5);
   if (depth === 0) return pick<Rule>([
     [word, has(`${word} `)], [`"${phrase}"`, has(`${phrase} `)], [`${word.slice(0, 4)}*`, has(word.slice(0, 4))],
     [`title:${word}`, study => study.title.split(' ').includes(word)], [`year:${year}`, study => study.year === year],
+    [`${word}[tiab]`, study => has(`${word} `)({ ...study, keywords: study.keywords.split('; ').at(-1)! })],
+    [`${word}/`, study => study.headings.split('; ').includes(word)], [`heading:${word}`, study => study.headings.split(/;? /).includes(word)],
+    [`${phrase}.pt.`, study => study.publicationTypes.split('; ').includes(phrase)], ['language:ger', study => study.language === 'German'],
+    [`TS=(${word})`, has(`${word} `)], [`PUBYEAR > ${year}`, study => study.year > year],
   ]);
   const [left, a] = randomQuery(below(depth)), [right, b] = randomQuery(below(depth));
   return pick<Rule>([

@@ -2,6 +2,7 @@
 #include "commands/study/selection.h"
 
 #include "evidenced/domain/studies/study.h"
+#include "evidenced/records/list.h"
 #include "evidenced/workflow/page.h"
 
 /* Studies that are read at once, that a request reads without a long read, and that a count takes from the index. */
@@ -71,6 +72,29 @@ static struct evd_uuids identified_read(struct evd_call *call, struct evd_text t
     return ids;
 }
 
+/* Adds the studies whose title or reference the text is. */
+static void pasted_read(struct evd_call *call, struct evd_text text, struct evd_text_filter *filter) {
+    struct evd_arena *arena = evd_call_arena(call);
+    const struct evd_search_query *candidates = evd_search_pasted_candidates(text, filter->tree != NULL, arena);
+    if (candidates == NULL) return;
+    const struct evd_index_query query = {.match = evd_search_query_fts5(candidates, arena),
+                                          .is_removed = evd_call_argument(call, &evd_parameter_removed).number == 1,
+                                          .sort = EVD_SORT_ID,
+                                          .limit = PER_READ};
+    const struct evd_study **studies = EVD_NEW_ARRAY(arena, const struct evd_study *, PER_READ);
+    struct evd_study_finder finder = {0};
+    struct evd_index_result found = evd_study_finder_find(&finder, call, &query);
+    for (size_t i = 0; i < found.count; i++)
+        EVD_WANT(call, STUDY, found.hits[i].id, &studies[i]);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < found.count; i++) {
+        if (studies[i] == NULL || !evd_search_pasted_names(text, studies[i], arena)) continue;
+        if (filter->tree != NULL && evd_search_query_matches(filter->tree, studies[i], arena)) continue;
+        EVD_LIST_PUT(arena, filter->identified, NULL, &found.hits[i].id);
+        filter->is_pasted = true;
+    }
+}
+
 struct evd_outcome evd_text_filter_read(struct evd_call *call, struct evd_text_filter *ret_filter) {
     struct evd_argument text = evd_call_argument(call, &evd_parameter_query);
     struct evd_text_filter filter = {.is_given = text.count > 0 && evd_text_trim(text.texts[0]).size_bytes > 0};
@@ -78,12 +102,35 @@ struct evd_outcome evd_text_filter_read(struct evd_call *call, struct evd_text_f
     if (filter.is_given) {
         filter.tree = evd_search_query_parse(text.texts[0], evd_call_arena(call), &error);
         filter.identified = identified_read(call, text.texts[0]);
+        if (filter.identified.count == 0) pasted_read(call, text.texts[0], &filter);
     }
     if (error.position > 0 && filter.identified.count == 0)
         return (struct evd_outcome){
             .code = EVD_MALFORMED, .detail = error.message, .members = EVD_TEXT("\"parameter\":\"query\"")};
     *ret_filter = filter;
     return evd_ok();
+}
+
+static void warn(struct selecting *state, struct evd_text warning) {
+    EVD_LIST_PUT(evd_call_arena(state->call), state->result.warnings, NULL, &warning);
+}
+
+/* Counts in the whole project, because the index alone cannot apply a blinded filter. */
+static void add_caveats(struct selecting *state) {
+    struct evd_arena *arena = evd_call_arena(state->call);
+    struct evd_search_caveat caveats[EVD_SEARCH_CAVEATS];
+    size_t count = evd_search_query_caveats(state->result.query, arena, caveats);
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_index_query query = {.match = evd_search_query_fts5(caveats[i].studies, arena),
+                                              .is_removed = state->query.is_removed,
+                                              .sort = EVD_SORT_ID,
+                                              .counts = true,
+                                              .limit = 1};
+        long long total = evd_study_finder_find(&state->finder, state->call, &query).total;
+        if (total > 0)
+            warn(state, evd_text_print(arena, "In this project, %lld %s %s", total,
+                                       total == 1 ? "study has" : "studies have", caveats[i].text));
+    }
 }
 
 static struct evd_outcome read_text(struct selecting *state) {
@@ -94,6 +141,7 @@ static struct evd_outcome read_text(struct selecting *state) {
     state->query.match =
         text.tree == NULL ? evd_text_from("") : evd_search_query_fts5(text.tree, evd_call_arena(state->call));
     state->query.also = text.identified;
+    if (text.is_pasted) warn(state, EVD_TEXT("This was read as the title or reference of a study."));
     return outcome;
 }
 
@@ -216,6 +264,7 @@ struct evd_selection evd_selection_read(struct evd_call *call, const struct evd_
     result->has_total = text.count > 0 && call->page.cursor.bytes == NULL;
     struct evd_found_studies found =
         is_search(call) ? evd_search_read(call, &state.finder, state.query) : find_sorted(&state);
+    if (result->has_total && result->query != NULL && !state.finder.indexing) add_caveats(&state);
     result->next = found.next;
     result->indexing = state.finder.indexing;
     if (result->indexing) result->has_total = false;

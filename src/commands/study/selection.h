@@ -19,14 +19,16 @@ struct evd_selection {
     bool indexing;  /* some matches may be missing */
     bool has_total; /* on the first page of a request with `query` */
     int64_t total;
+    struct evd_texts warnings;            /* about the total */
     const struct evd_search_query *query; /* NULL: none */
 };
 
-/* What `query` selects: the studies that match the tree, and those whose identifier it is. */
+/* What `query` selects: the studies that match the tree, and those whose identifier, title or reference it is. */
 struct evd_text_filter {
     bool is_given;                       /* if not, every study */
-    const struct evd_search_query *tree; /* NULL for an identifier that is no valid query */
+    const struct evd_search_query *tree; /* NULL if it names studies but is no valid query */
     struct evd_uuids identified;
+    bool is_pasted; /* some of these are named by title, and do not match the tree */
 };
 
 /** Malformed for a syntax error. Fetches. */

@@ -334,6 +334,7 @@ static void list_derive(struct evd_call *call) {
     struct evd_study_page response = {.items = {items, shown},
                                       .next = evd_selection_is_wanted(call) ? state->selection.next
                                                                             : evd_list_next(call, &by_random_key, page),
+                                      .warnings = state->selection.warnings,
                                       .indexing = state->selection.indexing};
     if (state->selection.has_total) response.total = state->selection.total;
     if (state->selection.has_total && response.total == 0) response.zero_total = EVD_TEXT("\"total\":0");

@@ -9,8 +9,8 @@
 static void write_query(struct evd_buffer *out, const struct evd_search_query *query);
 
 static void write_phrase(struct evd_buffer *out, const struct evd_search_query *phrase) {
-    static const char *const names[EVD_SEARCH_FIELDS] = {"title",    "abstract", "authors",
-                                                         "keywords", "journal",  "codes"};
+    static const char *const names[EVD_SEARCH_FIELDS] = {"title", "abstract", "authors",     "keywords", "journal",
+                                                         "codes", "headings", "subheadings", "types",    "language"};
     const char *before = "{";
     for (unsigned field = 0; field < EVD_SEARCH_FIELDS; field++) {
         if ((phrase->fields & 1U << field) == 0) continue;

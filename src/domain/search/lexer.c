@@ -7,15 +7,6 @@
 #include <string.h>
 #include <utf8proc.h>
 
-#define LOWER   "abcdefghijklmnopqrstuvwxyz"
-#define LETTERS LOWER "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
-#define DIGITS  "0123456789"
-
-#define SUBHEADINGS                                                                                                    \
-    "aa|ab|ad|ae|ag|ah|ai|an|bi|bl|bs|cf|ch|ci|cl|cn|co|cy|de|df|dg|dh|di|dt|ec|ed|eh|em|en|ep|es|et|gd|ge|hi|im|in|"  \
-    "ip|ir|lj|me|mi|mj|mo|mt|nu|og|pa|pc|pd|ph|pk|po|pp|ps|px|py|re|rh|rt|sc|sd|sn|st|su|td|th|tm|to|tr|tu|ul|ur|ve|"  \
-    "vi"
-
 enum { CULPRIT_BYTES = 40, CJK_LEAD_BYTE = 0xE3, SOFT_HYPHEN = 0xAD };
 
 void evd_search_fail(struct evd_search_source *source, struct evd_text culprit, const char *message) {
@@ -70,48 +61,13 @@ static void set_text(struct evd_search_source *source, struct evd_text typed) {
         evd_search_fail(source, (struct evd_text){bytes + size_bytes, 0}, "a query is at most 4,000 bytes of UTF-8.");
 }
 
-/* `names` are separated by bars. */
-static bool is_among(struct evd_text name, const char *names) {
-    while (*names != '\0') {
-        size_t size = strcspn(names, "|");
-        if (evd_text_equal_ignoring_case(name, (struct evd_text){names, size})) return true;
-        names += size + (names[size] == '|');
-    }
-    return false;
-}
-
-enum dialect { OURS, PUBMED, OVID, DIALECTS };
-
-/* 0 for an unknown name. */
-static unsigned fields_named(struct evd_text name, enum dialect dialect) {
-    static const struct {
-        unsigned fields;
-        const char *names[DIALECTS];
-    } table[] = {
-        {IN_TITLE, {"title", "ti|title", "ti"}},
-        {IN_ABSTRACT, {"abstract", "ab|abstract", "ab"}},
-        {IN_AUTHORS, {"author|authors", "au|author", "au"}},
-        {IN_KEYWORDS, {"keyword|keywords", "ot|other term", "kw|kf"}},
-        {IN_JOURNAL, {"journal", "ta|journal", "jn|jw"}},
-        {IN_TITLE | IN_ABSTRACT, {"", "", "tw"}},
-        {IN_TEXT, {"", "tiab|title/abstract|tw|text word", "mp"}},
-        {IN_DEFAULT | IN_JOURNAL, {"", "all|all fields", "af"}},
-        {IN_YEAR, {"year", "dp|pdat", "yr"}},
-        {IN_DOI, {"doi", "doi", ""}},
-        {IN_PMID, {"pmid", "pmid|uid", ""}},
-    };
-    for (size_t i = 0; i < sizeof table / sizeof *table; i++)
-        if (is_among(name, table[i].names[dialect])) return table[i].fields;
-    return 0;
-}
-
 static bool ends_word(char c) {
     return c == '\0' || strchr(" ()[]\"", c) != NULL;
 }
 
 static bool is_ovid_code(const char *at) {
     struct evd_text code = {at, strspn(at, LETTERS)};
-    return code.size_bytes == 2 && (fields_named(code, OVID) != 0 || is_among(code, "pt|sh|fs|hw"));
+    return code.size_bytes == 2 && (evd_search_scope_named(code, OVID).fields != 0 || evd_search_is_among(code, "fs"));
 }
 
 /* Typesetting puts spaces into a suffix: `. ti, ab.` Their size after this dot, colon or comma, or 0 in prose. */
@@ -130,21 +86,23 @@ static size_t suffix_bytes(const char *at) {
         size += gap_bytes(at + size);
         if (strspn(at + size + 1, LETTERS) != 2) return 0;
         size += 3;
-    } while (at[size] == ',');
+    } while (at[size] == ',' || (at[size] == '.' && is_ovid_code(at + size + 1)));
     if (at[size] == '.') return ends_word(at[size + 1]) ? size + 1 : 0;
     bool is_tag = *at == ':' || size > 3 || is_ovid_code(at + 1);
     return is_tag && ends_word(at[size]) ? size : 0;
 }
 
-static unsigned suffix_fields(struct evd_text suffix) {
-    unsigned all = 0;
+/* The code for years combines with no other. */
+static struct evd_search_scope suffix_scope(struct evd_text suffix) {
+    struct evd_search_scope all = {.dialect = suffix.bytes[0] == '.' ? OVID : COCHRANE};
     for (size_t at = 1; at + 2 <= suffix.size_bytes; at += 3) {
         at += strspn(suffix.bytes + at, " ");
-        unsigned fields = fields_named((struct evd_text){suffix.bytes + at, 2}, OVID);
-        if (fields == 0) return 0;
-        all |= fields;
+        struct evd_search_scope one = evd_search_scope_named((struct evd_text){suffix.bytes + at, 2}, all.dialect);
+        if (one.fields == 0 || (all.fields | one.fields) > IN_YEAR) return (struct evd_search_scope){0};
+        all.fields |= one.fields;
+        all.whole_fields |= one.whole_fields;
     }
-    return all > IN_YEAR ? 0 : all;
+    return all;
 }
 
 /* The size of a DOI or a link here, or 0. These hold colons and parentheses. */
@@ -161,57 +119,46 @@ static size_t identifier_bytes(const char *at, struct evd_arena *arena) {
                : 0;
 }
 
-/* adj, adj3, NEAR/3, W/3, NEXT. N2 and W3 are also ordinary words, so they count only between two terms. */
-static bool is_proximity(struct evd_text word, bool follows_term) {
-    struct evd_text name = {word.bytes, strspn(word.bytes, LETTERS)};
-    size_t slash = word.bytes[name.size_bytes] == '/', digits = strspn(word.bytes + name.size_bytes + slash, DIGITS);
-    if (name.size_bytes + slash + digits != word.size_bytes) return false;
-    if (is_among(name, "adj")) return true;
-    if (digits == 0)
-        return follows_term && is_among(name, "near|next|same|xor") && strcspn(word.bytes, LOWER) >= name.size_bytes;
-    const char *after = word.bytes + word.size_bytes;
-    after += strspn(after, " ");
-    return is_among(name, "near|next|pre|n|w") &&
-           (slash > 0 || (follows_term && digits == 1 && *after != '\0' && *after != ')'));
+bool evd_search_ends_term(enum evd_search_token_kind kind) {
+    return kind == TOKEN_WORD || kind == TOKEN_QUOTED || kind == TOKEN_CLOSE || kind == TOKEN_TAG;
 }
 
-static bool is_heading(struct evd_text word) {
-    size_t slash = strcspn(word.bytes, "/");
-    if (slash == 0 || slash >= word.size_bytes) return false;
-    struct evd_text code = {word.bytes + slash + 1, strspn(word.bytes + slash + 1, LETTERS)};
-    if (slash + 1 + code.size_bytes < word.size_bytes && code.bytes[code.size_bytes] != ',') return false;
-    /* PK/PD and Ag/Ab are no headings. */
-    return code.size_bytes == 0 ? slash + 1 == word.size_bytes : slash > 2 && is_among(code, "exp|" SUBHEADINGS);
+/* Adds the comparison after PUBYEAR to its token. */
+static bool take_comparison(struct evd_search_token *token, const char *at) {
+    static const char *const comparisons[][2] = {
+        {">|aft", ">"}, {"<|bef", "<"}, {"=|is", ""}, {">=", ">="}, {"<=", "<="}};
+    const struct evd_text sign = {at, strspn(at, "<=>" LETTERS)};
+    for (size_t i = 0; i < sizeof comparisons / sizeof *comparisons; i++)
+        if (evd_search_is_among(sign, comparisons[i][0])) token->comparison = comparisons[i][1];
+    token->text.size_bytes = (size_t)(at - token->text.bytes) + sign.size_bytes;
+    return token->comparison != NULL;
 }
 
-/* Why an unquoted word cannot be searched for as it is, or NULL. */
-static const char *word_problem(struct evd_text word, enum evd_search_token_kind previous) {
-    bool follows_term =
-        previous == TOKEN_WORD || previous == TOKEN_QUOTED || previous == TOKEN_CLOSE || previous == TOKEN_TAG;
-    size_t letters = strspn(word.bytes, LETTERS);
-    struct evd_text name = {word.bytes, letters};
-    char first = word.bytes[0], after_name = word.bytes[letters], after = word.bytes[word.size_bytes];
-    if (is_proximity(word, follows_term))
-        return "is a proximity operator, which is not supported. Use AND or a phrase, or put the word in quotes.";
-    if (first == '#' || (after_name == '/' && is_among(name, "or|and") && strspn(word.bytes + letters + 1, DIGITS) > 0))
-        return "refers to lines of a search history. Write out their terms.";
-    if (is_heading(word) || (first == '/' && previous == TOKEN_QUOTED))
-        return "marks a subject heading, and there is no thesaurus here. Use keyword:, or quotes for plain text.";
-    if ((letters > 1 && (after_name == '=' ||
-                         (after_name == ':' && (letters + 1 < word.size_bytes || after == '(' || after == '"')))) ||
-        (after == '(' && is_among(word, "title|abs|key|title-abs|title-abs-key|ti|ab|tiab|noft|mainsubject")) ||
-        (!follows_term && after == ' ' && strspn(word.bytes, "ABHIMTUX") == 2 && is_among(word, "ti|ab|mh|au|tx")))
-        return "names no known field. Use title:, abstract:, author:, journal:, keyword: or year:, or put it in "
-               "quotes.";
-    if (first == '\'' || first == '{') return "begins a phrase. Use double quotes.";
-    if (first == '!' ||
-        (first == '-' && previous != TOKEN_FIELD && previous != TOKEN_CLOSE && (word.size_bytes > 1 || after != ' ')))
-        return "does not exclude anything. Use NOT, or put it in quotes.";
-    if (letters > 1 && letters + 1 == word.size_bytes && (after_name == '!' || after_name == '%'))
-        return "ends in another database's wildcard. Write * instead, or delete the sign.";
-    if (strcspn(word.bytes, "|~^") < word.size_bytes || is_among(word, "andnot|butnot"))
-        return "has an operator that is not supported. Use AND, OR or NOT.";
-    return NULL;
+/* Its scope has no fields unless a supported name begins here, and cannot be prose: "blood type: a", "in ALL (a)". */
+static struct evd_search_token read_field(const char *at, enum evd_search_token_kind previous) {
+    const struct evd_text name = {at, strspn(at, LETTERS "-")};
+    const char *end = at + name.size_bytes, *sign = end + strspn(end, " ");
+    struct evd_search_token token = {.kind = TOKEN_FIELD, .text = {at, (size_t)(sign - at) + 1}};
+    if (*end == ':') {
+        token.scope = evd_search_scope_named(name, OURS);
+        if (evd_text_equal(name, EVD_TEXT("TOPIC"))) token.scope = evd_search_scope_named(name, WEB_OF_SCIENCE);
+        if (previous == TOKEN_WORD && end[1] == ' ' && evd_search_is_among(name, "type|language|heading|headings"))
+            token.scope.fields = 0;
+    } else if (*sign == '(') {
+        token.text = name;
+        bool is_code = sign == end || strspn(at, UPPER) == name.size_bytes || strspn(at, LETTERS) < name.size_bytes;
+        if (is_code && previous != TOKEN_WORD) token.scope = evd_search_scope_named(name, SCOPUS);
+    } else if (evd_search_is_among(name, "pubyear")) {
+        if (take_comparison(&token, sign)) token.scope = evd_search_scope_named(name, SCOPUS);
+    } else if (*sign == '=') {
+        token.scope = evd_search_scope_named(name, WEB_OF_SCIENCE);
+    }
+    return token;
+}
+
+/* Ovid's Stroke/ */
+static bool is_heading_slash(const char *at) {
+    return at[0] == '/' && ends_word(at[1]);
 }
 
 /* A comma joins 1,000 and 2,4-D. It separates PMIDs, and Chinese words, which have no space after it. */
@@ -223,22 +170,22 @@ static bool ends_list_item(const char *word, size_t size) {
 static struct evd_search_token read_word(struct evd_search_source *source, const char *at,
                                          enum evd_search_token_kind previous) {
     struct evd_search_token token = {.kind = TOKEN_WORD, .text = {at, identifier_bytes(at, source->arena)}};
-    if (token.text.size_bytes > 0) return token;
-    size_t size = strspn(at, LETTERS);
-    unsigned fields = at[size] == ':' ? fields_named((struct evd_text){at, size}, OURS) : 0;
-    if (fields != 0) return (struct evd_search_token){.kind = TOKEN_FIELD, .text = {at, size + 1}, .fields = fields};
-    while (!ends_word(at[size]) && suffix_bytes(at + size) == 0 && !ends_list_item(at, size))
+    token.is_identifier = token.text.size_bytes > 0;
+    if (token.is_identifier) return token;
+    const struct evd_search_token field = read_field(at, previous);
+    if (field.scope.fields != 0) return field;
+    size_t size = 1;
+    while (!ends_word(at[size]) && suffix_bytes(at + size) == 0 && !is_heading_slash(at + size) &&
+           !ends_list_item(at, size))
         size++;
-    assert(size > 0);
     token.text.size_bytes = size;
-    if (is_among(token.text, "and")) token.kind = TOKEN_AND;
-    if (is_among(token.text, "or")) token.kind = TOKEN_OR;
-    if (is_among(token.text, "not")) token.kind = TOKEN_NOT;
-    const char *problem = word_problem(token.text, previous);
+    if (evd_search_is_among(token.text, "and")) token.kind = TOKEN_AND;
+    if (evd_search_is_among(token.text, "or")) token.kind = TOKEN_OR;
+    if (evd_search_is_among(token.text, "not")) token.kind = TOKEN_NOT;
     /* "do not resuscitate" would otherwise lose exactly the studies that were sought. */
     if (token.kind == TOKEN_NOT && at[1] == 'o' && (previous == TOKEN_WORD || previous == TOKEN_END))
-        problem = "could be a word or an operator. Write NOT to exclude, or put the phrase in quotes.";
-    if (problem != NULL) evd_search_fail(source, token.text, problem);
+        evd_search_fail(source, token.text,
+                        "could be a word or an operator. Write NOT to exclude, or put the phrase in quotes.");
     return token;
 }
 
@@ -254,33 +201,53 @@ static struct evd_search_token read_token(struct evd_search_source *source, cons
         if (inside.bytes[inside.size_bytes] == '\0') evd_search_fail(source, token.text, "is never closed.");
         if (*at == '"') return (struct evd_search_token){.kind = TOKEN_QUOTED, .text = inside};
         token.text.size_bytes = inside.size_bytes + 2;
-        token.fields = fields_named(evd_text_trim(inside), PUBMED);
+        token.scope = evd_search_scope_named(evd_text_trim(inside), PUBMED);
+    } else if (is_heading_slash(at) && evd_search_ends_term(previous) && at[-1] != ' ') {
+        token.scope = evd_search_scope_named(EVD_TEXT("sh"), OVID);
     } else {
         token.text.size_bytes = suffix_bytes(at);
         if (token.text.size_bytes == 0) return read_word(source, at, previous);
-        token.fields = suffix_fields(token.text);
+        token.scope = suffix_scope(token.text);
     }
     if (evd_text_starts_with(token.text, EVD_TEXT("[mp=")))
         evd_search_fail(source, token.text, "is a note that Ovid adds. Delete it.");
-    if (token.kind == TOKEN_TAG && token.fields == 0)
-        evd_search_fail(source, token.text,
-                        "is not a supported field tag. Use keyword: for subject headings, or quotes for plain text.");
+    if (token.kind != TOKEN_TAG || token.scope.fields != 0) return token;
+    const char *name = at + 1 + strspn(at + 1, " ");
+    bool is_heading =
+        evd_search_is_among((struct evd_text){name, strspn(name, LETTERS)}, "mh|mesh|majr|sh|subheading|fs|mj");
+    evd_search_fail(source, token.text,
+                    is_heading ? NEEDS_THESAURUS : "is not a supported field tag. Use quotes for plain text.");
     return token;
 }
 
 const struct evd_search_token *evd_search_tokenize(struct evd_search_source *source, struct evd_text typed) {
     set_text(source, typed);
     struct evd_search_token *tokens =
-        EVD_NEW_ARRAY(source->arena, struct evd_search_token, source->text.size_bytes + 1);
-    size_t count = 0;
+        EVD_NEW_ARRAY(source->arena, struct evd_search_token, source->text.size_bytes + 2);
+    size_t count = 1;
     const char *at = source->text.bytes;
+    tokens[0] = (struct evd_search_token){.kind = TOKEN_END, .text = {at, 0}};
     for (at += strspn(at, " "); *at != '\0'; at += strspn(at, " ")) {
-        struct evd_search_token token = read_token(source, at, count == 0 ? TOKEN_END : tokens[count - 1].kind);
+        struct evd_search_token token = read_token(source, at, tokens[count - 1].kind);
         if (source->error.position > 0) break;
         at = token.text.bytes + token.text.size_bytes + (token.kind == TOKEN_QUOTED);
         bool is_punctuation = token.kind == TOKEN_WORD && strspn(token.text.bytes, ".,;&") >= token.text.size_bytes;
         if (!is_punctuation) tokens[count++] = token;
     }
     tokens[count] = (struct evd_search_token){.kind = TOKEN_END, .text = {at, 0}};
-    return tokens;
+    return tokens + 1;
+}
+
+const struct evd_search_token *evd_search_operand_end(const struct evd_search_token *token, bool is_one_word) {
+    if (token->kind == TOKEN_WORD && !is_one_word) {
+        while (token->kind == TOKEN_WORD)
+            token++;
+        return token;
+    }
+    for (size_t depth = 0; token->kind != TOKEN_END; token++) {
+        if (token->kind == TOKEN_OPEN) depth++;
+        if (token->kind == TOKEN_CLOSE) depth--;
+        if (depth == 0) return token + 1;
+    }
+    return token;
 }

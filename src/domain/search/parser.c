@@ -13,17 +13,20 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/base/ascii.h"
 #include "evidenced/domain/references/study_identity.h"
+#include "evidenced/domain/references/subjects.h"
 
 #include <assert.h>
 #include <string.h>
 
-enum { LAST_YEAR = 9999, YEAR_DIGITS = 4, DOI_PREFIX_BYTES = 7 };
+enum { LAST_YEAR = 9999, DOI_PREFIX_BYTES = 7 };
 
 struct parser {
     struct evd_search_source source;
     const struct evd_search_token *token;
     size_t depth, words;
-    bool is_in_tag; /* under a PubMed or Ovid tag, adjacent words are a phrase */
+    struct evd_search_scope scope; /* of the enclosing field or tag */
+    const char *comparison;        /* of the latest field */
+    unsigned dialects;             /* a bit for each that has named a field so far */
 };
 
 static struct evd_search_query *parse_query(struct parser *parser, unsigned fields);
@@ -31,6 +34,13 @@ static struct evd_search_query *parse_query(struct parser *parser, unsigned fiel
 static struct evd_search_query *fail(struct parser *parser, struct evd_text culprit, const char *message) {
     evd_search_fail(&parser->source, culprit, message);
     return NULL;
+}
+
+/* Are adjacent words a phrase? In Scopus and Web of Science they are not, except in a name. */
+static bool joins_words(struct evd_search_scope scope) {
+    if (scope.dialect != SCOPUS && scope.dialect != WEB_OF_SCIENCE) return scope.dialect != OURS;
+    return scope.fields == IN_AUTHORS || scope.fields == IN_TYPES ||
+           (scope.fields == IN_JOURNAL && scope.dialect == WEB_OF_SCIENCE);
 }
 
 static bool take(struct evd_text *text, const char *prefix) {
@@ -47,6 +57,8 @@ static int take_year(struct evd_text *text) {
 
 static struct evd_search_query *years_of(struct parser *parser, struct evd_text text) {
     struct evd_text rest = text;
+    if (parser->comparison != NULL)
+        rest = evd_text_print(parser->source.arena, "%s" EVD_TEXT_FMT, parser->comparison, EVD_TEXT_ARG(text));
     bool is_after = take(&rest, ">"), is_before = !is_after && take(&rest, "<");
     int gap = (is_after || is_before) && !take(&rest, "=");
     int first = take_year(&rest), last = 0, from = first, to = first;
@@ -76,12 +88,13 @@ static void check_wildcards(struct parser *parser, struct evd_text text, size_t 
         bool begins = at == 0 || text.bytes[at - 1] == ' ';
         bool ends = at + 1 == text.size_bytes || strchr(" :.]", text.bytes[at + 1]) != NULL;
         truncations += c == '*' || (c == '$' && !begins);
-        if ((c == '?' && !(is_quoted && ends)) || (c == '#' && !begins))
+        if ((c == '?' && !(is_quoted && ends)) || (c == '#' && !begins) ||
+            (c == '$' && parser->scope.dialect == WEB_OF_SCIENCE))
             fail(parser, (struct evd_text){text.bytes + at, 1},
                  "is not supported as a wildcard. Remove it, use * at the end of a word, or join the spellings with "
                  "OR.");
     }
-    if (parser->is_in_tag && !is_quoted && text.bytes[text.size_bytes - 1] == ':')
+    if (joins_words(parser->scope) && !is_quoted && text.bytes[text.size_bytes - 1] == ':')
         fail(parser, text, "ends in Ovid's truncating colon. Write * instead.");
     if (truncations > prefixes)
         fail(parser, text, "can be truncated only at the end of a word of two or more letters, as in random*.");
@@ -184,6 +197,28 @@ static struct evd_search_query *surname_first(struct parser *parser, struct evd_
     return evd_search_phrase_new(surname, IN_AUTHORS, parser->source.arena);
 }
 
+/* The words of a language or type, which may be given as a code. */
+static struct evd_search_term *decoded_terms_of(struct parser *parser, struct evd_text text, unsigned fields) {
+    struct evd_text name = text;
+    if (fields == IN_LANGUAGE) name = evd_language_name(text);
+    if (fields == IN_TYPES && parser->scope.dialect == SCOPUS) name = evd_search_scopus_type(text);
+    struct evd_search_term *terms = terms_of(parser, text);
+    if (name.bytes != text.bytes) return evd_search_terms_new(name, parser->source.arena);
+    if (terms != NULL && !terms->is_prefix && text.size_bytes == 2 && (fields == IN_LANGUAGE || fields == IN_TYPES))
+        fail(parser, text, "is not a known code. Write out the name.");
+    return terms;
+}
+
+/* Takes the terms, and matches them as a whole heading or type. After a truncation, any words may follow. */
+static struct evd_search_query *whole_of(struct evd_search_term *terms, unsigned fields, struct evd_arena *arena) {
+    struct evd_search_term *first = evd_search_term_new(EVD_TEXT(EVD_SEARCH_BOUNDARY), arena), *last = terms;
+    first->next = terms;
+    while (last->next != NULL)
+        last = last->next;
+    if (!last->is_prefix) last->next = evd_search_term_new(first->word, arena);
+    return evd_search_phrase_new(first, fields, arena);
+}
+
 /* NULL without an error when the text has no word. */
 static struct evd_search_query *leaf_of(struct parser *parser, struct evd_text text, unsigned fields) {
     struct evd_arena *arena = parser->source.arena;
@@ -193,8 +228,17 @@ static struct evd_search_query *leaf_of(struct parser *parser, struct evd_text t
     if (fields > IN_YEAR) return fail(parser, text, fields == IN_DOI ? "is not a whole DOI." : "is not a PMID.");
     struct evd_search_query *person = fields == IN_AUTHORS ? person_of(parser, text) : NULL;
     if (person != NULL) return person;
-    struct evd_search_term *terms = terms_of(parser, text);
+    if (fields == IN_HEADINGS && text.size_bytes > 0 &&
+        (text.bytes[0] == '*' || text.bytes[text.size_bytes - 1] == '+' ||
+         memchr(text.bytes, '/', text.size_bytes) != NULL))
+        return fail(parser, text, NEEDS_THESAURUS);
+    struct evd_search_term *terms = decoded_terms_of(parser, text, fields);
     if (terms == NULL) return NULL;
+    unsigned whole = parser->scope.whole_fields, others = fields & ~whole;
+    if (whole != 0)
+        return evd_search_join(EVD_SEARCH_OR, whole_of(terms, whole, arena),
+                               others == 0 ? NULL : evd_search_phrase_new(terms_of(parser, text), others, arena),
+                               arena);
     struct evd_search_query *phrase = evd_search_phrase_new(terms, fields == 0 ? IN_DEFAULT : fields, arena);
     if (fields == IN_AUTHORS && memchr(text.bytes, ' ', text.size_bytes) != NULL &&
         memchr(text.bytes, ',', text.size_bytes) == NULL)
@@ -257,21 +301,6 @@ static struct evd_search_query *parse_words(struct parser *parser, const struct 
     return all;
 }
 
-/* The token after the group, phrase or words that begin here. */
-static const struct evd_search_token *operand_end(const struct evd_search_token *token, bool is_one_word) {
-    if (token->kind == TOKEN_WORD && !is_one_word) {
-        while (token->kind == TOKEN_WORD)
-            token++;
-        return token;
-    }
-    for (size_t depth = 0; token->kind != TOKEN_END; token++) {
-        if (token->kind == TOKEN_OPEN) depth++;
-        if (token->kind == TOKEN_CLOSE) depth--;
-        if (depth == 0) return token + 1;
-    }
-    return token;
-}
-
 // NOLINTBEGIN(misc-no-recursion): bounded by EVD_SEARCH_QUERY_PARENTHESES
 static struct evd_search_query *parse_group(struct parser *parser, unsigned fields) {
     const struct evd_search_token *open = parser->token++;
@@ -289,19 +318,32 @@ static struct evd_search_query *parse_operand(struct parser *parser, unsigned fi
     if (first->kind != TOKEN_WORD && first->kind != TOKEN_QUOTED && first->kind != TOKEN_OPEN)
         return fail(parser, first->text,
                     first->kind == TOKEN_END ? "a search term is missing." : "needs a search term before it.");
-    const struct evd_search_token *end = operand_end(first, field != NULL);
+    const struct evd_search_token *end =
+        evd_search_operand_end(first, field != NULL && field->scope.dialect != WEB_OF_SCIENCE);
     bool is_tagged = end->kind == TOKEN_TAG;
     const struct evd_search_token *named = is_tagged ? end : field;
     if (named != NULL && (fields != 0 || (is_tagged && field != NULL)))
         return fail(parser, named->text, "is a second field for the same term.");
-    if (named != NULL) fields = named->fields;
+    if (is_tagged && end->scope.whole_fields == IN_HEADINGS && first->kind == TOKEN_WORD &&
+        first[-1].kind == TOKEN_AND && first[-1].text.bytes[0] == 'a' && first[-2].kind == TOKEN_WORD)
+        return fail(parser, first[-1].text, "could be part of the heading. Put the heading in quotes, or write AND.");
+    /* Such as "use medall" or "(Word variations have been searched)". Only we and PubMed imply AND there. */
+    if (named == NULL && fields == 0 && evd_search_ends_term(first[-1].kind) &&
+        (parser->dialects & ~(1U << OURS | 1U << PUBMED)) != 0)
+        return fail(parser, first->text,
+                    "has no field or operator, like a database's note. Delete it, or write AND before it.");
+    const struct evd_search_scope outer = parser->scope;
+    if (named != NULL) {
+        fields = named->scope.fields;
+        parser->scope = named->scope;
+        parser->comparison = named->comparison;
+        parser->dialects |= 1U << named->scope.dialect;
+    }
     struct evd_text text = text_between(first, end - 1);
     struct evd_search_query *query;
-    bool was_in_tag = parser->is_in_tag;
-    parser->is_in_tag = was_in_tag || is_tagged;
     if (first->kind == TOKEN_OPEN) {
         query = parse_group(parser, fields);
-    } else if (parser->is_in_tag) {
+    } else if (joins_words(parser->scope)) {
         parser->token = end;
         query = leaf_of(parser, text, fields);
     } else if (is_negated && end - first > 1) {
@@ -309,7 +351,7 @@ static struct evd_search_query *parse_operand(struct parser *parser, unsigned fi
     } else {
         query = parse_words(parser, end, fields);
     }
-    parser->is_in_tag = was_in_tag;
+    parser->scope = outer;
     if (query == NULL) return fail(parser, text, "has no letter or digit to search for.");
     if (is_tagged) parser->token = end + 1;
     return query;
@@ -334,13 +376,17 @@ static size_t height_of(const struct evd_search_query *query) {
 static struct evd_search_query *parse_query(struct parser *parser, unsigned fields) {
     struct evd_text start = parser->token->text;
     struct evd_search_query *query = parse_factor(parser, fields);
-    bool is_or = parser->token->kind == TOKEN_OR;
+    bool is_or = parser->token->kind == TOKEN_OR, follows_not = false;
     while (parser->source.error.position == 0 && parser->token->kind != TOKEN_END &&
            parser->token->kind != TOKEN_CLOSE) {
         if ((parser->token->kind == TOKEN_OR) != is_or)
             return fail(parser, parser->token->text,
                         "mixes OR with AND or NOT. Add parentheses, as in (a OR b) AND c.");
         if (is_or || parser->token->kind == TOKEN_AND) parser->token++;
+        if (follows_not && parser->token->kind != TOKEN_NOT && (parser->dialects & 1U << SCOPUS) != 0)
+            return fail(parser, parser->token->text,
+                        "follows AND NOT, so Scopus may exclude it too. Add parentheses, or move AND NOT to the end.");
+        follows_not = parser->token->kind == TOKEN_NOT;
         query = evd_search_join(is_or ? EVD_SEARCH_OR : EVD_SEARCH_AND, query, parse_factor(parser, fields),
                                 parser->source.arena);
     }
@@ -350,82 +396,11 @@ static struct evd_search_query *parse_query(struct parser *parser, unsigned fiel
 }
 // NOLINTEND(misc-no-recursion)
 
-static bool is_operator(const struct evd_search_token *token) {
-    return token->kind == TOKEN_AND || token->kind == TOKEN_OR || token->kind == TOKEN_NOT;
-}
-
-/* Ovid's "1 or 2" and EBSCO's "S1 AND S2". */
-static bool combines_line_numbers(const struct evd_search_token *token) {
-    bool has_operator = false;
-    for (; token->kind != TOKEN_END; token++) {
-        struct evd_text digits = token->text;
-        uint64_t line;
-        (void)take(&digits, "S");
-        if (is_operator(token))
-            has_operator = true;
-        else if (token->kind != TOKEN_OPEN && token->kind != TOKEN_CLOSE &&
-                 (token->kind != TOKEN_WORD || digits.size_bytes >= YEAR_DIGITS || !evd_text_to_u64(digits, &line)))
-            return false;
-    }
-    return has_operator;
-}
-
-static bool is_line_number(const struct evd_search_token *token) {
-    size_t digits = strspn(token->text.bytes, "0123456789");
-    return token->kind == TOKEN_WORD && digits > 0 && digits < YEAR_DIGITS &&
-           digits + (token->text.bytes[digits] == '.') == token->text.size_bytes;
-}
-
-/* The number in a pasted line such as "2. a.tw.", "(1 or 2) and a" or "limit 3 to humans", or NULL. */
-static const struct evd_search_token *find_line_number(const struct evd_search_token *first) {
-    bool has_tag = false;
-    for (const struct evd_search_token *token = first; token->kind != TOKEN_END; token++)
-        has_tag |= token->kind == TOKEN_TAG;
-    if (is_line_number(first) && first[1].kind != TOKEN_TAG && first[1].kind != TOKEN_END &&
-        (has_tag || first[1].kind == TOKEN_OPEN || first->text.bytes[first->text.size_bytes - 1] == '.'))
-        return first;
-    const struct evd_search_token *operand = first;
-    while (operand->kind == TOKEN_OPEN)
-        operand++;
-    if (!has_tag && is_line_number(operand) && is_operator(operand + 1) && is_line_number(operand + 2)) return operand;
-    if (evd_text_equal_ignoring_case(first->text, EVD_TEXT("limit")) && is_line_number(first + 1)) return first + 1;
-    for (const struct evd_search_token *token = first; has_tag && token->kind != TOKEN_END; token++) {
-        if (token->kind != TOKEN_WORD && token->kind != TOKEN_OPEN) continue;
-        const struct evd_search_token *end = operand_end(token, false);
-        bool has_field = end->kind == TOKEN_TAG || (token > first && token[-1].kind == TOKEN_FIELD);
-        if (!has_field && end == token + 1 && is_line_number(token)) return token;
-        if (has_field || token->kind == TOKEN_WORD) token = end - 1;
-    }
-    return NULL;
-}
-
-/* The number that ends a pasted line such as "a.tw. (1234)" or "a[tiab] 1,234", or NULL. */
-static const struct evd_search_token *find_result_count(const struct evd_search_token *token) {
-    for (bool has_tag = false; token->kind != TOKEN_END; token++) {
-        has_tag |= token->kind == TOKEN_TAG;
-        if (!has_tag || (token->kind != TOKEN_TAG && token->kind != TOKEN_CLOSE)) continue;
-        size_t parentheses = token[1].kind == TOKEN_OPEN;
-        const struct evd_search_token *number = token + 1 + parentheses;
-        if (number->kind == TOKEN_WORD && strspn(number->text.bytes, "0123456789,") >= number->text.size_bytes &&
-            number[1].kind == (parentheses ? TOKEN_CLOSE : TOKEN_END) && number[1 + parentheses].kind == TOKEN_END)
-            return number;
-    }
-    return NULL;
-}
-
 const struct evd_search_query *evd_search_query_parse(struct evd_text text, struct evd_arena *arena,
                                                       struct evd_search_error *ret_error) {
     struct parser parser = {.source = {.arena = arena}};
     parser.token = evd_search_tokenize(&parser.source, text);
-    if (combines_line_numbers(parser.token))
-        fail(&parser, parser.source.text,
-             "refers to lines of a search history. Write out their terms, or put the numbers in quotes.");
-    const struct evd_search_token *line = find_line_number(parser.token), *count = find_result_count(parser.token);
-    if (count != NULL && (line == NULL || line == count))
-        fail(&parser, count->text, "looks like a number of results. Delete it, or write AND before it.");
-    if (line != NULL)
-        fail(&parser, line->text,
-             "looks like a line number of a search history. Delete it, write out that line's terms, or use quotes.");
+    evd_search_refuse_unsupported(&parser.source, parser.token);
     const struct evd_search_query *query = parse_query(&parser, 0);
     if (parser.token->kind != TOKEN_END) fail(&parser, parser.token->text, "was never opened.");
     if (parser.source.error.position > 0) {

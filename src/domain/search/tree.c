@@ -11,6 +11,13 @@ struct evd_search_term *evd_search_term_new(struct evd_text word, struct evd_are
     return term;
 }
 
+struct evd_search_term *evd_search_terms_new(struct evd_text text, struct evd_arena *arena) {
+    struct evd_search_term *first = NULL, **link = &first;
+    for (struct evd_search_word word = {0}; evd_search_word_next(&word, text); link = &(*link)->next)
+        *link = evd_search_term_new((struct evd_text){word.bytes, word.size_bytes}, arena);
+    return first;
+}
+
 struct evd_search_query *evd_search_phrase_new(struct evd_search_term *terms, unsigned fields,
                                                struct evd_arena *arena) {
     assert(terms != NULL && fields != 0 && fields < IN_YEAR);

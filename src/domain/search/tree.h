@@ -12,15 +12,23 @@ enum {
     IN_KEYWORDS = 1U << EVD_SEARCH_KEYWORDS,
     IN_JOURNAL = 1U << EVD_SEARCH_JOURNAL,
     IN_CODES = 1U << EVD_SEARCH_CODES,
-    IN_TEXT = IN_TITLE | IN_ABSTRACT | IN_KEYWORDS,
+    IN_HEADINGS = 1U << EVD_SEARCH_HEADINGS,
+    IN_TYPES = 1U << EVD_SEARCH_TYPES,
+    IN_LANGUAGE = 1U << EVD_SEARCH_LANGUAGE,
+    IN_SUBJECTS = IN_KEYWORDS | IN_HEADINGS | 1U << EVD_SEARCH_SUBHEADINGS,
+    IN_TEXT = IN_TITLE | IN_ABSTRACT | IN_SUBJECTS,
     IN_DEFAULT = IN_TEXT | IN_AUTHORS,
-    IN_YEAR = IN_CODES << 1U,
-    IN_DOI = IN_CODES << 2U,
-    IN_PMID = IN_CODES << 3U
+    IN_YEAR = 1U << EVD_SEARCH_FIELDS,
+    IN_DOI = IN_YEAR << 1U,
+    IN_PMID = IN_YEAR << 2U
 };
 
 /** Copies the word. */
 struct evd_search_term *evd_search_term_new(struct evd_text word, struct evd_arena *arena);
+
+/** The words of a text, without any syntax. NULL if it has none. */
+struct evd_search_term *evd_search_terms_new(struct evd_text text, struct evd_arena *arena);
+
 struct evd_search_query *evd_search_phrase_new(struct evd_search_term *terms, unsigned fields, struct evd_arena *arena);
 struct evd_search_query *evd_search_years_new(int from, int to, struct evd_arena *arena);
 

@@ -4,6 +4,7 @@
 #include "evidenced/base/sha256.h"
 #include "evidenced/domain/fold.h"
 #include "evidenced/domain/references/study_identity.h"
+#include "evidenced/domain/references/subjects.h"
 
 #include <assert.h>
 #include <utf8proc.h>
@@ -135,6 +136,8 @@ static struct evd_text codes_of(const struct evd_study *study, struct evd_arena 
     struct evd_text doi = evd_doi_repaired(study->doi, arena);
     evd_buffer_init(&codes, arena, EVD_SEARCH_WORD_BYTES);
     evd_buffer_print(&codes, EVD_SEARCH_EVERY_STUDY " y%04d ", (int)study->year);
+    if (study->keywords.size_bytes > 0 && evd_author_keywords(study, arena).size_bytes == study->keywords.size_bytes)
+        evd_buffer_print(&codes, EVD_SEARCH_MIXED_KEYWORDS " ");
     evd_buffer_add_text(&codes, study->pmid);
     evd_buffer_add_byte(&codes, ' ');
     if (doi.size_bytes > 0) evd_buffer_add_text(&codes, evd_search_doi_word(doi, arena));
@@ -147,20 +150,50 @@ struct evd_text evd_search_field_text(const struct evd_study *study, enum evd_se
     case EVD_SEARCH_TITLE: return study->title;
     case EVD_SEARCH_ABSTRACT: return study->abstract;
     case EVD_SEARCH_AUTHORS: return study->authors;
-    case EVD_SEARCH_KEYWORDS: return study->keywords;
+    case EVD_SEARCH_KEYWORDS: return evd_author_keywords(study, arena);
     case EVD_SEARCH_JOURNAL: return study->journal;
+    case EVD_SEARCH_HEADINGS:
+    case EVD_SEARCH_SUBHEADINGS: return study->headings;
+    case EVD_SEARCH_TYPES: return study->publication_types;
+    case EVD_SEARCH_LANGUAGE: return study->language;
     case EVD_SEARCH_CODES: break;
     }
     return codes_of(study, arena);
+}
+
+static void add_words(struct evd_buffer *column, struct evd_text text) {
+    for (struct evd_search_word word = {0}; evd_search_word_next(&word, text);) {
+        if (column->size_bytes > 0) evd_buffer_add_byte(column, ' ');
+        evd_buffer_add(column, word.bytes, word.size_bytes);
+    }
+}
+
+/* What the field holds of one term of its list. */
+static struct evd_text part_of(struct evd_text term, enum evd_search_field field) {
+    if (field == EVD_SEARCH_TYPES) return term;
+    if (field == EVD_SEARCH_LANGUAGE) return evd_language_name(term);
+    struct evd_text name = evd_heading_name(term);
+    const char *end = name.bytes + name.size_bytes;
+    return field == EVD_SEARCH_HEADINGS ? name : (struct evd_text){end, (size_t)(term.bytes + term.size_bytes - end)};
+}
+
+static void add_terms(struct evd_buffer *column, struct evd_text list, enum evd_search_field field) {
+    for (struct evd_text term = evd_terms_take(&list); term.size_bytes > 0; term = evd_terms_take(&list)) {
+        struct evd_text part = part_of(term, field);
+        if (part.size_bytes == 0) continue;
+        if (column->size_bytes == 0) evd_buffer_add_text(column, EVD_TEXT(EVD_SEARCH_BOUNDARY));
+        add_words(column, part);
+        evd_buffer_add_text(column, EVD_TEXT(" " EVD_SEARCH_BOUNDARY));
+    }
 }
 
 struct evd_text evd_search_column(const struct evd_study *study, enum evd_search_field field, struct evd_arena *arena) {
     struct evd_text text = evd_search_field_text(study, field, arena);
     struct evd_buffer column;
     evd_buffer_init(&column, arena, text.size_bytes + 1);
-    for (struct evd_search_word word = {0}; evd_search_word_next(&word, text);) {
-        if (column.size_bytes > 0) evd_buffer_add_byte(&column, ' ');
-        evd_buffer_add(&column, word.bytes, word.size_bytes);
-    }
+    if (field < EVD_SEARCH_HEADINGS)
+        add_words(&column, text);
+    else
+        add_terms(&column, text, field);
     return evd_buffer_text(&column);
 }

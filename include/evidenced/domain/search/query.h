@@ -47,6 +47,28 @@ const struct evd_search_query *evd_search_query_parse(struct evd_text text, stru
  */
 const struct evd_search_query *evd_search_query_of_words(struct evd_text text, struct evd_arena *arena);
 
+/**
+ * The studies to test with evd_search_pasted_names. NULL when the text is too long for a title or reference, or is a
+ * valid query (`is_query`) that is short or plainly Boolean.
+ */
+const struct evd_search_query *evd_search_pasted_candidates(struct evd_text text, bool is_query,
+                                                            struct evd_arena *arena);
+
+/** Is the text the study's whole title, or a reference with that title, its year and one of its authors? */
+bool evd_search_pasted_names(struct evd_text text, const struct evd_study *study, struct evd_arena *arena);
+
+enum { EVD_SEARCH_CAVEATS = 5 };
+
+/* Studies whose records lack something that a query needs. */
+struct evd_search_caveat {
+    const struct evd_search_query *studies;
+    const char *text; /* continues "12 studies have " */
+};
+
+/** Returns their number. They borrow from the query. */
+size_t evd_search_query_caveats(const struct evd_search_query *query, struct evd_arena *arena,
+                                struct evd_search_caveat ret_caveats[EVD_SEARCH_CAVEATS]);
+
 /** The whole query as one text to bind to MATCH, on a table of evd_search_column. */
 struct evd_text evd_search_query_fts5(const struct evd_search_query *query, struct evd_arena *arena);
 

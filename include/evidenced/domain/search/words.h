@@ -10,23 +10,35 @@
 #include "evidenced/records/dictionary.h"
 
 /* Raise the version when evd_search_column changes its output, so that indexes are rebuilt. */
-enum { EVD_SEARCH_WORDS_VERSION = 2, EVD_SEARCH_WORD_BYTES = 64 };
+enum { EVD_SEARCH_WORDS_VERSION = 3, EVD_SEARCH_WORD_BYTES = 64 };
 
 /* The columns of an FTS5 table with tokenize='ascii' and detail=full, in the order of the enum. */
-#define EVD_SEARCH_COLUMN_NAMES "title, abstract, authors, keywords, journal, codes"
+#define EVD_SEARCH_COLUMN_NAMES                                                                                        \
+    "title, abstract, authors, keywords, journal, codes, headings, subheadings, types, language"
+#define EVD_SEARCH_COLUMN_VALUES "?, ?, ?, ?, ?, ?, ?, ?, ?, ?"
 
 enum evd_search_field {
     EVD_SEARCH_TITLE,
     EVD_SEARCH_ABSTRACT,
     EVD_SEARCH_AUTHORS,
-    EVD_SEARCH_KEYWORDS,
+    EVD_SEARCH_KEYWORDS, /* the authors' own, as far as the import could tell */
     EVD_SEARCH_JOURNAL,
-    EVD_SEARCH_CODES /* EVD_SEARCH_EVERY_STUDY, the year as y2020, the PMID and evd_search_doi_word */
+    EVD_SEARCH_CODES, /* EVD_SEARCH_EVERY_STUDY, the year as y2020, the PMID and evd_search_doi_word */
+    EVD_SEARCH_HEADINGS,
+    EVD_SEARCH_SUBHEADINGS,
+    EVD_SEARCH_TYPES,
+    EVD_SEARCH_LANGUAGE
 };
-enum { EVD_SEARCH_FIELDS = EVD_SEARCH_CODES + 1 };
+enum { EVD_SEARCH_FIELDS = EVD_SEARCH_LANGUAGE + 1 };
 
 /* FTS5 has no unary NOT, so a negation subtracts from this word. */
 #define EVD_SEARCH_EVERY_STUDY "0all"
+
+/* Among the codes of a study whose keywords may include subject headings. */
+#define EVD_SEARCH_MIXED_KEYWORDS "0mixed"
+
+/* Before and after each heading, type and language. It is a word to FTS5, but no text folds to it. */
+#define EVD_SEARCH_BOUNDARY "¦"
 
 struct evd_search_word {
     char bytes[EVD_SEARCH_WORD_BYTES]; /* a longer word is cut between characters */

@@ -83,6 +83,47 @@ static const struct example queries[] = {
     {"as\u200Bpi\u00ADrin \u200BNOT\u2060 rats", "0"},
     {"\uFEFFti\u00ADtle:hea\u200D* \u200E", "0"},
     {"10.1016/\u200BS0140-6736(20)30183-5", "0"},
+    {"adult", "01"},
+    {"adult[tiab]", "1"},
+    {"adult[tw]", "01"},
+    {"keyword:adult", "1"},
+    {"surgery.mp. frailty.kw.", "0"},
+    {"heading:adult", "01"},
+    {"heading:\"adult hip\" OR heading:surgery OR Fractures/ OR frailty.hw.", ""},
+    {"Adult/", "0"},
+    {"Hip Fractures/ or Young Adult/", "01"},
+    {"\"Wounds and Injuries\"/ not Adult/", "1"},
+    {"\"Adult\"[Mesh:NoExp]", "0"},
+    {"hip frac*[mh:noexp]", "0"},
+    {"(adult or mice).ti,sh.", "02"},
+    {"fractures:ti,ab,kw", "0"},
+    {"type:randomized", "01"},
+    {"randomized controlled trial.pt.", "0"},
+    {"Review[Publication Type]", "1"},
+    {"eng[la]", "0"},
+    {"language:german fre.lg.", "1"},
+    {"NOT language:en", "1234"},
+    {"TITLE-ABS-KEY ( trial AND hip )", "0"},
+    {"title-abs(attack heart) AND NOT TITLE(rats)", "0"},
+    {"ALL(lancet)", "0"},
+    {"AUTHKEY(adult) OR INDEXTERMS(stroke)", "1"},
+    {"AUTH(Lund C)", "2"},
+    {"DOCTYPE(re) AND LANGUAGE(french)", "1"},
+    {"PUBYEAR > 2015", "0"},
+    {"PUBYEAR AFT 1999 AND PUBYEAR<2020", "12"},
+    {"PUBYEAR = 2009 OR (PUBYEAR IS 1999)", "13"},
+    {"DOI(10.1016/S0140-6736(20)30183-5)", "0"},
+    {"TS = (stroke OR frailty)", "02"},
+    {"TOPIC: (stroke)", "2"},
+    {"TI=aspirin heart", "0"},
+    {"AU=Lund A AND PY=(2015-2020) AND DT=(Article)", "0"},
+    {"SO=(The Lancet) OR LA=German", "01"},
+    {"(rats or mice or stroke).ti.ab.", "12"},
+    {"Lund (2015)", "2"},
+    {"Su (2020)", ""},
+    {"CT scan OR surgical N95 mask OR CD4+ OR p<0.05 OR nmol/ml OR ischemia/reperfusion OR rats", "1"},
+    {"lipoprotein(a)", ""},
+    {"COVID-19 (mice OR rats)", "2"},
 };
 
 static const struct example plain_queries[] = {
@@ -97,7 +138,7 @@ static const struct {
     const char *message;
 } errors[] = {
     {"ø AND", 6, "missing"},
-    {"a\u200Bb \u200B(c", 6, "never closed"},
+    {"x\u200By \u200B(c", 6, "never closed"},
     {"OR a", 1, "term before"},
     {"a (b", 3, "never closed"},
     {"a) b", 2, "never opened"},
@@ -115,8 +156,8 @@ static const struct {
     {"\"a b\"[tiab:~3]", 6, "[tiab:~3]"},
     {"\"a b\"~3", 6, "operator"},
     {"stroke[MeSH Terms]", 7, "[MeSH Terms]"},
-    {"trial.pt.", 6, ".pt."},
-    {"exp Stroke/", 5, "subject heading"},
+    {"trial.in.", 6, ".in."},
+    {"exp Stroke/", 1, "subject heading"},
     {"'heart attack'", 1, "double quotes"},
     {"#1 AND #2", 1, "history"},
     {"(1 or 2) and 13", 1, "history"},
@@ -129,8 +170,8 @@ static const struct {
     {"limit 3 to humans", 7, "line number"},
     {"a.mp. [mp=title]", 7, "Delete it"},
     {"titel:stroke", 1, "field"},
-    {"TS=(a)", 1, "field"},
-    {"TITLE-ABS-KEY(a)", 1, "field"},
+    {"WC=(a)", 1, "field"},
+    {"AFFIL(a)", 1, "field"},
     {"(MH \"Stroke+\")", 2, "field"},
     {"title:(author:a)", 8, "second field"},
     {"a -rats", 3, "Use NOT"},
@@ -151,7 +192,7 @@ static const struct {
     {"doi:x", 5, "DOI"},
     {"a AND %", 7, "no letter"},
     {"``heart attack''", 1, "double quotes"},
-    {"trial. pt.", 6, "field tag"},
+    {"trial. fs.", 6, "subject heading"},
     {"random:.tw.", 1, "colon"},
     {"(a or placebo:).mp.", 7, "colon"},
     {"a.tw. (1234)", 8, "number of results"},
@@ -162,6 +203,58 @@ static const struct {
     {"ti(a)", 1, "field"},
     {"a OR randomi-\r\nzed", 6, "line break"},
     {"\"a randomi\u00AD zed trial\"", 4, "line break"},
+};
+
+/* Other databases' syntax, by a word of the message. Bars separate the texts. */
+static const struct {
+    const char *cause, *texts;
+} refusals[] = {
+    {"field", "SU a|DE \"a b\"|a OR TX b|AB ( a OR b )|ZX \"a\""},
+    {"field", "ti,ab(a)|noft(a)|su.exact(\"a\")|MAINSUBJECT.EXACT(\"a\")|anyname(stroke)"},
+    {"field",
+     "AFFILCOUNTRY ( a )|a AND ( LIMIT-TO ( DOCTYPE , \"ar\" ) )|childhood ALL (a)|title (a)|\"Document Title\":a"},
+    {"field", "\"Abstract\": a|\"All Metadata\":\"a b\"|Publication Title: a|DOCUMENT TYPES: (Article)|Subject: a"},
+    {"field", "a[ti] Filters: Humans|blood type: a|TITLE_ABS:a|title.search:a|mh:(a)"},
+    {"field", "title : a|WC = (a)|OG=a|主题=卒中|year > 2015"},
+    {"field", "year >2015|PY>=2015|PUBYEAR 2015|TITLE-ABS-KEY a|a.tiab."},
+    {"field", "(a or b).ti,abs.|a.ti;ab.|(a or b) ti,ab|(a or b)tw.|a (tiab)"},
+    {"field", "a (Title/Abstract)|a in ti|a.mp. use medall|a:lnk|a.ti,yr."},
+    {"field", "a[ad]"},
+    {"field", "a (Topic)|a (All Fields) and b|a in Title Abstract Keyword|(a):ti (Word variations have been searched)"},
+    {"field", "2015[dp]:2020[dp]|allintitle: a|TITLE a|year ≥ 2015"},
+    {"proximity", "stroke(2W)care|a 3N b"},
+    {"proximity", "(a next b):ti,ab|a near b|a N10 b|a w15 b|\"a\" N99 \"b\""},
+    {"proximity", "a W/s b|a PRE/0 b|a P/3 b|a ONEAR/3 b|a NEAR5 b"},
+    {"proximity", "a ADJ 3 b|a SAME b|a AROUND(3) b"},
+    {"heading", "Stroke/.|Stroke/ultrasonography"},
+    {"heading", "Stroke/us|Stroke/DT|Stroke/ dt|Stroke/drug therapy|stroke/exp"},
+    {"heading", "exp Stroke|exp *Stroke/|*Stroke/|\"Stroke\"/th|\"Stroke/therapy\"[mh:noexp]"},
+    {"heading", "heading:Stroke+|stroke[mh]|stroke[majr:noexp]|[mh ^Stroke]|dt.fs."},
+    {"heading", "stroke (MeSH)|Wounds and Injuries/"},
+    {"operator", "a + b|+a +b|a /3 b|a+AND+b|a and/or b"},
+    {"operator", "a WN KY|a ODER b|(a).xyz"},
+    {"history", "limit to english"},
+    {"history", "S1 AND stroke|S2 TI a|remove duplicates from 12|from 3 keep 1-10|1 TS=(a)"},
+    {"history", "3 and Stroke/"},
+    {"wildcard", "TS=(dog$)|heart%20attack"},
+    {"double quotes", "'stroke'/de|TITLE({a b})"},
+    {"Use NOT", "(a OR b) -c"},
+    {"known code", "DOCTYPE(zz)|language:zz"},
+    {"Scopus", "TITLE(a) AND NOT TITLE(b) AND PUBYEAR > 2015"},
+    {"number of results", "TS=(a) 1,234"},
+};
+
+static const struct example pasted[] = {
+    {"Do not resuscitate? Oedema in mice.", "2"},
+    {"[Aspirin after a heart attack]", "0"},
+    {"aspirin™ in rats.", "1"},
+    {"12. Lund A, Sorensen B. Aspirin after a heart attack. Lancet. 2020;395(3):1-5. doi: 10.1/x", "0"},
+    {"C. Lund, “Do not resuscitate? Œdema in mice,” Stroke, vol. 3, 2015a.", "2"},
+    {"'aspirin in rats'", ""},
+    {"Do not resuscitate?", ""},
+    {"Lund A. Aspirin after a heart attack. 2019", ""},
+    {"Berg A. Aspirin after a heart attack. 2020", ""},
+    {"Lund 2020 NOT \"Aspirin after a heart attack\"", ""},
 };
 
 static void expect_found(struct example example, bool is_plain) {
@@ -201,6 +294,61 @@ START_TEST(an_error_names_its_position_and_cause) {
                       errors[i].text);
         ck_assert_msg(error.position == errors[i].position && strstr(error.message.bytes, errors[i].message) != NULL,
                       "%s: %s", errors[i].text, error.message.bytes);
+    }
+    evd_arena_done(&arena);
+}
+END_TEST
+
+START_TEST(unsupported_syntax_is_never_read_as_words) {
+    struct evd_arena arena;
+    evd_arena_init(&arena, ARENA_BYTES);
+    for (size_t i = 0; i < sizeof refusals / sizeof *refusals; i++) {
+        for (const char *at = refusals[i].texts; *at != '\0'; at += *at == '|') {
+            struct evd_search_error error = {.message = EVD_TEXT_INIT("accepted")};
+            const struct evd_text text = {at, strcspn(at, "|")};
+            (void)evd_search_query_parse(text, &arena, &error);
+            ck_assert_msg(strstr(error.message.bytes, refusals[i].cause) != NULL, EVD_TEXT_FMT ": %s",
+                          EVD_TEXT_ARG(text), error.message.bytes);
+            at += text.size_bytes;
+        }
+    }
+    evd_arena_done(&arena);
+}
+END_TEST
+
+START_TEST(a_pasted_title_or_reference_names_its_study) {
+    struct evd_arena arena;
+    evd_arena_init(&arena, ARENA_BYTES);
+    for (size_t i = 0; i < sizeof pasted / sizeof *pasted; i++) {
+        const struct evd_text text = evd_text_from(pasted[i].text);
+        const struct evd_search_query *candidates = evd_search_pasted_candidates(text, false, &arena);
+        for (int at = 0; at < SEARCH_STUDIES; at++) {
+            bool is_named = evd_search_query_matches(candidates, &search_studies[at], &arena) &&
+                            evd_search_pasted_names(text, &search_studies[at], &arena);
+            ck_assert_msg(is_named == (pasted[i].found[0] == '0' + at), "%s, study %d", text.bytes, at);
+        }
+    }
+    evd_arena_done(&arena);
+}
+END_TEST
+
+START_TEST(a_caveat_selects_the_studies_that_lack_the_field) {
+    static const struct example examples[] = {{"Adult/", "234"},
+                                              {"a NOT type:review", "234"},
+                                              {"eng[la]", "234"},
+                                              {"clinical trial[pt] OR review[pt]", "0"},
+                                              {"(stroke OR adult)[tiab]", "2"},
+                                              {"stroke OR a.mp. OR title:a", NULL}};
+    struct evd_arena arena;
+    evd_arena_init(&arena, ARENA_BYTES);
+    for (size_t i = 0; i < sizeof examples / sizeof *examples; i++) {
+        struct evd_search_error error;
+        struct evd_search_caveat caveats[EVD_SEARCH_CAVEATS];
+        const struct evd_search_query *query = evd_search_query_parse(evd_text_from(examples[i].text), &arena, &error);
+        size_t count = evd_search_query_caveats(query, &arena, caveats);
+        ck_assert((count > 0) == (examples[i].found != NULL));
+        if (examples[i].found != NULL)
+            ck_assert_str_eq(search_table_scan(caveats[count - 1].studies, &arena), examples[i].found);
     }
     evd_arena_done(&arena);
 }
@@ -260,5 +408,6 @@ END_TEST
 
 EVD_TEST_MAIN("domain: search query", invisible_characters_do_not_split_a_word,
               a_query_finds_the_same_studies_in_fts5_and_by_a_scan, plain_words_have_no_operators,
-              an_error_names_its_position_and_cause, fts5_accepts_the_largest_queries,
-              hits_are_the_phrases_sought_in_that_field)
+              an_error_names_its_position_and_cause, unsupported_syntax_is_never_read_as_words,
+              a_pasted_title_or_reference_names_its_study, a_caveat_selects_the_studies_that_lack_the_field,
+              fts5_accepts_the_largest_queries, hits_are_the_phrases_sought_in_that_field)

@@ -9,8 +9,11 @@ const EXAMPLES = {
   '"heart attack"': 'These words, in this order',
   'random*': 'Random, randomised, randomly',
   'title:stroke': 'One field. Also abstract:, author:, journal: and keyword:',
+  'type:review NOT language:english': 'Publication type and language',
+  'Hip Fractures/': 'This subject heading, without narrower ones. For any heading with the word: heading:fractures',
+  'stroke[tiab]': 'Common fields of PubMed, Ovid, Scopus and Web of Science work too',
   'year:2015-2020': 'Published in these years',
-  'Lund et al. 2020': 'A citation. A DOI or PubMed ID works too',
+  'Lund et al. 2020': 'A citation. A whole title, reference, DOI or PubMed ID works too',
 };
 
 /** The server's sentence about a query that it cannot read. */

@@ -56,6 +56,11 @@ function StudiesList({ title, lead, preset, listsReports }: Props) {
         {stage && progress?.screening && <OutcomeButtons filters={filters} progress={progress} onChange={change} />}
       </Card>
       {list.indexing && <Note>The list is being brought up to date, so some studies may be missing.</Note>}
+      {list.warnings.map((warning) => (
+        <Note tone="warn" key={warning}>
+          {warning}
+        </Note>
+      ))}
       {!syntaxError && (
         <Card>
           <div class="row">

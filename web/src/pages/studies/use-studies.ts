@@ -22,6 +22,7 @@ export function useStudies(filters: Filters) {
     key: JSON.stringify([api.project, query]),
     studies: list.data?.pages.flatMap((page) => page.items),
     total: list.data?.pages[0]?.total,
+    warnings: list.data?.pages[0]?.warnings ?? [],
     indexing: list.data?.pages.some((page) => page.indexing),
     error: list.error,
     hasMore: list.hasNextPage,

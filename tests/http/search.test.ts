@@ -1,0 +1,61 @@
+// Queries on an imported file's headings, types and languages, and pasted references.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { fileOf } from './support/bulk.js';
+import type { Schemas } from './support/caller.js';
+import { Daemon } from './support/daemon.js';
+import { Review } from './support/review.js';
+import { body } from './support/screening.js';
+
+const MEDLINE = `PMID- 11111111
+TI  - To walk or not to walk? A trial (n = 40).
+AU  - Lund A
+DP  - 2020 Mar
+LA  - eng
+PT  - Randomized Controlled Trial
+MH  - Adult
+MH  - Hip Fractures/*surgery
+
+PMID- 22222222
+TI  - Sleep and shift work.
+LA  - ger
+PT  - Review
+MH  - Young Adult
+OT  - adult nurses
+`;
+
+let daemon: Daemon, review: Review;
+before(async () => {
+  daemon = await Daemon.start();
+  review = await Review.create(daemon);
+  await body(review.admin.finish(`${review.path}/imports`, fileOf(MEDLINE)));
+});
+after(() => daemon.done());
+
+const urlOf = (query: string, route = 'studies') => `${review.path}/${route}?query=${encodeURIComponent(query)}`;
+const find = (query: string): Promise<Schemas['StudyPage']> => body(review.admin.get(urlOf(query)));
+
+test('headings are apart from keywords, and a page says how many studies lack a field', async () => {
+  const cases = [
+    ['adult[tiab]', '22222222', 'a matching keyword'], ['Adult/ and Hip Fractures/', '11111111', 'no subject headings'],
+    ['review[pt]', '22222222', 'no publication type'], ['language:english', '11111111', 'no language'],
+  ] as const;
+  for (const [query, pmid] of cases) {
+    const { items, warnings } = await find(query);
+    assert.deepEqual([items.map(study => study.pmid), warnings], [[pmid], undefined], query);
+  }
+  await review.addStudies([{ title: 'Falls', keywords: 'Adult; falls' }]);
+  for (const [query, , warning] of cases) assert.match(String((await find(query)).warnings), new RegExp(`1 study has ${warning}`));
+  const { total, warnings } = await find('adult');
+  assert.deepEqual([total, warnings], [3, undefined]);
+});
+
+test('a pasted title or reference finds its study, in the list and in its export', async () => {
+  const title = 'To walk or not to walk? A trial (n = 40)';
+  for (const text of [title, `Lund A. ${title}. Age Ageing. 2020;49(2):1-5.`]) {
+    const { items, warnings } = await find(text);
+    assert.deepEqual([items.map(study => study.pmid), warnings?.length], [['11111111'], 1]);
+    assert.deepEqual((await review.admin.get(urlOf(text, 'exports/study-list.csv'))).text.match(/,(1{8}|2{8}),/g), [',11111111,']);
+  }
+  await review.admin.refused('Malformed', 'GET', urlOf(title.replace('40', '41')));
+});
