@@ -37432,6 +37432,22 @@ components:
           items:
             $ref: "#/components/schemas/DecisionCount"
           description: Those decisions by reviewer, for the first 500 reviewers.
+        tags:
+          type: array
+          maxItems: 500
+          items:
+            type: string
+            maxLength: 100
+            x-max-bytes: 100
+          description: The labels that become shared tags.
+        skippedLabels:
+          type: array
+          maxItems: 500
+          items:
+            type: string
+            maxLength: 100
+            x-max-bytes: 100
+          description: The first 500 labels that are left out, because they exceed a limit on tags.
     AffectedKind:
       type: string
       description: A `completed` session or vote, an `incomplete` session, or an unsaved `draft`.
@@ -39746,6 +39762,17 @@ components:
           format: int64
           minimum: 0
           description: Notes that were not loaded, because their author has no decision in that row.
+        labels:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Labels in the file, which become tags at the cutover.
+        omissions:
+          type: array
+          maxItems: 20
+          items:
+            $ref: "#/components/schemas/LoadOmission"
+          description: What is left out or shortened, besides `ignoredColumns` and `notesWithoutDecision`.
     BulkResult:
       type: string
       description: What the update does, or would do, with a row.
@@ -43559,8 +43586,8 @@ components:
           description: The verdict.
         reason:
           type: string
-          maxLength: 400
-          x-max-bytes: 400
+          maxLength: 8000
+          x-max-bytes: 8000
           description: The reason, as free text.
         unsure:
           type: boolean
@@ -46188,6 +46215,29 @@ components:
             x-max-bytes: 400
           description: Its usual time points.
       additionalProperties: false
+    LoadOmission:
+      type: object
+      description: One kind of content in a loaded file that is left out or shortened.
+      required:
+        - what
+        - count
+        - firstRow
+      properties:
+        what:
+          type: string
+          maxLength: 200
+          x-max-bytes: 200
+          description: What happens to it, and why.
+        count:
+          type: integer
+          format: int64
+          minimum: 1
+          description: How often it occurs.
+        firstRow:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The row or line where it first occurs.
     LoadReceipt:
       type: object
       description: The progress of loading a dump.
@@ -53890,6 +53940,14 @@ components:
         indexing:
           type: boolean
           description: The index is catching up, so some matches may be missing and there is no `total`. Repeat the request.
+        warnings:
+          type: array
+          maxItems: 8
+          items:
+            type: string
+            maxLength: 500
+            x-max-bytes: 500
+          description: Sentences to show beside the `total`, such as how many studies lack a field that `query` searches.
         total:
           type: integer
           format: int64
