@@ -129,11 +129,12 @@ static struct evd_pair_study_view *show_study(const struct evd_study *study, str
 static struct evd_duplicate_view show_pair(evd_uuid id, struct evd_pair_studies pair, struct evd_arena *arena) {
     const struct evd_reference_features a = evd_reference_features_of(pair.primary, arena),
                                         b = evd_reference_features_of(pair.duplicate, arena);
-    const struct evd_duplicate_evidence evidence = evd_duplicate_compare(&a, &b);
+    const struct evd_reference_pair evidence = evd_references_compare(&a, &b, (struct evd_facts){0});
     return (struct evd_duplicate_view){.id = id,
                                        .primary = show_study(pair.primary, arena),
                                        .duplicate = show_study(pair.duplicate, arena),
-                                       .certain = evidence.verdict == EVD_DUPLICATE_CERTAIN,
+                                       .certain = evd_duplicate_verdict_of(evidence, EVD_MATCH_SEARCH) ==
+                                                  EVD_DUPLICATE_CERTAIN,
                                        .title_similarity = evidence.title_similarity,
                                        .agree = evd_duplicate_field_names(evidence.agree, arena),
                                        .differ = evd_duplicate_field_names(evidence.differ, arena)};

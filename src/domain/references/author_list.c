@@ -7,9 +7,10 @@
 #include <assert.h>
 #include <utf8proc.h>
 
-enum { MAX_PEOPLE = 4, MAX_INITIALS = 4, PART_BYTES = 40, LIST_BYTES = 600 };
+enum { MAX_INITIALS = 4, PART_BYTES = 40, LIST_BYTES = 600, LONG_SURNAME_BYTES = 5 };
 
-_Static_assert((2 * PART_BYTES + 2) * MAX_PEOPLE <= EVD_LIMIT_NAME_BYTES, "an identity holder stores the key");
+_Static_assert((2 * PART_BYTES + 2) * EVD_COMPARED_AUTHORS <= EVD_LIMIT_NAME_BYTES,
+               "an identity holder stores the key");
 
 static struct evd_text skip(struct evd_text text, size_t size_bytes) {
     assert(size_bytes <= text.size_bytes);
@@ -169,9 +170,9 @@ struct evd_text evd_author_list_key(struct evd_text authors, struct evd_arena *a
     char people[EVD_LIMIT_NAME_BYTES];
     struct evd_text rest = evd_text_cut(authors, LIST_BYTES), group = EVD_TEXT("");
     size_t size = 0, count = 0;
-    while (rest.size_bytes > 0 && count < MAX_PEOPLE) {
+    while (rest.size_bytes > 0 && count < EVD_COMPARED_AUTHORS) {
         struct evd_text entry = TAKE(&rest, ";", "；", "、", "\n", "|", "//", " and ", " AND ", " & ", " et al");
-        while (entry.size_bytes > 0 && count < MAX_PEOPLE) {
+        while (entry.size_bytes > 0 && count < EVD_COMPARED_AUTHORS) {
             struct evd_text after = entry;
             const struct evd_text key = evd_title_key(TAKE(&after, ","), arena);
             if (names_group(key) || names_nobody(key)) {
@@ -191,10 +192,31 @@ struct evd_text evd_author_list_key(struct evd_text authors, struct evd_arena *a
     return group.size_bytes == 0 ? group : evd_text_print(arena, "*" EVD_TEXT_FMT ";", EVD_TEXT_ARG(group));
 }
 
+struct evd_author_list evd_author_list_of_key(struct evd_text key) {
+    struct evd_author_list list = {.key = key, .is_group = evd_text_starts_with(key, EVD_TEXT("*"))};
+    assert(key.size_bytes <= EVD_LIMIT_NAME_BYTES);
+    for (size_t at = 0, start = 0, comma = 0; at < key.size_bytes && list.count < EVD_COMPARED_AUTHORS; at++) {
+        if (key.bytes[at] == ',') comma = at;
+        if (key.bytes[at] != ';') continue;
+        list.people[list.count++] = (struct evd_author){
+            .start = (uint16_t)start, .comma = (uint16_t)(comma > start ? comma : at), .end = (uint16_t)at};
+        start = at + 1;
+    }
+    return list;
+}
+
+struct evd_author_list evd_author_list_of(struct evd_text authors, struct evd_arena *arena) {
+    struct evd_author_list list = evd_author_list_of_key(evd_author_list_key(authors, arena));
+    authors = evd_text_cut(authors, PART_BYTES);
+    list.first_words = evd_title_key(TAKE(&authors, ";", " et al", " and ", " & "), arena);
+    return list;
+}
+
 /* Comparing. */
 
 struct person {
     struct evd_text surname, given;
+    bool is_ordered; /* otherwise the last word is taken for the surname */
 };
 
 static struct evd_text last_word(struct evd_text words) {
@@ -204,19 +226,25 @@ static struct evd_text last_word(struct evd_text words) {
     return word;
 }
 
-/* The alternative reading is for "Wang Xiaoming", and for Ovid's "Lopez, Rubio M.". */
-static struct person person_of(struct evd_text name, bool is_alternative) {
-    if (contains(name, ',') || is_alternative) {
-        bool has_comma = contains(name, ',');
-        const struct evd_text surname = TAKE(&name, has_comma ? "," : " ");
-        struct evd_text initials = name;
-        const struct evd_text second = evd_key_take_word(&initials);
-        if (has_comma && is_alternative && second.size_bytes > 2 && last_word(initials).size_bytes == 1)
-            return (struct person){second, initials};
-        return (struct person){surname, name};
-    }
-    const struct evd_text last = last_word(name);
-    return (struct person){last, {name.bytes, name.size_bytes - last.size_bytes}};
+static struct person person_at(const struct evd_author_list *list, size_t index) {
+    assert(index < list->count);
+    const struct evd_author at = list->people[index];
+    const struct evd_text name = skip((struct evd_text){list->key.bytes, at.comma}, at.start);
+    if (at.comma == at.end)
+        return (struct person){.surname = last_word(name),
+                               .given = {name.bytes, name.size_bytes - last_word(name).size_bytes}};
+    struct evd_text given = skip((struct evd_text){list->key.bytes, at.end}, at.comma + 1U);
+    if (evd_text_starts_with(given, EVD_TEXT("i i i "))) given = skip(given, strlen("i i i ")); /* Dahl III E.D. */
+    return (struct person){.surname = name, .given = given, .is_ordered = true};
+}
+
+/* The reading for "Wang Xiaoming", and for Ovid's "Lopez, Rubio M.". */
+static struct person alternative_of(struct person person) {
+    struct evd_text rest = person.given;
+    if (!person.is_ordered) rest.size_bytes += person.surname.size_bytes;
+    const struct evd_text word = evd_key_take_word(&rest);
+    if (person.is_ordered && (word.size_bytes <= 2 || last_word(rest).size_bytes != 1)) return person;
+    return (struct person){.surname = word, .given = rest};
 }
 
 static bool has_same_letters(struct evd_text a, struct evd_text b) {
@@ -230,9 +258,17 @@ static bool has_all_words(struct evd_text whole, struct evd_text part) {
     return true;
 }
 
+/* Kivelae is Kivelä, but Xue is not Xu. The key has this done inside words only. */
+static struct evd_text without_final_e(struct evd_text name) {
+    if (name.size_bytes >= LONG_SURNAME_BYTES && name.bytes[name.size_bytes - 1] == 'e' &&
+        strchr("aou", name.bytes[name.size_bytes - 2]) != NULL)
+        name.size_bytes--;
+    return name;
+}
+
 /* Databases shorten compound surnames, and drop particles. */
 static bool surnames_agree(struct evd_text a, struct evd_text b) {
-    return has_same_letters(a, b) || has_all_words(a, b) || has_all_words(b, a);
+    return has_same_letters(without_final_e(a), without_final_e(b)) || has_all_words(a, b) || has_all_words(b, a);
 }
 
 /* A name may be reduced to its initial, and later names may be missing. */
@@ -251,44 +287,69 @@ static bool readings_agree(struct person a, struct person b) {
     return surnames_agree(a.surname, b.surname) && given_names_agree(a.given, b.given);
 }
 
-/* A set. "Thomas Berg" is "Thomas B" only IF_REORDERED, as "Wang Xiaoming" is "Wang X". */
-enum { SAME_PERSON = 1, IF_REORDERED = 2 };
+/* In ascending order. */
+enum likeness {
+    OTHER_PERSON,
+    MISSPELT,    /* or inverted; Zhang may as well not be Zheng */
+    LETTER_LOST, /* Srby for Sørby */
+    REORDERED,   /* "Thomas Berg" is "Thomas B" only as "Wang Xiaoming" is "Wang X" */
+    SAME_PERSON
+};
+
+/* One letter is lost or changed, or garbled into a few others. */
+static enum likeness compare_spellings(struct evd_text a, struct evd_text b) {
+    size_t shorter = a.size_bytes < b.size_bytes ? a.size_bytes : b.size_bytes, head = 0, tail = 0;
+    size_t longer = a.size_bytes + b.size_bytes - shorter;
+    while (head < shorter && a.bytes[head] == b.bytes[head])
+        head++;
+    while (head + tail < shorter && a.bytes[a.size_bytes - 1 - tail] == b.bytes[b.size_bytes - 1 - tail])
+        tail++;
+    if (longer >= LONG_SURNAME_BYTES && longer == shorter + 1 && head + tail == shorter && head > 0 && tail > 0)
+        return LETTER_LOST;
+    return head + tail >= 3 && head + tail + 1 >= shorter && longer <= shorter + 2 ? MISSPELT : OTHER_PERSON;
+}
 
 /* The alternative reading is certain when the other name spells out both parts, or the comma follows a particle. */
-static unsigned compare_alternative(struct evd_text name, struct evd_text surname, struct person other) {
-    const struct person alternative = person_of(name, true);
-    if (!readings_agree(alternative, other)) return 0;
-    bool is_certain = contains(name, ',')
-                          ? surnames_agree(surname, other.surname) || starts_with_particle(last_word(surname))
-                          : has_same_letters(alternative.given, other.given);
-    return is_certain ? SAME_PERSON : IF_REORDERED;
+static enum likeness compare_alternative(struct person person, struct person other) {
+    const struct person alternative = alternative_of(person),
+                        inverted = {.surname = person.given, .given = person.surname};
+    if (!readings_agree(alternative, other))
+        return person.given.size_bytes > 1 && readings_agree(inverted, other) ? MISSPELT : OTHER_PERSON;
+    bool is_certain = person.is_ordered ? surnames_agree(person.surname, other.surname) ||
+                                              starts_with_particle(last_word(person.surname))
+                                        : has_same_letters(alternative.given, other.given);
+    return is_certain ? SAME_PERSON : REORDERED;
 }
 
-static unsigned compare_people(struct evd_text a, struct evd_text b) {
-    const struct person first = person_of(a, false), second = person_of(b, false);
-    if (readings_agree(first, second)) return SAME_PERSON;
-    return compare_alternative(a, first.surname, second) | compare_alternative(b, second.surname, first);
+static enum likeness closer(enum likeness a, enum likeness b) {
+    return a > b ? a : b;
 }
 
-static unsigned find_person(struct evd_text list, struct evd_text name) {
-    unsigned found = 0;
-    while (list.size_bytes > 0 && !(found & SAME_PERSON))
-        found |= compare_people(TAKE(&list, ";"), name);
-    return found;
+static enum likeness compare_people(struct person a, struct person b) {
+    if (readings_agree(a, b)) return SAME_PERSON;
+    return closer(closer(compare_alternative(a, b), compare_alternative(b, a)),
+                  given_names_agree(a.given, b.given) ? compare_spellings(a.surname, b.surname) : OTHER_PERSON);
 }
 
 /* How far `b` confirms the people of `a`. A second reordered name shows that the whole list is written that way. */
-static enum evd_author_match confirm_people(struct evd_text a, struct evd_text b) {
-    struct evd_text others = b;
-    const struct evd_text first = TAKE(&a, ";"), other_first = TAKE(&others, ";");
-    bool needs_second = a.size_bytes > 0 && others.size_bytes > 0;
-    unsigned of_first = find_person(b, first), of_rest = 0;
-    while (a.size_bytes > 0 && (of_rest == 0 || of_first == IF_REORDERED))
-        of_rest |= find_person(b, TAKE(&a, ";"));
-    if (of_first & SAME_PERSON && (of_rest != 0 || !needs_second)) return EVD_AUTHORS_SAME;
-    if (of_first & of_rest & IF_REORDERED) return EVD_AUTHORS_SAME;
-    bool overlaps =
-        (of_first | of_rest) != 0 || share_word(person_of(first, false).surname, person_of(other_first, false).surname);
+static enum evd_author_match confirm_people(const struct evd_author_list *a, const struct evd_author_list *b) {
+    enum likeness found[EVD_COMPARED_AUTHORS] = {OTHER_PERSON};
+    size_t others[SAME_PERSON + 1] = {0}; /* the co-authors, by likeness */
+    for (size_t i = 0; i < a->count; i++) {
+        for (size_t at = 0; at < b->count && found[i] != SAME_PERSON; at++)
+            found[i] = closer(found[i], compare_people(person_at(a, i), person_at(b, at)));
+        others[found[i]] += i > 0;
+    }
+    bool is_alone = a->count == 1 || b->count == 1;
+    size_t shared = others[SAME_PERSON] + others[REORDERED], alike = shared + others[LETTER_LOST] + others[MISSPELT];
+    if (found[0] == SAME_PERSON && (shared > 0 || is_alone)) return EVD_AUTHORS_SAME;
+    if (found[0] == REORDERED && others[REORDERED] > 0) return EVD_AUTHORS_SAME;
+    if (found[0] == LETTER_LOST && is_alone) return EVD_AUTHORS_RESPELT;
+    /* The less the first authors agree, the more co-authors must. A shared one counts twice. */
+    static const size_t needed[] = {
+        [OTHER_PERSON] = 6, [MISSPELT] = 2, [LETTER_LOST] = 2, [REORDERED] = 3, [SAME_PERSON] = 1};
+    if (alike + shared >= needed[found[0]]) return EVD_AUTHORS_RESPELT;
+    bool overlaps = found[0] >= REORDERED || shared > 0 || share_word(person_at(a, 0).surname, person_at(b, 0).surname);
     return overlaps ? EVD_AUTHORS_OVERLAP : EVD_AUTHORS_DIFFERENT;
 }
 
@@ -305,24 +366,46 @@ static bool old_key_has(struct evd_text old, struct person person) {
     return person.given.size_bytes == 0;
 }
 
-static enum evd_author_match compare_with_old_key(struct evd_text old, struct evd_text key) {
-    if (names_group(old) || names_nobody(old) || key.bytes[0] == '*') return EVD_AUTHORS_UNKNOWN;
-    const struct evd_text first = TAKE(&key, ";");
-    bool has_first = old_key_has(old, person_of(first, false)) || old_key_has(old, person_of(first, true));
+static enum evd_author_match compare_with_old_key(struct evd_text old, const struct evd_author_list *list) {
+    if (names_group(old) || names_nobody(old) || list->is_group) return EVD_AUTHORS_UNKNOWN;
+    bool has_first = list->count > 0 &&
+                     (old_key_has(old, person_at(list, 0)) || old_key_has(old, alternative_of(person_at(list, 0))));
     return has_first ? EVD_AUTHORS_SAME : EVD_AUTHORS_DIFFERENT;
 }
 
-enum evd_author_match evd_author_lists_compare(struct evd_text a, struct evd_text b) {
-    if (a.size_bytes == 0 || b.size_bytes == 0) return EVD_AUTHORS_UNKNOWN;
-    if (evd_text_equal(a, b)) return EVD_AUTHORS_SAME;
-    if (!contains(a, ';')) return compare_with_old_key(a, b);
-    if (!contains(b, ';')) return compare_with_old_key(b, a);
-    if ((a.bytes[0] == '*') != (b.bytes[0] == '*')) return EVD_AUTHORS_UNKNOWN;
-    if (a.bytes[0] == '*') return has_same_letters(a, b) ? EVD_AUTHORS_SAME : EVD_AUTHORS_DIFFERENT;
+enum evd_author_match evd_author_lists_compare(const struct evd_author_list *a, const struct evd_author_list *b) {
+    if (a->key.size_bytes == 0 || b->key.size_bytes == 0) return EVD_AUTHORS_UNKNOWN;
+    if (evd_text_equal(a->key, b->key)) return EVD_AUTHORS_SAME;
+    if (a->count == 0) return compare_with_old_key(a->key, b);
+    if (b->count == 0) return compare_with_old_key(b->key, a);
+    if (a->is_group != b->is_group) return EVD_AUTHORS_UNKNOWN;
+    if (a->is_group) return has_same_letters(a->key, b->key) ? EVD_AUTHORS_SAME : EVD_AUTHORS_DIFFERENT;
     enum evd_author_match forward = confirm_people(a, b), backward = confirm_people(b, a);
-    return forward == backward ? forward : EVD_AUTHORS_OVERLAP;
+    if (forward == backward) return forward;
+    return forward >= EVD_AUTHORS_RESPELT && backward >= EVD_AUTHORS_RESPELT ? EVD_AUTHORS_RESPELT
+                                                                             : EVD_AUTHORS_OVERLAP;
 }
 
-struct evd_text evd_author_list_surname(struct evd_text key) {
-    return last_word(person_of(TAKE(&key, ";"), false).surname);
+/* Do adjacent words of the key have the letters of `part`? */
+static bool spells(struct evd_text key, struct evd_text part) {
+    char buffer[EVD_LIMIT_NAME_BYTES];
+    for (uint64_t letters = evd_key_hash(0, evd_key_letters(part, buffer)); key.size_bytes > 0;
+         (void)evd_key_take_word(&key)) {
+        uint64_t hash = 0;
+        for (struct evd_text rest = key; rest.size_bytes > 0;) {
+            hash = evd_key_hash(hash, evd_key_take_word(&rest));
+            if (hash == letters) return true;
+        }
+    }
+    return false;
+}
+
+bool evd_author_lists_share_first(const struct evd_author_list *a, const struct evd_author_list *b) {
+    if (spells(a->first_words, b->first_words) || spells(b->first_words, a->first_words)) return true;
+    return a->count > 0 && b->count > 0 && !a->is_group && !b->is_group &&
+           compare_people(person_at(a, 0), person_at(b, 0)) == SAME_PERSON;
+}
+
+struct evd_text evd_author_list_surname(const struct evd_author_list *list) {
+    return list->count == 0 ? EVD_TEXT("") : without_final_e(last_word(person_at(list, 0).surname));
 }

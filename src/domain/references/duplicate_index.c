@@ -1,7 +1,5 @@
 #include "evidenced/domain/references/duplicate_index.h"
 
-#include "evidenced/domain/references/author_list.h"
-
 enum { KEYS = 10, BUCKETS = 1 << 19, MAX_BLOCK = 64, AFFIX_BYTES = 20 };
 
 struct posting {
@@ -42,7 +40,7 @@ static void keys_of(const struct evd_reference_features *record, uint64_t ret_ke
     size_t affix = letters.size_bytes < AFFIX_BYTES ? letters.size_bytes : AFFIX_BYTES;
     uint64_t prefix = evd_key_hash(0, (struct evd_text){buffer, affix});
     uint64_t suffix = evd_key_hash(0, (struct evd_text){buffer + letters.size_bytes - affix, affix});
-    uint64_t author = evd_key_hash(0, evd_author_list_surname(record->authors));
+    uint64_t author = evd_key_hash(0, evd_author_list_surname(&record->authors));
     uint64_t year = (uint64_t)record->year, page = (uint64_t)record->first_page;
     const uint64_t parts[KEYS][2] = {{record->doi, 1},
                                      {record->pmid, 1},
@@ -62,8 +60,9 @@ static void keys_of(const struct evd_reference_features *record, uint64_t ret_ke
 
 static void compare(const struct evd_reference_features *record, const struct entry *other,
                     struct evd_duplicate_matches *matches) {
-    if (matches->count == EVD_DUPLICATE_MATCHES || !evd_duplicate_is_possible(record, &other->features)) return;
-    enum evd_duplicate_verdict verdict = evd_duplicate_compare(record, &other->features).verdict;
+    if (matches->count == EVD_DUPLICATE_MATCHES || !evd_references_may_match(record, &other->features)) return;
+    enum evd_duplicate_verdict verdict = evd_duplicate_verdict_of(
+        evd_references_compare(record, &other->features, (struct evd_facts){0}), EVD_MATCH_SEARCH);
     if (verdict == EVD_DUPLICATE_NO) return;
     if (verdict == EVD_DUPLICATE_CERTAIN || matches->probable_count++ < EVD_DUPLICATE_MATCHES / 2)
         matches->items[matches->count++] = (struct evd_duplicate_match){other->study, verdict == EVD_DUPLICATE_CERTAIN};
@@ -73,10 +72,7 @@ static void insert(struct evd_duplicate_index *index, const struct evd_study *st
                    const struct evd_reference_features *record, const uint64_t keys[KEYS]) {
     struct entry *entry = EVD_NEW(index->arena, struct entry);
     *entry = (struct entry){.features = *record, .study = study->base.id, .random_key = study->random_key};
-    entry->features.title = evd_text_copy(index->arena, record->title);
-    if (record->signs.size_bytes > 0) entry->features.signs = evd_text_copy(index->arena, record->signs);
-    entry->features.journal = evd_text_copy(index->arena, record->journal);
-    entry->features.authors = evd_text_copy(index->arena, record->authors);
+    evd_reference_features_keep(&entry->features, index->arena);
     for (size_t i = 0; i < KEYS; i++) {
         if (keys[i] == 0) continue;
         entry->postings[i] = (struct posting){keys[i], entry, index->buckets[keys[i] % BUCKETS]};

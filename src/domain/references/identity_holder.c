@@ -1,7 +1,6 @@
 #include "evidenced/domain/references/identity_holder.h"
 
-#include "evidenced/domain/references/author_list.h"
-#include "evidenced/domain/references/reference_features.h"
+#include "evidenced/domain/references/duplicate.h"
 
 struct evd_identity_holder evd_identity_holder_of(const struct evd_study *study, struct evd_arena *arena) {
     struct evd_study_row row = evd_study_row_of(study);
@@ -23,28 +22,24 @@ bool evd_identity_is_held_by(const struct evd_study_identity *identity, evd_uuid
     return evd_uuid_equal(identity->study, study);
 }
 
-/* The less the pages confirm, the closer two similar titles must be. */
-static bool titles_suffice(const struct evd_identity_holder *a, const struct evd_identity_holder *b) {
-    bool has_pages = a->first_page != 0 && b->first_page != 0, are_abstracts = a->is_supplement && b->is_supplement;
-    bool is_same = evd_title_is_same(a->title_key, b->title_key) && evd_text_equal(a->title_signs, b->title_signs);
-    if (evd_title_signs_conflict(a->title_signs, b->title_signs)) return false;
-    if (has_pages && a->first_page != b->first_page)
-        return !are_abstracts && is_same && evd_text_equal(a->title_key, b->title_key);
-    if (are_abstracts) return is_same;
-    /* Only a page that the two have to themselves shows that another letter is a misprint. */
-    return (has_pages && !a->is_supplement && !b->is_supplement) ||
-           !evd_title_has_other_letter(a->title_key, b->title_key);
+static struct evd_reference_features features_of(const struct evd_identity_holder *holder) {
+    return (struct evd_reference_features){.title = evd_title_unretracted(holder->title_key),
+                                           .signs = holder->title_signs,
+                                           .authors = evd_author_list_of_key(holder->author_key),
+                                           .first_page = (int32_t)holder->first_page,
+                                           .last_page = (int32_t)holder->first_page,
+                                           .is_supplement = holder->is_supplement};
 }
 
 enum evd_title_match evd_identity_holders_compare(const struct evd_identity_holder *a,
                                                   const struct evd_identity_holder *b, unsigned field) {
     enum evd_title_match match = evd_title_compare(a->title_key, b->title_key);
-    if (match < EVD_TITLE_SIMILAR || !(field & (EVD_FIELDS_DOI | EVD_FIELDS_CUSTOM_ID))) return match;
-    if (!titles_suffice(a, b)) return EVD_TITLE_DIFFERENT;
-    bool pages_differ = a->first_page != 0 && b->first_page != 0 && a->first_page != b->first_page;
-    enum evd_author_match authors = evd_author_lists_compare(a->author_key, b->author_key);
-    if (authors == EVD_AUTHORS_SAME || authors == EVD_AUTHORS_UNKNOWN) return match;
-    return pages_differ || field == EVD_FIELDS_DOI ? EVD_TITLE_DIFFERENT : match;
+    if (match == EVD_TITLE_DIFFERENT) return match; /* most of a supplement's abstracts are no candidates */
+    const struct evd_reference_features first = features_of(a), second = features_of(b);
+    struct evd_facts known = {.agree = EVD_FACT_IDENTIFIER};
+    if (field != EVD_FIELDS_DOI) known.agree |= field == EVD_FIELDS_CUSTOM_ID ? EVD_FACT_LOCAL_ID : EVD_FACT_PMID;
+    const struct evd_reference_pair pair = evd_references_compare(&first, &second, known);
+    return evd_duplicate_verdict_of(pair, EVD_MATCH_IMPORT) == EVD_DUPLICATE_CERTAIN ? match : EVD_TITLE_DIFFERENT;
 }
 
 static struct evd_identity_holder holder_of_row(const struct evd_study_row *row, struct evd_arena *arena) {

@@ -1,7 +1,6 @@
 #include "evidenced/domain/references/reference_features.h"
 
 #include "evidenced/base/bits.h"
-#include "evidenced/domain/references/author_list.h"
 #include "evidenced/domain/references/study_identity.h"
 #include "evidenced/domain/references/title.h"
 
@@ -87,16 +86,21 @@ int evd_sketch_common(const struct evd_sketch *a, const struct evd_sketch *b) {
 
 /* Titles. */
 
+static bool names_language(struct evd_text note) {
+    return contains_any(note, WORDS("article in", "[in ", "arabic", "bulgarian", "chinese", "croatian", "czech",
+                                    "danish", "dutch", "english", "finnish", "french", "german", "greek", "hebrew",
+                                    "hungarian", "italian", "japanese", "korean", "norwegian", "persian", "polish",
+                                    "portuguese", "romanian", "russian", "serbian", "slovak", "spanish", "swedish",
+                                    "turkish", "ukrainian"));
+}
+
 /* A long one is the title in another language. Others, such as "[protocol]", tell publications apart. */
 static bool is_database_note(struct evd_text note) {
     enum { TRANSLATION_BYTES = 40 };
     return note.size_bytes >= TRANSLATION_BYTES || !contains_any(note, WORDS("a", "e", "i", "o", "u")) ||
            contains_any(note, WORDS("[review]", " refs]", "abstract", "letter", "comment", "editorial", "errat",
-                                    "correct", "retract", "isrctn", "article in", "[in ", "arabic", "bulgarian",
-                                    "chinese", "croatian", "czech", "danish", "dutch", "english", "finnish", "french",
-                                    "german", "greek", "hebrew", "hungarian", "italian", "japanese", "korean",
-                                    "norwegian", "persian", "polish", "portuguese", "romanian", "russian", "serbian",
-                                    "slovak", "spanish", "swedish", "turkish", "ukrainian"));
+                                    "correct", "retract", "isrctn")) ||
+           names_language(note);
 }
 
 /* Drops trailing notes such as "[Review] [16 refs] [French]". A translated title is itself in brackets. */
@@ -156,6 +160,13 @@ static uint64_t part_of(struct evd_text key) {
     return 0;
 }
 
+static uint64_t numbers_of(struct evd_text key) {
+    uint64_t sum = 0;
+    while (key.size_bytes > 0)
+        sum += hash_numeral(0, evd_key_take_word(&key));
+    return sum;
+}
+
 /* Where an erratum's title cites the paper: "(vol 12, pg 34, 2005)" or "(Journal (2005) 12 (34-40))". Else its size. */
 static size_t find_corrected_citation(struct evd_text title) {
     bool is_erratum = find_any(title, WORDS("erratum: ")) == 0;
@@ -176,7 +187,7 @@ static void read_title(struct evd_reference_features *features, struct evd_text 
     title.size_bytes =
         find_any(title, WORDS("[erratum appears", "[erratum in", "[published erratum", "[published correction",
                               "[corrected]", "[see comment", "[comment in", "[retraction in", "[reprint in",
-                              "(retracted article", "<original>", " [abstract"));
+                              "(retracted article", "<original>", " [abstract", " (abstract"));
     size_t citation = find_corrected_citation(title), comment = find_any(title, WORDS("... "));
     /* CINAHL appends the citation of the paper that a letter is about. */
     if (comment > citation || !contains_any(after(title, comment), WORDS("):"))) comment = citation;
@@ -187,6 +198,10 @@ static void read_title(struct evd_reference_features *features, struct evd_text 
     features->part = part_of(whole);
     features->title = evd_title_unretracted(kept.size_bytes == title.size_bytes ? whole : evd_title_key(kept, arena));
     features->signs = evd_title_signs(kept, arena);
+    features->numbers = numbers_of(features->title);
+    features->is_translated =
+        (evd_text_starts_with(title, EVD_TEXT("[")) && find_any(title, WORDS("]")) > kept.size_bytes / 2) ||
+        names_language(after(title, kept.size_bytes));
     features->is_heading =
         whole.size_bytes < HEADING_BYTES &&
         contains_any(whole, WORDS("editor", "preface", "foreword", "book review", "this issue", "special issue",
@@ -292,9 +307,20 @@ struct evd_reference_features evd_reference_features_of(const struct evd_study *
         .is_supplement = evd_study_is_in_supplement(study)};
     if (evd_is_registry_number(study->custom_id)) features.registry_number = evd_key_hash(0, study->custom_id);
     read_title(&features, study->title, arena);
-    features.authors = evd_author_list_key(study->authors, arena);
+    features.authors = evd_author_list_of(study->authors, arena);
     read_pages(&features, study->pages);
     if (study->abstract.size_bytes >= MIN_ABSTRACT_BYTES)
         features.abstract_sketch = sketch_of(evd_title_key(evd_text_cut(study->abstract, EVD_LIMIT_NAME_BYTES), arena));
     return features;
+}
+
+void evd_reference_features_keep(struct evd_reference_features *features, struct evd_arena *arena) {
+    struct evd_text *const texts[] = {&features->title,
+                                      &features->signs,
+                                      &features->journal,
+                                      &features->authors.key,
+                                      &features->authors.first_words,
+                                      NULL};
+    for (size_t i = 0; texts[i] != NULL; i++)
+        *texts[i] = texts[i]->size_bytes == 0 ? EVD_TEXT("") : evd_text_copy(arena, *texts[i]);
 }

@@ -1,5 +1,6 @@
 #include "evidenced/domain/references/study_match.h"
 
+#include "evidenced/base/bits.h"
 #include "evidenced/domain/studies/study.h"
 
 struct candidate {
@@ -167,6 +168,15 @@ struct search {
     bool lacks_subtitle;                     /* `best` is a repeat only under the title that an earlier release read */
 };
 
+/* Decides between a record's own study and the one that it was split from. */
+static int closeness(const struct evd_matcher *matcher, const struct evd_match_record *record,
+                     const struct candidate *study) {
+    if (!evd_uuid_is_nil(study->keys.merged_into)) return 0;
+    return evd_bits_count(common_identifiers(matcher, record, study)) +
+           evd_text_equal(record->holder.author_key, study->keys.author_key) +
+           (record->holder.first_page == study->keys.first_page);
+}
+
 /* Returns the number of holders. */
 static size_t search_holders(struct search *search, const struct evd_matcher *matcher,
                              const struct evd_match_record *record, unsigned field, const struct holder *first,
@@ -183,7 +193,8 @@ static size_t search_holders(struct search *search, const struct evd_matcher *ma
         search->leading |= field;
         if (agreement < search->agreement) continue;
         if (agreement == search->agreement && search->best != NULL &&
-            evd_uuid_equal(primary_of(matcher, holder->study), search->best->keys.study))
+            (evd_uuid_equal(primary_of(matcher, holder->study), search->best->keys.study) ||
+             closeness(matcher, record, holder->study) < closeness(matcher, record, search->best)))
             continue;
         search->best = holder->study;
         search->agreement = agreement;

@@ -3,6 +3,7 @@
 #include "evidenced/base/ascii.h"
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/fold.h"
+#include "evidenced/domain/references/duplicate.h"
 #include "evidenced/domain/references/study_identity.h"
 #include "evidenced/domain/references/title.h"
 #include "evidenced/domain/studies/file.h"
@@ -18,10 +19,10 @@ struct clue {
     struct evd_file_match *file;
     enum evd_file_match_basis basis;
     size_t strength;
-    bool is_mention;               /* counts only beside a match of the name's first word */
-    struct evd_text author, title; /* keys of words in the name that must fit the study */
-    bool has_year;                 /* after `author`, which therefore is a name */
-    bool is_report;                /* whatever the last words of the name suggest, since they are the title's */
+    bool is_mention;                            /* counts only beside a match of the name's first word */
+    const struct evd_reference_features *words; /* of the name, which must fit the study; NULL: none */
+    bool has_year;                              /* after the first word, which therefore is a name */
+    bool is_report; /* whatever the last words of the name suggest, since they are the title's */
     struct clue *next;
 };
 
@@ -89,11 +90,8 @@ static size_t shared_components(struct evd_text a, struct evd_text b) {
 /* Without spaces, which text extraction adds and drops. */
 static struct evd_text title_key_of(struct evd_text title, struct evd_arena *arena) {
     struct evd_text words = evd_title_key(title, arena);
-    char *key = evd_arena_alloc(arena, words.size_bytes + 1);
-    size_t size_bytes = 0;
-    for (size_t i = 0; i < words.size_bytes; i++)
-        if (words.bytes[i] != ' ' && words.bytes[i] != ':') key[size_bytes++] = words.bytes[i];
-    return (struct evd_text){key, size_bytes};
+    char letters[EVD_LIMIT_NAME_BYTES];
+    return evd_text_copy(arena, evd_key_letters(words, letters));
 }
 
 /* Without the extension, and without the ` (1)` of a repeated download. An extension begins with a letter. */
@@ -216,6 +214,14 @@ static bool may_be_year(struct evd_text word) {
     return evd_text_to_u64(word, &year) && year >= 1900 && year <= 2099;
 }
 
+/* A name may end inside a title's notes, so they are not dropped. */
+static struct evd_reference_features *reference_new(struct evd_text authors, int64_t year, struct evd_text title,
+                                                    struct evd_arena *arena) {
+    const struct evd_reference_features reference = {
+        .authors = evd_author_list_of(authors, arena), .year = (int32_t)year, .title = title_key_of(title, arena)};
+    return evd_arena_copy(arena, &reference, sizeof reference);
+}
+
 /* The words after a leading number must fit its study, unless they are other ids or only say what the file is. */
 static void require_fit(struct evd_file_matcher *matcher, struct clue *clue, struct evd_text rest) {
     const struct evd_text neutral = EVD_TEXT("and full text fulltext paper article main report final copy pdf");
@@ -225,8 +231,7 @@ static void require_fit(struct evd_file_matcher *matcher, struct clue *clue, str
     while (word.size_bytes > 0 &&
            (word.size_bytes == 1 || isdigit((uint8_t)word.bytes[word.size_bytes - 1]) || has_word(neutral, word)));
     if (word.size_bytes == 0) return;
-    clue->author = evd_title_key(word, matcher->clues.arena);
-    clue->title = title_key_of(rest, matcher->clues.arena);
+    clue->words = reference_new(word, 0, rest, matcher->clues.arena);
     clue->has_year = may_be_year(take_word(&words));
     matcher->has_titles = true;
 }
@@ -251,11 +256,10 @@ static void add_citation(struct evd_file_matcher *matcher, struct evd_file_match
     const struct clue clue = {.file = file,
                               .basis = EVD_FILE_BY_NAME,
                               .strength = BY_CITATION,
-                              .author = evd_title_key(author, arena),
-                              .title = title_key_of(stem, arena),
+                              .words = reference_new(author, year, stem, arena),
                               .is_report = is_report};
-    add_clue(matcher, "citation", citation_key(year, clue.title, arena), clue);
-    matcher->has_titles |= clue.title.size_bytes > 0;
+    add_clue(matcher, "citation", citation_key(year, clue.words->title, arena), clue);
+    matcher->has_titles |= clue.words->title.size_bytes > 0;
 }
 
 /* Each word may be a custom id, except a year, as in `2019 Smith`, and a number in the text, as in `12 Doe 6 weeks`. */
@@ -313,20 +317,19 @@ void evd_file_matcher_init(struct evd_file_matcher *matcher, struct evd_file_mat
 struct offer {
     const struct evd_file_matcher *matcher;
     evd_uuid target;
-    struct evd_text path_key, title_key, authors;
+    struct evd_text path_key, title_key;
+    const struct evd_study *study;
     enum evd_file_kind path_kind;
     struct evd_arena *scratch;
 };
 
-static bool has_author(const struct offer *offer, const struct clue *clue) {
-    struct evd_text name = clue->author;
-    return has_word(evd_title_key(offer->authors, offer->scratch), take_word(&name));
-}
-
 static bool fits_words(const struct offer *offer, const struct clue *clue) {
-    bool starts_title = evd_text_starts_with(offer->title_key, clue->title);
-    if (clue->strength == BY_CITATION) return starts_title && has_author(offer, clue);
-    return starts_title || (offer->authors.size_bytes == 0 ? clue->has_year : has_author(offer, clue));
+    const struct evd_study *study = offer->study;
+    if (clue->has_year && study->authors.size_bytes == 0) return true;
+    const struct evd_facts known = {.agree = clue->strength == BY_FIRST_WORD ? EVD_FACT_LOCAL_ID : 0};
+    const struct evd_reference_pair pair = evd_references_compare(
+        clue->words, reference_new(study->authors, study->year, study->title, offer->scratch), known);
+    return evd_duplicate_verdict_of(pair, EVD_MATCH_FILE) == EVD_DUPLICATE_CERTAIN;
 }
 
 static size_t strength_of(const struct offer *offer, const struct clue *clue) {
@@ -334,7 +337,7 @@ static size_t strength_of(const struct offer *offer, const struct clue *clue) {
         size_t components = shared_components(clue->file->path_key, offer->path_key);
         return components == 0 ? 0 : BY_PATH + components;
     }
-    if (clue->title.size_bytes > 0 && !fits_words(offer, clue)) return 0;
+    if (clue->words != NULL && !fits_words(offer, clue)) return 0;
     bool has_title = offer->title_key.size_bytes > 0 && evd_text_equal(clue->file->title_key, offer->title_key);
     return clue->basis == EVD_FILE_BY_DOI && has_title ? BY_DOI_AND_TITLE : clue->strength;
 }
@@ -385,7 +388,7 @@ void evd_file_matcher_offer(const struct evd_file_matcher *matcher, const struct
                             struct evd_arena *scratch) {
     const struct offer offer = {.matcher = matcher,
                                 .target = target,
-                                .authors = study->authors,
+                                .study = study,
                                 .scratch = scratch,
                                 .title_key = title_key_of(matcher->has_titles ? study->title : EVD_TEXT(""), scratch)};
     struct evd_text doi = evd_doi_repaired(study->doi, scratch);

@@ -1,6 +1,6 @@
 /*
  * Blocking: a study is compared only with those that share a key with it, such as its title or its first author and
- * page. The comparisons per key are bounded, so a search takes linear time. A study needs about 850 bytes.
+ * page. The comparisons per key are bounded, so a search takes linear time. A study needs about 950 bytes.
  */
 #ifndef EVIDENCED_DOMAIN_DUPLICATE_INDEX_H
 #define EVIDENCED_DOMAIN_DUPLICATE_INDEX_H

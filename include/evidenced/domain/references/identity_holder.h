@@ -1,8 +1,4 @@
-/*
- * Whether two records that share an identifier are the same work. Pure.
- *
- * Letters share a DOI and a title, and one team's abstracts share a DOI and nearly a title. In doubt they are
- * different: the duplicate search then offers the pair.
+/* What an identifier's record keeps of a study, so that an import can compare (duplicate.h) without reading it. Pure.
  */
 #ifndef EVIDENCED_DOMAIN_IDENTITY_HOLDER_H
 #define EVIDENCED_DOMAIN_IDENTITY_HOLDER_H

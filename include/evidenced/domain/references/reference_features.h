@@ -3,6 +3,7 @@
 #define EVIDENCED_DOMAIN_REFERENCE_FEATURES_H
 
 #include "evidenced/base/arena.h"
+#include "evidenced/domain/references/author_list.h"
 #include "evidenced/records/dictionary.h"
 
 enum { EVD_SKETCH_WORDS = 16 };
@@ -17,21 +18,26 @@ struct evd_sketch {
 struct evd_reference_features {
     struct evd_text title;   /* as evd_title_key, without the notes that databases append */
     struct evd_text signs;   /* as evd_title_signs */
-    struct evd_text authors; /* as evd_author_list_key */
     struct evd_text journal; /* its significant words */
+    struct evd_author_list authors;
     struct evd_sketch title_sketch, abstract_sketch;
     uint64_t doi, pmid, registry_number;
-    uint64_t part; /* hash of the number after "Part" */
+    uint64_t part;    /* hash of the number after "Part" */
+    uint64_t numbers; /* hash of those in the title, in any order */
     int32_t year, volume, issue, first_page, last_page;
     int32_t supplement; /* 2 for the issue "Suppl 2" */
     unsigned notices;   /* bit set: the title marks an erratum, retraction, reply or comment */
     bool is_supplement; /* it appeared in a supplement or at a conference */
+    bool is_translated; /* the title is in brackets, or has a note of its language */
     bool is_heading;    /* the title is one that recurs in a journal, such as "Editorial" */
     bool is_one_page;   /* given as "507-507"; a bare number may be a first page or an article number */
 };
 
 /** The texts are in the arena. */
 struct evd_reference_features evd_reference_features_of(const struct evd_study *study, struct evd_arena *arena);
+
+/** Replaces the texts with copies in the arena. */
+void evd_reference_features_keep(struct evd_reference_features *features, struct evd_arena *arena);
 
 /** The first number in a page range; 0 when there is none, or when the range is mangled, as in "03-Sep". */
 int32_t evd_first_page(struct evd_text pages);
