@@ -9,7 +9,28 @@
 
 #include <unistd.h>
 
-enum { STAGING_SECONDS = 900, SHOWN_VALUE_BYTES = 60, CONTEXT_BYTES = 20 };
+enum { STAGING_SECONDS = 900, SHOWN_VALUE_BYTES = 60, CONTEXT_BYTES = 20, SHOWN_DOUBTS = 50 };
+
+static void show_candidates(struct evd_ctl *ctl, const json_t *problem) {
+    const json_t *ids = json_object_get(problem, "candidateIds");
+    const char *row = evd_ctl_cell(ctl, problem, "row").bytes;
+    if (json_array_size(ids) == 0) return;
+    evd_ctl_print_line("");
+    evd_ctl_print_line(evd_text_print(&ctl->arena, "Row %s: %s", row, evd_ctl_cell(ctl, problem, "title").bytes).bytes);
+    for (size_t i = 0; i < json_array_size(ids); i++) {
+        const char *id = json_string_value(json_array_get(ids, i));
+        evd_uuid parsed;
+        if (!evd_uuid_parse(evd_text_from(id), &parsed)) return;
+        const struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_STUDY_VIEW, id, NULL);
+        struct evd_ctl_answer study;
+        if (evd_ctl_ask(ctl, &call, &study) != EVD_CTL_DONE) return;
+        evd_ctl_print_line(evd_text_print(&ctl->arena, "  --pick %s=%s  %s  %s", row, id,
+                                          evd_ctl_cell(ctl, study.json, "year").bytes,
+                                          evd_ctl_cell(ctl, study.json, "title").bytes)
+                               .bytes);
+        evd_ctl_answer_done(&study);
+    }
+}
 
 static void show_lines(struct evd_ctl *ctl, const json_t *lines) {
     static const struct evd_ctl_column columns[] = {{"ROW", "row"},
@@ -27,6 +48,8 @@ static void show_lines(struct evd_ctl *ctl, const json_t *lines) {
                                                     {"WHY", "message"}};
     if (json_array_size(lines) > 0) (void)fputc('\n', stdout);
     evd_ctl_show_table(ctl, lines, columns, sizeof columns / sizeof *columns);
+    for (size_t i = 0; i < json_array_size(lines) && i < SHOWN_DOUBTS; i++)
+        show_candidates(ctl, json_array_get(lines, i));
 }
 
 void evd_ctl_show_decision_counts(struct evd_ctl *ctl, const json_t *report) {
@@ -123,7 +146,7 @@ static enum evd_ctl_exit run(struct evd_ctl *ctl, struct evd_ctl_call call) {
                                                  EVD_CTL_OPTION_SHEET,     EVD_CTL_OPTION_REVIEWER,
                                                  EVD_CTL_OPTION_DECISION,  EVD_CTL_OPTION_SOURCE};
     static const enum evd_ctl_option repeated[] = {EVD_CTL_OPTION_MAP, EVD_CTL_OPTION_COLUMN, EVD_CTL_OPTION_MEMBER,
-                                                   EVD_CTL_OPTION_CODING};
+                                                   EVD_CTL_OPTION_CODING, EVD_CTL_OPTION_PICK};
     bool is_dry = evd_ctl_has(ctl, EVD_CTL_OPTION_DRY_RUN);
     struct evd_ctl_answer response;
     struct evd_buffer path;

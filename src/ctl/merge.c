@@ -34,6 +34,29 @@ const struct evd_ctl_verb evd_ctl_verb_study_split = {
     .run = split_study,
 };
 
+static enum evd_ctl_exit list_citations(struct evd_ctl *ctl) {
+    static const struct evd_ctl_column columns[] = {
+        {"CITATION", "id"}, {"RESULT", "result"}, {"SOURCE", "source"}, {"ROW", "place"}, {"TITLE", "record.title"}};
+    return evd_ctl_list(ctl, EVD_CTL_PATH_LIST_CITATIONS, NULL, columns, sizeof columns / sizeof *columns);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_study_citations = {
+    EVD_CTL_PROJECT_VERB("study citations", "", TEXT, 0, EVD_CTL_READING, EVD_CTL_TAKES(STUDY)),
+    .summary = "List the records that were imported for a study.",
+    .run = list_citations,
+};
+
+static enum evd_ctl_exit split_citation(struct evd_ctl *ctl) {
+    return evd_ctl_post(ctl, EVD_CTL_PATH_SPLIT_CITATION, NULL,
+                        json_pack("{ss}", "citationId", evd_ctl_operand_id(ctl)));
+}
+
+const struct evd_ctl_verb evd_ctl_verb_study_split_citation = {
+    EVD_CTL_PROJECT_VERB("study split-citation", "CITATION", ID, 1, EVD_CTL_CHANGING, 0),
+    .summary = "Make a study of a record that an import matched wrongly.",
+    .run = split_citation,
+};
+
 static enum evd_ctl_exit remove_study(struct evd_ctl *ctl) {
     return evd_ctl_post(ctl, EVD_CTL_PATH_REMOVE_STUDY, NULL, reason_body(ctl));
 }

@@ -60,8 +60,13 @@ static void visit_study(struct evd_flow_walk *walk, const void *record) {
 }
 
 void evd_flow_walk_add_citation(struct evd_flow_walk *walk, const struct evd_citation *citation) {
-    if (had_happened(walk, citation->added_at) && !evd_uuids_contain(walk->undone_since, citation->import))
-        evd_flow_add_citation(walk->tally, citation);
+    struct evd_citation past = *citation;
+    if (!had_happened(walk, citation->added_at)) return;
+    if (citation->split_at > evd_stamp_ms(walk->time.studies)) past.study = citation->split_from;
+    if (!evd_uuids_contain(walk->undone_since, citation->import))
+        evd_flow_add_citation(walk->tally, &past);
+    else if (citation->split_at != 0 && evd_uuid_equal(past.study, past.base.id))
+        evd_flow_drop_match(walk->tally, citation);
 }
 
 static void visit_citation(struct evd_flow_walk *walk, const void *record) {

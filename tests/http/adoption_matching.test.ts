@@ -73,6 +73,21 @@ test('similar rows are added on request, each study once, but not a row that mat
   assert.deepEqual([changed, refused], [3, 0]);
 });
 
+test('the lead picks a candidate or a new study for each doubtful row', async () => {
+  const { review, external, load, importMissing, rowsOf } = await setUp();
+  await review.addStudies([{ title: 'Walking after hip surgery', authors: 'Lund, A', year: 2020 }, { title: 'Editorial', year: 2018 }, { title: 'Editorial', year: 2019 }]);
+  const [other, walking, , editorial] = review.studies, file = ['Study ID,Title,dose', 'Lund 2020,The bed trial,1', ',Hip surgery and walking,2', ',Editorial,3'];
+  assert.deepEqual((await load(file)).refusals!.map(({ title, candidateIds }) => [title, candidateIds!.length]), [['The bed trial', 1], ['Hip surgery and walking', 1], ['Editorial', 2]]);
+  assert.match((await load(file, `pick=2=new,3=${other},4=new`)).refusals!.map(({ message }) => message).join(), /imported first.*not among its candidates.*cannot be a new one/);
+  for (const pick of ['2', '0=new', '2=old', '2=new,2=new', Array.from({ length: 151 }, (_, n) => `${n + 1}=new`).join()])
+    await review.admin.refused('Malformed', 'POST', external.loadPath(`pick=${pick}`), fileOf(file.join('\n')));
+  const picks = [`pick=2=new,3=${walking}`, `pick=4=${editorial}`, `pick=${Array.from({ length: 147 }, (_, n) => `${n + 100000}=${other}`).join()}`];
+  assert.deepEqual([await importMissing(file, ...picks), await importMissing(file, ...picks)], [1, 0]);
+  const rows = await rowsOf((await load(file, ...picks)).id);
+  assert.deepEqual(rows.map(row => [row.changes![0]!.new, review.studies.indexOf(row.studyId!)]).sort(), [['1', -1], ['2', 1], ['3', 3]]);
+  await verified(review);
+});
+
 test('rows that add no study are no search results in PRISMA, however often the file is sent', async () => {
   const { review, external } = await setUp();
   await review.addStudies([{ title: 'Editorial', authors: 'Lund, A', year: 2018 }, { title: 'Editorial', authors: 'Moe, B', year: 2019 }]);

@@ -82,7 +82,7 @@ const rights: [Role[], string[]][] = [
     'getServer', 'listPeople', 'createRecoveryLink', 'signOutPerson', 'setCreator', 'getAccess', 'createPersonalToken', 'revokePersonalToken',
   ]],
   [['admin'], ['createInvitation', 'listInvitations', 'revokeInvitation']],
-  [['admin'], ['mergeStudy', 'splitStudy', 'removeStudy', 'restoreStudy', 'listStudyEvents', 'getStudyLifecycle', 'findDuplicates', 'listDuplicates', 'confirmDuplicate', 'rejectDuplicate', 'listRejectedDuplicates', 'reopenDuplicate', 'countDuplicates', 'listDoubtfulMerges', 'approveMerge']],
+  [['admin'], ['mergeStudy', 'splitStudy', 'splitCitation', 'removeStudy', 'restoreStudy', 'listStudyEvents', 'getStudyLifecycle', 'findDuplicates', 'listDuplicates', 'confirmDuplicate', 'rejectDuplicate', 'listRejectedDuplicates', 'reopenDuplicate', 'countDuplicates', 'listDoubtfulMerges', 'approveMerge']],
   [['admin'], ['createBulkUpdate', 'listBulkUpdateRows', 'undoBulkUpdate', 'releaseBulkUpdate']],
   [['admin'], ['loadExternalData', 'adoptStage', 'listOwnership', 'listExternalWrites']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['listExternalIds']],

@@ -5,6 +5,8 @@
 #include "publishing.h"
 #include "reconciling.h"
 
+#include "evidenced/records/keys.h"
+
 #define TWINS(title) "{'title':'" title "','year':2020},{'title':'" title "'}"
 
 static const struct {
@@ -33,7 +35,16 @@ static const struct {
     {&evd_command_add_studies, 0, "{'studies':[{'title':'Jogging'}]}"},
     {&evd_command_merge_study, 11, "{'into':$id}"},
     {&evd_command_split_study, 12, "{}"},
+    {&evd_command_add_studies, 0, "{'studies':[{'title':'Rowing','doi':'10.1/r'},{'title':'Rowing','doi':'10.1/r'}]}"},
+    {&evd_command_split_citation, 13, "{'citationId':$matchId}"},
 };
+
+static void remember_second_row(struct reconciling *run) {
+    char id[EVD_UUID_TEXT_BYTES + 1];
+    evd_uuid_format(
+        evd_made_id("study", run->ids.project, imports_id(&(struct reply){.body = run->seen}, "commandId"), 1), id);
+    (void)json_object_set_new(run->seen, "matchId", json_string(id));
+}
 
 void merging_run_all(struct house *house, void (*budgeted)(const struct evd_command *)) {
     struct reconciling run = {.house = house, .key = 93000, .seen = json_object()};
@@ -56,6 +67,7 @@ void merging_run_all(struct house *house, void (*budgeted)(const struct evd_comm
         if (command == &evd_command_create_project) run.ids.project = imports_id(&seen, "id");
         if (command == &evd_command_list_duplicates) run.ids.pair = imports_id(&seen, "id");
         if (command == &evd_command_add_studies) run.ids.study = imports_id(&seen, "studyId");
+        if (command == &evd_command_add_studies) remember_second_row(&run);
     }
     reconciling_close(&run);
 }

@@ -48,6 +48,8 @@ export type LoadOptions = Omit<ImportOptions, 'labels' | 'findDuplicates'> & {
   importMissing?: boolean;
   /** With `importMissing`, a row that only resembles a study is a new study. */
   addSimilar?: boolean;
+  /** For each doubtful row's number, the id of one of its candidates, or 'new' to import it. */
+  picks?: Readonly<Record<number, string>>;
   /** What columns hold, as `{ Verdict: 'decision', N: 'question:size' }`. Append `@` and an id for one member's column. */
   targets?: Readonly<Record<string, string>>;
   /** The member id for each reviewer name in the file. */
@@ -112,8 +114,9 @@ export class Operations {
     const { dryRun, delimiter, encoding, sheet, reviewer, decision, mediaType = mediaTypeOf(file) } = options;
     const [map, column, member, coding] = [options.columns, options.targets, options.members, options.coding]
       .map(pairs => Object.entries(pairs ?? {}).map(pair => pair.join('=')));
+    const pick = Object.entries(options.picks ?? {}).map(pair => pair.join('=')).join() || undefined;
     const importing = options.importMissing ? { importMissing: true, addSimilar: options.addSimilar, source: options.source, skipRefused: options.skipRefused } : {};
-    const query = { dryRun, delimiter, encoding, sheet, reviewer, decision, map, column, member, coding, ...importing };
+    const query = { dryRun, delimiter, encoding, sheet, reviewer, decision, map, column, member, coding, pick, ...importing };
     return this.#upload(project, pathOf('/v1/projects/{project}/stages/{stage}/external-data', { project, stage }, query), file, mediaType, options);
   }
 

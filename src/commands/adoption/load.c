@@ -296,6 +296,22 @@ static const struct evd_reference_row *read_reference(const struct parser *parse
                : NULL;
 }
 
+/* A pick that does not fit may be for another file, or for this one before its rows moved. */
+static void check_pick(const struct parser *parser, const struct evd_pick *pick, const struct evd_found *found) {
+    bool is_new = evd_uuid_is_nil(pick->study);
+    if (found->is_certain && (is_new || evd_uuid_equal(pick->study, found->studies[0]))) return;
+    struct evd_bulk_problem *problem = reject(parser, SIZE_MAX, EVD_ERROR_AMBIGUOUS_MATCH);
+    problem->candidates.items = evd_arena_copy(parser->arena, found->studies, sizeof found->studies);
+    problem->candidates.count = found->count;
+    if (!is_new)
+        problem->message = EVD_TEXT("The study picked for this row is not among its candidates.");
+    else if (found->count == 0 || found->is_only_similar)
+        problem->message = EVD_TEXT(
+            "This row is picked as a new study, which must be imported first. That needs a title or an identifier.");
+    else
+        problem->message = EVD_TEXT("Nothing in this row tells it from these studies, so it cannot be a new one.");
+}
+
 static void find_study(const struct parser *parser) {
     static const struct evd_reference_row no_fields = {.result = EVD_REFERENCE_EMPTY};
     const struct evd_reference_row *record = read_reference(parser);
@@ -306,10 +322,12 @@ static void find_study(const struct parser *parser) {
         return;
     }
     struct evd_study study = evd_load_row_study(parser->load, record->study, parser->source->cells, parser->arena);
-    struct evd_found found = evd_load_find_study(parser->load, &study, parser->arena);
+    const struct evd_pick *pick = evd_picks_find(parser->load->picks, parser->source->number);
+    struct evd_found found = evd_load_find_study(parser->load, &study, pick, parser->arena);
     struct evd_image image = evd_bson_encode(&evd_type_study_row, &record->study, parser->arena);
     /* Counted whatever is found, so that a resumed upload cuts the same chunks. */
     parser->load->file.staged_bytes += image.size_bytes;
+    if (pick != NULL) check_pick(parser, pick, &found);
     if (found.is_certain) {
         row->study = found.studies[0];
         return;
@@ -389,6 +407,7 @@ static struct evd_outcome load_parse(struct evd_call *call) {
     load->studies.reading = EVD_IN_STUDY;
     load->values = EVD_NEW_ARRAY(call->arena, struct evd_external_value, EVD_EXTERNAL_VALUES);
     struct evd_outcome outcome = evd_import_file_init(call, &load->references);
+    if (outcome.code == EVD_OK) outcome = evd_picks_parse(call, &load->picks);
     return outcome.code != EVD_OK ? outcome : evd_load_parameters_check(call);
 }
 
@@ -435,7 +454,8 @@ const struct evd_command evd_command_load_external_data = {
     .query = EVD_QUERY(&evd_parameter_dry_run, &evd_parameter_delimiter, &evd_parameter_encoding, &evd_parameter_sheet,
                        &evd_parameter_map, &evd_parameter_load_column, &evd_parameter_load_member,
                        &evd_parameter_load_reviewer, &evd_parameter_load_coding, &evd_parameter_load_decision,
-                       &import_missing, &evd_parameter_source, &evd_parameter_skip_refused, &evd_parameter_add_similar),
+                       &import_missing, &evd_parameter_source, &evd_parameter_skip_refused, &evd_parameter_add_similar,
+                       &evd_parameter_load_pick),
     .references = true,
     .body_limit_bytes = EVD_BULK_FILE_BYTES,
     .parse = load_parse,

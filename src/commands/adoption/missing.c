@@ -66,15 +66,17 @@ static void filter_row(struct evd_call *call, struct evd_load *load, struct evd_
     const struct evd_table_cell *cells = cells_of(load, row->place);
     struct evd_study study = evd_load_row_study(load, *row->given, cells, &call->parts.arenas[EVD_LOAD_FINDER_ARENA]);
     struct evd_found found = {.is_certain = true, .count = 1};
-    if (!has_study_id(load, cells)) found = evd_load_find_study(load, &study, evd_call_arena(call));
-    bool is_new =
-        found.count == 0 || (found.is_only_similar && evd_call_argument(call, &evd_parameter_add_similar).number != 0);
+    const struct evd_pick *pick = evd_picks_find(load->picks, row->place);
+    if (!has_study_id(load, cells)) found = evd_load_find_study(load, &study, pick, evd_call_arena(call));
+    bool adds_similar =
+        pick != NULL ? evd_uuid_is_nil(pick->study) : evd_call_argument(call, &evd_parameter_add_similar).number != 0;
+    bool is_new = found.count == 0 ? pick == NULL || adds_similar : found.is_only_similar && adds_similar;
     if (found.is_certain)
         skip_row(load, row, EVD_TEXT("Its study is in the project or in an earlier row."));
     else if (!is_new)
         refuse_row(row, EVD_ERROR_AMBIGUOUS_MATCH,
-                   EVD_TEXT("Its study may be in the project or in an earlier row, so it is not added. Correct the row "
-                            "or give its studyId. If it only resembles that study, choose to add similar rows."));
+                   EVD_TEXT("Its study may be in the project or in an earlier row, so it is not added. A dry run of "
+                            "the load lists the candidates to pick from."));
     else if (!(evd_study_row_fields(row->given) & (EVD_FIELDS_TITLE | EVD_FIELDS_IDENTIFIERS)))
         refuse_row(row, EVD_ERROR_NEITHER_TITLE_NOR_IDENTIFIER,
                    EVD_TEXT("It has no title or identifier, so it is not added."));

@@ -4,6 +4,7 @@
 
 #include "commands/adoption/adoption.h"
 #include "commands/adoption/columns.h"
+#include "commands/adoption/picks.h"
 #include "commands/bulk/file.h"
 #include "commands/import/import_file.h"
 #include "evidenced/domain/studies/finder.h"
@@ -22,6 +23,7 @@ struct evd_load {
     struct evd_bulk_file file; /* first: the upload's hooks see only this */
     struct evd_load_columns columns;
     struct evd_load_studies studies;
+    struct evd_picks picks;
     struct evd_table_row row; /* when importing: the latest row of the table */
     struct evd_import_file references;
     struct evd_external_value *values; /* of the current row */
@@ -56,8 +58,12 @@ void evd_load_studies_read(struct evd_call *call, struct evd_load_studies *studi
 struct evd_study evd_load_row_study(const struct evd_load *load, struct evd_study_row fields,
                                     const struct evd_table_cell *cells, struct evd_arena *arena);
 
-/** Find a row's study. In a table with a reviewer column, later rows with its Covidence number find the same one. */
-struct evd_found evd_load_find_study(struct evd_load *load, const struct evd_study *row, struct evd_arena *scratch);
+/**
+ * Find a row's study. A pick, which may be NULL, counts if it is a candidate. In a table with a reviewer column, later
+ * rows with its Covidence number find the same study.
+ */
+struct evd_found evd_load_find_study(struct evd_load *load, const struct evd_study *row, const struct evd_pick *pick,
+                                     struct evd_arena *scratch);
 
 /* missing.c: the hooks for importing the studies that the project lacks. */
 extern const struct evd_parameter evd_parameter_add_similar;

@@ -61,8 +61,12 @@ struct evd_study evd_load_row_study(const struct evd_load *load, struct evd_stud
     return study;
 }
 
-struct evd_found evd_load_find_study(struct evd_load *load, const struct evd_study *row, struct evd_arena *scratch) {
+struct evd_found evd_load_find_study(struct evd_load *load, const struct evd_study *row, const struct evd_pick *pick,
+                                     struct evd_arena *scratch) {
     struct evd_found found = evd_finder_find(&load->studies.finder, row, scratch);
+    for (size_t i = 0; pick != NULL && i < found.count; i++)
+        if (evd_uuid_equal(found.studies[i], pick->study))
+            found = (struct evd_found){.is_certain = true, .count = 1, .studies = {pick->study}};
     if (found.is_certain &&
         evd_load_column_find(load->columns, EVD_LOAD_REVIEWER, evd_uuid_nil()) < load->columns.count)
         evd_finder_add_match(&load->studies.finder, row, found.studies[0], scratch);

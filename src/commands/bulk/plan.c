@@ -135,13 +135,12 @@ static struct evd_bulk_problem *match_problem(const struct evd_bulk_row *row, co
     enum evd_error_code code = row->candidates.count > 0 ? EVD_ERROR_AMBIGUOUS_MATCH : EVD_ERROR_UNMATCHED_ROW;
     struct evd_bulk_problem *problem = evd_bulk_problem_new(arena, is_refused ? match->code : code, NULL);
     problem->candidates = row->candidates;
+    if (row->candidates.count > 0) problem->title = evd_text_cut(row->reference->title, EVD_LIMIT_NAME_BYTES);
     if (is_refused || row->candidates.count == 0) return problem;
     problem->message = evd_text_from(
         row->candidates.count > 1
-            ? "Several studies fit this row. Merge them if they are duplicates, or "
-              "add the right one's DOI or studyId to the row. If it only resembles them, choose to add similar rows."
-            : "A study fits this row only in part. If it is the same, correct the "
-              "row or add its studyId. If not, choose to add similar rows.");
+            ? "Several studies may be meant. Pick one, or merge them if they are duplicates."
+            : "A study fits this row only in part. Pick it if it is the same, or add the row as a new study.");
     return problem;
 }
 

@@ -6,8 +6,7 @@
  */
 #include "commands/import/import.h"
 #include "evidenced/domain/studies/study.h"
-
-enum { OTHER_CITATIONS = 16 }; /* read per study, besides those of the batch */
+#include "evidenced/workflow/unfill.h"
 
 struct evd_undone_study {
     const struct evd_study *stored;
@@ -17,7 +16,7 @@ struct evd_undone_study {
     const struct evd_citation *const *citations;
     size_t citation_count, row_count;
     unsigned emptied; /* fields */
-    bool is_added, has_session;
+    bool is_added, has_session, loses_others;
     struct evd_undone_study *next;
 };
 
@@ -30,18 +29,23 @@ bool evd_study_has_session(struct evd_call *call, evd_uuid study) {
     return count > 0;
 }
 
-static void want_row(struct evd_call *call, struct evd_batch_undo *undo, size_t at) {
-    const struct evd_import_row *row = &undo->batch->rows.items[at];
-    if (row->result.value != EVD_ROW_ADDED && row->result.value != EVD_ROW_MATCHED) return;
-    struct evd_undone_study *study = evd_uuid_map_get(&undo->by_id, row->study);
+static struct evd_undone_study *want_study(struct evd_call *call, struct evd_batch_undo *undo, evd_uuid id) {
+    struct evd_undone_study *study = evd_uuid_map_get(&undo->by_id, id);
     if (study == NULL) {
         study = EVD_NEW(evd_call_arena(call), struct evd_undone_study);
         study->next = undo->studies;
         undo->studies = study;
-        evd_uuid_map_put(&undo->by_id, row->study, study);
-        EVD_WANT(call, STUDY, row->study, &study->stored);
+        evd_uuid_map_put(&undo->by_id, id, study);
+        EVD_WANT(call, STUDY, id, &study->stored);
     }
     study->row_count++;
+    return study;
+}
+
+static void want_row(struct evd_call *call, struct evd_batch_undo *undo, size_t at) {
+    const struct evd_import_row *row = &undo->batch->rows.items[at];
+    if (row->result.value != EVD_ROW_ADDED && row->result.value != EVD_ROW_MATCHED) return;
+    struct evd_undone_study *study = want_study(call, undo, row->study);
     if (row->result.value == EVD_ROW_ADDED)
         study->is_added = true;
     else
@@ -54,9 +58,10 @@ static void scan_study(struct evd_call *call, struct evd_undone_study *study) {
                             .equal = &id,
                             .equal_count = 1,
                             .descending = true,
-                            .limit = study->row_count + OTHER_CITATIONS};
+                            .limit = study->row_count + EVD_UNFILL_CITATIONS};
     if (study->is_added) study->has_session = evd_study_has_session(call, id.uuid);
-    if (study->is_added || study->emptied != 0) evd_reader_scan(call, &scan, &study->citations, &study->citation_count);
+    if (study->is_added || study->emptied != 0 || study->loses_others)
+        evd_reader_scan(call, &scan, &study->citations, &study->citation_count);
 }
 
 static void read_updates(struct evd_call *call, const struct evd_batch_undo *undo) {
@@ -81,6 +86,12 @@ void evd_batch_undo_read(struct evd_call *call, struct evd_batch_undo *undo, con
     for (size_t i = 0; i < batch->rows.count; i++)
         want_row(call, undo, i);
     evd_reader_fetch(call);
+    for (size_t i = 0; i < batch->rows.count; i++) {
+        if (undo->matches[i] == NULL || undo->matches[i]->split_at == 0) continue;
+        want_study(call, undo, undo->matches[i]->study)->is_added = true; /* it was split off since */
+        undo->matches[i] = NULL;
+    }
+    evd_reader_fetch(call);
     for (struct evd_undone_study *study = undo->studies; study != NULL; study = study->next) {
         if (!evd_study_exists(study->stored)) continue;
         struct evd_study_row fields = evd_study_row_of(study->stored);
@@ -94,9 +105,8 @@ void evd_batch_undo_read(struct evd_call *call, struct evd_batch_undo *undo, con
         const struct evd_citation *match = undo->matches[i];
         struct evd_undone_study *study = match == NULL ? NULL : evd_uuid_map_get(&undo->by_id, match->study);
         if (study == NULL || study->changed == NULL) continue;
-        struct evd_study_row fields = evd_study_row_of(study->stored);
-        study->emptied |=
-            (unsigned)match->filled & evd_study_row_equal_fields(&fields, match->record); /* not if corrected */
+        study->emptied |= evd_citation_fields_in(match, study->stored);
+        study->loses_others |= evd_uuid_equal(study->stored->other_fields_from, match->base.id);
     }
     for (struct evd_undone_study *study = undo->studies; study != NULL; study = study->next)
         if (study->changed != NULL) scan_study(call, study);
@@ -106,28 +116,6 @@ void evd_batch_undo_read(struct evd_call *call, struct evd_batch_undo *undo, con
 static bool is_other_match(const struct evd_batch_undo *undo, const struct evd_citation *citation) {
     return !evd_uuid_equal(citation->base.id, citation->study) &&
            !evd_uuid_equal(citation->import, undo->batch->operation);
-}
-
-/* A field that another import also gave is handed over to that import's citation, the oldest first. */
-static void empty_fields(struct evd_call *call, const struct evd_batch_undo *undo,
-                         const struct evd_undone_study *study) {
-    struct evd_study_row before = evd_study_row_of(study->stored);
-    unsigned fields = study->emptied;
-    if (!(evd_study_row_fields(&before) & ~fields & (EVD_FIELDS_IDENTIFIERS | EVD_FIELDS_TITLE)))
-        fields &= ~(unsigned)(EVD_FIELDS_IDENTIFIERS | EVD_FIELDS_TITLE); /* a correction cleared the others */
-    evd_study_set_fields(study->changed, NULL, fields);
-    for (size_t i = study->citation_count; i-- > 0;) {
-        struct evd_citation other = *study->citations[i];
-        unsigned usable = evd_study_row_equal_fields(&before, other.record) | ~(unsigned)EVD_FIELDS_IDENTIFIERS;
-        unsigned taken = fields & evd_study_row_fields(other.record) & usable;
-        if (taken == 0 || evd_uuid_is_nil(other.import) || !is_other_match(undo, &other)) continue;
-        evd_study_set_fields(study->changed, other.record, taken);
-        fields &= ~taken;
-        other.filled |= taken;
-        EVD_REPLACE_RECORD(call, citation, &other);
-    }
-    study->changed->metadata_seq++;
-    study->changed->fill_writes++;
 }
 
 static bool is_touched(const struct evd_undone_study *study) {
@@ -150,8 +138,11 @@ static void undo_study(struct evd_call *call, struct evd_batch_undo *undo, const
     for (size_t i = 0; i < study->citation_count; i++)
         is_matched |= is_other_match(undo, study->citations[i]);
     bool is_removed = study->is_added && !is_matched && !is_touched(study);
-    if (!is_removed && study->emptied == 0) return;
-    if (study->emptied != 0) empty_fields(call, undo, study);
+    if (!is_removed && study->emptied == 0 && !study->loses_others) return;
+    if (study->loses_others) study->changed->other_fields_from = evd_uuid_nil();
+    if (study->emptied != 0 || study->loses_others)
+        evd_study_unfill(call, study->changed, study->emptied, study->citations, study->citation_count,
+                         undo->batch->operation);
     if (is_removed) remove_study(call, undo, study);
     evd_identities_move(&undo->identities, study->stored, is_removed ? NULL : study->changed);
     if (study->update != NULL)
@@ -174,6 +165,11 @@ void evd_batch_undo_write(struct evd_call *call, struct evd_batch_undo *undo) {
 }
 
 bool evd_batch_undo_report(const struct evd_batch_undo *undo, struct evd_import_row *row) {
+    const evd_uuid own = evd_import_row_id(undo->identities.call, undo->batch, row);
+    if (row->result.value == EVD_ROW_MATCHED && evd_uuid_map_get(&undo->by_id, own) != NULL) {
+        row->result = evd_name_of(EVD_ROW_ADDED);
+        row->study = own;
+    }
     const struct evd_undone_study *study = evd_uuid_map_get(&undo->by_id, row->study);
     if (study == NULL || (row->result.value != EVD_ROW_ADDED && !is_locked(study))) return false;
     row->warnings.count = 0;

@@ -91,6 +91,12 @@ operations:
     description: Takes it off the list and out of the checks. The study can still be split.
     request: {mergeId: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910}
     response: *changed
+  SplitCitation:
+    tag: Duplicates
+    summary: Split off a record that an import matched
+    description: The record becomes a study with the citation's id, and takes back the fields that it filled in. Review work stays with the old study. The pair is not offered as a duplicate.
+    request: {citationId: 3c4d5e6f-7081-8293-a4b5-c6d7e8f90011}
+    response: *changed
 
 parameters:
   pair: The id of a pair in the duplicate queue.
@@ -181,3 +187,6 @@ types:
   merge_approval_request:
     description: The approval of a doubtful merge.
     members: {mergeId: Its id in the list.}
+  citation_split_request:
+    description: The record to split off.
+    members: {citationId: A citation whose result is `matched`.}

@@ -202,8 +202,8 @@ static bool is_assessed(const struct evd_workflow *workflow, const struct evd_st
     return false;
 }
 
-static unsigned full_identifiers(struct evd_call *call, const struct evd_identities *identities,
-                                 const struct evd_study *study) {
+unsigned evd_full_identifiers(struct evd_call *call, const struct evd_identities *identities,
+                              const struct evd_study *study) {
     const struct evd_study_row row = evd_study_row_of(study);
     unsigned fields = 0;
     for (size_t i = 0; i < EVD_STUDY_IDENTIFIERS; i++) {
@@ -222,9 +222,9 @@ static unsigned read_identities(struct evd_call *call, const struct evd_merge *m
     for (size_t i = 0; i < merge->alias_count; i++)
         evd_identities_want_study(identities, merge->aliases[i]);
     evd_identities_fetch(identities);
-    unsigned full = full_identifiers(call, identities, merge->duplicate);
+    unsigned full = evd_full_identifiers(call, identities, merge->duplicate);
     for (size_t i = 0; i < merge->alias_count; i++)
-        if (merge->aliases[i] != NULL) full |= full_identifiers(call, identities, merge->aliases[i]);
+        if (merge->aliases[i] != NULL) full |= evd_full_identifiers(call, identities, merge->aliases[i]);
     return full;
 }
 

@@ -49,4 +49,8 @@ struct evd_transition *evd_transition_read(struct evd_call *call, const struct e
 /** In derive. */
 void evd_transition_write(struct evd_call *call, const struct evd_transition *transition);
 
+/** Those of the study's fetched identifiers that cannot take another holder. */
+unsigned evd_full_identifiers(struct evd_call *call, const struct evd_identities *identities,
+                              const struct evd_study *study);
+
 #endif

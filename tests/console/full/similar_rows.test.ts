@@ -1,3 +1,5 @@
+import { expectFlow, importCsv } from '../../http/support/flow.js';
+import { read } from '../../http/support/merging.js';
 import { Review } from '../../http/support/review.js';
 import { Screening } from '../../http/support/screening.js';
 import { attach, audit, click, sees } from '../browser.js';
@@ -18,4 +20,34 @@ story('a row that resembles a study is moved in once the lead says that it is an
   await click(page, 'Check the file');
   await click(page, 'Import 1 record and continue');
   await sees(page, 'Load the work on 1 study');
+});
+
+story('the lead picks a study for one doubtful row, and adds another', async () => {
+  const review = await Review.create(daemon), ada = await review.member('reviewer');
+  await review.addStudies([2019, 2020].map(year => ({ title: 'Walking after hip surgery', authors: 'Lund, A', year, journal: 'Gait Research' })));
+  const { stage } = await Screening.add(review, { agreement: { mode: 'single' } }, { source: 'external' });
+  const page = await open(review.admin, `/projects/${review.project}/move-in/${stage}`);
+  await page.getByLabel('The work was done in').selectOption('A spreadsheet');
+  await attach(page, 'votes.csv', 'Study ID,Title,Decision\n,Walking after hip surgery,no\nLund 2020,Sleep and shift work,yes\n');
+  await page.getByLabel('Whose work is it?').selectOption(ada.id);
+  await click(page, 'Check the file');
+  await page.getByRole('group', { name: 'Row 2: Walking' }).getByLabel('2019').check();
+  await page.getByRole('group', { name: 'Row 3: Sleep' }).getByLabel('Another study').check();
+  await audit(page, 'picked-rows');
+  await click(page, 'Check again with these choices');
+  await click(page, 'Import 1 record and continue');
+  await click(page, 'Load the work on 2 studies');
+  await sees(page, 'Decisions from another tool');
+});
+
+story("a record that an import matched is split off on the study's page", async () => {
+  const review = await Review.create(daemon);
+  await Screening.add(review, { agreement: { mode: 'single' } });
+  await importCsv(review, 'title,doi\nWalking after hip surgery,10.1/w\nWalking after hip surgery: costs,10.1/w\n', '?source=Embase');
+  const page = await open(review.admin, `/projects/${review.project}/studies/${(await read(review, 'studies')).items[0].id}`);
+  await page.getByText('Is it another publication?').click();
+  await audit(page, 'split-record');
+  await click(page, 'Split off record B');
+  await page.getByRole('heading', { name: 'Walking after hip surgery: costs' }).waitFor();
+  await expectFlow(review, { database_results: 2, duplicates: 0 });
 });

@@ -10,6 +10,7 @@ export const POST_LABELS = {
   '/change-requests/{change}/reject': 'Reject a change request',
   '/checks/accept': 'Accept a finding',
   '/checks/reopen': 'Reopen a finding',
+  '/citations/split': 'Split off a record',
   '/doubtful-merges/approval': 'Confirm a merge',
   '/dump-requests': null,
   '/duplicates/find': 'Find duplicates',

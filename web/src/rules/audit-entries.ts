@@ -73,6 +73,7 @@ const ACTIONS: Record<string, string | null> = {
   RestoreStudy: 'Restored a study',
   FindDuplicates: 'Searched for duplicates',
   ConfirmDuplicate: 'Merged a pair of duplicates',
+  SplitCitation: 'Split off an imported record',
   ApproveMerge: 'Checked an automatic merge',
   ReopenDuplicate: 'Put a pair back among the possible duplicates',
   DismissLinkSuggestion: 'Dismissed or restored a suggested link',

@@ -2,7 +2,7 @@
  * Finds the study that a row from another tool is about. Pure.
  *
  * An import asks whether two records are one publication. Here the study is expected to exist, and a row says only
- * enough to name it, so a unique title suffices. docs/api/adoption.md has the rules.
+ * enough to name it, so a unique title suffices. duplicate.h has the rules.
  */
 #ifndef EVIDENCED_DOMAIN_FINDER_H
 #define EVIDENCED_DOMAIN_FINDER_H
@@ -28,7 +28,8 @@ struct evd_found {
     evd_uuid studies[EVD_FINDER_CANDIDATES]; /* a merged study is given as its primary */
 };
 
-/** The finder lives in the arena, and takes under 1 KiB for a usual study. `scratch` below may be reset at any time. */
+/** The finder lives in the arena, and takes about 1.5 KiB for a usual study. `scratch` below may be reset at any time.
+ */
 void evd_finder_init(struct evd_finder *finder, struct evd_arena *arena);
 
 /** Add a study of the project. Copies. */

@@ -34,6 +34,7 @@ export function loadOptions(data: FormData): LoadOptions {
     reviewer: textOf(data, 'reviewer') || undefined,
     decision: (textOf(data, 'decision') || undefined) as LoadOptions['decision'],
     addSimilar: data.has('addSimilar'),
+    picks: JSON.parse(data.get('picks') as string) as LoadOptions['picks'],
   };
 }
 
@@ -67,9 +68,10 @@ function TargetOptions({ stage: { formId, profileId } }: { stage: Stage }) {
 type Props = {
   stage: Stage;
   columns: ReturnType<typeof useReading>;
+  onFileChosen: () => void;
 };
 
-export function LoadFields({ stage, columns }: Props) {
+export function LoadFields({ stage, columns, onFileChosen }: Props) {
   const { api, link } = useProject();
   const [tool, setTool] = useState<keyof typeof TOOLS>(stage.profileId ? 'Rayyan' : 'A spreadsheet');
   const [names, setNames] = useState<string[]>([]);
@@ -80,6 +82,7 @@ export function LoadFields({ stage, columns }: Props) {
 
   async function choose(file?: File) {
     columns.forget();
+    onFileChosen();
     setAddsSimilar(false);
     setNames(file ? rayyanNames(await file.slice(0, MAX_FILE_BYTES).text()) : []);
   }

@@ -1,6 +1,5 @@
 import type { Schemas } from '@evidenced/client';
 import { sentenceOf } from '../../api/refusals';
-import { StudyLink } from '../../components/study/study-link';
 
 type Problem = Schemas['BulkProblem'];
 
@@ -12,19 +11,12 @@ function sentence({ code, message }: Problem): string {
     : message;
 }
 
-/** Why a row cannot be loaded, with the studies that it may mean. */
+/** Why a row cannot be loaded. */
 export function LoadProblem({ problem }: { problem: Problem }) {
   return (
-    <div>
-      <p class="error">
-        Row {problem.row}
-        {problem.column && `, “${problem.column}”`}: {sentence(problem)}
-      </p>
-      {problem.candidateIds?.map((study) => (
-        <p key={study}>
-          <StudyLink study={study} /> <small>studyId {study}</small>
-        </p>
-      ))}
-    </div>
+    <p class="error">
+      Row {problem.row}
+      {problem.column && `, “${problem.column}”`}: {sentence(problem)}
+    </p>
   );
 }

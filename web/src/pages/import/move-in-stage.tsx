@@ -1,9 +1,9 @@
 // Moving in: loading files into an external stage.
 import type { OperationView, Schemas } from '@evidenced/client';
-import { useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import { ImportReport, Upload, type UploadProps } from './upload';
 import { useProject } from '../../api/context';
-import { textOf } from '../../ui/controls';
+import { Button, textOf } from '../../ui/controls';
 import { count } from '../../rules/format';
 import { Note, Page, Totals } from '../../ui/layout';
 import { Cutover } from './cutover';
@@ -12,6 +12,8 @@ import { LoadFields, loadOptions } from './load-fields';
 import { useReading } from './reading-options';
 import { NewStudies } from './new-studies';
 import { LoadProblem } from './load-problem';
+import { DoubtfulRows } from './doubtful-rows';
+import { PicksContext, type Picks } from './picks';
 
 function LoadReport({ operation }: { operation: OperationView }) {
   if (operation.kind === 'import')
@@ -54,9 +56,12 @@ function LoadReport({ operation }: { operation: OperationView }) {
           {omission.what}: {omission.count}. The first is at row {omission.firstRow}.
         </Note>
       ))}
-      {refusals.map((problem) => (
-        <LoadProblem key={problem.row} problem={problem} />
-      ))}
+      {refusals
+        .filter(({ candidateIds }) => !candidateIds?.length)
+        .map((problem) => (
+          <LoadProblem key={problem.row} problem={problem} />
+        ))}
+      <DoubtfulRows problems={refusals.filter(({ candidateIds }) => candidateIds?.length)} />
       {refused > refusals.length && <small>Only the first {refusals.length} problems are listed.</small>}
     </>
   );
@@ -73,6 +78,19 @@ export function MoveInStagePage({ stage }: { stage: Schemas['StageView'] }) {
   const columns = useReading();
   const [changes, setChanges] = useState(0);
   const { operations } = api.client;
+  const [picks, setPicks] = useState<Picks>({});
+  const picksField = useRef<HTMLInputElement>(null);
+  const pickCount = Object.keys(picks).length;
+  const picking = {
+    picks,
+    pick: (row: number, study: string) => setPicks({ ...picks, [row]: study }),
+    checkAgain: () => picksField.current!.form!.requestSubmit(),
+  };
+  function forgetPicks() {
+    setPicks({});
+    // As any other change of the form, this discards the preview.
+    picksField.current!.dispatchEvent(new Event('input', { bubbles: true }));
+  }
 
   const send: UploadProps['send'] = async (file, data, options, previewed) => {
     const load = (dryRun: boolean) =>
@@ -90,17 +108,27 @@ export function MoveInStagePage({ stage }: { stage: Schemas['StageView'] }) {
   return (
     <Page title={`Move in: ${stage.name}`} lead="Each file is checked first, and can be undone until you finish.">
       {stage.source === 'external' ? (
-        <Upload
-          kind="bulkUpdate"
-          send={send}
-          applyLabel={applyLabel}
-          Report={LoadReport}
-          undoQuestion="Undo the work that this file loaded? Studies that it added stay in PRISMA until you undo their import under Search results."
-          onChanged={() => setChanges((n) => n + 1)}
-          beforeHistory={<Cutover key={changes} stage={stage.id} />}
-        >
-          <LoadFields stage={stage} columns={columns} />
-        </Upload>
+        <PicksContext.Provider value={picking}>
+          <Upload
+            kind="bulkUpdate"
+            send={send}
+            applyLabel={applyLabel}
+            Report={LoadReport}
+            undoQuestion="Undo the work that this file loaded? Studies that it added stay in PRISMA until you undo their import under Search results."
+            onChanged={() => setChanges((n) => n + 1)}
+            beforeHistory={<Cutover key={changes} stage={stage.id} />}
+          >
+            <LoadFields stage={stage} columns={columns} onFileChosen={forgetPicks} />
+            <input ref={picksField} type="hidden" name="picks" value={JSON.stringify(picks)} />
+            {pickCount > 0 && (
+              <div class="row">
+                <Button kind="quiet" onClick={forgetPicks}>
+                  Forget my {count(pickCount, 'choice')} of a study
+                </Button>
+              </div>
+            )}
+          </Upload>
+        </PicksContext.Provider>
       ) : (
         <Note tone="good">
           <span class="grow">

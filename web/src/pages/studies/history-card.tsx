@@ -1,4 +1,5 @@
 import { useProject } from '../../api/context';
+import { SplitRecord } from '../../components/duplicates/split-record';
 import { nameOf, useMembers } from '../../components/members/members';
 import { count, dateTime } from '../../rules/format';
 import { Card, ErrorNote, Loaded } from '../../ui/layout';
@@ -46,10 +47,14 @@ export function HistoryCard({ study }: { study: Study }) {
                 </li>
               ),
             )}
-            {[...citations].reverse().map(({ result, source }) => (
-              <li>
-                {result === 'added' ? 'Imported' : 'Found again'}
-                {source && ` from ${source}`}
+            {[...citations].reverse().map((citation) => (
+              <li key={citation.id}>
+                {citation.result === 'added' ? 'Imported' : 'Found again'}
+                {citation.source && ` from ${citation.source}`}
+                <SplitRecord
+                  first={citations.find(({ result }) => result === 'added') ?? citations[0]!}
+                  matched={citation}
+                />
               </li>
             ))}
           </ul>

@@ -1,0 +1,45 @@
+#include "commands/adoption/picks.h"
+
+enum { MAX_PICKS = 150, PICK_BYTES = 45 }; /* so that the request line stays under 8 KiB */
+
+const struct evd_parameter evd_parameter_load_pick = {
+    .name = "pick", .max = (uint64_t)MAX_PICKS * PICK_BYTES, .max_count = 50};
+
+static struct evd_text take_before(struct evd_text *text, char separator) {
+    const char *at = memchr(text->bytes, separator, text->size_bytes);
+    const struct evd_text taken = {text->bytes, at == NULL ? text->size_bytes : (size_t)(at - text->bytes)};
+    *text = at == NULL ? EVD_TEXT("") : (struct evd_text){at + 1, text->size_bytes - taken.size_bytes - 1};
+    return evd_text_trim(taken);
+}
+
+const struct evd_pick *evd_picks_find(struct evd_picks picks, int64_t row) {
+    for (size_t i = 0; i < picks.count; i++)
+        if (picks.items[i].row == row) return &picks.items[i];
+    return NULL;
+}
+
+static bool add_pick(struct evd_picks *picks, struct evd_text text) {
+    struct evd_pick pick = {.row = 0};
+    if (!evd_text_to_i64(take_before(&text, '='), &pick.row) || pick.row < 1) return false;
+    if (!evd_text_equal(text, EVD_TEXT("new")) && (!evd_uuid_parse(text, &pick.study) || evd_uuid_is_nil(pick.study)))
+        return false;
+    if (picks->count == MAX_PICKS || evd_picks_find(*picks, pick.row) != NULL) return false;
+    picks->items[picks->count++] = pick;
+    return true;
+}
+
+struct evd_outcome evd_picks_parse(struct evd_call *call, struct evd_picks *ret_picks) {
+    const struct evd_argument given = evd_call_argument(call, &evd_parameter_load_pick);
+    struct evd_picks picks = {.items = EVD_NEW_ARRAY(call->arena, struct evd_pick, MAX_PICKS)};
+    for (size_t i = 0; i < given.count; i++)
+        for (struct evd_text rest = given.texts[i]; rest.size_bytes > 0;)
+            if (!add_pick(&picks, take_before(&rest, ',')))
+                return (struct evd_outcome){
+                    .code = EVD_MALFORMED,
+                    .detail = evd_text_print(call->arena,
+                                             "`pick` must be ROW=STUDY or ROW=new, once for each of at most %d rows.",
+                                             MAX_PICKS),
+                    .members = EVD_TEXT("\"parameter\":\"pick\"")};
+    *ret_picks = picks;
+    return evd_ok();
+}

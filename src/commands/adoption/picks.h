@@ -1,0 +1,23 @@
+/* The lead's choices for doubtful rows: pick=12=STUDY,15=new. */
+#ifndef EVIDENCED_SRC_COMMANDS_ADOPTION_PICKS_H
+#define EVIDENCED_SRC_COMMANDS_ADOPTION_PICKS_H
+
+#include "evidenced/workflow/outcomes.h"
+
+extern const struct evd_parameter evd_parameter_load_pick;
+
+struct evd_picks {
+    struct evd_pick {
+        int64_t row;
+        evd_uuid study; /* nil: a new one */
+    } * items;
+    size_t count;
+};
+
+/** In the request's arena. Malformed for a bad pick, or for two of one row. */
+struct evd_outcome evd_picks_parse(struct evd_call *call, struct evd_picks *ret_picks);
+
+/** NULL when the row has none. */
+const struct evd_pick *evd_picks_find(struct evd_picks picks, int64_t row);
+
+#endif
