@@ -1,0 +1,50 @@
+/* The review's steps, and what waits in each. */
+#include "definition.h"
+#include "evidenced/base/buffer.h"
+
+enum { CHECKS_SECONDS = 600 };
+
+/* Adds a member such as "votes 3, conflicts 1" to the step. */
+static void summarise(struct evd_ctl *ctl, json_t *step, const char *whom) {
+    const json_t *waiting = json_object_get(step, "waiting");
+    struct evd_buffer out;
+    evd_buffer_init(&out, &ctl->arena, 64);
+    for (size_t i = 0; i < json_array_size(waiting); i++) {
+        const json_t *work = json_array_get(waiting, i);
+        long long count = json_integer_value(json_object_get(work, whom));
+        if (count > 0)
+            evd_buffer_print(&out, "%s%s %lld", out.size_bytes > 0 ? ", " : "", evd_ctl_member(work, "kind"), count);
+    }
+    const struct evd_text text = evd_buffer_text(&out);
+    if (text.size_bytes > 0) (void)json_object_set_new(step, whom, json_stringn(text.bytes, text.size_bytes));
+}
+
+static enum evd_ctl_exit show_overview(struct evd_ctl *ctl) {
+    static const struct evd_ctl_column columns[] = {
+        {"STEP", "kind"}, {"STAGE", "stageName"}, {"STATE", "state"},         {"DONE", "done"},
+        {"OF", "total"},  {"FOR YOU", "forYou"},  {"FOR OTHERS", "forOthers"}};
+    struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_OVERVIEW, NULL, NULL);
+    call.path = evd_text_print(&ctl->arena, "%s?complete=true", call.path).bytes;
+    call.silence_s = CHECKS_SECONDS;
+    struct evd_ctl_answer response;
+    enum evd_ctl_exit status = evd_ctl_ask(ctl, &call, &response);
+    if (status != EVD_CTL_DONE) return status;
+    if (!evd_ctl_print_json(ctl, &response)) {
+        const json_t *steps = json_object_get(response.json, "steps");
+        for (size_t i = 0; i < json_array_size(steps); i++) {
+            summarise(ctl, json_array_get(steps, i), "forYou");
+            summarise(ctl, json_array_get(steps, i), "forOthers");
+        }
+        evd_ctl_show_table(ctl, steps, columns, sizeof columns / sizeof *columns);
+    }
+    evd_ctl_answer_done(&response);
+    return EVD_CTL_DONE;
+}
+
+const struct evd_ctl_verb evd_ctl_verb_overview = {
+    .name = "overview",
+    .takes = EVD_CTL_READING | EVD_CTL_TAKES(PROJECT),
+    .needs = EVD_CTL_TAKES(PROJECT),
+    .summary = "Show the review's steps, and what waits for whom.",
+    .run = show_overview,
+};
