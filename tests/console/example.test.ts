@@ -1,0 +1,133 @@
+// A newcomer's first minutes in the example review of evidenced-local.
+import assert from 'node:assert/strict';
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { test } from 'node:test';
+import type { Page } from 'playwright-core';
+import { audit, card, click, faults, launch, newProfile, picture, question, sees, skip, visit } from './browser.js';
+import { voteByKeys } from './keyboard.js';
+
+/** Clicks twice, to sign in and to open the review. `use` gets the printed shell commands. */
+async function withExample(page: Page, directory: string, use: (commands: string) => Promise<void>) {
+  const env = { ...process.env, PATH: `${process.env['EVIDENCED_BIN']}:${process.env['PATH']}` };
+  const child = spawn('bin/evidenced-local', [directory, '0'], { env, stdio: ['ignore', 'pipe', 'inherit'] }), exited = once(child, 'exit');
+  const lines: string[] = [];
+  try {
+    for await (const line of createInterface(child.stdout)) if (lines.push(line) && line.startsWith('To be her colleague')) break;
+    await page.goto(lines.find(line => line.startsWith('http://127.0.0.1:')) ?? assert.fail('no link was printed'));
+    await click(page, 'Sign in as Ada (fictional)');
+    await click(page, 'Self-management for adults with asthma (fictional example)');
+    assert.doesNotMatch(page.url(), /sign-in/);
+    await use(lines.filter(line => /^(export|curl) /.test(line)).join('\n'));
+  } catch (error) {
+    throw new Error(`${(error as Error).stack}\n${(await page.locator('body').innerText()).replace(/\s+/g, ' ')}`);
+  } finally {
+    await page.goto('about:blank');
+    child.kill();
+    await exited;
+  }
+}
+
+/** Takes the overview's first open step, which must have this button. */
+async function follow(page: Page, button: string) {
+  await visit(page, 'Overview');
+  await page.locator('.step .button.primary').first().filter({ hasText: button }).click();
+}
+
+/** Drags over the printed text and presses Enter. */
+async function fill(page: Page, cell: string, printed: string) {
+  await question(page, cell).getByRole('textbox').click();
+  const run = page.locator('.textLayer').getByText(printed, { exact: true });
+  await run.scrollIntoViewIfNeeded();
+  const { x, y, width, height } = (await run.boundingBox())!;
+  await page.mouse.move(x + 1, y + height / 2);
+  await page.mouse.down();
+  await page.mouse.move(x + width - 1, y + height / 2, { steps: 3 });
+  await page.mouse.up();
+  await sees(page, 'Fill in');
+  await page.keyboard.press('Enter');
+}
+
+const [TREATED, CONTROL] = ['6 months, Self-management', '6 months, Usual care'];
+
+async function screen(page: Page) {
+  await follow(page, 'Check the pairs');
+  await click(page, 'Merge, keep A A');
+  await sees(page, 'No pairs are waiting');
+  await follow(page, 'Screen studies');
+  for (let votes = 0; votes < 3; votes++) {
+    const abstract = await page.locator('.abstract').innerText();
+    await voteByKeys(page, 'e');
+    await page.getByText(abstract).waitFor({ state: 'detached' });
+  }
+  await follow(page, 'Resolve conflicts');
+  await click(page, 'Record our consensus');
+  await card(page, 'You').waitFor();
+  await voteByKeys(page, 'e');
+  await sees(card(page, 'Title and abstract'), 'No votes are in conflict');
+}
+
+async function extract(page: Page) {
+  await follow(page, 'Finish your form');
+  for (const [row, mean, n, events] of [[TREATED, '1.24 (0.86)', '(n = 68)', '12/68'], [CONTROL, '1.58 (0.93)', '(n = 70)', '20/70']]) {
+    await fill(page, `Asthma control, ${row}: Mean`, mean!);
+    await fill(page, `Asthma control, ${row}: n`, n!);
+    await fill(page, `Exacerbations, ${row}: Events`, events!);
+  }
+  await click(page, 'Complete');
+  await sees(page, 'Nothing to review');
+  await follow(page, 'Compare');
+  await click(page, 'Accept all that agree');
+  await sees(page, 'No extractions are waiting');
+}
+
+async function correct(page: Page) {
+  await follow(page, 'See the checks');
+  await sees(page, '1 open finding');
+  await click(page, 'Open the comparison');
+  await sees(page, 'Correct the final answers');
+  await sees(page, 'The quote says standard error');
+  await audit(page, 'example-correction');
+  await fill(page, `Asthma control, ${TREATED}: Mean`, '1.18 (0.88)');
+  await fill(page, `Asthma control, ${CONTROL}: Mean`, '1.63 (0.97)');
+  await click(page, 'Finalise');
+  for (const open of ['2 open findings', '1 open finding']) {
+    await sees(page, open);
+    await click(page, 'The final answer is right');
+  }
+  await sees(page, 'The checks found nothing to settle');
+}
+
+test('the example shows a passage after four clicks, and its overview leads to clean checks', { skip }, async t => {
+  const directory = mkdtempSync(join(tmpdir(), 'evidenced local ')), browser = await launch(), page = await newProfile(browser);
+  t.after(() => browser.close().then(() => rmSync(directory, { recursive: true })));
+  await withExample(page, directory, async commands => {
+    assert.equal(JSON.parse(execFileSync('sh', ['-c', commands], { encoding: 'utf8', env: { ...process.env, no_proxy: '*' } })).items.length, 2);
+    await sees(page, '5 findings to settle');
+    await audit(page, 'example');
+    await click(page, 'See the forest plot');
+    await sees(page, 'Check the numbers of Elstowe 2021');
+    await picture(page, 'example', 830, 1366);
+    await page.locator('.plot').getByText('Elstowe 2021', { exact: true }).click();
+    const mark = page.locator('.pdf-marks.shown > div');
+    await mark.waitFor();
+    await page.locator('.textLayer').getByText('1.18 (SE 0.11)').waitFor();
+    await click(page, 'Back to the plot');
+    await screen(page);
+    await extract(page);
+    await correct(page);
+  });
+  await withExample(page, directory, async () => {
+    await sees(page, 'Nothing is waiting, and the checks are clean.');
+    await click(page, 'See the forest plot');
+    // metafor's results for the papers' tables.
+    await sees(page, '−0.30 (95% CI −0.38 to −0.22), 12 studies');
+    await page.getByRole('link', { name: 'Exacerbations at 6 months' }).click();
+    await sees(page, '0.70 (95% CI 0.60 to 0.81), 12 studies');
+  });
+  assert.deepEqual(faults, []);
+});
