@@ -72,6 +72,8 @@ export function answersOf(trial: Trial, paper: Paper, hasNumbers: boolean): Sche
       addInstance(time, 'result', ROW_NAME, [['resultArm', [armIds[at]!]], ...numbers(trial, arm, outcome.type)]),
     );
   }
-  if (!hasNumbers) answers[0]!.notes = 'Only the two tables below are left. Click a cell, select its numbers in the PDF, and press Enter.';
+  if (!hasNumbers)
+    answers[0]!.notes =
+      'Only the two tables below are left. Click a cell, select its numbers in the PDF, and press Enter.';
   return answers;
 }

@@ -195,7 +195,7 @@ struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const str
     struct run run = {.house = house, .budgeted = budgeted, .key = 70000};
     run_ranking(house, budgeted);
     set_up(&run);
-    step(&run, &evd_command_open_batch, 0, 13, json_of("{'planVersion':0,'count':1}"));
+    step(&run, &evd_command_open_batch, 0, 14, json_of("{'planVersion':0,'count':1}"));
     run.ids.study = imports_id(step(&run, &evd_command_next_study, 1, 17, json_of("{}")), "study");
     step(&run, &evd_command_claim_study, 2, 14, json_of("{}"));
     step(&run, &evd_command_renew_claim, 2, 8, json_of("{}"));
