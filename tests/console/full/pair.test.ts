@@ -7,11 +7,9 @@ import { sha256, upload } from '../../http/support/full_texts.js';
 import { choose } from '../../http/support/gold.js';
 import { Review } from '../../http/support/review.js';
 import { body, Screening } from '../../http/support/screening.js';
-import { audit, card, click, picture, question, sees, textbox } from '../browser.js';
+import { audit, card, click, question, sees, textbox } from '../browser.js';
 import { daemon, open, story } from '../stories.js';
-import { cell, LAPTOP, listing, nameArms, submit, trial } from '../tables.js';
-
-const look = (page: Page, name: string) => audit(page, name).then(() => picture(page, name, LAPTOP.height, LAPTOP.width));
+import { cell, listing, nameArms, submit, trial } from '../tables.js';
 
 story('the partner gets the role in one click, settles a conflict and undoes it', async () => {
   const review = await Review.create(daemon, 'Aspirin'), project = `/projects/${review.project}`;
@@ -21,16 +19,16 @@ story('the partner gets the role in one click, settles a conflict and undoes it'
   await body(ada.ask('PUT', '/v1/me', { body: { name: 'Ada' } }));
   await click(lead, 'Create a link');
   const link = await lead.getByLabel('Invitation link').inputValue();
-  await look(lead, 'pair-team');
+  await audit(lead, 'pair-team');
   const ben = await review.member('reviewer'), page = await open(ben, link.split('#')[1]!);
   await sees(page, 'Ada has invited you to “Aspirin” as reviewer and reconciler.');
-  await look(page, 'pair-invitation');
+  await audit(page, 'pair-invitation');
   for (const [index, study] of review.studies.entries())
     for (const person of index ? [ada, ben] : [ben, ada]) await body(screening.decide(person, study, person === ada ? 'include' : 'exclude'));
 
   await page.goto(`${daemon.api}/app/#${project}/conflicts`);
   await sees(page, 'This page needs the Administrator or Reconciler role. Your role is Reviewer.');
-  await look(page, 'pair-missing-role');
+  await audit(page, 'pair-missing-role');
   await lead.reload();
   await click(lead, 'Add the role');
   await lead.getByText('cannot see or settle').waitFor({ state: 'detached' });
@@ -43,7 +41,7 @@ story('the partner gets the role in one click, settles a conflict and undoes it'
   }
   await decide(/^Exclude/);
   await sees(page, /^Excluded: \w+ trial/);
-  await look(page, 'pair-conflict');
+  await audit(page, 'pair-conflict');
   await decide(/^Include/);
   await sees(page, 'No votes are in conflict');
   await page.reload();
@@ -52,6 +50,9 @@ story('the partner gets the role in one click, settles a conflict and undoes it'
   await sees(page, 'No votes are in conflict');
   for (const study of review.studies) assert.equal((await screening.read(ada, study)).outcome!.finalResult, 'Excluded');
 
+  await click(page, 'Agreement');
+  await sees(page.locator('.totals'), 'Cohen’s kappa');
+  await audit(page, 'pair-agreement');
   await page.goto(`${daemon.api}/app/#${project}/studies/${review.studies[0]}`);
   await click(page, 'Change the decision');
   await click(page, 'Undo');
@@ -70,7 +71,7 @@ story('a corrected answer is changed or kept by name, and the study’s page has
     for (const who of [0, 1]) await work.enter(who, { total, dose: '1.50' });
     const page = await open(review.admin, `${project}/reconcile/${review.stage}/${study}`);
     await sees(question(page, 'Dose'), 'Reviewers agree');
-    await look(page, 'pair-corrected');
+    await audit(page, 'pair-corrected');
     await click(page, button);
     assert.equal(await textbox(page, 'Randomised').inputValue(), button.slice(-2));
     await submit(page, 'Finalise');
@@ -85,14 +86,14 @@ story('a corrected answer is changed or kept by name, and the study’s page has
   await page.getByText('Quotes for 1 answer').click();
   await sees(page, 'A passage');
   await page.locator('.textLayer span').first().waitFor();
-  await look(page, 'pair-study');
+  await audit(page, 'pair-study');
 });
 
 story('on a phone, every number of a table is on the screen', async () => {
   const { ada, ben, show } = await trial(listing({ Pain: { type: 'meanSd', unit: 'mm', direction: 'lower', times: ['4 weeks'] } }), 'tests/console/pdfs/text.pdf');
   async function check(page: Page, name: string) {
     await page.getByRole('table', { name: 'Pain' }).waitFor();
-    await look(page, name);
+    await audit(page, name);
     await page.setViewportSize({ width: 375, height: 720 });
     assert.deepEqual(await page.locator('.answer-table').evaluateAll(tables => tables.map(table => table.scrollWidth - table.clientWidth)), [0, 0]);
   }

@@ -186,7 +186,7 @@ export function PagedList<T>({ load, empty, isSnapshot, refetchInterval, childre
 export function Table({ columns, rows }: { columns: string[]; rows: ComponentChildren[][] }) {
   return (
     <div class="scroll" tabIndex={0}>
-      <table>
+      <table class={columns.length > 3 ? 'stacks' : undefined}>
         <thead>
           <tr>
             {columns.map((column) => (
@@ -197,8 +197,8 @@ export function Table({ columns, rows }: { columns: string[]; rows: ComponentChi
         <tbody>
           {rows.map((cells) => (
             <tr>
-              {cells.map((cell) => (
-                <td>{cell}</td>
+              {cells.map((cell, index) => (
+                <td data-label={columns[index]}>{cell}</td>
               ))}
             </tr>
           ))}

@@ -19,7 +19,10 @@ export function StudyPage({ study: id }: { study: string }) {
   const { stages, link, hasRole, archived } = useProject();
   const page = useGet('/studies/{study}', { study: id }, { details: true });
   const removed = page.value?.removed;
-  const hasPdf = useReadableFiles(id, true).value?.some(({ mediaType }) => mediaType === 'application/pdf');
+  const files = useReadableFiles(id, true);
+  // The files decide the layout, which must not jump under the pointer.
+  const isLaidOut = files.value || files.error;
+  const hasPdf = files.value?.some(({ mediaType }) => mediaType === 'application/pdf');
   const forms = stages.filter(
     ({ formId }, at) => formId && stages.findIndex((other) => other.formId === formId) === at,
   );
@@ -34,19 +37,28 @@ export function StudyPage({ study: id }: { study: string }) {
           )}
         </Note>
       )}
-      <Loaded from={page}>
+      <Loaded from={isLaidOut ? page : { ...page, value: undefined }}>
         {(study) => (
           <div class={hasPdf ? 'columns study-home' : undefined}>
+            {hasPdf && (
+              <>
+                <StudyText study={study} />
+                <div class="stack study-source">
+                  <FullText study={id} withLinked />
+                </div>
+              </>
+            )}
             <div class="stack">
               <div class="columns reading">
                 <div class="stack">
-                  <StudyText study={study} />
+                  {!hasPdf && <StudyText study={study} />}
                   {forms.map((stage) => (
                     <>
                       <AnswersCard stage={stage} study={study} />
                       <OwnAnswersCard stage={stage} study={study} />
                     </>
                   ))}
+                  {!hasPdf && <HistoryCard study={study} />}
                 </div>
                 <div class="stack">
                   <FilesCard study={id} />
@@ -65,13 +77,8 @@ export function StudyPage({ study: id }: { study: string }) {
                   {!archived && hasRole('admin') && <ManageCard study={study} />}
                 </div>
               </div>
-              <HistoryCard study={study} />
+              {hasPdf && <HistoryCard study={study} />}
             </div>
-            {hasPdf && (
-              <div class="stack study-source">
-                <FullText study={id} withLinked />
-              </div>
-            )}
           </div>
         )}
       </Loaded>

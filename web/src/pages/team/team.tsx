@@ -152,27 +152,29 @@ export function TeamPage() {
       </Card>
       <Card title="Invite a colleague">
         <Loaded from={isPair}>
-          {() => (
-            <>
-              <RolePicker label="Roles of the invitation" roles={roles} onChange={setRoles} />
-              {roles.map((role) => (
-                <small>
-                  {ROLES[role]}: {ABILITIES[role]}
-                </small>
-              ))}
-              {roles.includes('reviewer') && roles.includes('reconciler') && (
-                <small>
-                  With both roles, they see other votes and answers once a study has all its reviews. Only the exports
-                  and the API show extractions earlier.
-                </small>
-              )}
-              <div class="row">
-                <Button kind="primary" disabled={roles.length === 0} onClick={invite}>
-                  Create a link
-                </Button>
-              </div>
-            </>
-          )}
+          {() =>
+            members.length > 0 && (
+              <>
+                <RolePicker label="Roles of the invitation" roles={roles} onChange={setRoles} />
+                {roles.map((role) => (
+                  <small>
+                    {ROLES[role]}: {ABILITIES[role]}
+                  </small>
+                ))}
+                {roles.includes('reviewer') && roles.includes('reconciler') && (
+                  <small>
+                    With both roles, they see other votes and answers once a study has all its reviews. Only the exports
+                    and the API show extractions earlier.
+                  </small>
+                )}
+                <div class="row">
+                  <Button kind="primary" disabled={roles.length === 0} onClick={invite}>
+                    Create a link
+                  </Button>
+                </div>
+              </>
+            )
+          }
         </Loaded>
         {url && (
           <Note tone="good">
