@@ -134,7 +134,7 @@ story('full texts are attached and read', async () => {
   assert.equal(await download(page, card(page, 'Files'), 'Download'), pdf('text').toString());
   await audit(page, 'files');
   await click(card(page, 'Files'), 'Delete');
-  await page.getByText('text.pdf', { exact: true }).waitFor({ state: 'detached' });
+  await page.getByText('text.pdf', { exact: true }).first().waitFor({ state: 'detached' });
 
   mkdirSync(join(folder, 'old'));
   const files = { 'download.pdf': 'text', 'old/scan.pdf': 'jpeg2000', 'Doe 31986264.pdf': 'fax', 'twin.pdf': 'encrypted', 'old/31986264.pdf': 'damaged', '.hidden': 'fax' };
