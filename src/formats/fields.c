@@ -130,6 +130,11 @@ static struct evd_text preprint_doi(struct evd_text url) {
 
 static struct evd_text embedded_doi(struct evd_text text, bool is_guess) {
     if (is_guess && find_any(text, spaces) < text.size_bytes && !begins(text, "doi")) return nothing;
+    /* A ratio of two decimals looks like a DOI, whose suffix has a letter or is longer. */
+    struct evd_text suffix = tail(text, find(text, "/") + 1);
+    if (is_guess && span(suffix, "0123456789.") == suffix.size_bytes && span_digits(suffix) <= 3 &&
+        count_char(suffix, '.') <= 1)
+        return nothing;
     if (is_guess && clean_doi(text, true).size_bytes > 0) return clean_doi(text, true);
     if (!is_url(text)) return labelled_word(text, "DOI:");
     size_t at = find(text, "doi=10.");
@@ -157,6 +162,12 @@ static struct evd_text clean_mark(enum evd_reference_field field, struct evd_tex
     return text;
 }
 
+/* In its place, publishers put the DOI, Web of Science a letter, and PsycINFO a subject such as `Cancer [3293]`. */
+static bool is_publication_type(struct evd_text text) {
+    bool is_subject = ends(text, "]") && is_digit(char_at(text, text.size_bytes - 2));
+    return text.size_bytes > 1 && !is_subject && !is_url(text) && doi_start(text) == text.size_bytes;
+}
+
 struct evd_text evd_reference_clean(enum evd_reference_field field, struct evd_text value, bool is_guess) {
     int64_t year;
     if (field == EVD_REFERENCE_TITLE) return value;
@@ -167,9 +178,8 @@ struct evd_text evd_reference_clean(enum evd_reference_field field, struct evd_t
     }
     if (field == EVD_REFERENCE_TYPE) return evd_reference_type_code(value);
     if (field == EVD_REFERENCE_RETRACTION || field == EVD_REFERENCE_CONCERN) return clean_mark(field, value, is_guess);
-    /* Some publishers put the DOI there, and Web of Science a letter. */
-    if (field == EVD_REFERENCE_PUBLICATION_TYPES)
-        return value.size_bytes == 1 || is_url(value) || doi_start(value) < value.size_bytes ? nothing : value;
+    if (field == EVD_REFERENCE_PUBLICATION_TYPES) return is_publication_type(value) ? value : nothing;
+    if (field == EVD_REFERENCE_LANGUAGE) return is_listed(value, "und|undefined|unknown|-") ? nothing : value;
     if (field == EVD_REFERENCE_RETRACTED_FLAG) return is_listed(value, "true|yes|y|1|retracted") ? value : nothing;
     if (field == EVD_REFERENCE_ARTICLE_NUMBER) return clean_article_number(value, is_guess);
     if (field == EVD_REFERENCE_EMBEDDED_DOI) return embedded_doi(value, is_guess);

@@ -235,6 +235,19 @@ static void add_languages(struct evd_record_builder *builder, struct evd_column 
     }
 }
 
+/* Embase's tables separate terms by commas, and also a term's subheadings: `honey (drug therapy, oral), cough`. */
+static void add_emtree_terms(struct evd_record_builder *builder, struct evd_column *column, struct evd_text list) {
+    bool in_brackets = false;
+    for (size_t start = 0, at = 0; at <= list.size_bytes; at++) {
+        if (is_among(char_at(list, at), "()")) in_brackets = list.bytes[at] == '(';
+        bool is_in_name = is_digit(char_at(list, at - 1)) && is_digit(char_at(list, at + 1)); /* 1,4 dioxane */
+        if (at < list.size_bytes && (list.bytes[at] != ',' || in_brackets || is_in_name)) continue;
+        store(builder, EVD_REFERENCE_HEADINGS, column, column->ranks[EVD_REFERENCE_HEADINGS],
+              strip(tail(head(list, at), start)));
+        start = at + 1;
+    }
+}
+
 void evd_builder_add_parsed(struct evd_record_builder *builder, enum evd_reference_field field, struct evd_text name,
                             struct evd_text value) {
     struct evd_column *column = &builder->unnamed;
@@ -281,6 +294,8 @@ void evd_builder_add(struct evd_record_builder *builder, struct evd_column *colu
             column->read_as = "editors";
         } else if (field == EVD_REFERENCE_RETRACTION_OF || field == EVD_REFERENCE_CONCERN_FOR) {
             evd_named_papers_add(builder, field, column, value);
+        } else if (field == EVD_REFERENCE_HEADINGS && begins(column->name, "Emtree")) {
+            add_emtree_terms(builder, column, value);
         } else if (field == EVD_REFERENCE_LANGUAGE) {
             add_languages(builder, column, value);
         } else if (field == EVD_REFERENCE_ATTACHMENTS) {

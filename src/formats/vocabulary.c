@@ -72,19 +72,21 @@ const struct evd_vocabulary evd_vocabulary_table = {{
     [EVD_REFERENCE_LANGUAGE] = "language languages languageoforiginaldocument articlelanguage la",
     [EVD_REFERENCE_HEADINGS] =
         "headings|subjectheadings|indexkeywords|indexedkeywords|keywordsplus|mesh|meshterms|meshheadings|ieeeterms|"
-        "subjects|subjectterms|mh|emtreedrugindexterms|emtreemedicalindexterms",
+        "subjects|subjectterms|mh|emtreedrugindexterms|emtreemedicalindexterms|"
+        "emtreedrugindextermsmajorfocus|emtreemedicalindextermsmajorfocus",
     [EVD_REFERENCE_CONCERN] =
         "? retractionnature documenttype|doctype|doctypes|publicationtype|publicationtypes|dt|pt|notes|extra",
     [EVD_REFERENCE_RETRACTION_OF] = "? notes|extra",
     [EVD_REFERENCE_CONCERN_FOR] = "? notes|extra",
     [EVD_REFERENCE_ISSN] = "issn|issns|eissn|isbn|isbns|sn",
-    [EVD_REFERENCE_ACCESSION] = "accessionnumber|an|ut|utuniquewosid|eid|embaseaccessionid",
+    [EVD_REFERENCE_ACCESSION] = "accessionnumber|an|ut|utuniquewosid|eid|embaseaccessionid|pui",
     [EVD_REFERENCE_AFFILIATION] =
         "affiliation|affiliations|authoraffiliations|addresses|authoraddress|authoraddresses|correspondenceaddress",
     [EVD_REFERENCE_DETAIL] =
         "pmcid|publicationdate|month|edition|series|place|conferencename|conferencetitle|conferencedate|"
         "conferencelocation|fundingdetails|fundingtext|fundingorgs|citedby|openaccess|publicationstage|shorttitle|"
-        "clinicaltrialnumbers",
+        "clinicaltrialnumbers|"
+        "itemtype|contenttype|dateofpublication|databasename|summarylanguage|pagecount|copyright",
 }};
 // NOLINTEND(bugprone-suspicious-missing-comma)
 

@@ -36,11 +36,15 @@ static enum evd_identity_kind kind_at(size_t at) {
 struct study_parts {
     evd_uuid identity_ids[IDENTIFIERS]; /* nil: it has none of that kind */
     const struct evd_study_identity *identities[IDENTIFIERS];
-    const struct evd_citation *citation;
+    const struct evd_citation *citation, *other_fields;
     const struct evd_citation_backfill *backfill;
     const struct evd_form_session **members; /* of all forms, in the summary's order */
     bool has_broken_link;
 };
+
+static bool has_later_source(const struct evd_study *study) {
+    return !evd_uuid_is_nil(study->other_fields_from) && !evd_uuid_equal(study->other_fields_from, study->base.id);
+}
 
 static size_t members_of(const struct evd_study *study) {
     size_t count = 0;
@@ -95,6 +99,7 @@ static void references_read(struct evd_call *call, struct evd_verify_page *page)
             break;
         }
         EVD_WANT(call, CITATION, study->base.id, &found[i].citation);
+        if (has_later_source(study)) EVD_WANT(call, CITATION, study->other_fields_from, &found[i].other_fields);
         EVD_WANT(call, CITATION_BACKFILL, call->ids.project, &found[i].backfill);
         found[i].has_broken_link = has_broken_link(call, study);
         want_identities(call, study, &found[i]);
@@ -130,6 +135,10 @@ static void references_judge(struct evd_call *call, const struct evd_verify_page
         const struct evd_study *study = page->records[i];
         if (found[i].backfill != NULL && found[i].backfill->is_done)
             (void)evd_verify_there(call, EVD_CHECK_IDENTITY, EVD_IN_CITATION, study->base.id, found[i].citation);
+        if (has_later_source(study) && evd_verify_there(call, EVD_CHECK_IDENTITY, EVD_IN_CITATION,
+                                                        study->other_fields_from, found[i].other_fields))
+            (void)evd_verify_same(call, EVD_CHECK_IDENTITY, EVD_IN_CITATION, study->other_fields_from, study->base.id,
+                                  found[i].other_fields->study);
         judge_identities(call, study, &found[i]);
         judge_members(call, study, &found[i]);
         if (found[i].has_broken_link)

@@ -48,13 +48,14 @@ static size_t stored_count(const struct evd_secondary_entry *entry) {
 
 static void keep_valid_holders(struct evd_call *call, struct evd_secondary_entry *entry) {
     entry->record.base = entry->stored->base;
+    entry->record.notices = entry->stored->notices;
     for (size_t i = 0; i < stored_count(entry); i++) {
         const struct evd_secondary_holder *holder = &entry->stored->holders.items[i];
         struct holder_reads *read = &entry->reads[i];
         if (evd_study_exists(read->study) &&
             (evd_uuid_is_nil(holder->citation)
                  ? evd_uuid_equal(evd_repaired_doi_id(call, read->study), entry->record.base.id)
-                 : read->citation != NULL))
+                 : read->citation != NULL && evd_uuid_equal(read->citation->study, holder->study)))
             EVD_LIST_PUT(evd_call_arena(call), entry->record.holders, NULL, holder);
         else
             read->study = NULL;
@@ -66,6 +67,7 @@ void evd_secondary_identities_read_holders(struct evd_secondary_identities *iden
     size_t wanted = 0;
     for (struct evd_secondary_entry *entry = identities->entries; entry != NULL; entry = entry->next) {
         if (entry->stored == NULL) continue;
+        identities->has_notices |= entry->stored->notices.count > 0;
         entry->reads = EVD_NEW_ARRAY(evd_call_arena(call), struct holder_reads, stored_count(entry));
         for (size_t i = 0; i < stored_count(entry); i++) {
             EVD_WANT(call, STUDY, entry->stored->holders.items[i].study, &entry->reads[i].study);
@@ -109,6 +111,28 @@ void evd_secondary_identities_add(struct evd_secondary_identities *identities, e
         EVD_LIST_PUT(arena, entry->record.holders, entry->record.holders.items, NULL);
     EVD_LIST_PUT(arena, entry->record.holders, NULL, &holder);
     entry->is_changed = true;
+}
+
+void evd_secondary_identities_add_notice(struct evd_secondary_identities *identities, evd_uuid id,
+                                         struct evd_paper_notice notice) {
+    struct evd_arena *arena = evd_call_arena(identities->call);
+    struct evd_secondary_entry *entry = evd_uuid_map_get(&identities->by_id, id);
+    assert(entry != NULL);
+    if (entry->record.notices.count == EVD_LIMIT_SECONDARY_HOLDERS)
+        EVD_LIST_PUT(arena, entry->record.notices, entry->record.notices.items, NULL);
+    EVD_LIST_PUT(arena, entry->record.notices, NULL, &notice);
+    identities->has_notices = entry->is_changed = true;
+}
+
+void evd_secondary_identities_remove_notices(struct evd_secondary_identities *identities, evd_uuid id,
+                                             evd_uuid citation) {
+    struct evd_secondary_entry *entry = evd_uuid_map_get(&identities->by_id, id);
+    assert(entry != NULL);
+    for (size_t i = entry->record.notices.count; i-- > 0;) {
+        if (!evd_uuid_equal(entry->record.notices.items[i].citation, citation)) continue;
+        EVD_LIST_PUT(evd_call_arena(identities->call), entry->record.notices, &entry->record.notices.items[i], NULL);
+        entry->is_changed = true;
+    }
 }
 
 void evd_secondary_identities_write(const struct evd_secondary_identities *identities) {

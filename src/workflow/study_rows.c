@@ -12,6 +12,7 @@ void evd_study_rows_init(struct evd_study_rows *rows, struct evd_call *call, siz
     rows->items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_incoming_row, count);
     evd_identities_init(&rows->identities, call, count);
     evd_secondary_identities_init(&rows->secondary, call, count);
+    evd_notice_marks_init(&rows->marks, &rows->identities, &rows->secondary);
 }
 
 static void want_former_fingerprints(struct evd_call *call, struct evd_incoming_row *row,
@@ -19,6 +20,12 @@ static void want_former_fingerprints(struct evd_call *call, struct evd_incoming_
     evd_uuid *ids = row->keys.former_fingerprints;
     struct evd_study study = {.year = 0};
     evd_study_set_fields(&study, row->citation.record, EVD_FIELDS_ALL);
+    if (source->revised_fields & EVD_FIELDS_DOI) {
+        struct evd_study_row plain = *row->citation.record;
+        plain.doi = (struct evd_text){0};
+        ids[EVD_WITHOUT_DOI_READING] = evd_study_row_fingerprint(&plain, call->ids.project, EVD_FIELDS_ALL);
+        ids[EVD_WITHOUT_DOI_VARIANT] = evd_fingerprint_variant(ids[EVD_WITHOUT_DOI_READING], source->digest);
+    }
     if (source->revised_fields != 0) {
         struct evd_study_row unrevised = {.title = source->unrevised_title,
                                           .pdf_relative_path = source->unrevised_path};
@@ -64,6 +71,7 @@ void evd_study_rows_want(struct evd_study_rows *rows, size_t at, const struct ev
                                   .is_export = source->is_export};
     row->keys.variant = evd_fingerprint_variant(row->keys.fingerprint, source->digest);
     evd_identities_want(&rows->identities, record);
+    evd_notice_marks_want(&rows->marks, &row->citation);
     for (size_t i = 0; i < EVD_STUDY_IDENTIFIERS; i++) {
         row->keys.identities[i] = evd_study_row_identity(record, call->ids.project, i);
         evd_secondary_identities_want(&rows->secondary, row->keys.identities[i]);
@@ -127,15 +135,31 @@ static void read_recall(struct evd_study_rows *rows, struct evd_incoming_row *ro
     *(study == row->stored ? &row->recall : &row->primary_recall) = update;
 }
 
-/* Reviewers see only the primary, so a retraction of its alias goes there. */
+/* Reviewers see only the primary, so a retraction of its alias, or a concern, goes there. */
 static void redirect_retraction(struct evd_call *call, struct evd_incoming_row *row) {
-    const struct evd_study_row mark = {.retraction = row->citation.record->retraction};
-    if (mark.retraction.size_bytes == 0) return;
+    const struct evd_study_row mark = {.retraction = row->citation.record->retraction,
+                                       .concern = row->citation.record->concern};
+    if (evd_study_row_fields(&mark) == 0) return;
     const struct evd_study *primary = evd_study_primary_read(call, row->stored);
     if (primary == NULL || primary == row->stored) return;
     row->stored = primary;
     row->match.study = primary->base.id;
     row->match.withheld = EVD_FIELDS_ALL & ~evd_study_row_fields(&mark);
+}
+
+static void read_marks(struct evd_study_rows *rows) {
+    struct evd_incoming_row *end = rows->items + rows->count;
+    for (const struct evd_incoming_row *row = rows->items; row < end; row++)
+        if (!evd_uuid_is_nil(row->match.study)) evd_notice_marks_add(&rows->marks, &row->citation);
+    for (const struct evd_incoming_row *row = rows->items; row < end; row++)
+        if (!evd_uuid_is_nil(row->match.study))
+            evd_notice_marks_offer(&rows->marks, row->citation.record, row->match.study);
+    evd_notice_marks_read(&rows->marks);
+    for (struct evd_incoming_row *row = rows->items; row < end; row++) {
+        if (evd_uuid_is_nil(row->match.study) || !evd_notice_marks_is_blocked(&rows->marks, &row->citation)) continue;
+        row->match.has_warning = true;
+        row->match.code = EVD_ERROR_STUDY_LOCKED;
+    }
 }
 
 size_t evd_study_rows_prepare(struct evd_study_rows *rows, bool merges) {
@@ -153,6 +177,7 @@ size_t evd_study_rows_prepare(struct evd_study_rows *rows, bool merges) {
     for (size_t i = 0; i < rows->count; i++)
         evd_identities_want_study(&rows->identities, rows->items[i].stored);
     evd_identities_fetch(&rows->identities);
+    read_marks(rows);
     rows->workflow = evd_workflow_read(rows->call);
     for (size_t i = 0; i < rows->count; i++)
         read_recall(rows, &rows->items[i]);
@@ -230,15 +255,19 @@ static void write_fingerprint(struct evd_call *call, struct evd_uuid_map *pendin
     evd_uuid_map_put(pending, id, NULL);
 }
 
-static void write_study(struct evd_study_rows *rows, const struct evd_incoming_row *row, struct evd_study *study) {
-    const struct evd_study *stored = row->stored;
+static void write_study(struct evd_study_rows *rows, const struct evd_study *stored, struct evd_study *study,
+                        const struct evd_study_update *recall) {
+    if (stored == NULL)
+        (void)evd_notice_marks_apply(&rows->marks, study);
+    else if (rows->merges && evd_notice_marks_apply(&rows->marks, study))
+        study->metadata_seq = stored->metadata_seq + 1;
     evd_identities_move(&rows->identities, stored, study);
     if (stored != NULL) evd_study_note_extension(study, stored, rows->call->now_ms);
     if (stored == NULL) {
         evd_study_insert(rows->call, rows->workflow, study);
-    } else if (row->recall != NULL) {
+    } else if (recall != NULL) {
         study->fill_writes++;
-        evd_study_update_write(rows->call, row->recall);
+        evd_study_update_write(rows->call, recall);
     } else if (study->metadata_seq != stored->metadata_seq) {
         study->fill_writes++;
         EVD_REPLACE_RECORD(rows->call, study, study);
@@ -246,11 +275,14 @@ static void write_study(struct evd_study_rows *rows, const struct evd_incoming_r
 }
 
 /* A row that matched the primary itself has recalled it already. */
-static void write_primary_recall(struct evd_call *call, struct evd_uuid_map *written,
+static void write_primary_recall(struct evd_study_rows *rows, struct evd_uuid_map *written,
                                  const struct evd_study_update *update) {
     if (update == NULL || evd_uuid_map_get(written, update->study->base.id) != NULL) return;
     evd_uuid_map_put(written, update->study->base.id, update->study);
-    evd_study_update_write(call, update);
+    if (evd_uuid_map_get(&rows->marks.by_study, update->study->base.id) != NULL)
+        write_study(rows, update->before, update->study, update);
+    else
+        evd_study_update_write(rows->call, update);
 }
 
 void evd_study_rows_write(struct evd_study_rows *rows) {
@@ -278,11 +310,14 @@ void evd_study_rows_write(struct evd_study_rows *rows) {
         EVD_INSERT_RECORD(call, citation, &row->citation);
     }
     for (size_t i = 0; i < rows->count; i++) {
-        if (first_use[i] != NULL) write_study(rows, &rows->items[i], first_use[i]);
-        write_primary_recall(call, &studies, rows->items[i].primary_recall);
+        if (first_use[i] != NULL) write_study(rows, rows->items[i].stored, first_use[i], rows->items[i].recall);
+        write_primary_recall(rows, &studies, rows->items[i].primary_recall);
         write_fingerprint(call, &fingerprints, rows->items[i].keys.fingerprint);
         write_fingerprint(call, &fingerprints, rows->items[i].keys.variant);
     }
+    for (const struct evd_named_study *named = rows->marks.studies; named != NULL; named = named->next)
+        if (named->stored != NULL && evd_uuid_map_get(&studies, named->id) == NULL)
+            write_study(rows, named->stored, EVD_CHANGE(call, study, named->stored), NULL);
     evd_secondary_identities_write(&rows->secondary);
     evd_identities_write(&rows->identities);
 }

@@ -92,6 +92,7 @@ START_TEST(the_store_calls_around_an_operation_and_of_a_correction_are_these) {
                                  "get commandLedger 1\n"
                                  "get study 1\n"
                                  "get studyIdentity 2\n"
+                                 "get secondaryIdentity 1\n"
                                  "insert commandLedger 1\n"
                                  "insert studyIdentity 2\n"
                                  "replace study 1\n");
@@ -103,6 +104,7 @@ START_TEST(the_store_calls_around_an_operation_and_of_a_correction_are_these) {
                                        "get study 1\n"
                                        "get studyIdentity 1\n"
                                        "get studyIdentity 2\n" /* what it holds */
+                                       "get secondaryIdentity 1\n"
                                        "insert commandLedger 1\n"
                                        "insert studyIdentity 1\n"
                                        "replace study 1\n"
@@ -153,6 +155,7 @@ START_TEST(the_store_calls_of_each_step_are_these) {
                                                                "get importBatch 1\n"
                                                                "get openOperation 1\n"
                                                                "get study 2\n"
+                                                               "get citation 2\n"
                                                                "get studyIdentity 2\n"
                                                                "scan formSession 0\n"
                                                                "scan citation 1\n"

@@ -35,7 +35,7 @@ test('the RIS export uses the standard tags', async () => {
 });
 
 const TITLE = 'Honey for coughs in young children';
-for (const title of [`RETRACTED: ${TITLE}`, `RETRACTED ARTICLE: ${TITLE}`, `${TITLE}.[Retraction in Cough. 2022;3:9]`, `${TITLE} (Retracted article. See vol. 3, pg. 9, 2022)`])
+for (const title of [`RETRACTED: ${TITLE}`, `Retracted. ${TITLE}`, `RETRACTED ARTICLE: ${TITLE}`, `${TITLE}.[Retraction in Cough. 2022;3:9]`, `${TITLE} (Retracted article. See vol. 3, pg. 9, 2022)`])
   test(`"${title}" marks the study that it matches, until its import is undone`, async () => {
     const review = await Review.create(daemon);
     const marks = async () => (await studiesOf(review)).map(study => [study['title'], study['retracted']]);

@@ -1,7 +1,7 @@
 /*
  * The secondary identities that one transaction reads and adds to: want, fetch, read_holders, add, write.
  *
- * An entry counts only while its citation and study exist, so undo, correction and bulk update need not change it.
+ * A holder counts only while its citation and study exist, so undo, correction and bulk update need not change it.
  */
 #ifndef EVIDENCED_WORKFLOW_SECONDARY_IDENTITIES_H
 #define EVIDENCED_WORKFLOW_SECONDARY_IDENTITIES_H
@@ -13,6 +13,7 @@ struct evd_secondary_identities {
     struct evd_call *call;
     struct evd_uuid_map by_id;
     struct evd_secondary_entry *entries;
+    bool has_notices; /* false: no entry has any */
 };
 
 void evd_secondary_identities_init(struct evd_secondary_identities *identities, struct evd_call *call, size_t count);
@@ -32,6 +33,13 @@ void evd_secondary_identities_load(const struct evd_secondary_identities *identi
 /** Add a holder to a requested identity. At the limit the oldest is forgotten. */
 void evd_secondary_identities_add(struct evd_secondary_identities *identities, evd_uuid id,
                                   struct evd_secondary_holder holder);
+
+/** Likewise for a notice. */
+void evd_secondary_identities_add_notice(struct evd_secondary_identities *identities, evd_uuid id,
+                                         struct evd_paper_notice notice);
+
+void evd_secondary_identities_remove_notices(struct evd_secondary_identities *identities, evd_uuid id,
+                                             evd_uuid citation);
 
 /** Write the changes. Call it once, in derive. */
 void evd_secondary_identities_write(const struct evd_secondary_identities *identities);

@@ -7,6 +7,7 @@
 #define EVIDENCED_WORKFLOW_STUDY_ROWS_H
 
 #include "evidenced/workflow/identities.h"
+#include "evidenced/workflow/notice_marks.h"
 #include "evidenced/workflow/secondary_identities.h"
 #include "evidenced/workflow/study_update.h"
 
@@ -30,6 +31,7 @@ struct evd_study_rows {
     size_t count;
     struct evd_identities identities;
     struct evd_secondary_identities secondary;
+    struct evd_notice_marks marks;
     const struct evd_workflow *workflow;
     bool merges;
 };

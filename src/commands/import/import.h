@@ -69,10 +69,13 @@ struct evd_import_batch *evd_batch_results(struct evd_call *call, const struct e
 /* Reversing one applied batch. */
 struct evd_batch_undo {
     const struct evd_import_batch *batch;
-    const struct evd_citation **matches; /* by row; NULL: none to delete */
+    const struct evd_citation **matches;   /* by row; NULL: none to delete */
+    const struct evd_citation **citations; /* by row, also those that added a study */
     struct evd_undone_study *studies;
     struct evd_uuid_map by_id;
     struct evd_identities identities;
+    struct evd_secondary_identities secondary;
+    struct evd_notice_marks marks;
 };
 
 void evd_batch_undo_read(struct evd_call *call, struct evd_batch_undo *undo, const struct evd_import_batch *batch);

@@ -211,7 +211,7 @@ static void read_batch(struct evd_call *call, struct evd_import_file *file, int6
     for (size_t bytes = 0; file->has_row && bytes < EVD_LIMIT_IMPORT_BATCH_BYTES / divisor &&
                            file->batch.rows.count < EVD_LIMIT_IMPORT_BATCH / divisor;
          read_row(call, file)) {
-        if (file->staged_bytes + file->other_bytes > EVD_LIMIT_IMPORT_KEPT_BYTES) drop_other_fields(&file->row, arena);
+        if (file->staged_bytes > EVD_LIMIT_IMPORT_KEPT_BYTES) drop_other_fields(&file->row, arena);
         bytes += row_bytes(&file->row) + other_bytes(&file->row);
         add_row(arena, file);
     }
@@ -238,14 +238,14 @@ static void finish_validation(struct evd_call *call, struct evd_import_file *fil
 
 void evd_import_file_validate(struct evd_call *call, struct evd_import_file *file) {
     if (file->reader == NULL) open_file(call, file);
-    for (size_t end = file->staged_bytes + file->other_bytes + VALIDATED_BYTES;
-         file->has_row && file->staged_bytes + file->other_bytes < end; read_row(call, file)) {
-        file->staged_bytes += row_bytes(&file->row);
+    for (size_t end = file->staged_bytes + VALIDATED_BYTES; file->has_row && file->staged_bytes < end;
+         read_row(call, file)) {
+        file->staged_bytes += row_bytes(&file->row) + other_bytes(&file->row);
         file->other_bytes += other_bytes(&file->row);
         file->row_count += file->row.result != EVD_REFERENCE_EMPTY;
         if (file->row.result == EVD_REFERENCE_REFUSED) note(&file->row_errors, &file->row.refusal);
     }
-    if (file->staged_bytes > EVD_LIMIT_IMPORT_KEPT_BYTES) {
+    if (file->staged_bytes - file->other_bytes > EVD_LIMIT_IMPORT_KEPT_BYTES) {
         struct evd_text message = evd_text_print(
             call->arena,
             "The records and their labels exceed the limit of %zu MiB. Use fewer labels or split the file.",

@@ -26,7 +26,7 @@ struct evd_import_file {
     struct evd_outcome refusal;
     struct evd_errors row_errors;
     int64_t row_count;
-    size_t staged_bytes, other_bytes; /* without the other fields, and of those */
+    size_t staged_bytes, other_bytes; /* of all rows, and of their other fields alone */
     struct evd_import_batch batch;    /* once the file is valid; it is the last one unless `has_row` */
 };
 

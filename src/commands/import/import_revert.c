@@ -17,6 +17,7 @@ struct evd_undone_study {
     size_t citation_count, row_count;
     unsigned emptied; /* fields */
     bool is_added, has_session, loses_others;
+    bool names_locked; /* it is a notice about a study that is locked */
     struct evd_undone_study *next;
 };
 
@@ -46,10 +47,8 @@ static void want_row(struct evd_call *call, struct evd_batch_undo *undo, size_t 
     const struct evd_import_row *row = &undo->batch->rows.items[at];
     if (row->result.value != EVD_ROW_ADDED && row->result.value != EVD_ROW_MATCHED) return;
     struct evd_undone_study *study = want_study(call, undo, row->study);
-    if (row->result.value == EVD_ROW_ADDED)
-        study->is_added = true;
-    else
-        EVD_WANT(call, CITATION, evd_import_row_id(call, undo->batch, row), &undo->matches[at]);
+    study->is_added |= row->result.value == EVD_ROW_ADDED;
+    EVD_WANT(call, CITATION, evd_import_row_id(call, undo->batch, row), &undo->citations[at]);
 }
 
 static void scan_study(struct evd_call *call, struct evd_undone_study *study) {
@@ -78,15 +77,56 @@ static void read_updates(struct evd_call *call, const struct evd_batch_undo *und
     }
 }
 
+static bool loses_mark(const struct evd_undone_study *study) {
+    return (study->emptied & (EVD_FIELDS_RETRACTION | EVD_FIELDS_CONCERN)) != 0;
+}
+
+/* Reads the batch's own notices, and those that can replace a mark which one of its records gave. */
+static void read_notices(struct evd_call *call, struct evd_batch_undo *undo) {
+    evd_secondary_identities_init(&undo->secondary, call, 1);
+    evd_notice_marks_init(&undo->marks, &undo->identities, &undo->secondary);
+    for (size_t i = 0; i < undo->batch->rows.count; i++)
+        if (undo->citations[i] != NULL) evd_notice_marks_want(&undo->marks, undo->citations[i]);
+    for (const struct evd_undone_study *study = undo->studies; study != NULL; study = study->next)
+        if (loses_mark(study)) evd_notice_marks_want_paper(&undo->marks, study->stored->doi, study->stored->pmid);
+    evd_identities_fetch(&undo->identities);
+    evd_secondary_identities_read_holders(&undo->secondary);
+    for (size_t i = 0; i < undo->batch->rows.count; i++)
+        if (undo->citations[i] != NULL) evd_notice_marks_remove(&undo->marks, undo->citations[i]);
+    for (const struct evd_undone_study *study = undo->studies; study != NULL; study = study->next) {
+        if (!loses_mark(study)) continue;
+        const struct evd_study_row fields = evd_study_row_of(study->stored);
+        evd_notice_marks_offer(&undo->marks, &fields, study->stored->base.id);
+    }
+    evd_notice_marks_read(&undo->marks);
+}
+
+static void withdraw_marks(struct evd_call *call, struct evd_batch_undo *undo) {
+    for (const struct evd_named_study *named = undo->marks.studies; named != NULL; named = named->next) {
+        if (named->withdrawn == 0) continue;
+        struct evd_undone_study *study = want_study(call, undo, named->id);
+        if (study->changed == NULL) study->changed = EVD_CHANGE(call, study, named->stored);
+        study->emptied |= named->withdrawn;
+    }
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < undo->batch->rows.count; i++)
+        if (undo->citations[i] != NULL && evd_notice_marks_is_blocked(&undo->marks, undo->citations[i])) {
+            struct evd_undone_study *notice = evd_uuid_map_get(&undo->by_id, undo->citations[i]->study);
+            notice->names_locked = true;
+        }
+}
+
 void evd_batch_undo_read(struct evd_call *call, struct evd_batch_undo *undo, const struct evd_import_batch *batch) {
     *undo = (struct evd_batch_undo){.batch = batch};
     undo->matches = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_citation *, batch->rows.count);
+    undo->citations = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_citation *, batch->rows.count);
     evd_uuid_map_init(&undo->by_id, evd_call_arena(call), batch->rows.count);
     evd_identities_init(&undo->identities, call, batch->rows.count);
     for (size_t i = 0; i < batch->rows.count; i++)
         want_row(call, undo, i);
     evd_reader_fetch(call);
     for (size_t i = 0; i < batch->rows.count; i++) {
+        if (batch->rows.items[i].result.value == EVD_ROW_MATCHED) undo->matches[i] = undo->citations[i];
         if (undo->matches[i] == NULL || undo->matches[i]->split_at == 0) continue;
         want_study(call, undo, undo->matches[i]->study)->is_added = true; /* it was split off since */
         undo->matches[i] = NULL;
@@ -108,6 +148,8 @@ void evd_batch_undo_read(struct evd_call *call, struct evd_batch_undo *undo, con
         study->emptied |= evd_citation_fields_in(match, study->stored);
         study->loses_others |= evd_uuid_equal(study->stored->other_fields_from, match->base.id);
     }
+    read_notices(call, undo);
+    withdraw_marks(call, undo);
     for (struct evd_undone_study *study = undo->studies; study != NULL; study = study->next)
         if (study->changed != NULL) scan_study(call, study);
     read_updates(call, undo);
@@ -143,6 +185,7 @@ static void undo_study(struct evd_call *call, struct evd_batch_undo *undo, const
     if (study->emptied != 0 || study->loses_others)
         evd_study_unfill(call, study->changed, study->emptied, study->citations, study->citation_count,
                          undo->batch->operation);
+    if (loses_mark(study)) (void)evd_notice_marks_apply(&undo->marks, study->changed);
     if (is_removed) remove_study(call, undo, study);
     evd_identities_move(&undo->identities, study->stored, is_removed ? NULL : study->changed);
     if (study->update != NULL)
@@ -152,7 +195,7 @@ static void undo_study(struct evd_call *call, struct evd_batch_undo *undo, const
 }
 
 static bool is_locked(const struct evd_undone_study *study) {
-    return study != NULL && study->changed != NULL && study->changed->bulk_lock != NULL;
+    return study != NULL && study->changed != NULL && (study->changed->bulk_lock != NULL || study->names_locked);
 }
 
 void evd_batch_undo_write(struct evd_call *call, struct evd_batch_undo *undo) {
@@ -161,6 +204,7 @@ void evd_batch_undo_write(struct evd_call *call, struct evd_batch_undo *undo) {
     for (size_t i = 0; i < undo->batch->rows.count; i++)
         if (undo->matches[i] != NULL && !is_locked(evd_uuid_map_get(&undo->by_id, undo->matches[i]->study)))
             EVD_DELETE_RECORD(call, citation, undo->matches[i]);
+    evd_secondary_identities_write(&undo->secondary);
     evd_identities_write(&undo->identities);
 }
 

@@ -15,6 +15,7 @@ struct splitting {
     size_t other_count, study_count;
     const struct evd_workflow *workflow;
     struct evd_identities identities;
+    struct evd_study_row marks; /* from notices about the record */
 };
 
 static void split_read(struct evd_call *call) {
@@ -35,7 +36,7 @@ static void split_read(struct evd_call *call) {
         if (!evd_study_is_merged(study)) break;
         id = study->removed->merged_into;
     }
-    evd_identities_fetch(&state->identities);
+    state->marks = evd_notice_marks_for(&state->identities, state->citation->record, state->citation->base.id);
     const struct evd_value id = {.kind = EVD_VALUE_UUID, .uuid = state->citation->study};
     const struct evd_scan scan = {.index = EVD_INDEX_citations_of_study,
                                   .equal = &id,
@@ -67,7 +68,11 @@ static void take_fields_back(struct evd_call *call, struct splitting *state) {
     unsigned fields = EVD_FIELDS_ALL;
     for (size_t i = 0; i < state->study_count; i++) {
         struct evd_study *study = EVD_CHANGE(call, study, state->studies[i]);
-        fields &= evd_citation_fields_in(citation, study);
+        const struct evd_study_row own = evd_study_row_of(study);
+        unsigned given = evd_citation_fields_in(citation, study);
+        if (given & EVD_FIELDS_PMID)
+            given |= evd_study_row_fields(&state->marks) & evd_study_row_equal_fields(&own, &state->marks);
+        fields &= given;
         if (i > 0) fields &= study->merge_fill == NULL ? 0 : (unsigned)study->merge_fill->fields;
         if (evd_uuid_equal(study->other_fields_from, citation->base.id))
             study->other_fields_from = evd_uuid_nil();
@@ -90,6 +95,8 @@ static void split_derive(struct evd_call *call) {
     citation.study = citation.base.id;
     citation.filled = 0;
     struct evd_study *study = evd_study_of_citation(call, &citation);
+    evd_study_set_fields(study, &state->marks,
+                         evd_study_row_fields(&state->marks) & ~evd_study_row_fields(citation.record));
     evd_study_insert(call, state->workflow, study);
     citation.split_at = study->added_at;
     EVD_REPLACE_RECORD(call, citation, &citation);

@@ -5,7 +5,7 @@
 #include "commands/support.h"
 #include "evidenced/domain/references/title.h"
 #include "evidenced/domain/studies/study.h"
-#include "evidenced/workflow/identities.h"
+#include "evidenced/workflow/notice_marks.h"
 
 struct correct_study {
     const struct evd_study *study;
@@ -39,6 +39,9 @@ static void correct_read(struct evd_call *call) {
     evd_identities_fetch(&state->identities);
     state->corrected = EVD_CHANGE(call, study, state->study);
     evd_study_set_fields(state->corrected, &set, state->given);
+    const struct evd_study_row marks = evd_notice_marks_for(&state->identities, &set, call->ids.study),
+                               own = evd_study_row_of(state->corrected);
+    evd_study_set_fields(state->corrected, &marks, evd_study_row_fields(&marks) & ~evd_study_row_fields(&own));
     for (size_t i = 0; i < request->clear.count; i++)
         evd_study_set_fields(state->corrected, NULL, field_named(request->clear.items[i]));
 }

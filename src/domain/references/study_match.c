@@ -216,7 +216,7 @@ static void search_identifier(struct search *search, const struct evd_matcher *m
 
 /* The study that an earlier release made of the record, unless it has since got a value that the release left out. */
 static struct candidate *find_former_repeat(const struct evd_matcher *matcher, const struct evd_match_record *record) {
-    for (size_t i = EVD_UNREVISED_READING; i <= EVD_UNREVISED_VARIANT; i++) {
+    for (size_t i = EVD_UNREVISED_READING; i < EVD_FORMER_FINGERPRINTS; i++) {
         const struct repeat *same = evd_uuid_map_get(&matcher->repeats, record->former_fingerprints[i]);
         if (same != NULL && same->digest == record->digest) return same->study;
     }

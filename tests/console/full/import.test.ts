@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { titleOf } from '../../../web/src/rules/format.js';
 import { Review } from '../../http/support/review.js';
-import { body } from '../../http/support/screening.js';
+import { importText, studiesOf } from '../../http/support/references.js';
+import { body, Screening } from '../../http/support/screening.js';
 import { audit, click, sees } from '../browser.js';
 import { daemon, open, story } from '../stories.js';
 
@@ -35,4 +36,17 @@ story('each file is imported under its own source, and a retraction shows', asyn
   await click(page, '[Retracted] Honey for coughs');
   await sees(page, 'Check the publisher’s notice');
   await audit(page, 'study-retracted');
+});
+
+story('a screener sees the type, language and a concern, and opens the fields that hold no decision', async () => {
+  const review = await Review.create(daemon), ben = await review.member('reviewer');
+  const screening = await Screening.add(review, { agreement: { mode: 'single' } });
+  await importText(review, ['PMID- 7', 'TI  - Honey for coughs', 'AB  - Children coughed less.', 'FAU - Lund, Ada', 'LA  - ger', 'PT  - Letter',
+    'MH  - Child', 'OT  - honey', 'IS  - 1234-5678', `AD  - ${'Fjord'.repeat(30)}`, 'GN  - Ada says no', 'ECI - Cough. 2021;4:1.', ''].join('\n'));
+  const page = await open(ben, `/projects/${review.project}/screen/${screening.stage}/${(await studiesOf(review))[0]!['id'] as string}`);
+  for (const text of ['Type: Letter · Language: German', 'Expression of concern.', 'Keywords: honey', 'Subject headings: Child']) await sees(page, text);
+  await page.getByText('More fields').click();
+  await sees(page, 'ISSN or ISBN: 1234-5678');
+  assert.equal(await page.getByText('Ada says no').count(), 0);
+  await audit(page, 'screening-whole-record');
 });

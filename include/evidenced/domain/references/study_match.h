@@ -33,6 +33,8 @@ enum {
     EVD_FORMER_FIELDS,     /* also without EVD_FIELDS_DETAILS */
     EVD_UNREVISED_READING, /* as release 0.3.0 read it */
     EVD_UNREVISED_VARIANT,
+    EVD_WITHOUT_DOI_READING, /* as release 0.4.0 read it */
+    EVD_WITHOUT_DOI_VARIANT,
     EVD_FORMER_FINGERPRINTS
 };
 

@@ -4,8 +4,11 @@ import { Highlighted, type Matcher } from '../../ui/highlighted';
 import { titleOf } from '../../rules/format';
 import { Note } from '../../ui/layout';
 import { withoutMarkup } from '../../rules/markup';
+import { typeAndLanguage } from '../../rules/record-fields';
+import { WholeRecord } from './whole-record';
 
-type Study = Schemas['StudyRow'] & { retracted?: boolean };
+type Study = Schemas['StudyRow'] &
+  Partial<Pick<Schemas['StudyView'], 'id' | 'aliases' | 'retracted' | 'authorKeywords' | 'hits'>>;
 
 export const citation = (study: Pick<Study, 'authors' | 'journal' | 'year' | 'publisher'>): string =>
   [study.authors, study.journal ?? study.publisher, study.year].filter(Boolean).join(' · ');
@@ -24,6 +27,10 @@ export function StudyText({ study, matcher, children }: Props) {
     [`PubMed ${study.pmid}`, study.pmid && `https://pubmed.ncbi.nlm.nih.gov/${encodeURIComponent(study.pmid)}/`],
     ['Full text', /^https?:\/\//i.test(study.url ?? '') ? study.url : null],
   ];
+  const description = typeAndLanguage(study);
+  // A query's hits are offsets into the undivided list.
+  const hasHits = study.hits?.some(({ field }) => field === 'keywords');
+  const keywords = study.headings && !hasHits ? study.authorKeywords : study.keywords;
   return (
     <article class="card stack study" tabIndex={0}>
       <h2 dir="auto" aria-live="polite" aria-atomic>
@@ -37,8 +44,19 @@ export function StudyText({ study, matcher, children }: Props) {
           </span>
         </Note>
       )}
+      {study.concern && (
+        <Note tone="warn">
+          <span>
+            <b>Expression of concern.</b> Read the journal’s notice before you use this study. ({study.concern})
+          </span>
+        </Note>
+      )}
       {children}
-      <p class="muted">{citation(study)}</p>
+      <p class="muted">
+        {citation(study)}
+        {description && <br />}
+        {description}
+      </p>
       {study.abstract ? (
         <p class="abstract" dir="auto">
           <Highlighted text={withoutMarkup(study.abstract)} matcher={matcher} />
@@ -46,9 +64,14 @@ export function StudyText({ study, matcher, children }: Props) {
       ) : (
         <p class="muted">This record has no abstract.</p>
       )}
-      {study.keywords && (
+      {keywords && (
         <small>
-          Keywords: <Highlighted text={study.keywords} matcher={matcher} />
+          Keywords: <Highlighted text={keywords} matcher={matcher} />
+        </small>
+      )}
+      {study.headings && (
+        <small>
+          Subject headings: <Highlighted text={study.headings} matcher={matcher} />
         </small>
       )}
       <div class="row">
@@ -61,6 +84,7 @@ export function StudyText({ study, matcher, children }: Props) {
             ),
         )}
       </div>
+      {study.id && <WholeRecord key={study.id} studies={[study.id, ...(study.aliases ?? [])]} />}
     </article>
   );
 }
