@@ -8,7 +8,7 @@
 #include <stdlib.h>
 
 /* In page units. The tolerance covers the console's rounding of a value, and then of two reviewers' mean. */
-enum { LEAST_DISTANCE = 100, TOLERANCE = 10 };
+enum { LEAST_DISTANCE = 100, TOLERANCE = 16 };
 
 static double number_of(struct evd_text text) {
     char digits[40] = "";

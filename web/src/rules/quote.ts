@@ -1,15 +1,18 @@
 // Quotes as the server stores them, and passages as the viewer shows them. Pure.
 import type { Schemas } from '@evidenced/client';
+import { PAGE_UNITS, pointsOf, type Chart } from './chart';
 import type { Passage } from './passage';
 
 export type Quote = Schemas['QuoteInput'];
 type Rectangle = Schemas['Rectangle'];
+export type ShownFigure = { figure: Chart; author?: string };
+/** The viewer draws the figures' marks, and only scrolls to the rectangles. */
+export type ShownPassage = Passage & { figures?: ShownFigure[] };
 
 // The server's limits.
-const MAX_QUOTES = 10;
+export const MAX_QUOTES = 10;
 const MAX_TEXT_BYTES = 4000;
 const MAX_RECTANGLES = 100;
-const PAGE_UNITS = 10000;
 
 const toUnits = (fraction: number) => Math.round(Math.min(1, Math.max(0, fraction)) * PAGE_UNITS);
 
@@ -33,7 +36,20 @@ function quoteOf({ sha256, page, text, rectangles }: Passage): Quote {
   return { sha256, page, text: cleaned(text), ...(groups[0] && { rectangles: groups.map(enclosing) }) };
 }
 
-export const passageOf = ({ rectangles, ...quote }: Quote): Passage => ({
+export function passageOfFigures(
+  { sha256, page }: Pick<Quote, 'sha256' | 'page'>,
+  figures: ShownFigure[],
+): ShownPassage {
+  const corners = figures
+    .flatMap(({ figure }) => pointsOf(figure))
+    .map(({ x, y }): Passage['rectangles'][number] => [x / PAGE_UNITS, y / PAGE_UNITS, 0, 0]);
+  return { ...passageOfText({ sha256, page, text: '', rectangles: [enclosing(corners)] }), figures };
+}
+
+export const passageOf = ({ figure, ...quote }: Quote): ShownPassage =>
+  figure ? passageOfFigures(quote, [{ figure }]) : passageOfText(quote);
+
+const passageOfText = ({ rectangles, ...quote }: Quote): Passage => ({
   ...quote,
   rectangles: (rectangles ?? []).map(({ x, y, width, height }) => [
     x / PAGE_UNITS,
@@ -43,9 +59,10 @@ export const passageOf = ({ rectangles, ...quote }: Quote): Passage => ({
   ]),
 });
 
-/** The same text at about the same place. */
+/** The same text at about the same place, or with the same marks. */
 function isSame(left: Quote, right: Quote): boolean {
   if (left.sha256 !== right.sha256 || left.page !== right.page || left.text !== right.text) return false;
+  if (JSON.stringify(left.figure ?? null) !== JSON.stringify(right.figure ?? null)) return false;
   const [a, b] = [left.rectangles?.[0], right.rectangles?.[0]];
   return !a || !b || (a.x <= b.x + b.width && b.x <= a.x + a.width && Math.abs(a.y - b.y) <= a.height / 2);
 }

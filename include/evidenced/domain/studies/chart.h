@@ -32,7 +32,7 @@ static inline struct evd_answer_number evd_point_error(const struct evd_answer_p
 
 struct evd_chart_reading {
     bool is_marked; /* the number comes from a figure; otherwise the rest is zero */
-    bool matches;   /* one quote's mark or the mean of all gives the number, within 0.1% of the page */
+    bool matches;   /* one quote's mark or the mean of all gives the number, within 0.16% of the page */
     double value;   /* that mean; NaN with an unusable axis */
 };
 

@@ -1,6 +1,7 @@
 // One answer: its control, note and quotes.
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { QuoteField } from '../quotes/quote-field';
+import { setReadingFigure } from '../viewer/open-pdf';
 import type { NodeProps } from './editor';
 import { Input } from './inputs';
 import { useTopic } from './use-form';
@@ -26,6 +27,11 @@ export function AnswerField({ node: { question, path, answer }, editor: { form }
         compact={compact}
         onChange={(value) => form.change(place, value, last.current?.notes ?? null, last.current?.quotes)}
       />
+      {question.kind === 'series' && (
+        <button type="button" class="quiet read-series" onClick={() => setReadingFigure(true)}>
+          Read from a figure
+        </button>
+      )}
       {answer &&
         (noteOpen || answer.notes ? (
           <label>

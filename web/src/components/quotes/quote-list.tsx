@@ -17,7 +17,8 @@ export function QuoteList({ quotes, author, onRemove }: Props) {
         <li>
           <button type="button" class="quote" title={quote.text} onClick={() => showPassage(passageOf(quote))}>
             <span>
-              <b>{author ? `${author}, page ${quote.page}` : `Page ${quote.page}`}</b> “{quote.text}”
+              <b>{author ? `${author}, page ${quote.page}` : `Page ${quote.page}`}</b>{' '}
+              {quote.figure ? quote.text : `“${quote.text}”`}
             </span>
           </button>
           {onRemove && (

@@ -1,22 +1,32 @@
 import type { Schemas } from '@evidenced/client';
 import type { ComponentChildren } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { readFile } from '../full-texts/transfer';
 import type { Matcher } from '../../ui/highlighted';
 import { useLoad, useRedraw } from '../../ui/hooks';
 import { Loaded, Note } from '../../ui/layout';
+import type { ShownPassage } from '../../rules/quote';
+import { FigureMarks } from './figure-marks';
 import { loadPdfBundle } from './load';
-import { setSelectedPassage, type Passage } from './passage';
+import { setOpenPdf } from './open-pdf';
+import { setSelectedPassage } from './passage';
 import { PdfToolbar } from './pdf-toolbar';
 import { isUnreadablePdf } from './unreadable';
 
-type Props = { file: Schemas['FileView']; matcher?: Matcher; passage?: Passage; whenUnreadable?: ComponentChildren };
+type Props = {
+  file: Schemas['FileView'];
+  matcher?: Matcher;
+  passage?: ShownPassage;
+  whenUnreadable?: ComponentChildren;
+};
 
 /** Shows one PDF for as long as it is mounted, and scrolls to `passage` whenever that changes. */
 export function PdfPane({ file, matcher, passage, whenUnreadable }: Props) {
   const { api } = useProject();
   const container = useRef<HTMLDivElement>(null);
+  const buttonSlot = useRef<HTMLDivElement>(null);
+  const panelSlot = useRef<HTMLDivElement>(null);
   const onChange = useRedraw();
   const loading = useLoad(async (signal) => {
     const [{ openPdf, PdfView }, bytes] = await Promise.all([loadPdfBundle(), readFile(api, file, signal)]);
@@ -28,15 +38,27 @@ export function PdfPane({ file, matcher, passage, whenUnreadable }: Props) {
   const view = loading.value;
   useEffect(() => view?.highlight(matcher), [view, matcher]);
   useEffect(() => void (passage && view?.show(passage)), [view, passage]);
+  useLayoutEffect(() =>
+    setOpenPdf(view && { view, sha256: file.sha256, buttonSlot: buttonSlot.current!, panelSlot: panelSlot.current! }),
+  );
+  useLayoutEffect(() => () => setOpenPdf(undefined), []);
 
   return (
     <>
-      <Loaded from={loading}>{(opened) => <PdfToolbar view={opened} />}</Loaded>
+      <Loaded from={loading}>
+        {(opened) => (
+          <PdfToolbar view={opened}>
+            <div ref={buttonSlot} class="figure-slot" />
+          </PdfToolbar>
+        )}
+      </Loaded>
       {isUnreadablePdf(loading.error) && whenUnreadable}
       {view?.failedPages.has(view.page) && (
         <Note tone="warn">Page {view.page} is damaged, and parts of it may be missing.</Note>
       )}
-      <div class="pdf-pane" hidden={Boolean(loading.error)}>
+      <div ref={panelSlot} class="figure-slot" />
+      {view && passage?.figures && <FigureMarks view={view} page={passage.page} figures={passage.figures} />}
+      <div class={`pdf-pane ${passage?.figures ? 'shows-figure' : ''}`} hidden={Boolean(loading.error)}>
         <div ref={container} role="region" aria-label={file.name} tabIndex={0}>
           <div class="pdfViewer" />
         </div>

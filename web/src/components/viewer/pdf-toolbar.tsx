@@ -1,7 +1,8 @@
+import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { PdfView } from './pdf-view';
 
-export function PdfToolbar({ view }: { view: PdfView }) {
+export function PdfToolbar({ view, children }: { view: PdfView; children?: ComponentChildren }) {
   const [query, setQuery] = useState('');
   const { matches } = view;
   const button = (label: string, sign: string, onClick: () => void) => (
@@ -31,6 +32,7 @@ export function PdfToolbar({ view }: { view: PdfView }) {
       <small>
         Page {view.page} of {view.pageCount}
       </small>
+      {children}
     </div>
   );
 }

@@ -1,4 +1,5 @@
 // The reviewers' answers in one row, as buttons that choose the final one.
+import { FigureReadings } from '../../components/figures/figure-readings';
 import { QuoteList } from '../../components/quotes/quote-list';
 import { givenBy } from './differences';
 import type { Reconciling } from './reconciling';
@@ -38,7 +39,7 @@ function Candidate({ rows, view, compact, candidate }: Props & { candidate: stri
 
 export function Candidates(props: Props) {
   const { rows, view, compact } = props;
-  const { differences } = view;
+  const { differences, form } = view;
   const row = rows[0]!;
   const isOpen = rows.some(view.isOpen);
   return (
@@ -48,9 +49,17 @@ export function Candidates(props: Props) {
           <Candidate key={candidate} {...props} candidate={candidate} />
         ))}
       </div>
+      <FigureReadings
+        readings={row.values.map((given) => ({ ...given, author: differences.who(given.candidate) }))}
+        chosen={isOpen ? undefined : form.tree.answerAt(row)?.value}
+        onChoose={(answer) => form.apply(rows.map(({ question, path }) => ({ question, path, ...answer })))}
+      />
       {isOpen && row.changed && <OutdatedChoice rows={rows} view={view} />}
       {differences.candidates.map((candidate) => (
-        <QuoteList quotes={givenBy(row, candidate)?.quotes} author={differences.who(candidate)} />
+        <QuoteList
+          quotes={givenBy(row, candidate)?.quotes?.filter(({ figure }) => !figure)}
+          author={differences.who(candidate)}
+        />
       ))}
     </>
   );

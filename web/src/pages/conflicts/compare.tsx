@@ -12,6 +12,7 @@ import { Button } from '../../ui/controls';
 import { useAction, useLoad, useNavigate, useRedraw } from '../../ui/hooks';
 import { ErrorNote, Loaded, Note, Page } from '../../ui/layout';
 import { useQueryState } from '../../ui/location';
+import { FigureReader } from '../../components/figures/figure-reader';
 import { BesideSource } from '../../components/viewer/beside-source';
 import { AcceptedQueries } from './accepted-queries';
 import { FindingNote } from './finding-note';
@@ -148,6 +149,7 @@ function Editor({ stage, opened, reopen }: EditorProps) {
       <FormToolbar>
         {finding && <FindingNote id={finding} />}
         {!action.busy && <CellTools form={form} />}
+        <FigureReader form={form} disabled={action.busy} />
         {problemOf(action.error ?? autosave.error, 'StaleBase') ? null : action.error ? (
           <SubmitError error={action.error} tree={tree} />
         ) : (

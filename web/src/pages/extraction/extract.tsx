@@ -15,6 +15,7 @@ import { StudyLink } from '../../components/study/study-link';
 import { Button } from '../../ui/controls';
 import { useAction, useLoad, useNavigate, useRedraw } from '../../ui/hooks';
 import { Badge, ErrorNote, Loaded, Note, Page } from '../../ui/layout';
+import { FigureReader } from '../../components/figures/figure-reader';
 import { BesideSource } from '../../components/viewer/beside-source';
 import { holdClaim } from '../../components/study/claim';
 import { ChangedElsewhere, ConflictCopies, DraftWarnings, UNTIL_SENT, LeftoverAnswers } from './recovery';
@@ -112,6 +113,7 @@ function Editor({
       <LeftoverAnswers {...shared} removed={opened.removed} />
       <FormToolbar>
         {canEdit && <CellTools form={form} />}
+        <FigureReader form={form} disabled={!canEdit} />
         <DraftWarnings {...shared} />
         <SubmitError error={action.error} tree={tree} />
         <ChangedElsewhere {...shared} shown={form.lastRead} />

@@ -1,0 +1,49 @@
+// From two reviewers' clicks on a bar chart to the forest plot, and back to their marks.
+import assert from 'node:assert/strict';
+import { confirm } from '../http/support/analyses.js';
+import { plotRow } from './analyses.js';
+import { audit, click, question, sees } from './browser.js';
+import { addTable, assertNear, calibrate, chartTrial, panel, readBars, type Chart } from './charts.js';
+import { open, story } from './stories.js';
+import { cell, countActions, listing, numbers, submit } from './tables.js';
+
+story('two bars with whiskers take 11 actions, and close readings are settled by their mean', async () => {
+  const chart: Chart = { ticks: [0, 50], bars: [[20, 24], [35, 41]] };
+  const { review, ada, ben, show, effects } = await chartTrial(listing({ Pain: { type: 'meanSd', unit: 'mm', direction: 'lower' } }), chart);
+  for (const [person, bars] of [[ada, chart.bars], [ben, [[20.3, 24.3], [35, 43]]]] as [typeof ada, number[][]][]) {
+    const page = await show(person, 'extract');
+    await addTable(page, 'Pain');
+    const actions = await countActions(page);
+    await cell(page, 'Pain, Drug: Mean').click();
+    await click(page, 'Read a figure');
+    await calibrate(page, chart);
+    await readBars(page, { ...chart, bars }, 'SE or SEM');
+    await sees(panel(page), 'That was the last');
+    assert.equal(await actions(), 11);
+    assertNear(await numbers(page, 'Pain'), bars.flatMap(([mean, end]) => [mean!, end! - mean!]), () => 0.25);
+    if (person === ada) await audit(page, 'figure-reading');
+    for (const arm of ['Drug', 'Placebo']) await cell(page, `Pain, ${arm}: n`).fill('9');
+    await submit(page, 'Complete');
+  }
+
+  const page = await show(ada, 'reconcile'), apart = question(page, 'Pain, Placebo: SE');
+  await click(apart, 'Marks on page 1');
+  await sees(page.locator('.figure-marks .reader-1'), /: ±\d/);
+  await sees(page.locator('.figure-marks'), /You: ±[56]/);
+  assert.equal(await apart.getByText('Their mean').count(), 0);
+  await audit(page, 'figure-comparison');
+  await apart.getByRole('button', { name: /^You/ }).click();
+  await sees(question(page, 'Pain, Drug: Mean'), 'Their mean');
+  for (const offer of await page.getByRole('button', { name: 'Their mean' }).all()) await offer.click();
+  await submit(page, 'Finalise');
+  assertNear((await effects('m1i', 'se1i', 'm2i', 'se2i'))[0]!, [20.15, 4, 35, 6], () => 0.25);
+  assert.deepEqual(await effects('from_figure1', 'from_figure2'), ['mean; se|mean; se']);
+  assert.doesNotMatch((await review.admin.get(`${review.path}/checks`)).text, /notInQuote|likelySlip/);
+
+  const id = await confirm(review);
+  const lead = await open(review.admin, `/projects/${review.project}/analyses/${id}`);
+  await sees(lead, '^ Numbers were read from a figure.');
+  await plotRow(lead, 'Abbott').getByText(/^20\./).click();
+  await sees(lead.locator('.figure-marks .read'), /^(19\.9|20\.\d)$/);
+  await audit(lead, 'figure-sources');
+});

@@ -1,0 +1,56 @@
+// What the reviewer says about the figure: its axis, its whiskers and the times of a series.
+import { Choice } from '../../ui/controls';
+import { NumberInput } from '../answers/number-input';
+import type { FigureReading } from './reading';
+import type { Act } from './use-marking';
+import { WHISKERS, whiskersOf } from './whiskers';
+
+export function ReadingFields({ reading, act }: { reading: FigureReading; act: Act }) {
+  const { target, whiskers, values, baseline, logarithmic } = reading;
+  return (
+    <>
+      <fieldset class="row tight" aria-label="Axis" disabled={reading.isInUse}>
+        <small>Ticks</small>
+        {['First tick', 'Second tick'].map((label, at) => (
+          <NumberInput
+            label={label}
+            kind="decimal"
+            value={values[at]!}
+            onChange={(text) => act(() => (values[at] = text))}
+          />
+        ))}
+        <Choice checked={logarithmic} onChange={() => act(() => (reading.logarithmic = !logarithmic))}>
+          Logarithmic
+        </Choice>
+        <Choice checked={Boolean(baseline)} onChange={() => act(() => (reading.baseline = baseline ? undefined : []))}>
+          Tilted
+        </Choice>
+      </fieldset>
+      {target && (
+        <div class="row tight" role="group" aria-label="Whiskers">
+          <small>Whiskers</small>
+          {whiskersOf(target.question).map((kind) => (
+            <button
+              type="button"
+              aria-pressed={kind === whiskers}
+              onClick={() => act(() => reading.chooseWhiskers(kind))}
+            >
+              {WHISKERS[kind].label}
+            </button>
+          ))}
+        </div>
+      )}
+      {target?.times && (
+        <label class="row tight">
+          <small>Times</small>
+          <input
+            class="grow"
+            placeholder="0, 7, 14"
+            value={reading.position.times}
+            onInput={({ currentTarget }) => act(() => reading.setTimes(currentTarget.value))}
+          />
+        </label>
+      )}
+    </>
+  );
+}

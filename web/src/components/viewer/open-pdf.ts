@@ -1,0 +1,26 @@
+// The link between the page's viewer and the form that reads figures from it.
+import { useSyncExternalStore } from 'preact/compat';
+import type { PdfView } from './pdf-view';
+
+/** The reader draws its button and its panel into the two slots. */
+export type OpenPdf = { view: PdfView; sha256: string; buttonSlot: HTMLElement; panelSlot: HTMLElement };
+type State = { pdf?: OpenPdf; isReadingFigure?: boolean };
+
+let state: State = {};
+const listeners = new Set<() => void>();
+
+function set(next: State): void {
+  state = next;
+  listeners.forEach((listener) => listener());
+}
+
+function subscribe(listener: () => void): () => void {
+  listeners.add(listener);
+  return () => listeners.delete(listener);
+}
+
+/** Also called whenever the view has changed. Another file ends the reading. */
+export const setOpenPdf = (pdf: OpenPdf | undefined): void =>
+  set({ pdf, isReadingFigure: state.isReadingFigure && pdf?.view === state.pdf?.view });
+export const setReadingFigure = (isReadingFigure: boolean): void => set({ ...state, isReadingFigure });
+export const useOpenPdf = (): State => useSyncExternalStore(subscribe, () => state);
