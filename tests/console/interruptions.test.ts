@@ -62,7 +62,7 @@ test('an archived project says so, and its forms accept no input', { skip }, asy
   assert.ok(await textbox(page, 'How many took part?').isDisabled());
   await page.getByRole('button', { name: 'Menu' }).click();
   await visit(page, 'Overview');
-  await sees(page, 'You have no unfinished forms');
+  await sees(page, 'See the full texts');
   await sees(page, 'This project is archived');
   assert.equal(await page.getByText('Extract data').count(), 0);
 });

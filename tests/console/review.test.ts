@@ -49,7 +49,7 @@ async function startReview(t: TestContext, teamSize: string): Promise<Page> {
   await page.getByLabel('Your name').fill('Ada');
   await look(page, 'new-project', 1020);
   await click(page, 'Create project');
-  await sees(page, 'To get started');
+  await sees(page, 'your search results to import');
   return page;
 }
 
@@ -113,7 +113,7 @@ const onFullText = (title: string) => paperOf(title) ? 'i' : '5e';
 
 async function recordConsensus(page: Page) {
   await visit(page, 'Overview');
-  await click(page, '1 conflict to resolve');
+  await click(page, 'Resolve conflicts');
   await sees(card(page, ABSTRACTS), disputed);
   await look(page, 'conflicts');
   await click(page, 'Record our consensus');

@@ -1,5 +1,6 @@
 // The overview says what waits for whom, and calls nothing done that is open or unknown.
 import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { until } from './locks/cluster.js';
 import type { Caller, Schemas } from './support/caller.js';
@@ -7,6 +8,7 @@ import { Chain } from './support/chain.js';
 import { Daemon } from './support/daemon.js';
 import { approve, start, taskPath } from './support/gold.js';
 import { importCsv } from './support/flow.js';
+import { ctl, dataOf } from './support/integrity.js';
 import { find } from './support/merging.js';
 import { Review } from './support/review.js';
 import { Screening, body } from './support/screening.js';
@@ -143,4 +145,10 @@ test('duplicates wait until they are searched for, and a long queue is counted o
   assert.equal((await body(admin.get(`${path}/duplicates?limit=100`))).items.length, 60);
   assert.deepEqual([await step(review, admin, 'duplicates', false), await step(review, admin, 'duplicates')], ['yours 0/0, pairs 50+0', 'yours 0/0, pairs 60+0']);
   assert.equal((await read(review, admin, false)).complete, false);
+});
+
+test('evidencectl prints the steps', async () => {
+  const review = await Review.ready(daemon, 3), token = `${dataOf(daemon)}/admin.token`;
+  writeFileSync(token, review.admin.token, { mode: 0o600 });
+  assert.match(ctl(['overview', '--project', review.project, '--server', daemon.api, '--token-file', token], 0), /^extraction .* others +0 +3 .*forms 3$/m);
 });

@@ -50,7 +50,7 @@ async function createProject() {
     };
   }, SAMPLE_QUESTIONS);
   await click(ada, 'Create project');
-  await sees(ada, 'To get started');
+  await sees(ada, 'your search results to import');
   await audit(ada, 'work-empty');
 }
 
@@ -63,7 +63,7 @@ async function inviteReviewers() {
     await signIn(page, name);
     await page.getByLabel('Your name').fill(`${name} ${MARKUP}`);
     await click(page, 'Join the project');
-    await sees(page, 'You have no unfinished forms');
+    await sees(page, 'See the full texts');
   }
   await click(ada.getByRole('listitem').filter({ hasText: 'Administrator' }), 'Change roles');
   await question(ada, 'Roles of ada').getByLabel('Reconciler').check();

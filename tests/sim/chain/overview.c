@@ -1,6 +1,8 @@
 /* The overview of each role, compared with the lists behind its buttons and with the oracle. */
 #include "chain.h"
 
+#include "evidenced/commands/plans.h"
+
 struct viewer {
     unsigned who;
     bool reviews, reconciles, administers;
@@ -160,6 +162,8 @@ static void check_project(struct chain *chain, const struct viewer *viewer) {
 }
 
 void chain_check_overview(struct chain *chain, const struct expected *expected) {
+    /* Otherwise the studies are mostly counted afresh, which would hide a change that writes no pending entry. */
+    if (chain->seed % 2 == 1 && !chain->is_archived) chain_run_job(chain, &evd_job_fold_statistics);
     unsigned who = chain->step % (MEMBERS + 1);
     if (who != ADMIN && who != OBSERVER && !chain_reviews(chain, who)) return;
     ck_assert(chain_send(
