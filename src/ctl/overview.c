@@ -42,9 +42,7 @@ static enum evd_ctl_exit show_overview(struct evd_ctl *ctl) {
 }
 
 const struct evd_ctl_verb evd_ctl_verb_overview = {
-    .name = "overview",
-    .takes = EVD_CTL_READING | EVD_CTL_TAKES(PROJECT),
-    .needs = EVD_CTL_TAKES(PROJECT),
+    EVD_CTL_PROJECT_VERB("overview", "", TEXT, 0, EVD_CTL_READING, 0),
     .summary = "Show the review's steps, and what waits for whom.",
     .run = show_overview,
 };
