@@ -1,6 +1,6 @@
 /* Writes changes to a study index. A study whose text and facets are as stored, as after most Saves, costs one read. */
 #include "evidenced/base/arena.h"
-#include "evidenced/domain/search/words.h"
+#include "evidenced/domain/search/query.h"
 #include "evidenced/domain/studies/study.h"
 #include "index/database.h"
 
@@ -137,7 +137,8 @@ void evd_sql_words_write(struct evd_sql *sql, const char *literal, int64_t rowid
     sqlite3_stmt *insert = evd_sql_statement(sql, literal);
     evd_sql_bind_number(sql, insert, 1, rowid);
     for (int column = 0; column < EVD_SEARCH_FIELDS; column++)
-        evd_sql_bind_text(sql, insert, column + 2, evd_search_column(study, (enum evd_search_field)column, scratch));
+        evd_sql_bind_text(sql, insert, column + 2,
+                          evd_search_column_fts5(study, (enum evd_search_field)column, scratch));
     evd_sql_step(sql, insert);
 }
 

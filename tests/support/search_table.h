@@ -47,7 +47,7 @@ static inline sqlite3 *search_table_open(struct evd_arena *arena) {
         abort();
     for (size_t i = 0; i < SEARCH_STUDIES; i++) {
         for (unsigned field = 0; field < EVD_SEARCH_FIELDS; field++) {
-            struct evd_text column = evd_search_column(&search_studies[i], field, arena);
+            struct evd_text column = evd_search_column_fts5(&search_studies[i], field, arena);
             sqlite3_bind_text(insert, (int)field + 1, column.bytes, (int)column.size_bytes, SQLITE_STATIC);
         }
         if (sqlite3_step(insert) != SQLITE_DONE) abort();

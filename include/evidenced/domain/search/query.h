@@ -69,7 +69,11 @@ struct evd_search_caveat {
 size_t evd_search_query_caveats(const struct evd_search_query *query, struct evd_arena *arena,
                                 struct evd_search_caveat ret_caveats[EVD_SEARCH_CAVEATS]);
 
-/** The whole query as one text to bind to MATCH, on a table of evd_search_column. */
+/** What to index for a field. In the arena; `bytes` is never NULL. */
+struct evd_text evd_search_column_fts5(const struct evd_study *study, enum evd_search_field field,
+                                       struct evd_arena *arena);
+
+/** The whole query as one text to bind to MATCH, on a table of those columns. */
 struct evd_text evd_search_query_fts5(const struct evd_search_query *query, struct evd_arena *arena);
 
 /** Does the study match? The same result as FTS5 gives, from the record alone. Ignores whether it is removed. */

@@ -9,8 +9,8 @@
 
 #include "evidenced/records/dictionary.h"
 
-/* Raise the version when evd_search_column changes its output, so that indexes are rebuilt. */
-enum { EVD_SEARCH_WORDS_VERSION = 3, EVD_SEARCH_WORD_BYTES = 64 };
+/* Raise the version when evd_search_column_fts5 changes its output, so that indexes are rebuilt. */
+enum { EVD_SEARCH_WORDS_VERSION = 4, EVD_SEARCH_WORD_BYTES = 64 };
 
 /* The columns of an FTS5 table with tokenize='ascii' and detail=full, in the order of the enum. */
 #define EVD_SEARCH_COLUMN_NAMES                                                                                        \
@@ -57,7 +57,7 @@ struct evd_text evd_search_doi_word(struct evd_text doi, struct evd_arena *arena
 struct evd_text evd_search_field_text(const struct evd_study *study, enum evd_search_field field,
                                       struct evd_arena *arena);
 
-/** What to index: the field's words, separated by spaces. In the arena; `bytes` is never NULL. */
+/** The field's words, separated by spaces. In the arena; `bytes` is never NULL. */
 struct evd_text evd_search_column(const struct evd_study *study, enum evd_search_field field, struct evd_arena *arena);
 
 #endif

@@ -32,6 +32,8 @@ static const struct example queries[] = {
     {"author:Li", ""},
     {"journal:lancet", "0"},
     {"lancet", ""},
+    {"§lancet OR english OR veterinary", ""},
+    {"(lanc* or mice).af.", "02"},
     {"keyword:covid-19", "2"},
     {"year:2020", "0"},
     {"year:2009–2019", "12"},
