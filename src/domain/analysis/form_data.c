@@ -240,6 +240,7 @@ static void copy_bias(const struct copying *copying, const struct evd_result_stu
     study->bias_rows = EVD_NEW_ARRAY(copying->arena, struct evd_bias_row, from->bias_count);
     for (size_t i = 0; i < from->bias_count; i++) {
         struct evd_bias_row row = from->bias_rows[i];
+        row.name.size_bytes -= row.number_bytes; /* every judgement of a repeated result applies */
         if (!row.is_complete) continue;
         row.name = copy_name(copying, row.name).name;
         row.judgements = evd_arena_copy(copying->arena, row.judgements, column_count * sizeof *row.judgements);
