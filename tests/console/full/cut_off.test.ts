@@ -1,13 +1,12 @@
 // Actions that a reload cuts off, and editors that another tab overtakes.
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
-import { fileOf } from '../../http/support/bulk.js';
 import { Caller } from '../../http/support/caller.js';
 import { Extraction } from '../../http/support/extraction.js';
 import { find, paper, read } from '../../http/support/merging.js';
 import { Review } from '../../http/support/review.js';
 import { body, Screening } from '../../http/support/screening.js';
-import { click, closeTab, failRequests, reloadDuring, sees, textbox, visit } from '../browser.js';
+import { click, closeTab, failRequests, reloadDuring, sees, textbox } from '../browser.js';
 import { daemon, open, story } from '../stories.js';
 
 const manage = (review: Review, path: string) => open(review.admin, `/projects/${review.project}/${path}`);
