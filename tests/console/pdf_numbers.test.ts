@@ -1,83 +1,43 @@
 // Numbers on their way from the PDF into the form: by Enter, by the clipboard and by dragging.
 import assert from 'node:assert/strict';
 import type { Locator } from 'playwright-core';
-import { upload } from '../http/support/full_texts.js';
-import { body } from '../http/support/screening.js';
-import { question, sees } from './browser.js';
+import { audit, click, sees } from './browser.js';
+import { misnamedPdf } from './pdfs/misnamed.js';
+import { beside } from './selections.js';
 import { story } from './stories.js';
-import { cell, listing, nameArms, numbers, trial } from './tables.js';
+import { cell, numbers } from './tables.js';
 
-const PAIN = listing({ Pain: { type: 'meanSd', times: ['4 weeks'] } });
-
-async function beside(html: string, tagged = false) {
-  const { review, ada, show } = await trial([{ id: 'change', label: 'Change', kind: 'decimal' }, ...PAIN]);
-  const printer = await (await show(ada, 'studies')).context().newPage();
-  await printer.setContent(`<body style="margin: 36px; font: 16px/1.5 serif">${html}`);
-  await body(upload(review, ada, review.studies[0]!, await printer.pdf({ format: 'A5', tagged }), 'name=paper.pdf'));
-  const page = await show(ada, 'extract'), mean = cell(page, 'Pain, 4 weeks, Aspirin: Mean');
-  await nameArms(page, 'Aspirin');
-  await page.getByRole('checkbox', { name: 'Pain' }).check();
-  await mean.click();
-  const run = (text: string) => page.locator('.textLayer span[role]', { hasText: text }).first();
-
-  /** Selects from `first` to `last`, and waits for the offer to fill in `shown`. */
-  async function select(first: string, last = first, shown = first) {
-    await mean.click();
-    await page.locator('.textLayer').click({ position: { x: 5, y: 5 } });
-    await run(first).evaluate((from, { to, first, last }) => getSelection()!.setBaseAndExtent(
-      from.firstChild!, from.textContent.indexOf(first), to!.firstChild!, to!.textContent.indexOf(last) + last.length,
-    ), { to: await run(last).elementHandle(), first, last });
-    await sees(page, `Fill in “${shown}”`);
-  }
-  async function copyTo(box: Locator, keys = 'Control+v') {
-    await page.keyboard.press('Control+c');
-    await box.press(keys);
-  }
-  async function dragTo(box: Locator) {
-    await box.scrollIntoViewIfNeeded();
-    const { x, y, width, height } = await page.evaluate(() => getSelection()!.getRangeAt(0).getBoundingClientRect().toJSON());
-    await page.mouse.move(x + width / 2, y + height / 2);
-    await page.mouse.down();
-    const target = (await box.boundingBox())!;
-    await page.mouse.move(target.x + target.width / 2, target.y + target.height / 2, { steps: 3 });
-    await box.hover();
-    await page.mouse.up();
-  }
-  return { page, mean, select, copyTo, dragTo };
-}
-
-story('a part of a number or a citation mark fills nothing, however it is moved', async () => {
+story('a part of a number fills all of it and a citation mark nothing, however it is moved', async () => {
   const { page, mean, select, copyTo, dragTo } = await beside('<p>It was −7·5 with placebo<sup>12</sup> and 4.6<sup>8</sup> (3.9) without.');
-  const change = cell(page, 'Change'), refusal = page.getByText('Nothing was filled in.');
+  const change = cell(page, 'Change');
   const enter = () => page.keyboard.press('Enter'), copyPlain = (box: Locator) => copyTo(box, 'Control+Shift+v');
-  let typed = 40;
-  for (const [box, move] of [[mean, enter], [mean, copyTo], [mean, dragTo], [change, copyTo], [change, copyPlain], [change, dragTo]] as const)
-    for (const [text, shown, cause] of [['7', '7', 'Only a part of “−7·5”'], ['12', '^12', 'raised or lowered digits']] as const) {
-      await box.fill(String(++typed));
-      await select(text, text, shown);
+  for (const [box, move] of [[mean, enter], [mean, copyTo], [mean, dragTo], [change, enter], [change, copyPlain], [change, dragTo]] as const) {
+    await box.fill('40');
+    for (const [text, shown, result, value] of [['12', '^12', 'is a footnote mark', '40'], ['7', '−7·5', 'Filled in', '-7.5']] as const) {
+      await select(text, text, shown, box);
       await move(box);
-      await sees(page, cause);
-      assert.equal(await box.inputValue(), String(typed));
-      await box.clear();
-      await refusal.waitFor({ state: 'detached' });
+      await sees(page, result);
+      assert.equal(await box.inputValue(), value);
     }
+  }
 
   await select('4.6', '(3.9)', '4.6^8 (3.9)');
   await copyTo(page.getByLabel('Search the PDF'));
   assert.equal(await page.getByLabel('Search the PDF').inputValue(), '4.6^8 (3.9)');
 });
 
-story('a whole number is pasted, and replaces the number that it is dropped on', async () => {
-  const { page, mean, select, copyTo, dragTo } = await beside('<p>It was <b>−</b>7<b>⋅</b>5 and 4.6<sup>8</sup> then −2·1.');
-  await select('−', '5', '−7·5');
-  await copyTo(cell(page, 'Change'));
-  await sees(question(page, 'Change'), 'Read as -7.5');
-  await select('4.6');
-  await page.keyboard.press('Enter');
-  await sees(page, 'Filled in: Mean 4.6.');
-  await select('−2·1');
-  await dragTo(mean);
-  await sees(page, 'Read as -2.1');
+story('a misnamed sign is asked about once in a paper, and SD or SE once in a table', async () => {
+  const { page, enter } = await beside(misnamedPdf(['Table 1. Pain', 'Rest\t−12.1 ± 3.4\t−15.3±3.9', 'Table 2. Sleep', 'Night\t7.5 ± 1.5'], '2', '6'));
+  await enter('12.1', '3.4', 'Which sign is printed at the box in “□12.1”?');
+  await page.getByRole('img', { name: 'The selection as it is printed' }).waitFor();
+  await audit(page, 'fill-question');
+  for (const reply of ['− (minus or dash)', '±', 'SE', 'Ask again', '− (minus or dash)', '±', 'SD']) await click(page, reply);
+  await sees(page, 'Filled in: Mean -12.1, SD 3.4.');
+  await page.getByTitle('Page 1: −12.1 ± 3.4').first().waitFor();
+  await sees(page, 'Draft saved');
+  await page.reload();
+  await enter('15.3', '3.9', 'Filled in: Mean -15.3, SD 3.9.');
+  await enter('7.5', '1.5', 'What is 1.5: SD or SE?');
 });
 
 story('a citation mark is recognised in sideways text', async () => {
@@ -97,11 +57,12 @@ story('columns one space apart fill a row where the PDF tags them as cells', asy
   await sees(page, 'Filled in: Mean 62, SD 139, n 411');
   await select('58', '402', '58 127 402');
   await copyTo(mean);
+  await click(page, 'Mean 58, SD 127, n 402');
   await sees(page, 'Filled in: Mean 58, SD 127, n 402');
   await select('73', '390', '73 155 390');
   await page.keyboard.press('Enter');
-  await sees(page, '“73 155 390” can be one number or several');
-  assert.equal(await numbers(page, 'Pain'), '58|127|402');
+  await sees(page, 'Is “73 155 390” one number or several?');
+  assert.equal(await numbers(page, 'Pain'), '58|127|402|||');
 });
 
 story('a page is measured once for all selections', async () => {
@@ -118,7 +79,7 @@ story('a page is measured once for all selections', async () => {
 
 story('a number fills a cell without its full stop, or the dash of the empty cell before it', async () => {
   const { page, select } = await beside('<p>It fell to 38. Then it rose.<table cellpadding=20><tr><td>12<td>–<td>15.7<td>– 4.2</table>');
-  for (const [text, shown, result] of [['38.', '38', 'Filled in: Mean 38.'], ['15.7', '15.7', 'Filled in: Mean 15.7.'], ['4.2', '4.2', 'may be a minus sign']] as const) {
+  for (const [text, shown, result] of [['38.', '38', 'Filled in: Mean 38.'], ['15.7', '15.7', 'Filled in: Mean 15.7.'], ['4.2', '– 4.2', 'Filled in: Mean -4.2.']] as const) {
     await select(text, text, shown);
     await page.keyboard.press('Enter');
     await sees(page, result);

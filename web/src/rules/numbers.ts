@@ -70,12 +70,6 @@ export function readNumber(kind: NumberKind, typed: string): Reading {
   return reading;
 }
 
-/** For text in which a space may separate either thousands or two numbers. */
-export function spacedNumberProblem(text: string): string | undefined {
-  const spaced = /(?<![\d.,·])[1-9]\d{0,2}(?:[^\S\t\n]\d{3})+(?!\d)/.exec(text)?.[0];
-  return spaced && `“${spaced}” can be one number or several. Type each number by itself, without spaces.`;
-}
-
 /** A hint while typing. The server compares exactly on Complete. */
 export function rangeProblem(number: string, min?: string, max?: string): string | undefined {
   if (min && Number(number) < Number(min)) return `Enter at least ${min}.`;

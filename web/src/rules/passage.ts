@@ -1,4 +1,5 @@
 // A passage of a PDF.
+import type { Excerpt } from './printed/excerpt';
 
 /** `[x, y, width, height]` in fractions of the unrotated page, from its top left corner. */
 export type Rectangle = [number, number, number, number];
@@ -8,6 +9,12 @@ export type Passage = {
   page: number;
   text: string;
   rectangles: Rectangle[];
-  /** Why the text must not go into a number field. */
-  numberProblem?: string;
+  /** Only a passage that was just selected has it. */
+  source?: {
+    /** The selected characters as the PDF stores them. */
+    stored: string;
+    read: () => Promise<Excerpt>;
+    /** A data URL. */
+    picture: () => Promise<string>;
+  };
 };

@@ -4,6 +4,7 @@
 #include "evidenced/domain/forms/number.h"
 #include "evidenced/domain/results/measure.h"
 #include "evidenced/domain/search/words.h"
+#include "evidenced/domain/studies/quoted_number.h"
 #include "formats/markup.h"
 
 static const char *text_in(const json_t *object, const char *name) {
@@ -33,6 +34,28 @@ START_TEST(numbers_are_read_as_in_the_console) {
     for (size_t i = 0; i < json_array_size(rows); i++) {
         check_number(json_array_get(rows, i), false);
         check_number(json_array_get(rows, i), true);
+    }
+    end();
+    json_decref(rows);
+}
+END_TEST
+
+static void check_quoted(const char *text, const json_t *numbers, bool is_found) {
+    for (size_t i = 0; i < json_array_size(numbers); i++) {
+        const char *number = json_string_value(json_array_get(numbers, i));
+        ck_assert_msg(evd_text_has_number(evd_text_from(text), evd_text_from(number), &arena) == is_found, "%s in %s",
+                      number, text);
+    }
+}
+
+START_TEST(a_quote_holds_the_numbers_that_the_console_reads) {
+    json_t *rows = json_load_file("tests/fixtures/printed-numbers.json", 0, NULL);
+    ck_assert_uint_gt(json_array_size(rows), 0);
+    begin();
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        check_quoted(text_in(row, "text"), json_object_get(row, "numbers"), true);
+        check_quoted(text_in(row, "text"), json_object_get(row, "absent"), false);
     }
     end();
     json_decref(rows);
@@ -107,4 +130,5 @@ START_TEST(texts_are_read_as_in_the_console) {
 END_TEST
 
 EVD_TEST_MAIN("domain: cases shared with the console", texts_are_read_as_in_the_console,
-              numbers_are_read_as_in_the_console, conditions_apply_as_in_the_console)
+              numbers_are_read_as_in_the_console, a_quote_holds_the_numbers_that_the_console_reads,
+              conditions_apply_as_in_the_console)

@@ -1,14 +1,20 @@
 // One answer: its control, note and quotes.
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { keyOf, type Value } from '../../rules/tree';
 import { QuoteField } from '../quotes/quote-field';
 import { setReadingFigure } from '../viewer/open-pdf';
 import type { NodeProps } from './editor';
+import { answerTarget } from './fill/targets';
+import { useBox } from './fill/use-box';
 import { Input } from './inputs';
+import { Series } from './series';
+import { focusIn } from './table/focus';
 import { useTopic } from './use-form';
 
 type Props = NodeProps & { invalid: boolean; compact?: boolean };
 
-export function AnswerField({ node: { question, path, answer }, editor: { form }, invalid, compact }: Props) {
+export function AnswerField({ node, editor: { form }, invalid, compact }: Props) {
+  const { question, path, answer } = node;
   const place = { question: question.id, path };
   const [noteOpen, setNoteOpen] = useState(false);
   const noteBox = useRef<HTMLTextAreaElement>(null);
@@ -17,17 +23,35 @@ export function AnswerField({ node: { question, path, answer }, editor: { form }
   // Retyping a value withdraws the answer for a moment, which must not cost its note and quotes.
   const last = useRef(answer);
   if (answer) last.current = answer;
+  const number = useRef<HTMLDivElement>(null);
+  const handlers = useBox(form, node, {
+    target: () => answerTarget(form.tree, node),
+    focus: () => focusIn(number.current),
+  });
+  const isSeries = question.kind === 'series';
+
+  function change(value: Value | undefined) {
+    const quotes =
+      value === undefined ? undefined : form.cursor.takeQuotes(keyOf(place), last.current?.quotes, isSeries);
+    form.change(place, value, last.current?.notes ?? null, quotes);
+  }
+
   return (
     <>
-      <Input
-        question={question}
-        options={form.tree.options(question)}
-        value={answer?.value}
-        invalid={invalid}
-        compact={compact}
-        onChange={(value) => form.change(place, value, last.current?.notes ?? null, last.current?.quotes)}
-      />
-      {question.kind === 'series' && (
+      {isSeries ? (
+        <Series form={form} node={node} onChange={(points) => change(points[0] && points)} />
+      ) : (
+        <Input
+          question={question}
+          options={form.tree.options(question)}
+          value={answer?.value}
+          invalid={invalid}
+          compact={compact}
+          box={{ ...handlers, ref: number }}
+          onChange={change}
+        />
+      )}
+      {isSeries && (
         <button type="button" class="quiet read-series" onClick={() => setReadingFigure(true)}>
           Read from a figure
         </button>

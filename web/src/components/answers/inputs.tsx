@@ -1,9 +1,8 @@
 // The control for each kind of question. Invalid input is passed on as typed, so the draft keeps it and Save explains it.
-import type { Schemas } from '@evidenced/client';
 import { useId } from 'preact/hooks';
 import { Choice } from '../../ui/controls';
 import { toggled } from '../../rules/format';
-import { NumberInput } from './number-input';
+import { NumberInput, type NumberBox } from './number-input';
 import { NOT_REPORTED, numericValue } from './table/cells';
 import type { Option, Question, Value } from '../../rules/tree';
 
@@ -15,20 +14,15 @@ type Props = {
   /** In or above a table. */
   compact?: boolean;
   canBeUnreported?: boolean;
+  /** For a number outside a table. */
+  box?: NumberBox;
   onChange: (value: Value | undefined) => void;
 };
-type Point = Schemas['AnswerPoint'];
 
 export const YES_NO = [
   { id: true, label: 'Yes' },
   { id: false, label: 'No' },
 ];
-const MAX_POINT_LENGTH = 40;
-const POINT_FIELDS = [
-  ['time', 'Time'],
-  ['average', 'Average'],
-  ['error', 'Error'],
-] as const;
 
 function Typed({ question, value, invalid, onChange }: Props) {
   const shared = {
@@ -40,11 +34,11 @@ function Typed({ question, value, invalid, onChange }: Props) {
   return question.kind === 'date' ? <input class="short" type="date" {...shared} /> : <textarea rows={1} {...shared} />;
 }
 
-function Numeric({ question, value, invalid, canBeUnreported, onChange }: Props) {
+function Numeric({ question, value, invalid, canBeUnreported, box, onChange }: Props) {
   const { label, kind, min, max } = question;
   return (
     <NumberInput
-      {...{ label, min, max, invalid }}
+      {...{ label, min, max, invalid, box }}
       isExempt={canBeUnreported && value === NOT_REPORTED}
       kind={kind === 'integer' ? kind : 'decimal'}
       value={String(value ?? '')}
@@ -122,48 +116,9 @@ export function Checkboxes({
   );
 }
 
-function Series({ points, onChange }: { points: Point[]; onChange: (points: Point[]) => void }) {
-  const replace = (index: number, { error, ...point }: Point) =>
-    onChange(points.map((old, i) => (i === index ? { ...point, ...(error && { error }) } : old)));
-  return (
-    <>
-      {points.map((point, index) => (
-        <div class="point">
-          {POINT_FIELDS.map(([field, label]) => (
-            <div>
-              <small aria-hidden>{label}</small>
-              <NumberInput
-                label={label}
-                kind="decimal"
-                min={field === 'error' ? '0' : undefined}
-                value={point[field] ?? ''}
-                onChange={(text) => replace(index, { ...point, [field]: text.slice(0, MAX_POINT_LENGTH) })}
-              />
-            </div>
-          ))}
-          <button
-            type="button"
-            class="quiet"
-            aria-label={`Remove time point ${index + 1}`}
-            onClick={() => onChange(toggled(points, point))}
-          >
-            ×
-          </button>
-        </div>
-      ))}
-      <div>
-        <button type="button" onClick={() => onChange([...points, { time: '', average: '' }])}>
-          Add a time point
-        </button>
-      </div>
-    </>
-  );
-}
-
 export function Input(props: Props) {
-  const items = [props.value ?? []].flat(),
-    chosen = items.filter((item) => typeof item === 'string');
-  const setList = (list: string[] | Point[]) => props.onChange(list.length > 0 ? list : undefined);
+  const chosen = [props.value ?? []].flat().filter((item) => typeof item === 'string');
+  const setList = (list: string[]) => props.onChange(list.length > 0 ? list : undefined);
   switch (props.question.kind) {
     case 'boolean':
     case 'choice':
@@ -187,8 +142,6 @@ export function Input(props: Props) {
         </details>
       );
     }
-    case 'series':
-      return <Series points={items.filter((item) => typeof item === 'object')} onChange={setList} />;
     default:
       return <Typed {...props} />;
   }

@@ -1,7 +1,11 @@
 // A number as the user types it. Unreadable text is passed on as typed, so a draft keeps it and Save refuses it.
+import type { Ref } from 'preact';
 import { useId, useRef, useState } from 'preact/hooks';
-import { readExcerpt } from '../viewer/transfer';
+import { readTransfer } from '../viewer/transfer';
 import { rangeProblem, readNumber, type NumberKind } from '../../rules/numbers';
+import type { BoxHandlers } from './fill/use-box';
+
+export type NumberBox = BoxHandlers & { ref: Ref<HTMLDivElement> };
 
 type Props = {
   label: string;
@@ -13,17 +17,17 @@ type Props = {
   invalid?: boolean;
   /** The value is a word that may stand in for the number. */
   isExempt?: boolean;
+  box?: NumberBox;
   onChange: (value: string) => void;
 };
 
 const STARTS_WITH_NUMBER = /^\s*[-−–+]?[.,·]?\d/;
 
-export function NumberInput({ label, kind, value, min, max, invalid, isExempt, onChange }: Props) {
+export function NumberInput({ label, kind, value, min, max, invalid, isExempt, box: handlers, onChange }: Props) {
   const id = useId();
   const input = useRef<HTMLInputElement>(null);
   const [typed, setTyped] = useState('');
   const [isTyping, setIsTyping] = useState(false);
-  const [refusal, setRefusal] = useState<string>();
   const valueOf = (text: string) => readNumber(kind, text).number ?? text.trim();
   const text = valueOf(typed) === value ? typed : value;
   const { number, choices, ...reading } = readNumber(kind, text);
@@ -31,13 +35,12 @@ export function NumberInput({ label, kind, value, min, max, invalid, isExempt, o
     !isTyping && !isExempt && value !== '' && (number ? !invalid && rangeProblem(number, min, max) : reading.problem);
 
   function enter(entered: string) {
-    setRefusal(undefined);
     setTyped(entered);
     onChange(valueOf(entered));
   }
 
   function receive(event: ClipboardEvent | DragEvent) {
-    const excerpt = readExcerpt(event);
+    const excerpt = readTransfer(event);
     if (event.defaultPrevented || !excerpt) return;
     const parts = excerpt.text.trim().split(/[\t\r\n]+/);
     const box = input.current!;
@@ -45,11 +48,10 @@ export function NumberInput({ label, kind, value, min, max, invalid, isExempt, o
     if (box.selectionStart === box.selectionEnd && (number || choices) && STARTS_WITH_NUMBER.test(excerpt.text))
       box.select();
     // The browser would join lines with a space, which can separate thousands, and drop digits among the old ones.
-    if (!excerpt.numberProblem && parts.length === 1 && event.type === 'paste') return;
+    if (parts.length === 1 && event.type === 'paste') return;
     event.preventDefault();
     setIsTyping(false);
-    if (excerpt.numberProblem) setRefusal(excerpt.numberProblem);
-    else enter(parts.join('; '));
+    enter(parts.join('; '));
   }
 
   function pick(choice: string) {
@@ -58,7 +60,7 @@ export function NumberInput({ label, kind, value, min, max, invalid, isExempt, o
   }
 
   return (
-    <div class="number">
+    <div class="number" {...handlers}>
       <input
         ref={input}
         class="short"
@@ -78,11 +80,6 @@ export function NumberInput({ label, kind, value, min, max, invalid, isExempt, o
         onBlur={() => setIsTyping(false)}
       />
       <div id={id}>
-        {refusal && (
-          <p class="error" role="alert">
-            Nothing was filled in. {refusal}
-          </p>
-        )}
         {number && number !== text.trim() && <small>Read as {number}</small>}
         {(problem || choices) && <p class="error">{problem || reading.problem}</p>}
       </div>

@@ -92,7 +92,7 @@ export function Questions({ form, error, disabled, readOnly, hasToolbar, compari
     return <Chunks editor={editor} />;
   }, [form.tree, errors, disabled]);
   const leaveCellFor = (target: EventTarget | null) =>
-    (target as Element).closest('.cell, .cell-tools') ?? form.cursor.moveTo(undefined);
+    (target as Element).closest('[data-box], .cell-tools') ?? form.cursor.moveTo(undefined);
   return (
     <fieldset
       ref={root}

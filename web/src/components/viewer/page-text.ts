@@ -1,6 +1,6 @@
 // The text of a rendered page, and where its parts are.
 import type { Rectangle } from './passage';
-import type { PrintedPage } from './printed-numbers';
+import type { StoredPage } from './printed-numbers';
 import { joinLines, rotated, withinPage } from './rectangles';
 import type { Run } from './runs';
 
@@ -9,7 +9,7 @@ type Piece = { node: Text; start: number };
 /** How far below the top of its span pdf.js puts the baseline, in font sizes. */
 const ASCENT = 0.8;
 
-const measured = new WeakMap<HTMLElement, { layout: string; printed: PrintedPage }>();
+const measured = new WeakMap<HTMLElement, { layout: string; stored: StoredPage }>();
 
 /** Valid until the page's text layer changes. Offsets are into `text`, as for `slice`. */
 export class PageText {
@@ -36,13 +36,13 @@ export class PageText {
   }
 
   /** The same object until the text or its layout changes. The tags of a table arrive after its text. */
-  get printed(): PrintedPage {
+  get stored(): StoredPage {
     const { page, rotation, text } = this;
     const cells = this.#cellsByContentId();
     const layout = [page.querySelector('.textLayer')?.clientWidth, rotation, cells.size, text].join();
     if (measured.get(page)?.layout !== layout)
-      measured.set(page, { layout, printed: { text, runs: this.#measureRuns(cells) } });
-    return measured.get(page)!.printed;
+      measured.set(page, { layout, stored: { text, runs: this.#measureRuns(cells) } });
+    return measured.get(page)!.stored;
   }
 
   #measureRuns(cells: Map<string | undefined, number>): Run[] {
@@ -51,8 +51,8 @@ export class PageText {
       const text = content.trim();
       if (!text) return [];
       const { x, y, width, height } = span.getBoundingClientRect();
-      const angle = this.rotation + (parseFloat(span.style.getPropertyValue('--rotate')) || 0);
-      const [left, top, length, size] = rotated([x, y, width, height], -90 * Math.round(angle / 90));
+      const angle = 90 * Math.round((parseFloat(span.style.getPropertyValue('--rotate')) || 0) / 90);
+      const [left, top, length, size] = rotated([x, y, width, height], -this.rotation - angle);
       const cell = cells.get(span.closest('.markedContent[id]')?.id);
       return {
         start: start + content.indexOf(text),
@@ -61,6 +61,7 @@ export class PageText {
         right: left + length,
         baseline: top + ASCENT * size,
         size,
+        angle,
         cell,
       };
     });

@@ -12,6 +12,7 @@ import { loadPdfBundle } from './load';
 import { setOpenPdf } from './open-pdf';
 import { setSelectedPassage } from './passage';
 import { PdfToolbar } from './pdf-toolbar';
+import { rememberCopy } from './transfer';
 import { isUnreadablePdf } from './unreadable';
 
 type Props = {
@@ -33,7 +34,15 @@ export function PdfPane({ file, matcher, passage, whenUnreadable }: Props) {
     const pdf = await openPdf(bytes, signal);
     signal.throwIfAborted();
     const { sha256 } = file;
-    return PdfView.open({ container: container.current!, pdf, sha256, signal, onChange, onSelect: setSelectedPassage });
+    return PdfView.open({
+      container: container.current!,
+      pdf,
+      sha256,
+      signal,
+      onChange,
+      onSelect: setSelectedPassage,
+      onCopy: rememberCopy,
+    });
   });
   const view = loading.value;
   useEffect(() => view?.highlight(matcher), [view, matcher]);

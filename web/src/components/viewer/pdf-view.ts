@@ -1,5 +1,10 @@
 // The pages of one PDF, with search and zoom by pdf.js and our marks above them.
-import { AnnotationEditorType, AnnotationMode, type PDFDocumentProxy } from 'pdfjs-dist/legacy/build/pdf.mjs';
+import {
+  AnnotationEditorType,
+  AnnotationMode,
+  type PDFDocumentProxy,
+  type PDFPageProxy,
+} from 'pdfjs-dist/legacy/build/pdf.mjs';
 import {
   EventBus,
   FindState,
@@ -9,11 +14,12 @@ import {
   type PDFPageView,
 } from 'pdfjs-dist/legacy/web/pdf_viewer.mjs';
 import type { Matcher } from '../../ui/highlighted';
+import { selectNearText } from './near-text';
 import { PageText } from './page-text';
 import type { Passage, Rectangle } from './passage';
-import { excerptOf } from './printed-numbers';
+import { PaperText } from './paper-text';
 import { rotated } from './rectangles';
-import { writeExcerpt } from './transfer';
+import { passageAt } from './selection';
 import { unreadablePdf } from './unreadable';
 
 type Matches = { current: number; total: number };
@@ -26,9 +32,9 @@ type Options = {
   /** Called when a public member has changed. */
   onChange: () => void;
   onSelect: (passage: Passage | undefined) => void;
+  /** Called without a passage when the view closes. */
+  onCopy: (passage: Passage | undefined) => void;
 };
-
-type PageSelection = { page: number; pageText: PageText; start: number; end: number };
 
 const FIT = 'page-width';
 
@@ -41,6 +47,7 @@ export class PdfView {
   readonly #options: Options;
   readonly #events = new EventBus();
   readonly #viewer: PDFViewer;
+  readonly #paper: PaperText;
   readonly #passages: { selected?: Passage; shown?: Passage } = {};
   #matcher?: Matcher;
   #query = '';
@@ -79,6 +86,7 @@ export class PdfView {
       abortSignal: signal,
     };
     this.#viewer = new PDFViewer(settings);
+    this.#paper = new PaperText(pdf);
     this.pageCount = pdf.numPages;
     this.#followViewer();
     this.#followUser();
@@ -153,6 +161,7 @@ export class PdfView {
     });
     // pdf.js empties a page whenever it draws it again.
     on<{ pageNumber: number }>('textlayerrendered', ({ pageNumber }) => {
+      void this.#paper.read(pageNumber);
       this.#markTerms(pageNumber);
       this.#markPassage('selected', pageNumber);
       this.#markPassage('shown', pageNumber);
@@ -166,14 +175,16 @@ export class PdfView {
       onSelect(passage);
     };
     const keepSelection = () => {
-      const passage = this.#readSelection();
+      const [passage] = this.#selectedPassages();
       if (passage) select(passage);
       return passage;
     };
+    selectNearText(container, signal);
     document.addEventListener('selectionchange', keepSelection, { signal });
     container.firstElementChild!.addEventListener('click', () => keepSelection() ?? select(undefined), { signal });
     const copy = (event: ClipboardEvent) => {
       if (!this.#writeSelection(event.clipboardData)) return;
+      this.#options.onCopy(keepSelection());
       // Otherwise pdf.js copies the characters as they are.
       event.preventDefault();
       event.stopPropagation();
@@ -187,34 +198,22 @@ export class PdfView {
     resizing.observe(container);
     signal.addEventListener('abort', () => {
       resizing.disconnect();
+      this.#options.onCopy(undefined);
       onSelect(undefined);
     });
   }
 
   /** Returns whether there was anything to write. */
   #writeSelection(data: DataTransfer | null): boolean {
-    const parts = [...this.#selectedPages()].map(({ pageText, start, end }) => excerptOf(pageText.printed, start, end));
-    if (!data || parts.length === 0) return false;
-    writeExcerpt(data, {
-      text: parts.map(({ text }) => text).join('\n'),
-      numberProblem: parts.map(({ numberProblem }) => numberProblem).find(Boolean),
-    });
+    const texts = [...this.#selectedPassages()].map(({ text }) => text);
+    if (!data || texts.length === 0) return false;
+    data.setData('text/plain', texts.join('\n'));
     return true;
   }
 
-  #readSelection(): Passage | undefined {
-    const { sha256 } = this.#options;
-    for (const { page, pageText, start, end } of this.#selectedPages()) {
-      const { text, numberProblem } = excerptOf(pageText.printed, start, end);
-      if (!text) continue;
-      const rectangles = pageText.rectangles(start, end);
-      return { sha256, page, text: text.replaceAll('\n', ' '), rectangles, numberProblem };
-    }
-    return undefined;
-  }
-
-  *#selectedPages(): Generator<PageSelection> {
-    const { container } = this.#options;
+  /** One for each page. */
+  *#selectedPassages(): Generator<Passage, undefined> {
+    const { container, sha256 } = this.#options;
     const selection = getSelection();
     if (!selection || selection.isCollapsed || !container.contains(selection.anchorNode)) return;
     const range = selection.getRangeAt(0).cloneRange();
@@ -225,7 +224,9 @@ export class PdfView {
       if (!range.intersectsNode(this.#pageView(page)!.div)) continue;
       const pageText = this.#textOf(page);
       const [start, end] = pageText.offsetsOf(range);
-      yield { page, pageText, start, end };
+      if (start === end) continue;
+      const passage = passageAt(this.#paper, this.#pageView(page)!.pdfPage as PDFPageProxy, pageText, { start, end });
+      if (passage.text) yield { sha256, ...passage };
     }
   }
 

@@ -10,6 +10,8 @@ export type Run = {
   /** Grows downwards. */
   baseline: number;
   size: number;
+  /** Clockwise on the unrotated page, in multiples of 90 degrees. */
+  angle?: number;
   /** Identifies its table cell, in a PDF that tags its tables. */
   cell?: number;
 };

@@ -1,26 +1,21 @@
-// Text that is copied or dragged from the viewer carries the reason why a number field must refuse it.
-import { selectedPassage } from './passage';
-import type { Excerpt } from './printed-numbers';
+// Text that is pasted or dropped, and the passage that it came from.
+import { selectedPassage, type Passage } from './passage';
 
-const EXCERPT_TYPE = 'application/x-evidenced-excerpt';
+/** The clipboard outlasts the selection. */
+let copied: Passage | undefined;
 
-export function writeExcerpt(data: DataTransfer, excerpt: Excerpt): void {
-  data.setData('text/plain', excerpt.text);
-  data.setData(EXCERPT_TYPE, JSON.stringify(excerpt));
-}
+export const rememberCopy = (passage: Passage | undefined): void => void (copied = passage);
+
+const unspaced = (text: string) => text.normalize('NFKC').replace(/[\s\p{Cc}]/gu, '');
 
 /** Undefined for a drop from elsewhere, which may be moving digits within a field. */
-export function readExcerpt(event: ClipboardEvent | DragEvent): Excerpt | undefined {
-  const data = 'clipboardData' in event ? event.clipboardData : event.dataTransfer;
-  const written = data?.getData(EXCERPT_TYPE);
-  if (written) return JSON.parse(written) as Excerpt;
-  if (!data || event.type === 'drop') return undefined;
-  // “Paste as plain text” and the middle mouse button carry only the text.
-  const text = data.getData('text/plain');
-  const passage = selectedPassage();
-  const digitsOf = (copied: string) => copied.replace(/\D/g, '');
-  return {
-    text,
-    numberProblem: passage && digitsOf(passage.text) === digitsOf(text) ? passage.numberProblem : undefined,
-  };
+export function readTransfer(event: ClipboardEvent | DragEvent): { text: string; passage?: Passage } | undefined {
+  const text = ('clipboardData' in event ? event.clipboardData : event.dataTransfer)?.getData('text/plain');
+  if (!text) return undefined;
+  const isPaste = event.type === 'paste';
+  // The middle mouse button pastes the stored characters.
+  const passage = [isPaste ? copied : undefined, selectedPassage()].find(
+    (each) => each?.source && [each.text, each.source.stored].map(unspaced).includes(unspaced(text)),
+  );
+  return passage || isPaste ? { text, passage } : undefined;
 }

@@ -1,39 +1,24 @@
-// The note, quotes and actions of the current cell, and the result of the last paste.
+// The note, quotes and actions of the current cell, and the result of the last fill.
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { withPassage } from '../../../rules/quote';
 import { QuoteField } from '../../quotes/quote-field';
 import { useRedraw, useWindowEvent } from '../../../ui/hooks';
-import { onSelectPassage, selectedPassage, setSelectedPassage } from '../../viewer/passage';
+import { onSelectPassage } from '../../viewer/passage';
+import { canFill, FillButton } from '../fill/fill-button';
+import { FillStatus } from '../fill/fill-status';
 import { useTopic, type LiveForm } from '../use-form';
-import { editsFor, isNumeric, NOT_REPORTED, readCell, unreportedList } from './cells';
+import { editsFor, NOT_REPORTED, readCell, unreportedList } from './cells';
 import { CURSOR_TOPIC, type CellHandle } from './cursor';
-import { focusAfter, focusIn } from './focus';
-
-/** A longer selection is a sentence to quote. */
-const MAX_FILL_LENGTH = 60;
+import { focusIn } from './focus';
 
 function CurrentCell({ form, cell }: { form: LiveForm; cell: CellHandle }) {
   const root = useRef<HTMLDivElement>(null);
-  const redraw = useRedraw();
   const { row, node } = cell.position;
   const { answer } = readCell(form.tree, row, node);
-  const passage = selectedPassage();
-  const canFill =
-    passage && isNumeric(node.question) && passage.text.length <= MAX_FILL_LENGTH && /^\W*\d/.test(passage.text);
-  useLayoutEffect(() => onSelectPassage(redraw), []);
   useLayoutEffect(() => {
     const { element } = cell;
     element?.toggleAttribute('data-current', true);
     return () => element?.removeAttribute('data-current');
   }, [cell]);
-
-  function fillFromPdf() {
-    const last = form.cursor.fill(cell.position, passage!, { quotes: withPassage([], passage) });
-    if (!last) return;
-    getSelection()?.removeAllRanges();
-    setSelectedPassage(undefined);
-    focusAfter(last);
-  }
 
   function markUnreported() {
     form.apply(editsFor(form.tree, cell.position.row, [{ node: cell.position.node, value: NOT_REPORTED }]));
@@ -45,8 +30,7 @@ function CurrentCell({ form, cell }: { form: LiveForm; cell: CellHandle }) {
     const leaves =
       event.key === 'Escape' ||
       (event.key === 'Enter' && !event.shiftKey && !event.isComposing && from.matches('textarea'));
-    if (event.key === 'Enter' && canFill && from.closest('.pdf-pane')) fillFromPdf();
-    else if (event.key === 'F2') focusIn(root.current, 'textarea, button');
+    if (event.key === 'F2') focusIn(root.current, 'textarea, button');
     else if (leaves && root.current?.contains(from)) focusIn(cell.element);
     else return;
     event.preventDefault();
@@ -66,11 +50,7 @@ function CurrentCell({ form, cell }: { form: LiveForm; cell: CellHandle }) {
           onInput={(event) => form.change(answer, answer.value, event.currentTarget.value || null, answer.quotes)}
         />
       )}
-      {canFill && (
-        <button type="button" class="primary" onClick={fillFromPdf}>
-          Fill in “{passage.text}” <kbd aria-hidden>Enter</kbd>
-        </button>
-      )}
+      {canFill(form.cursor) && <FillButton cursor={form.cursor} />}
       {!answer && unreportedList(row, node.question) && (
         <button type="button" class="quiet" onClick={markUnreported}>
           Not reported <kbd aria-hidden>NR</kbd>
@@ -92,30 +72,14 @@ function CurrentCell({ form, cell }: { form: LiveForm; cell: CellHandle }) {
 export function CellTools({ form }: { form: LiveForm }) {
   useTopic(form, CURSOR_TOPIC);
   const { cursor } = form;
-  const { cell, problem, lastFill, canUndo } = cursor;
-  if (!cell && !problem && !canUndo) return null;
-
-  function undo() {
-    cursor.undo();
-    focusIn(cell?.element);
-  }
-
+  const { cell, attempt, canUndo } = cursor;
+  const redraw = useRedraw();
+  useLayoutEffect(() => onSelectPassage(redraw), []);
+  if (!cell && !attempt?.doubt && !attempt?.problem && !canUndo && !canFill(cursor)) return null;
   return (
     <div class="cell-tools" role="group" aria-label="Current cell">
-      {problem && (
-        <p class="error" role="alert">
-          {problem}
-        </p>
-      )}
-      {canUndo && (
-        <p role="status">
-          Filled in: {lastFill!.summary}.{' '}
-          <button type="button" class="quiet" onClick={undo}>
-            Undo
-          </button>
-        </p>
-      )}
-      {cell && <CurrentCell form={form} cell={cell} />}
+      <FillStatus cursor={cursor} />
+      {cell ? <CurrentCell form={form} cell={cell} /> : canFill(cursor) && <FillButton cursor={cursor} />}
     </div>
   );
 }

@@ -27,7 +27,8 @@ export function Cell({ editor, ...position }: CellPosition & { editor: Editor })
 
   function change(next: Value | undefined) {
     last.current = node.answer ?? (last.current && keyOf(last.current) === key ? last.current : undefined);
-    const entry = { node, value: next, notes: last.current?.notes ?? null, quotes: last.current?.quotes };
+    const quotes = next === undefined ? undefined : form.cursor.takeQuotes(key, last.current?.quotes);
+    const entry = { node, value: next, notes: last.current?.notes ?? null, quotes };
     for (const edit of editsFor(form.tree, row, [entry])) form.change(edit, edit.value, edit.notes, edit.quotes);
   }
 

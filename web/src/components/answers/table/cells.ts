@@ -1,6 +1,7 @@
 // The rows of a table of answers, and the edits that entering values into their cells makes. Pure.
 import type { Place } from '@evidenced/client';
 import { readNumber } from '../../../rules/numbers';
+import { saysNotReported } from '../../../rules/printed/fill';
 import {
   hasElements,
   placeOf,
@@ -28,7 +29,6 @@ export type Entry = Omit<Edit, keyof Place> & { node: Node };
 
 export const isNumeric = ({ kind }: Question): boolean => kind === 'integer' || kind === 'decimal';
 export const fitsCell = (question: Question): boolean => question.kind !== 'series' && !hasElements(question);
-export const saysNotReported = (value?: Value): boolean => /^(nr|not reported)$/i.test(String(value));
 
 /** Unreadable text is kept as typed, so a draft stores it and Save explains it. */
 export function numericValue({ kind }: Question, text: string): Value | undefined {

@@ -1,41 +1,107 @@
-// The current cell of a form's tables, and the last fill of several cells, which can be undone.
-import type { Quote } from '../../../rules/quote';
-import type { Excerpt } from '../../viewer/printed-numbers';
-import { contentOf, keyOf, placeOf, type Edit, type Node } from '../../../rules/tree';
+// The current cell or number box of a form, and its last fill: the question, the refusal or what can be undone.
+import type { Passage } from '../../../rules/passage';
+import { OpenDoubt, Refusal, type Doubt } from '../../../rules/printed/doubt';
+import type { Excerpt } from '../../../rules/printed/excerpt';
+import { fillOf, type Fill, type Filled } from '../../../rules/printed/fill';
+import { mergeQuotes, withPassage, type Quote } from '../../../rules/quote';
+import { contentOf, keyOf, type Edit, type Node } from '../../../rules/tree';
+import { ReplyStore } from '../fill/replies';
+import type { Target } from '../fill/targets';
 import type { LiveForm } from '../use-form';
-import { editsFor, isNumeric, numericValue, saysNotReported, unreportedList, type Entry, type Row } from './cells';
-import { distribute, PasteError } from './paste';
+import type { Row } from './cells';
 
 /** `rows` are all rows of the cell's table. */
 export type CellPosition = { rows: Row[]; row: Row; node: Node };
 /** A cell keeps its position up to date for as long as it is shown. */
 export type CellHandle = { position: CellPosition; element: HTMLElement | null };
 
-type Fill = { summary: string; edits: Edit[]; previous: Edit[] };
-type FillOptions = {
-  quotes?: Quote[];
-  /** What the first cell had before the text was typed into it. */
-  replaced?: Edit;
+/** Where numbers can be filled in. */
+export type Box = {
+  target: () => Target;
+  /** Focuses the box after `last`, or else this one. */
+  focus: (last?: Filled) => void;
 };
+
+export type FillRequest = {
+  box: Box;
+  excerpt: Excerpt;
+  passage?: Passage;
+  /** What the box had before the text was typed into it. */
+  replaced?: Edit;
+  onFilled?: (last: Filled) => void;
+};
+
+type Attempt = FillRequest & { replies: ReplyStore; doubt?: Doubt; problem?: string };
+type LastFill = { summary: string; warnings: string[]; edits: Edit[]; previous: Edit[] };
 
 export const CURSOR_TOPIC = '[cursor]';
 
+const MAX_LISTED_ROWS = 3;
+
+function summaryOf({ rows }: Target, { cells }: Fill): string {
+  const filled = rows.slice(0, cells.at(-1)!.row + 1);
+  if (filled.length > MAX_LISTED_ROWS) return `${cells.length} cells`;
+  const lines = filled.map(({ label, arm, columns }, index) => {
+    const values = cells
+      .filter(({ row }) => row === index)
+      .map(({ column, text, sum }) => `${columns[column]!.label} ${text || 'empty'}${sum ? ` (${sum})` : ''}`);
+    return (filled[1] ? `${arm ?? label}: ` : '') + values.join(', ');
+  });
+  return lines.join('; ');
+}
+
+function quotesOf(passage: Passage): Quote[] {
+  try {
+    return withPassage([], passage);
+  } catch (error) {
+    throw new Refusal((error as Error).message, { cause: error });
+  }
+}
+
 export class Cursor {
   cell?: CellHandle;
-  problem?: string;
-  lastFill?: Fill;
+  box?: Box;
+  attempt?: Attempt;
+  lastFill?: LastFill;
+  /** The quotes for whatever is entered into an answer next, such as those of a selection that filled nothing. */
+  #kept?: { key: string; quotes: Quote[] };
+  #reading?: Promise<Excerpt>;
 
   constructor(readonly form: LiveForm) {}
 
-  moveTo(cell: CellHandle | undefined): void {
+  moveTo(cell: CellHandle | undefined, box?: Box): void {
+    if (box !== this.box) this.#kept = undefined;
     this.cell = cell;
+    this.box = box;
     this.form.notify(CURSOR_TOPIC);
   }
 
-  /** Any other edit ends the offer to undo, which could otherwise overwrite it. */
+  /** For a box that is no longer shown. */
+  leave(box: Box, cell?: CellHandle): void {
+    if (this.attempt?.box === box && this.attempt.doubt) this.attempt = undefined;
+    if (this.box === box || (cell && this.cell === cell)) this.moveTo(undefined);
+  }
+
+  get hasKeptQuote(): boolean {
+    return Boolean(this.#kept?.quotes[0]);
+  }
+
+  keepQuotes(key: string, quotes: Quote[]): void {
+    this.#kept = { key, quotes };
+  }
+
+  /** The quotes for a value that is typed into the answer with this key, which had `old`. */
+  takeQuotes(key: string, old: Edit['quotes'], isAdded = false): Edit['quotes'] {
+    if (this.#kept?.key !== key) return old;
+    const { quotes } = this.#kept;
+    this.#kept = undefined;
+    return isAdded ? mergeQuotes([[...(old ?? []), ...quotes]]) : quotes;
+  }
+
+  /** Any other edit ends the question and the offer to undo, which could otherwise overwrite it. */
   forgetFill(): void {
     const edits = this.lastFill?.edits ?? [];
-    this.lastFill = this.problem = undefined;
+    this.lastFill = this.attempt = this.#reading = undefined;
     edits.forEach((edit) => this.form.notify(keyOf(edit)));
   }
 
@@ -43,37 +109,38 @@ export class Cursor {
     return this.lastFill?.edits.some((edit) => keyOf(edit) === key) ?? false;
   }
 
-  /** Fills cells from `position` on, or none and sets `problem`. Returns the key of the last cell filled. */
-  fill(
-    position: CellPosition,
-    { text, numberProblem }: Excerpt,
-    { quotes, replaced }: FillOptions = {},
-  ): string | undefined {
-    try {
-      if (numberProblem) throw new PasteError(numberProblem);
-      return this.write(this.#entries(position, text, quotes), replaced);
-    } catch (error) {
-      if (!(error instanceof PasteError)) throw error;
-      this.problem = `Nothing was filled in. ${error.message}`;
+  /** Fills cells from the box on, or none and leaves a doubt or a problem in `attempt`. */
+  fill(request: FillRequest): void {
+    this.#try({ ...request, replies: new ReplyStore(request.passage?.sha256) });
+  }
+
+  /** Waits until the paper is read. An edit or another fill in that time cancels it. */
+  async fillFrom(passage: Passage, box: Box, onFilled?: FillRequest['onFilled']): Promise<void> {
+    const reading = (this.#reading = passage.source!.read());
+    const excerpt = await reading;
+    if (this.#reading === reading) this.fill({ box, excerpt, passage, onFilled });
+  }
+
+  /** Without a choice, nothing is filled in. */
+  reply(choice?: string): void {
+    const { attempt } = this;
+    if (!attempt?.doubt) return;
+    attempt.box.focus();
+    if (choice) {
+      attempt.replies.set(attempt.doubt, choice);
+      this.#try(attempt);
+    } else {
+      this.attempt = undefined;
       this.form.notify(CURSOR_TOPIC);
-      return undefined;
     }
   }
 
-  /** Enters at least one value as one step that can be undone. Returns the key of the last cell. */
-  write(rows: [Row, Entry[]][], replaced?: Edit): string {
-    const { tree } = this.form;
-    const entries = rows.flatMap(([, inRow]) => inRow);
-    const edits = rows.flatMap(([row, inRow]) => editsFor(tree, row, inRow));
-    const previous = edits.map(({ question, path }) =>
-      replaced && keyOf(replaced) === keyOf({ question, path })
-        ? replaced
-        : { ...tree.answerAt({ question, path }), question, path },
-    );
-    const values = entries.map(({ node, value }) => `${node.question.label} ${String(value ?? 'empty')}`);
-    this.form.apply(edits);
-    this.lastFill = { summary: rows.length > 1 ? `${entries.length} cells` : values.join(', '), edits, previous };
-    return keyOf(placeOf(entries.at(-1)!.node));
+  /** Withdraws the replies that the last fill or refusal rests on, remembered ones included. */
+  askAgain(): void {
+    const attempt = this.attempt!;
+    if (!attempt.problem) this.undo();
+    attempt.replies.forgetUsed();
+    this.#try(attempt);
   }
 
   /** Discarding a draft or restoring a copy replaces answers without an edit. */
@@ -87,20 +154,43 @@ export class Cursor {
     if (this.canUndo) this.form.undo([...this.lastFill!.previous].reverse());
   }
 
-  #entries({ rows, row: first, node: start }: CellPosition, text: string, quotes?: Quote[]): [Row, Entry[]][] {
-    const below = rows.slice(rows.indexOf(first));
-    const numbers = below.map(({ nodes }) => nodes.filter(({ question }) => isNumeric(question)));
-    const columns = numbers.map((nodes) => nodes.map(({ question }) => question));
-    return distribute(text, columns, start.question).map((texts, index) => {
-      const row = below[index]!;
-      const entries = [...texts].map(([column, entered]): Entry => {
-        const node = numbers[index]![column]!;
-        if (saysNotReported(entered) && !unreportedList(row, node.question))
-          throw new PasteError('This form cannot store “not reported”. Leave the cell empty.');
-        const value = numericValue(node.question, entered);
-        return { node, value, notes: node.answer?.notes, quotes: quotes ?? node.answer?.quotes };
-      });
-      return [row, entries];
-    });
+  #try(attempt: Attempt): void {
+    const { box, passage } = attempt;
+    attempt.doubt = attempt.problem = undefined;
+    let quotes: Quote[] | undefined;
+    try {
+      quotes = passage && quotesOf(passage);
+      this.#write(attempt);
+    } catch (error) {
+      if (error instanceof OpenDoubt) attempt.doubt = error.doubt;
+      else if (error instanceof Refusal) attempt.problem = error.message;
+      else throw error;
+      if (quotes) {
+        this.forgetFill();
+        box.focus();
+        this.keepQuotes(box.target().key, quotes);
+      }
+    }
+    this.attempt = attempt;
+    this.form.notify(CURSOR_TOPIC);
+  }
+
+  #write({ box, excerpt, passage, replaced, replies, onFilled }: Attempt): void {
+    const { tree } = this.form;
+    const target = box.target();
+    const fill = fillOf(excerpt, target.rows, replies.get);
+    // Typed numbers share a quote that their box got during the typing.
+    const own = replaced && tree.answerAt(replaced)?.quotes;
+    const typed = JSON.stringify(own) === JSON.stringify(replaced?.quotes) ? undefined : (own ?? []);
+    const edits = target.editsOf(fill, passage ? quotesOf({ ...passage, text: fill.quote }) : replaced ? typed : []);
+    const previous = edits.map(({ question, path }) =>
+      replaced && keyOf(replaced) === keyOf({ question, path })
+        ? replaced
+        : { ...tree.answerAt({ question, path }), question, path },
+    );
+    this.form.apply(edits);
+    this.#kept = undefined;
+    this.lastFill = { summary: summaryOf(target, fill), warnings: fill.warnings, edits, previous };
+    onFilled?.(fill.cells.at(-1)!);
   }
 }

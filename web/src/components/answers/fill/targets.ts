@@ -1,0 +1,106 @@
+// The three places that take numbers: a table, a series and a single answer. Pure.
+import type { Schemas } from '@evidenced/client';
+import { readNumber } from '../../../rules/numbers';
+import { Refusal } from '../../../rules/printed/doubt';
+import { saysNotReported, type Fill, type TargetRow } from '../../../rules/printed/fill';
+import { amountOf } from '../../../rules/printed/statements';
+import { tokensOf } from '../../../rules/printed/tokens';
+import { mergeQuotes, type Quote } from '../../../rules/quote';
+import { keyOf, placeOf, type Edit, type FormTree, type Node } from '../../../rules/tree';
+import { editsFor, isNumeric, numericValue, unreportedList, type Entry, type Row } from '../table/cells';
+
+export type Point = Schemas['AnswerPoint'];
+
+export type Target = {
+  /** The key of the answer under the cursor. */
+  key: string;
+  rows: TargetRow[];
+  /** `quotes` replace those of the numbers that change. Without the list, the old ones stay. */
+  editsOf: (fill: Fill, quotes: Quote[] | undefined) => Edit[];
+};
+
+export const POINT_FIELDS = [
+  ['time', 'Time'],
+  ['average', 'Average'],
+  ['error', 'Error'],
+] as const;
+export const MAX_POINT_LENGTH = 40;
+const MAX_FILLED_POINTS = 200;
+
+const cannotBeUnreported = () => new Refusal('This form cannot store “not reported”. Leave the cell empty.');
+
+/** `rows` start with the cursor's. */
+export function tableTarget(tree: FormTree, rows: (Row & { arm?: string })[], start: Node): Target {
+  const numbers = rows.map(({ nodes }) => nodes.filter(({ question }) => isNumeric(question)));
+  const answerOf = (node: Node) => tree.answerAt(placeOf(node));
+  function entryOf({ row, column, text, sum }: Fill['cells'][number], quotes: Quote[] | undefined): Entry {
+    const node = numbers[row]![column]!;
+    if (saysNotReported(text) && !unreportedList(rows[row]!, node.question)) throw cannotBeUnreported();
+    const [old, value] = [answerOf(node), numericValue(node.question, text)];
+    if (sum) return { node, value, notes: old?.notes ?? `Sum of ${sum}`, quotes: [] };
+    const keepsQuotes = !quotes || (quotes.length === 0 && old?.value === value);
+    return { node, value, notes: old?.notes, quotes: keepsQuotes ? old?.quotes : quotes };
+  }
+  return {
+    key: keyOf(placeOf(start)),
+    rows: rows.map(({ label, arm }, index) => ({
+      label,
+      arm,
+      columns: numbers[index]!.map((node) => ({ ...node.question, value: answerOf(node)?.value.toString() })),
+      at: numbers[index]!.findIndex(({ question }) => question === start.question),
+    })),
+    editsOf: ({ cells }, quotes) =>
+      rows.flatMap((row, index) =>
+        editsFor(
+          tree,
+          row,
+          cells.filter((cell) => cell.row === index).map((cell) => entryOf(cell, quotes)),
+        ),
+      ),
+  };
+}
+
+export const answerTarget = (tree: FormTree, node: Node): Target =>
+  tableTarget(tree, [{ key: '', label: '', nodes: [node] }], node);
+
+const supports = ({ text }: Quote, points: Point[]) =>
+  tokensOf(text).some((token) =>
+    points.some(({ average, error }) =>
+      [average, error].some((number) => number && Number(number) === amountOf(token)),
+    ),
+  );
+
+/** A fill adds the time points that it needs. */
+export function seriesTarget(tree: FormTree, node: Node, first: number, at: number): Target {
+  const old = tree.answerAt(placeOf(node));
+  const before = (old?.value ?? []) as Point[];
+  return {
+    key: keyOf(placeOf(node)),
+    rows: Array.from({ length: MAX_FILLED_POINTS }, (_, index) => ({
+      label: `Time point ${first + index + 1}`,
+      columns: POINT_FIELDS.map(([measures, label]) => ({
+        label,
+        kind: 'decimal',
+        measures,
+        value: before[first + index]?.[measures],
+      })),
+      at,
+    })),
+    editsOf({ cells, warnings }, added) {
+      const points = before.map((point) => ({ ...point }));
+      for (const { row, column, text } of cells) {
+        if (saysNotReported(text)) throw cannotBeUnreported();
+        const point = (points[first + row] ??= { time: '', average: '' });
+        point[POINT_FIELDS[column]![0]] = (readNumber('decimal', text).number ?? text).slice(0, MAX_POINT_LENGTH);
+        if (!point.error) delete point.error;
+      }
+      const kept = (old?.quotes ?? []).filter(
+        (quote) => !added || quote.figure || supports(quote, points) || !supports(quote, before),
+      );
+      const quotes = mergeQuotes([[...kept, ...(added ?? [])]]);
+      if (added?.some(({ text }) => !quotes.some((quote) => quote.text === text)))
+        warnings.push(`The quote was not added: the limit is ${quotes.length}.`);
+      return [{ ...placeOf(node), value: points, notes: old?.notes, quotes }];
+    },
+  };
+}

@@ -1,0 +1,145 @@
+// The table or sentence around a place on a page. Pure.
+import type { Excerpt, Headings } from '../../rules/printed/excerpt';
+import type { Term } from '../../rules/printed/terms';
+import { overlaps, widened, type Span } from '../../rules/printed/tokens';
+import type { PrintedPage } from './printed-numbers';
+import { endOf } from './runs';
+
+type Piece = Span & { text: string };
+type Box = { left: number; right: number; baseline: number; size: number };
+
+// In lines, of which a wrapped heading or label takes several.
+const MAX_BETWEEN_ROWS = 6;
+const MAX_HEAD = 30;
+const MAX_NOTES = 12;
+// In characters.
+const MAX_SENTENCE = 300;
+const MAX_HEADING = 50;
+
+const CAPTION = /^\s*(?:T ?a ?b ?l ?e|T ?A ?B ?L ?E|Fig(?:ure|\.)|FIG(?:URE|\.))\s*[A-Z]?[\dIVX]+(?![\d)]|,| \p{Ll})/u;
+const SENTENCE_END = /(?<!\bvs|\bS\.[DE]|\bS\.E\.M)\.(?:\^\S+)?\s+(?=\p{Lu})/u;
+
+const hasWord = (text: string) =>
+  /\p{L}/u.test(/\d/.test(text) ? text.replace(/\bto\b|(?<=[\d)])[a-h,]+\b/g, '') : text.replace(/^N[ARS]$/, ''));
+const isNumberCell = (text: string) => /\d/.test(text) && !hasWord(text);
+const isRow = ({ text }: Piece) => text.split('\t').some(isNumberCell) && !/\)\.$/.test(text);
+
+const piecesOf = (text: string, pattern: RegExp): Piece[] =>
+  [...text.matchAll(pattern)].map(({ 0: piece, index }) => ({ text: piece, start: index, end: index + piece.length }));
+
+/** Within a run, all characters count as equally wide. */
+function boxOf({ runs }: PrintedPage, span: Span): Box | undefined {
+  const parts = runs.filter((run) => overlaps({ start: run.start, end: endOf(run) }, span));
+  const edges = parts.flatMap(({ start, text, left, right }) =>
+    [span.start, span.end].map((at) => left + (right - left) * Math.min(Math.max((at - start) / text.length, 0), 1)),
+  );
+  const size = Math.max(...parts.map((run) => run.size));
+  return parts[0] && { left: Math.min(...edges), right: Math.max(...edges), baseline: parts[0].baseline, size };
+}
+
+/** The index of the table's last row in one direction. */
+function lastRow(lines: Piece[], from: number, step: 1 | -1): number {
+  let last = from;
+  for (
+    let at = from;
+    lines[at] && Math.abs(at - last) <= MAX_BETWEEN_ROWS && !CAPTION.test(lines[at]!.text);
+    at += step
+  )
+    if (isRow(lines[at]!)) last = at;
+  return last;
+}
+
+/** The rows around `lines[row]`, with the caption above them and the notes below. Running text has larger type. */
+function tableAround(page: PrintedPage, lines: Piece[], row: number, size: number): Span {
+  const isSmall = (line: Piece) => (boxOf(page, line)?.size ?? 0) < 1.05 * size;
+  const [first, last] = [lastRow(lines, row, -1), lastRow(lines, row, 1)];
+  const above = lines.slice(Math.max(first - MAX_HEAD, 0), first).reverse();
+  const stop = above.findIndex((line) => CAPTION.test(line.text) || isRow(line));
+  const hasCaption = /^\s*T/.test(above[stop]?.text ?? '') && CAPTION.test(above[stop]!.text);
+  const until = (some: Piece[], ends: (line: Piece) => boolean) =>
+    some.slice(0, [...some.map(ends), true].indexOf(true));
+  const head = hasCaption
+    ? above.slice(0, stop + 1)
+    : until(above, (line) => CAPTION.test(line.text) || (!line.text.includes('\t') && line.text.length > MAX_HEADING));
+  const notes = until(lines.slice(last + 1, last + 1 + MAX_NOTES), (line) => CAPTION.test(line.text) || !isSmall(line));
+  return { start: (head.at(-1) ?? lines[first]!).start, end: (notes.at(-1) ?? lines[last]!).end };
+}
+
+/** A wrapped label, or a wrapped cell before the number, puts the label on earlier lines. */
+function labelOfRow(lines: Piece[], row: number): string {
+  const labels = lines.slice(Math.max(row - MAX_BETWEEN_ROWS, 0), row + 1).map(({ text }) => text.split('\t'));
+  return (
+    labels
+      .reverse()
+      .find((cells) => hasWord(cells[0]!))
+      ?.filter(hasWord)
+      .join(' ') ?? ''
+  );
+}
+
+function sentenceAround(text: string, { start, end }: Span): string {
+  const before = text
+    .slice(Math.max(start - MAX_SENTENCE, 0), start)
+    .split(SENTENCE_END)
+    .at(-1)!;
+  return before + text.slice(start, end + MAX_SENTENCE).split(SENTENCE_END)[0]!;
+}
+
+function headingsAt(page: PrintedPage, pageNumber: number, span: Span): Headings {
+  const lines = piecesOf(page.text, /[^\n]+/g);
+  const row = lines.findIndex((line) => overlaps(line, span));
+  const box = boxOf(page, span);
+  if (!box || !isRow(lines[row]!))
+    return { row: sentenceAround(page.text, span), column: [], scope: `page ${pageNumber}` };
+  const table = tableAround(page, lines, row, box.size);
+  // A long label may reach over the first column of numbers.
+  const margin = boxOf(page, { start: table.start, end: span.end })!.left + 2 * box.size;
+  const column = piecesOf(page.text, /[^\t\n]+/g)
+    .filter(
+      (cell) =>
+        overlaps(cell, table) &&
+        cell.text.length <= MAX_HEADING &&
+        (hasWord(cell.text) || cell.text === '%') &&
+        !CAPTION.test(cell.text),
+    )
+    .map((cell) => ({ ...cell, ...boxOf(page, cell)! }))
+    .filter(
+      ({ left, right, baseline }) =>
+        baseline < box.baseline - box.size / 2 && left < box.right + box.size / 2 && right > box.left - box.size / 2,
+    )
+    .filter(({ left }) => left > margin || box.left <= margin)
+    .sort((a, b) => b.baseline - a.baseline)
+    .map(({ text }) => text);
+  return {
+    row: labelOfRow(lines, row),
+    column,
+    table: page.text.slice(table.start, table.end),
+    scope: `table ${pageNumber} ${table.start}`,
+  };
+}
+
+/** A drag from one row of a table to another means the columns between its ends. */
+function besideColumns(page: PrintedPage, selection: Span): (span: Span) => boolean {
+  const within = (pattern: RegExp) => piecesOf(page.text, pattern).filter((piece) => overlaps(piece, selection));
+  const [lines, cells] = [within(/[^\n]+/g), within(/[^\t\n]+/g)];
+  const [first, last] = [cells[0], cells.at(-1)].map((cell) =>
+    cell && isNumberCell(cell.text) ? boxOf(page, cell) : undefined,
+  );
+  if (lines.length < 2 || !first || !last || last.right <= first.left) return () => false;
+  const beside = cells.filter((cell) => {
+    const box = boxOf(page, cell);
+    return box && (box.right <= first.left || box.left >= last.right);
+  });
+  return (span) => beside.some((cell) => overlaps(cell, span));
+}
+
+/** `selection` has offsets into the printed text. */
+export function excerptOf(page: PrintedPage, pageNumber: number, selection: Span, conventions: Term[]): Excerpt {
+  const { text, glyphs, tokens } = page;
+  const isBeside = besideColumns(page, widened(tokens, selection));
+  return {
+    ...selection,
+    text,
+    paper: { glyphs, conventions, isBeside, headingsAt: (span) => headingsAt(page, pageNumber, span) },
+  };
+}

@@ -1,0 +1,62 @@
+// Lets a drag start or end just beside the text. The browser selects only while the pointer is exactly on it.
+
+/** In font sizes. */
+const REACH = 1.5;
+
+const isBlank = ({ target }: MouseEvent) => (target as Element).matches('.textLayer, .endOfContent');
+
+/** Chromium tests the start of a drag again at whole pixels, and can then miss the text. */
+function isOnEdge({ target, clientX: x, clientY: y }: MouseEvent): boolean {
+  const { left, right, top, bottom } = (target as Element).getBoundingClientRect();
+  return Math.min(x - left, right - x, y - top, bottom - y) < 1;
+}
+
+const distance = ({ clientX: x, clientY: y }: MouseEvent, { left, right, top, bottom }: DOMRect) =>
+  Math.hypot(Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom));
+
+const indexOfLeast = (values: number[]) => values.indexOf(values.reduce((a, b) => Math.min(a, b), Infinity));
+
+function caretNear(event: MouseEvent): [Text, number] | undefined {
+  const layer = (event.target as Element).closest('.textLayer');
+  const spans = [...(layer?.querySelectorAll('span[role=presentation]') ?? [])].filter((span) =>
+    span.textContent.trim(),
+  );
+  const span = spans[indexOfLeast(spans.map((each) => distance(event, each.getBoundingClientRect())))];
+  const box = span?.getBoundingClientRect();
+  if (!span || !box || distance(event, box) > REACH * Math.min(box.width, box.height)) return undefined;
+  const carets: [Text, number][] = [];
+  const walker = document.createTreeWalker(span, NodeFilter.SHOW_TEXT);
+  for (let node; (node = walker.nextNode() as Text | null); )
+    for (let offset = 0; offset <= node.length; offset++) carets.push([node, offset]);
+  const range = document.createRange();
+  const distances = carets.map((caret) => {
+    range.setStart(...caret);
+    range.collapse(true);
+    return distance(event, range.getBoundingClientRect());
+  });
+  return carets[indexOfLeast(distances)];
+}
+
+export function selectNearText(container: HTMLElement, signal: AbortSignal): void {
+  let drag: 'browser' | 'own' | undefined;
+  function start(event: MouseEvent) {
+    const isPlain = event.button === 0 && event.detail === 1 && !event.shiftKey;
+    drag = isPlain && (event.target as Element).closest('.textLayer') ? 'browser' : undefined;
+    const caret = drag && (isBlank(event) || isOnEdge(event)) && caretNear(event);
+    if (!caret) return;
+    drag = 'own';
+    event.preventDefault();
+    container.focus({ preventScroll: true });
+    getSelection()?.collapse(...caret);
+  }
+  function extend(event: MouseEvent) {
+    const selection = getSelection();
+    if (event.type === 'mousemove' && event.buttons !== 1) drag = undefined;
+    const caret = (drag === 'own' || (drag && isBlank(event))) && caretNear(event);
+    if (caret && selection?.anchorNode instanceof Text && container.contains(selection.anchorNode))
+      selection.extend(...caret);
+  }
+  container.addEventListener('mousedown', start, { signal });
+  container.addEventListener('mousemove', extend, { signal });
+  container.addEventListener('mouseup', extend, { signal });
+}
