@@ -16,12 +16,13 @@ static struct evd_text first_citation(struct evd_text text) {
     return text;
 }
 
-void evd_named_papers_add(struct evd_record_builder *builder, enum evd_reference_field field,
-                          const struct evd_column *column, struct evd_text value) {
+void evd_named_papers_add(struct evd_record_builder *builder, enum evd_reference_field field, struct evd_column *column,
+                          struct evd_text value) {
     enum { CITATION_BYTES = 2000 };
     struct evd_slot *slot = &builder->slots[field];
     const char *label = field == EVD_REFERENCE_CONCERN_FOR ? "Expression of concern for:" : "Retraction of:";
     bool is_note = !evd_rank_is_certain(column->ranks[field]);
+    if (!is_note) column->read_as = field == EVD_REFERENCE_CONCERN_FOR ? "concern" : "retraction";
     do {
         if (is_note) value = tail(value, find(value, label) + strlen(label));
         struct evd_text citation = first_citation(evd_text_cut(value, CITATION_BYTES));

@@ -80,8 +80,8 @@ void evd_builder_keep(struct evd_record_builder *builder, struct evd_column *col
 void evd_builder_finish_rest(const struct evd_record_builder *builder, struct evd_source_record *source);
 
 /* The papers that a notice names, in named_papers.c. */
-void evd_named_papers_add(struct evd_record_builder *builder, enum evd_reference_field field,
-                          const struct evd_column *column, struct evd_text value);
+void evd_named_papers_add(struct evd_record_builder *builder, enum evd_reference_field field, struct evd_column *column,
+                          struct evd_text value);
 void evd_named_papers_finish(const struct evd_record_builder *builder, struct evd_source_record *source);
 
 #endif

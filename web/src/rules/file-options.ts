@@ -15,6 +15,10 @@ export const STUDY_FIELDS = {
   publisher: 'Publisher',
   editors: 'Editors',
   retraction: 'Retraction notice',
+  publicationTypes: 'Publication types',
+  language: 'Language',
+  headings: 'Subject headings',
+  concern: 'Expression of concern',
   keywords: 'Keywords',
   doi: 'DOI',
   pmid: 'PubMed ID',
@@ -27,10 +31,6 @@ export const STUDY_FIELDS = {
 export const FIELD_NAMES: Record<string, string> = {
   ...STUDY_FIELDS,
   supplementPaths: 'Paths of supplements',
-  publicationTypes: 'Publication types',
-  language: 'Language',
-  headings: 'Subject headings',
-  concern: 'Expression of concern',
   label: 'Extra information',
   ignore: 'Ignore',
 };
