@@ -345,7 +345,7 @@ async function readInboxAndSignOut() {
   await click(cleo, 'Mark all as read');
   await cleo.locator('main b', { hasText: 'published' }).last().waitFor({ state: 'detached' });
   await cleo.goto(ada.url());
-  await sees(cleo, 'no access');
+  await sees(cleo, 'This page needs the Administrator role');
   await audit(cleo, 'not-found');
   await click(cleo, `Cleo ${MARKUP}`);
   await sees(cleo, 'Personal data');
