@@ -59,8 +59,8 @@ size_t evd_search_query_caveats(const struct evd_search_query *query, struct evd
     } lists[] = {
         {IN_HEADINGS, "no subject headings to search. Older imports and most RIS files have them among the keywords, "
                       "so try keyword: too."},
-        {IN_TYPES, "no publication type to search. If the file has one, import it again."},
-        {IN_LANGUAGE, "no language to search. If the file has one, import it again."},
+        {IN_TYPES, "no publication type to search. Older imports and some files lack it."},
+        {IN_LANGUAGE, "no language to search. Older imports and some files lack it."},
     };
     struct usage usage = {0};
     size_t count = 0;
