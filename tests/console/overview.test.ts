@@ -40,7 +40,7 @@ story('a review looks finished only once it is checked, and not while a correcti
 });
 
 story('completing a stage, and approving a change in it, say what is then open', async () => {
-  const chain = await Chain.ready(daemon, 2, 'dual'), { review, fullText, ada, ben } = chain, study = review.studies[0]!;
+  const chain = await Chain.ready(daemon, 2, 'dual'), { review, fullText, ben } = chain, study = review.studies[0]!;
   await chain.include(study);
   await body(fullText.decide(ben, study, 'include'));
   const page = await open(review.admin, `/projects/${review.project}/stages`), stage = card(page, 'Screening').last();
