@@ -550,7 +550,7 @@ static void pin_files(void) {
     ids.file = id_in(pin(&evd_command_upload_file, ids, person(1), "%PDF-",
                          "get membership 1\nget commandLedger 1\nget study 1\nget studyFile 1\nget fileContent 1\nget "
                          "fileChunk 1\nget fileUsage 1\nscan fileContent 1\n" TWO_STAGES
-                         "get form 1\ninsert commandLedger 1\ninsert studyEvent 1\ninsert "
+                         "get form 1\ninsert commandLedger 1\ninsert studyEvent 1\ninsert pendingProgress 1\ninsert "
                          "studyFile 1\nreplace study 1\nreplace fileContent 1\n"),
                      "id");
     pin_view(&evd_command_list_files, ids, person(1), "get membership 1\nget study 1\nscan studyFile 1\n");

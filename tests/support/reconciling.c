@@ -17,7 +17,7 @@ static const struct {
     {&evd_command_assign_task, 0, 14, "{'assigneeId':$person,'expiresInMinutes':100}"},
     {&evd_command_list_own_tasks, 3, 7, NULL},
     {&evd_command_next_task, 3, 11, NULL},
-    {&evd_command_release_task, 0, 13, "{'generation':$generation}"},
+    {&evd_command_release_task, 0, 14, "{'generation':$generation}"},
     {&evd_command_start_task, 3, 12, "{}"},
     {&evd_command_get_comparison, 3, 9, NULL},
     {&evd_command_put_reconciliation_draft, 3, 9,
