@@ -70,7 +70,7 @@ static void read_duplicates(struct evd_call *call, struct evd_report_checks *rea
                                      .text = evd_name_text(&evd_names_pair_state, evd_name_of(EVD_PAIR_QUEUED))};
     const struct evd_scan pairs = {
         .index = EVD_INDEX_duplicate_pairs, .equal = &queued, .equal_count = 1, .limit = EVD_BATCH_RECORDS};
-    evd_check_unsearched(&reading->checks, evd_unsearched_read(call));
+    reading->unsearched = evd_unsearched_read(call);
     for (struct evd_batch batch = {.scan = pairs}; evd_batch_next(call, &batch);)
         add_pairs(call, reading, &batch);
     for (struct evd_doubtful_merges merges = {0}; !merges.next.is_at_citations;) {
@@ -148,8 +148,10 @@ void evd_report_checks_add(struct evd_call *call, struct evd_report_checks *read
 void evd_report_checks_add_citations(struct evd_call *call, struct evd_report_checks *reading,
                                      const struct evd_batch *batch) {
     const struct evd_citation *const *citations = (const struct evd_citation *const *)batch->records;
-    for (size_t i = 0; i < batch->count; i++)
+    for (size_t i = 0; i < batch->count; i++) {
         evd_study_checks_add_citation(&reading->studies, citations[i]);
+        evd_unsearched_add_citation(&reading->unsearched, citations[i]);
+    }
     check_merges(&reading->checks, evd_doubtful_matches_read(call, citations, batch->count));
 }
 
@@ -233,6 +235,7 @@ struct evd_review_checks evd_report_findings(struct evd_call *call, const struct
     struct evd_report_checks *reading = report->checks;
     assert(reading != NULL);
     const struct evd_checklist *checklist = reading->checks.checklist;
+    evd_check_unsearched(&reading->checks, reading->unsearched);
     evd_study_checks_finish(&reading->studies);
     evd_check_analyses(&reading->checks, report->analyses->plan, &report->analyses->data);
     evd_check_flow(&reading->checks, report->counted.flow);

@@ -3,11 +3,13 @@
 #define EVIDENCED_SRC_EXPORT_REPORT_CHECKS_H
 
 #include "evidenced/domain/checks/studies.h"
+#include "evidenced/domain/references/unsearched.h"
 #include "export/report_parts.h"
 
 struct evd_report_checks {
     struct evd_checks checks;
     struct evd_study_checks studies;
+    struct evd_unsearched unsearched;
     struct evd_study_labels labels;              /* of all studies, because any may be named later */
     const struct evd_workflow *workflow;         /* the current one */
     const struct evd_membership *const *members; /* former ones too */

@@ -40,3 +40,15 @@ test('a second unsearched import is a finding, whose acceptance lasts until the 
   await find(review);
   assert.equal(await unsearchedFinding(review), undefined);
 });
+
+test('a batch of studies counts as an import in that finding', async () => {
+  const review = await Review.create(daemon);
+  await review.addStudies([{ title: 'Walking' }, { title: 'Sleep' }]);
+  assert.equal(await unsearchedFinding(review), undefined);
+  await review.addStudies([{ title: 'Salt' }]);
+  assert.match((await unsearchedFinding(review))!.detail!, /^3 /);
+  await find(review);
+  assert.equal(await unsearchedFinding(review), undefined);
+  await review.addStudies([{ title: 'Sugar' }]);
+  assert.match((await unsearchedFinding(review))!.detail!, /^1 /);
+});

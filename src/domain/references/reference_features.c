@@ -187,7 +187,7 @@ static void read_title(struct evd_reference_features *features, struct evd_text 
     title.size_bytes =
         find_any(title, WORDS("[erratum appears", "[erratum in", "[published erratum", "[published correction",
                               "[corrected]", "[see comment", "[comment in", "[retraction in", "[reprint in",
-                              "(retracted article", "<original>", " [abstract", " (abstract"));
+                              "(retracted article", "<original>", " [abstract", " (abstract)"));
     size_t citation = find_corrected_citation(title), comment = find_any(title, WORDS("... "));
     /* CINAHL appends the citation of the paper that a letter is about. */
     if (comment > citation || !contains_any(after(title, comment), WORDS("):"))) comment = citation;

@@ -20,6 +20,16 @@ void evd_unsearched_add(struct evd_unsearched *unsearched, const struct evd_oper
     unsearched->digest = evd_made_id("unsearched", unsearched->digest, operation->base.id, 0);
 }
 
+void evd_unsearched_add_citation(struct evd_unsearched *unsearched, const struct evd_citation *citation) {
+    if (!evd_uuid_is_nil(citation->import) || !evd_uuid_equal(citation->base.id, citation->study)) return;
+    unsearched->import_count +=
+        citation->added_at != unsearched->batch_at; /* exact up to 2, which is all that matters */
+    unsearched->batch_at = citation->added_at;
+    if (citation->added_at <= unsearched->searched_at) return;
+    unsearched->study_count++;
+    unsearched->digest = evd_made_id("unsearched", unsearched->digest, citation->study, 0);
+}
+
 bool evd_unsearched_is_finding(const struct evd_unsearched *unsearched) {
     return unsearched->study_count > 0 && unsearched->import_count >= 2;
 }

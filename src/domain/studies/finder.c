@@ -8,7 +8,7 @@
 
 #include <assert.h>
 
-enum { EXPECTED_STUDIES = 32768, MAX_COMPARED = 1000, AUTHOR_WORDS = 4, YEAR_DIGITS = 4 };
+enum { EXPECTED_STUDIES = 32768, MAX_COMPARED = 1000, AUTHOR_WORDS = 5, YEAR_DIGITS = 4 };
 enum { SHORTEST_STEM = 4, LONGEST_STEM = 5, INDEXED_STEMS = 6, COMMON_STEM_TITLES = 250, REWORDED_PERCENT = 55 };
 
 /* Those up to NAME are indexed. */
@@ -30,8 +30,7 @@ enum value {
     ABSTRACT,
     URL,
     VALUES,
-    SURNAME, /* these two are only keys */
-    STEM
+    STEM /* only a key */
 };
 
 struct entry {
@@ -162,21 +161,20 @@ static evd_uuid key_of(enum value kind, uint64_t hash) {
     return key;
 }
 
-/* The hash of the year and the next word of an author's name; 0 for an initial. The surname may be any word. */
-static uint64_t take_author_year(struct evd_text *author, uint64_t year) {
-    struct evd_text word = evd_key_take_word(author);
-    return word.size_bytes < 2 || year == 0 ? 0 : evd_key_hash(year, word);
-}
-
-/* The same for Müller and Mueller. */
-static uint64_t surname_year(const struct entry *entry) {
-    struct evd_text surname = evd_author_list_surname(&entry->features.authors);
-    return take_author_year(&surname, entry->values[YEAR]);
+/* Hashes of the year and each word of the first author's name, of which any may be the surname; 0: none. */
+static void author_keys(const struct entry *entry, uint64_t ret_keys[AUTHOR_WORDS]) {
+    struct evd_text words = entry->features.authors.first_words;
+    const struct evd_text surname = evd_author_list_surname(&entry->features.authors); /* Mueller as Müller */
+    for (size_t i = 0; i < AUTHOR_WORDS; i++) {
+        const struct evd_text word = i == 0 ? surname : evd_key_take_word(&words);
+        bool is_key = word.size_bytes > 1 && entry->values[YEAR] != 0 && (i == 0 || !evd_text_equal(word, surname));
+        ret_keys[i] = is_key ? evd_key_hash(entry->values[YEAR], word) : 0;
+    }
 }
 
 void evd_finder_init(struct evd_finder *finder, struct evd_arena *arena) {
     evd_uuid_map_init(&finder->by_id, arena, EXPECTED_STUDIES);
-    evd_uuid_map_init(&finder->by_key, arena, (size_t)EXPECTED_STUDIES * AUTHOR_WORDS);
+    evd_uuid_map_init(&finder->by_key, arena, (size_t)EXPECTED_STUDIES * 4);
 }
 
 static void add_key(struct evd_finder *finder, enum value kind, uint64_t hash, const struct entry *entry) {
@@ -225,13 +223,14 @@ void evd_finder_add_external_id(struct evd_finder *finder, evd_uuid study, struc
 void evd_finder_add_study(struct evd_finder *finder, const struct evd_study *study, struct evd_arena *scratch) {
     if (!evd_study_exists(study)) return;
     const struct entry *entry = add_entry(finder, study, scratch);
-    struct evd_text author = entry->features.authors.first_words, title = entry->features.title;
+    uint64_t authors[AUTHOR_WORDS];
+    author_keys(entry, authors);
+    struct evd_text title = entry->features.title;
     for (size_t i = 0; i < INDEXED_STEMS; i++)
         add_key(finder, STEM, take_stem(&title), entry);
     add_key(finder, TITLE, letters_hash(study->former_title_key), entry);
-    for (size_t i = 0; i < AUTHOR_WORDS && author.size_bytes > 0; i++)
-        add_key(finder, AUTHORS, take_author_year(&author, entry->values[YEAR]), entry);
-    add_key(finder, SURNAME, surname_year(entry), entry);
+    for (size_t i = 0; i < AUTHOR_WORDS; i++)
+        add_key(finder, AUTHORS, authors[i], entry);
     for (size_t i = 0; i < study->external_values.count; i++)
         if (evd_external_is_id(&study->external_values.items[i]))
             add_key(finder, EXTERNAL_ID, id_hash(study->external_values.items[i].value.text), entry);
@@ -298,6 +297,9 @@ static enum fit rank_of(const struct entry *row, const struct entry *study, enum
 
 /* How well a study fits a row with which it shares a key of this kind. */
 static enum fit fit_of(const struct entry *row, const struct entry *study, enum value kind) {
+    /* A large project has hundreds of Wang 2020. */
+    if (kind == AUTHORS && (differ(row, study, DOI) || (differ(row, study, VOLUME) && differ(row, study, PAGE))))
+        return FIT_NONE;
     if (kind == STEM && !may_be_reworded(&row->features, &study->features)) return FIT_NONE;
     const struct evd_reference_pair pair =
         evd_references_compare(&row->features, &study->features, known_facts(row, study, kind));
@@ -357,12 +359,13 @@ static void search_key(struct search *search, enum value kind, uint64_t hash) {
 struct evd_found evd_finder_find(const struct evd_finder *finder, const struct evd_study *row,
                                  struct evd_arena *scratch) {
     struct search search = {.finder = finder, .row = entry_of(row, scratch)};
-    struct evd_text author = search.row.features.authors.first_words, title = search.row.features.title;
+    uint64_t authors[AUTHOR_WORDS];
+    author_keys(&search.row, authors);
+    struct evd_text title = search.row.features.title;
     for (enum value kind = DOI; kind <= NAME && (kind < TITLE || search.fit < FIT_LOCAL_ID); kind++)
         search_key(&search, kind, search.row.values[kind]);
-    for (size_t i = 0; i < AUTHOR_WORDS && author.size_bytes > 0 && search.fit <= FIT_AUTHOR_YEAR; i++)
-        search_key(&search, AUTHORS, take_author_year(&author, search.row.values[YEAR]));
-    if (search.fit <= FIT_AUTHOR_YEAR) search_key(&search, SURNAME, surname_year(&search.row));
+    for (size_t i = 0; i < AUTHOR_WORDS && search.fit <= FIT_AUTHOR_YEAR; i++)
+        search_key(&search, AUTHORS, authors[i]);
     for (uint64_t stem; search.fit <= FIT_DOUBTFUL && !has_details(&search.row) && (stem = take_stem(&title)) != 0;)
         search_key(&search, STEM, stem);
     search.found.is_certain = search.found.count == 1 && search.fit > FIT_DOUBTFUL && !search.is_incomplete;
