@@ -192,6 +192,27 @@ START_TEST(a_locked_study_is_neither_filled_nor_emptied_nor_removed) {
 }
 END_TEST
 
+START_TEST(a_notice_about_a_locked_study_warns_and_is_undone_later) {
+    const char *file = "title,pmid,notes\nNotice,8,Retraction of: Gait. PMID: 7\n";
+    begin();
+    evd_uuid paper = import("title,pmid\nWalking,7\n", "1 0 0"), notice = import(file, "1 0 0");
+    struct evd_study *study = study_of(paper);
+    evd_uuid blocked = begin_undo(notice);
+    study->bulk_lock = &(struct evd_bulk_lock){.operation = person(9), .since = 1};
+    BEHIND_REPLACE(&house, study, study);
+    evd_uuid again = import(file, "0 1 0");
+    ck_assert_str_eq(reported(again, "matched", "code"), "studyLocked");
+    ck_assert_str_eq(reported(blocked, "stayed", "code"), "studyLocked");
+    ck_assert_uint_gt(study_of(paper)->retraction.size_bytes, 0);
+    study->bulk_lock = NULL;
+    BEHIND_REPLACE(&house, study, study);
+    (void)undo(again);
+    (void)undo(notice);
+    ck_assert_uint_eq(study_of(paper)->retraction.size_bytes, 0);
+    end();
+}
+END_TEST
+
 static void match_meanwhile(void *self, const struct evd_write *writes, size_t count) {
     for (size_t i = 0; i < count; i++) {
         if (writes[i].key.in != EVD_IN_STUDY) continue;
@@ -481,4 +502,5 @@ EVD_TEST_MAIN("commands: import matching", records_that_share_an_identifier_matc
               subtitles_and_the_numbers_of_registrations_are_read,
               a_second_identifier_leads_to_the_study_until_its_import_is_undone,
               a_doi_that_was_stored_damaged_is_found_until_it_is_corrected,
-              screening_decisions_do_not_make_another_record, a_long_check_reports_its_progress)
+              screening_decisions_do_not_make_another_record, a_long_check_reports_its_progress,
+              a_notice_about_a_locked_study_warns_and_is_undone_later)

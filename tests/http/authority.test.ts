@@ -73,7 +73,7 @@ type Role = Schemas['Role'];
 const rights: [Role[], string[]][] = [
   [['admin', 'reviewer', 'reconciler'], ['acquireLock', 'renewLock', 'releaseLock']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getLock']],
-  [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getMe', 'setName', 'erasePerson', 'acceptInvitation', 'searchStudies']],
+  [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getMe', 'setName', 'erasePerson', 'acceptInvitation', 'previewJoin', 'listStudyBulkUpdates', 'searchStudies']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], [ // further limits: sign_in.test.ts
     'getAccount', 'setPassword', 'createDeviceLink', 'revokeSignInLinks', 'endBrowserSession', 'setSignInAddress', 'confirmSignInAddress', 'removeSignInAddress',
   ]],
@@ -108,7 +108,7 @@ const rights: [Role[], string[]][] = [
     'listDefinitionEvents', 'publishStageSettings', 'completeStage', 'reopenStage', 'approveChange', 'cancelOperation',
   ]],
   [['reviewer'], ['nextStudy', 'claimStudy', 'renewClaim', 'leaveClaim', 'skipStudy', 'decide', 'withdrawVote', 'completeAndDecide', 'duplicateUnit']],
-  [['admin', 'reconciler'], ['listClaims', 'listConflicts', 'listOutcomes', 'adjudicate']],
+  [['admin', 'reconciler'], ['listClaims', 'listConflicts', 'listOutcomes', 'adjudicate', 'withdrawAdjudication']],
   [['admin', 'reconciler'], ['listTasks', 'listOwnTasks', 'nextTask', 'startTask', 'releaseTask', 'getComparison', 'putReconciliationDraft', 'saveReconciliation', 'completeReconciliation', 'requestReview', 'retractGold']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getGold', 'raiseQuery', 'listQueries']], // further limits: gold.test.ts
   [['admin', 'reconciler', 'queryReviewer'], ['claimQuery', 'resolveQuery']],

@@ -36,7 +36,7 @@ static const struct {
     {&evd_command_merge_study, 11, "{'into':$id}"},
     {&evd_command_split_study, 12, "{}"},
     {&evd_command_add_studies, 0, "{'studies':[{'title':'Rowing','doi':'10.1/r'},{'title':'Rowing','doi':'10.1/r'}]}"},
-    {&evd_command_split_citation, 13, "{'citationId':$matchId}"},
+    {&evd_command_split_citation, 14, "{'citationId':$matchId}"},
 };
 
 static void remember_second_row(struct reconciling *run) {

@@ -14,7 +14,9 @@ static bool identifies_study(const struct evd_load *load, struct evd_text name) 
     if (load->references.reader == NULL) return false;
     struct evd_reference_summary summary = evd_references_summary(load->references.reader);
     for (size_t i = 0; i < summary.column_count; i++)
-        if (summary.columns[i].field.size_bytes > 0 && evd_text_equal(summary.columns[i].column, name)) return true;
+        if (summary.columns[i].field.size_bytes > 0 && evd_text_equal(summary.columns[i].column, name) &&
+            !evd_cell_is(summary.columns[i].field, "publicationTypes;language;headings;concern"))
+            return true;
     return false;
 }
 

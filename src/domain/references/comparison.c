@@ -47,7 +47,6 @@ static void compare_titles(struct evd_reference_pair *pair, const struct evd_ref
     if (is_known) pair->titles = is_given ? EVD_TITLES_SAME : title_level(a, b, pair->title_similarity);
     if (signs_conflict && pair->titles > EVD_TITLES_SIMILAR) pair->titles = EVD_TITLES_SIMILAR;
     note(pair, TITLE, is_known, pair->titles == EVD_TITLES_SAME);
-    note(pair, TITLE_START, is_known, evd_text_starts_with(b->title, a->title));
     note(pair, UNTITLED, true, !is_known);
     note(pair, OWN_TITLE, true, is_own);
     note(pair, LONG_TITLE, is_own, a->title.size_bytes >= LONG_TITLE_BYTES && b->title.size_bytes >= LONG_TITLE_BYTES);
@@ -151,6 +150,7 @@ static void compare_fields(struct evd_reference_pair *pair, const struct evd_ref
     note(pair, IDENTIFIER, pair->agree & (DOI | PMID), true);
     note(pair, ABSTRACT, a->abstract_sketch.count && b->abstract_sketch.count,
          dice_percent(&a->abstract_sketch, &b->abstract_sketch) >= SIMILAR_PERCENT);
+    note(pair, KEY, true, pair->agree & (LOCAL_ID | NAME) || (has_first && pair->agree & YEAR));
     note(pair, ONE_SLIP, true,
          !(pair->differ & CITATION) || evd_bits_count(pair->differ & (CITATION | JOURNAL | ABSTRACT)) == 1);
 }

@@ -326,7 +326,8 @@ struct offer {
 static bool fits_words(const struct offer *offer, const struct clue *clue) {
     const struct evd_study *study = offer->study;
     if (clue->has_year && study->authors.size_bytes == 0) return true;
-    const struct evd_facts known = {.agree = clue->strength == BY_FIRST_WORD ? EVD_FACT_LOCAL_ID : 0};
+    struct evd_facts known = {.agree = clue->strength == BY_FIRST_WORD ? EVD_FACT_LOCAL_ID : 0};
+    if (evd_text_starts_with(offer->title_key, clue->words->title)) known.agree |= EVD_FACT_TITLE; /* cut off */
     const struct evd_reference_pair pair = evd_references_compare(
         clue->words, reference_new(study->authors, study->year, study->title, offer->scratch), known);
     return evd_duplicate_verdict_of(pair, EVD_MATCH_FILE) == EVD_DUPLICATE_CERTAIN;

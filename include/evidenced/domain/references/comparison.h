@@ -37,7 +37,7 @@ struct evd_reference_pair {
     bool are_numbered_apart; /* by their registry numbers or part numbers */
 };
 
-/** Symmetric but for TITLE_START. `known` is what the caller learnt in finding the candidate, such as a shared id or a
+/** Symmetric. `known` is what the caller learnt in finding the candidate, such as a shared id or a
  * former title. */
 struct evd_reference_pair evd_references_compare(const struct evd_reference_features *a,
                                                  const struct evd_reference_features *b, struct evd_facts known);

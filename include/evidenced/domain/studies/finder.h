@@ -28,7 +28,7 @@ struct evd_found {
     evd_uuid studies[EVD_FINDER_CANDIDATES]; /* a merged study is given as its primary */
 };
 
-/** The finder lives in the arena, and takes about 1.5 KiB for a usual study. `scratch` below may be reset at any time.
+/** The finder lives in the arena, and takes about 1.2 KiB for a usual study. `scratch` below may be reset at any time.
  */
 void evd_finder_init(struct evd_finder *finder, struct evd_arena *arena);
 

@@ -267,6 +267,9 @@ export function ImportReport({ operation }: { operation: OperationView }) {
               field ? (FIELD_NAMES[field] ?? field) : 'Not read',
             ])}
           />
+          <small>
+            Columns that are not read are kept with each record, under “More fields”, unless you ignore them.
+          </small>
         </details>
       )}
       {!operation.dryRun && operation.status === 'succeeded' && !operation.undoneBy && <ImportSource operation={id} />}
