@@ -213,7 +213,7 @@ test('screening is checked without showing a blinded caller any vote', async () 
     await body(fullText.decide(person, split, person === ada ? 'include' : 'exclude'));
   }
   await importCsv(review, 'pmid,title,keywords\n4,sure,Retracted Publication\n', '?source=PubMed');
-  assert.deepEqual(await open(review), ['retracted sure', 'onlyMaybes maybe', 'sameName maybe split sure', 'undecided waiting', 'conflict split', 'noGold maybe sure']);
+  assert.deepEqual(await open(review), ['retracted sure', 'onlyMaybes maybe', 'sameName maybe split sure', 'duplicatesNotSearched', 'undecided waiting', 'conflict split', 'noGold maybe sure']);
   const { findings } = await checks(review, blinded);
   await body(fullText.decide(ada, waiting, 'exclude'));
   assert.deepEqual((await checks(review, blinded)).findings, findings);
