@@ -56,7 +56,7 @@ const [TREATED, CONTROL] = ['6 months, Self-management', '6 months, Usual care']
 
 async function screen(page: Page) {
   await follow(page, 'Check the pairs');
-  await click(page, 'Merge, keep A A');
+  await click(page, 'Merge, keep A');
   await sees(page, 'No pairs are waiting');
   await follow(page, 'Screen studies');
   for (let votes = 0; votes < 3; votes++) {
