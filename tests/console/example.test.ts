@@ -42,7 +42,8 @@ async function follow(page: Page, button: string) {
 async function fill(page: Page, cell: string, printed: string) {
   await question(page, cell).getByRole('textbox').click();
   const run = page.locator('.textLayer').getByText(printed, { exact: true });
-  await run.scrollIntoViewIfNeeded();
+  await run.evaluate(text => text.scrollIntoView({ block: 'center' }));
+  await run.hover();
   const { x, y, width, height } = (await run.boundingBox())!;
   await page.mouse.move(x + 1, y + height / 2);
   await page.mouse.down();
