@@ -1,6 +1,7 @@
 import type { Schemas } from '@evidenced/client';
 import { Button, Field } from '../../ui/controls';
 import { count } from '../../rules/format';
+import { significant } from '../../rules/rounding';
 import { Card, Note } from '../../ui/layout';
 
 const TARGETS = ['0.8', '0.9', '0.95', '0.98', '0.99'];
@@ -12,7 +13,7 @@ type Props = {
   onClose: (request: { recallTarget: string; force: boolean }) => Promise<void>;
 };
 
-const pText = (p: number): string => (p < 0.001 ? 'p < 0.001' : `p = ${Number(p.toPrecision(3))}`);
+const pText = (p: number): string => (p < 0.001 ? 'p < 0.001' : `p = ${significant(p, 3)}`);
 
 export function StoppingCard({ ranking, stopping, onTarget, onClose }: Props) {
   const { recallTarget, canStop } = stopping;
