@@ -109,7 +109,7 @@ async function reconcileThroughClosedTab() {
   await audit(page, 'grid-comparison');
   await reopenTab();
   await sees(page, 'Draft saved');
-  await click(page, 'Publish');
+  await click(page, 'Finalise');
   await sees(page, 'No extractions are waiting');
   const { answers } = await body(review.admin.get(`${taskPath(review)}/gold`));
   const values = (id: string) => answers.filter((answer: any) => answer.question === id).map((answer: any) => answer.value).sort();
