@@ -86,6 +86,7 @@ test('a dash that may be a minus sign is asked about', () => {
 
 test('a glyph that its font misnames is asked about once', () => {
   gives(/Which sign/, '«$2|0.5»', '!2|«0.5»', '$«2»|0.5', '«!2|.5»', '\u0002| |«0.5»', '«7»|\uf0d7|5', '\u{10002d}| |«.5»', '($)|«0.5»'.replace('(', '(|'), '$K|«0.5»', '$,|«0.5»');
+  reads({ '$n\t«40»': '40', '$n\n«40»': '40' });
   gives(/cannot be read/, '«40.|!12»', '«1,|!234»', '\ufffd0.5 (1)');
   check(
     ['sd', withSd('«12.1| |$6| |3.4\t13.1|$6|3.6»'), '12.1 3.4 / 13.1 3.6', '±'], ['sd', withSd('«12\t$6\t3»'), '12 3', '±'], ['sd', '«58.6»|$6|12.5', '58.6', '±'],
@@ -114,6 +115,7 @@ test('headings tell medians, counts and intervals from means', () => check(
 
 test('a percentage checks n and never gives it', () => check(
   ['events participants=52', '34 (65.4)', '34'], ['events participants=53', '34 (65.4)', /^34 ! 34 of 53 is 64.2%/], ['events', '34/60 (65.4%)', /^34 60 ! /],
+  ['events', '219 (69·7% [95% CI 63·6–73·8]) of 314', '219 314 ! 63·6 to 73·8 was left out.'],
   ['events', '«19%»', /is a percentage/], ['events', '«19»% died', /is a percentage/], ['events', 'Sex\tn\t%\nMen\t«34\t65»', '34'], ['events', '19% (n = 58)', /is a percentage/],
 ));
 

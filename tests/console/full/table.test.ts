@@ -45,7 +45,9 @@ story('an arm added later gets its rows, and a number selected in the PDF fills 
   await line.click();
   await line.evaluate(span => getSelection()!.setBaseAndExtent(span.firstChild!, 6, span.firstChild!, 7));
   await sees(page, 'Fill in “1”');
-  await page.keyboard.type('\n140');
+  await page.keyboard.press('Enter');
+  await sees(page, 'Filled in: Participants with the event 1.');
+  await page.keyboard.type('140');
   assert.equal(await numbers(page, 'Stroke'), '27|138|1|140');
   await question(page, 'Stroke, Aspirin: Participants with the event').getByRole('img', { name: 'Has a quote' }).waitFor();
 

@@ -1,7 +1,7 @@
 // Lets a drag start or end just beside the text. The browser selects only while the pointer is exactly on it.
 
-/** In font sizes. */
-const REACH = 1.5;
+/** Where to look for text, in pixels from the pointer. The pointer's own line comes first. */
+const PROBES = [0, -3, 3].flatMap((y) => [0, -2, 2, -5, 5, -9, 9].map((x) => ({ x, y })));
 
 const isBlank = ({ target }: MouseEvent) => (target as Element).matches('.textLayer, .endOfContent');
 
@@ -16,14 +16,17 @@ const distance = ({ clientX: x, clientY: y }: MouseEvent, { left, right, top, bo
 
 const indexOfLeast = (values: number[]) => values.indexOf(values.reduce((a, b) => Math.min(a, b), Infinity));
 
+function spanNear({ clientX, clientY }: MouseEvent): Element | undefined {
+  for (const { x, y } of PROBES) {
+    const span = document.elementFromPoint(clientX + x, clientY + y)?.closest('.textLayer span[role=presentation]');
+    if (span?.textContent.trim()) return span;
+  }
+  return undefined;
+}
+
 function caretNear(event: MouseEvent): [Text, number] | undefined {
-  const layer = (event.target as Element).closest('.textLayer');
-  const spans = [...(layer?.querySelectorAll('span[role=presentation]') ?? [])].filter((span) =>
-    span.textContent.trim(),
-  );
-  const span = spans[indexOfLeast(spans.map((each) => distance(event, each.getBoundingClientRect())))];
-  const box = span?.getBoundingClientRect();
-  if (!span || !box || distance(event, box) > REACH * Math.min(box.width, box.height)) return undefined;
+  const span = spanNear(event);
+  if (!span) return undefined;
   const carets: [Text, number][] = [];
   const walker = document.createTreeWalker(span, NodeFilter.SHOW_TEXT);
   for (let node; (node = walker.nextNode() as Text | null); )

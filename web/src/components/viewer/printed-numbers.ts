@@ -51,9 +51,10 @@ function markColumns(characters: Character[], { text, runs }: StoredPage): void 
 }
 
 /** Whether a character of a symbol font stands where the sign that it is stored as makes no sense. */
-function isOutOfPlace(stored: string, before: string, after: string): boolean {
+function isOutOfPlace(stored: string, before: string, after: string, endsCell: boolean): boolean {
   if (/\d/.test(stored)) return true;
-  if (!NUMBER_FOLLOWS.test(after)) return false;
+  // A rare font may also hold a heading, such as an italic n.
+  if (!NUMBER_FOLLOWS.test(after) || (endsCell && !/\d ?$/.test(before))) return false;
   if (/[,.)]/.test(stored)) return !/[\p{L}\d%)]$/u.test(before);
   if (/[+:]/.test(stored)) return /\d ?$/.test(before);
   return stored === '–' ? /\d $/.test(before) && after.startsWith(' ') : MISNAMED.test(stored);
@@ -71,10 +72,12 @@ function markGlyphs(characters: Character[], { text, runs }: StoredPage, fontAt:
     for (const { 0: stored, index: within } of run.text.matchAll(/\S/gu)) {
       const at = run.start + within;
       const [before, after] = [text.slice(Math.max(at - 2, 0), at), text.slice(at + stored.length, at + 8)];
+      const endsCell =
+        after.startsWith('\n') || characters.slice(at + 1, at + 3).some(({ prefix }) => prefix.includes('\t'));
       const isUnknown = WITHOUT_CHARACTER.test(stored)
         ? NUMBER_FOLLOWS.test(after)
         : !characters[at]!.isScript &&
-          ((font?.isSymbolic && isOutOfPlace(stored, before, after)) || isForeignDigit(run, runs[index + 1]));
+          ((font?.isSymbolic && isOutOfPlace(stored, before, after, endsCell)) || isForeignDigit(run, runs[index + 1]));
       if (!isUnknown) continue;
       // Without the font, a reply cannot be trusted for any other place.
       const glyph = { id: `${font?.id ?? `${text.length}@${at}`} ${stored.codePointAt(0)}`, stored };

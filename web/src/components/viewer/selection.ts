@@ -61,6 +61,7 @@ export function passageAt(
     printed.offsets.findIndex((offset) => offset > start) - 1,
     printed.offsets.findIndex((offset) => offset >= end),
   );
+  if (/\d/.test(printed.text.slice(start, end))) void paper.inspect(page);
   const upright = (360 - (stored.runs.find((run) => endOf(run) > span.start)?.angle ?? 0)) % 360;
   return {
     page,

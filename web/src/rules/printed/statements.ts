@@ -92,7 +92,7 @@ const follows = ({ before }: Item, pattern: RegExp) => pattern.test(before.trim(
 const unitOf = ({ after }: Item) => /^(?!of\b|out\b)\p{L}+/u.exec(after)?.[0] ?? '';
 const namesBounds = ({ label }: Item) => label === 'ci' || label === 'iqr' || label === 'range';
 const isTotal = (item: Item) =>
-  follows(item, /^(?:% )?(?:\)\s+)?(?:\p{L}+\s+){0,2}(?:\/|of(?:\s+the)?)$/u) && !item.label;
+  follows(item, /^(?:% )?(?:\)\s+)*(?:\p{L}+\s+){0,2}(?:\/|of(?:\s+the)?)$/u) && !item.label;
 export const isPlusMinus = (item: Item): boolean => follows(item, /±(?:\s+\(|\s+S[.DEM]+)?$/i);
 
 function areBounds(lower: Item, upper: Item | undefined): upper is Item {

@@ -1,4 +1,5 @@
 // The offer to fill in what is selected in the PDF.
+import { useRef } from 'preact/hooks';
 import { quoted } from '../../../rules/printed/doubt';
 import { useWindowEvent } from '../../../ui/hooks';
 import { selectedPassage, setSelectedPassage } from '../../viewer/passage';
@@ -15,16 +16,21 @@ export function canFill({ box, attempt }: Cursor): boolean {
 
 /** Shown while `canFill` holds. */
 export function FillButton({ cursor }: { cursor: Cursor }) {
+  // If keys were lost while the paper was read, the rest of that number must not reach the next cell.
+  const hasLostKeys = useRef(false);
+
   function fill() {
+    hasLostKeys.current = false;
     const [box, passage] = [cursor.box!, selectedPassage()!];
     void cursor.fillFrom(passage, box, (last) => {
       getSelection()?.removeAllRanges();
       setSelectedPassage(undefined);
-      box.focus(last);
+      if (!hasLostKeys.current) box.focus(last);
     });
   }
 
   useWindowEvent('keydown', (event) => {
+    hasLostKeys.current ||= event.key.length === 1;
     if (event.key !== 'Enter' || !(event.target as HTMLElement).closest('.pdf-pane')) return;
     event.preventDefault();
     fill();
