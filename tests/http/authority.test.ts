@@ -73,7 +73,7 @@ type Role = Schemas['Role'];
 const rights: [Role[], string[]][] = [
   [['admin', 'reviewer', 'reconciler'], ['acquireLock', 'renewLock', 'releaseLock']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getLock']],
-  [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getMe', 'setName', 'erasePerson', 'acceptInvitation', 'previewJoin', 'listStudyBulkUpdates', 'searchStudies']],
+  [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getMe', 'setName', 'erasePerson', 'acceptInvitation', 'previewJoin', 'getOverview', 'listStudyBulkUpdates', 'searchStudies']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], [ // further limits: sign_in.test.ts
     'getAccount', 'setPassword', 'createDeviceLink', 'revokeSignInLinks', 'endBrowserSession', 'setSignInAddress', 'confirmSignInAddress', 'removeSignInAddress',
   ]],
