@@ -24,7 +24,7 @@ testUpgrade('a review of a release gives the lists, characteristics and methods,
   assert.match(await file(`methods.txt?previous=${report.id}`), /carried over from the earlier version of the review \(n = 2\)/);
   const checks = () => body(review.admin.get(`${review.path}/checks`)), { findings } = await checks();
   assert.deepEqual(findings.map(({ kind }: { kind: string }) => kind), ['duplicatesNotSearched', 'undecided', 'leftOut']);
-  await body(review.admin.post(`${review.path}/checks/accept`, { findingId: findings[1].id, reason: 'Excluded late' }));
-  assert.equal((await checks()).open, 1);
+  await body(review.admin.post(`${review.path}/checks/accept`, { findingId: findings[2].id, reason: 'Excluded late' }));
+  assert.equal((await checks()).open, 2);
   await verified(review);
 });
