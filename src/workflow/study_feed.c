@@ -59,9 +59,11 @@ static struct evd_index_change change_of(enum evd_feed feed, const struct evd_re
         const struct evd_citation *citation = (const struct evd_citation *)record;
         change.id = citation->study;
         evd_facets_add_import(&change.facets, citation->import, arena);
+        evd_facets_add_match(&change.facets, citation, arena);
     } else {
         change.feed = EVD_FEED_STUDIES;
         change.study = (const struct evd_study *)record;
+        evd_facets_add_merge(&change.facets, change.study, arena);
         if (feed == EVD_FEED_STAGES) evd_facets_add_stages(&change.facets, workflow, change.study, arena);
     }
     return change;

@@ -29,6 +29,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     check_query(query, text, &arena);
     check_query(evd_search_query_of_words(text, &arena), text, &arena);
     check_query(evd_search_pasted_candidates(text, query != NULL, &arena), text, &arena);
+    EXPECT(query == NULL || evd_search_query_doubts(text, &arena).count <= EVD_SEARCH_DOUBTS);
     struct evd_search_caveat caveats[EVD_SEARCH_CAVEATS];
     for (size_t i = query == NULL ? 0 : evd_search_query_caveats(query, &arena, caveats); i-- > 0;)
         check_query(caveats[i].studies, text, &arena);

@@ -4,6 +4,7 @@ import { after, before, test } from 'node:test';
 import { fileOf } from './support/bulk.js';
 import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
+import { merge } from './support/merging.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
 
@@ -58,4 +59,23 @@ test('a pasted title or reference finds its study, in the list and in its export
     assert.deepEqual((await review.admin.get(urlOf(text, 'exports/study-list.csv'))).text.match(/,(1{8}|2{8}),/g), [',11111111,']);
   }
   await review.admin.refused('Malformed', 'GET', urlOf(title.replace('40', '41')));
+});
+
+test('a page names what may have been meant as a field', async () => {
+  for (const [query, word] of [['XX stroke', 'XX'], ['Stroke SU rats', 'SU'], ['hip AND Study design: trial', 'design:']] as const)
+    assert.deepEqual((await find(query)).warnings, [`“${word}” was searched as a word, not as a field.`]);
+  for (const query of ['"CT scan"', 'CT scan[ti]', 'head CT scan']) assert.equal((await find(query)).warnings, undefined, query);
+  assert.match(String((await find('Age Ageing[ta]')).warnings), /abbreviation/);
+});
+
+test('a page counts the studies whose matched or merged record may have the heading or type', async () => {
+  const own = await Review.create(daemon);
+  const add = (rows: string) => body(own.admin.finish(`${own.path}/imports`, fileOf(`Title,PMID,Index Keywords,Document Type\n${rows}\n`)));
+  const page = (query: string): Promise<Schemas['StudyPage']> => body(own.admin.get(`${own.path}/studies?query=${encodeURIComponent(query)}`));
+  await add('Honey,1,human,Article\nMilk,2,human,Article\nCream,3,Humans,Letter\nTea,4,,');
+  await add('Honey,1,Humans,Letter\nTea,4,human,Article');
+  for (const query of ['Humans/', 'letter[pt]']) assert.match(String((await page(query)).warnings), /1 study has had a duplicate/);
+  assert.equal((await page('human/')).warnings, undefined);
+  await merge(own, (await page('cream')).items[0]!.id, (await page('milk')).items[0]!.id);
+  assert.match(String((await page('Humans/')).warnings), /2 studies have had a duplicate/);
 });

@@ -25,6 +25,8 @@ struct selecting {
     struct evd_study_finder finder;
     struct evd_index_query query;
     struct evd_selection result;
+    struct evd_search_caveat caveats[EVD_SEARCH_CAVEATS];
+    size_t caveat_count;
 };
 
 bool evd_selection_is_wanted(const struct evd_call *call) {
@@ -118,10 +120,11 @@ static void warn(struct selecting *state, struct evd_text warning) {
 /* Counts in the whole project, because the index alone cannot apply a blinded filter. */
 static void add_caveats(struct selecting *state) {
     struct evd_arena *arena = evd_call_arena(state->call);
-    struct evd_search_caveat caveats[EVD_SEARCH_CAVEATS];
-    size_t count = evd_search_query_caveats(state->result.query, arena, caveats);
-    for (size_t i = 0; i < count; i++) {
+    const struct evd_search_caveat *caveats = state->caveats;
+    for (size_t i = 0; i < state->caveat_count; i++) {
         const struct evd_index_query query = {.match = evd_search_query_fts5(caveats[i].studies, arena),
+                                              .conditions = {{.facet = evd_facet_duplicated()}},
+                                              .condition_count = caveats[i].needs_duplicate ? 1 : 0,
                                               .is_removed = state->query.is_removed,
                                               .sort = EVD_SORT_ID,
                                               .counts = true,
@@ -142,6 +145,13 @@ static struct evd_outcome read_text(struct selecting *state) {
         text.tree == NULL ? evd_text_from("") : evd_search_query_fts5(text.tree, evd_call_arena(state->call));
     state->query.also = text.identified;
     if (text.is_pasted) warn(state, EVD_TEXT("This was read as the title or reference of a study."));
+    if (text.tree == NULL) return outcome;
+    struct evd_arena *arena = evd_call_arena(state->call);
+    struct evd_texts doubts =
+        evd_search_query_doubts(evd_call_argument(state->call, &evd_parameter_query).texts[0], arena);
+    for (size_t i = 0; !text.is_pasted && i < doubts.count; i++)
+        warn(state, doubts.items[i]);
+    state->caveat_count = evd_search_query_caveats(text.tree, arena, state->caveats);
     return outcome;
 }
 
@@ -249,6 +259,8 @@ static void use_filter(struct selecting *state) {
     state->finder = (struct evd_study_finder){.workflow = filter->rules == NULL ? NULL : filter->workflow,
                                               .by_tag = filter->by_tag,
                                               .by_import = filter->by_import};
+    for (size_t i = 0; i < state->caveat_count; i++)
+        state->finder.by_import |= state->caveats[i].needs_duplicate;
     state->query.condition_count = filter->condition_count;
     memcpy(state->query.conditions, filter->conditions, sizeof filter->conditions);
 }

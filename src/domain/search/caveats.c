@@ -8,6 +8,7 @@ struct usage {
     unsigned fields;                   /* without the headings where keywords stand in for them */
     struct evd_search_query *keywords; /* any of the phrases that are sought in keywords but not in headings */
     struct evd_search_query *types;    /* any of the types that are sought */
+    struct evd_search_query *missed;   /* the studies that have headings or types, but not one that is sought */
     struct evd_search_query *narrower; /* the studies whose type may be narrower than one that is sought */
 };
 
@@ -46,6 +47,12 @@ static void add_usage(struct usage *usage, const struct evd_search_query *query,
     if (query->fields == IN_TYPES)
         usage->types =
             evd_search_join(EVD_SEARCH_OR, usage->types, evd_search_phrase_new(query->terms, IN_TYPES, arena), arena);
+    if (query->fields == IN_TYPES || query->fields == IN_HEADINGS) {
+        struct evd_search_query *missed =
+            evd_search_join(EVD_SEARCH_AND, has_word(EVD_SEARCH_BOUNDARY, query->fields, arena),
+                            negation_of(evd_search_phrase_new(query->terms, query->fields, arena), arena), arena);
+        usage->missed = evd_search_join(EVD_SEARCH_OR, usage->missed, missed, arena);
+    }
     usage->narrower = evd_search_join(EVD_SEARCH_OR, usage->narrower, narrower_than(query, arena), arena);
     for (const struct evd_search_query *operand = query->first; operand != NULL; operand = operand->next)
         add_usage(usage, operand, arena);
@@ -65,6 +72,11 @@ size_t evd_search_query_caveats(const struct evd_search_query *query, struct evd
     struct usage usage = {0};
     size_t count = 0;
     add_usage(&usage, query, arena);
+    if (usage.missed != NULL)
+        ret_caveats[count++] = (struct evd_search_caveat){
+            .studies = usage.missed,
+            .needs_duplicate = true,
+            .text = "had a duplicate record that may match. Only one record's headings and types are searched."};
     for (size_t i = 0; i < sizeof lists / sizeof *lists; i++) {
         if ((usage.fields & lists[i].field) == 0) continue;
         ret_caveats[count++] = (struct evd_search_caveat){

@@ -163,10 +163,21 @@ static size_t initials_bytes(struct evd_text name) {
                                                                                               : 0;
 }
 
+/* The same for "lund aj", as PubMed and Ovid print it. */
+static size_t lower_initials_bytes(struct evd_text name) {
+    for (size_t size = 1; size <= 2 && size < name.size_bytes; size++) {
+        const char *start = name.bytes + name.size_bytes - size;
+        if (start[-1] == ' ' && strspn(start, LOWER) >= size) return size;
+    }
+    return 0;
+}
+
 /* Records spell given names out or not, before or after the surname. NULL unless the text ends in initials. */
 static struct evd_search_query *person_of(struct parser *parser, struct evd_text text) {
     struct evd_arena *arena = parser->source.arena;
-    const struct evd_text surname = {text.bytes, text.size_bytes - initials_bytes(text)};
+    size_t initials = initials_bytes(text);
+    if (initials == 0 && parser->scope.dialect != OURS) initials = lower_initials_bytes(text);
+    const struct evd_text surname = {text.bytes, text.size_bytes - initials};
     struct evd_search_term *words = surname.size_bytes < text.size_bytes ? terms_of(parser, surname) : NULL,
                            *last = words;
     struct evd_search_query *any = NULL;
@@ -301,6 +312,15 @@ static struct evd_search_query *parse_words(struct parser *parser, const struct 
     return all;
 }
 
+/* Do these tokens go on with an operator and words that have no field? */
+static bool continues_without_field(const struct evd_search_token *token) {
+    const struct evd_search_token *next = token;
+    while (next->kind == TOKEN_AND || next->kind == TOKEN_OR || next->kind == TOKEN_NOT || next->kind == TOKEN_OPEN)
+        next++;
+    return next > token && (next->kind == TOKEN_WORD || next->kind == TOKEN_QUOTED) &&
+           evd_search_operand_end(next, false)->kind != TOKEN_TAG;
+}
+
 // NOLINTBEGIN(misc-no-recursion): bounded by EVD_SEARCH_QUERY_PARENTHESES
 static struct evd_search_query *parse_group(struct parser *parser, unsigned fields) {
     const struct evd_search_token *open = parser->token++;
@@ -327,6 +347,9 @@ static struct evd_search_query *parse_operand(struct parser *parser, unsigned fi
     if (is_tagged && end->scope.whole_fields == IN_HEADINGS && first->kind == TOKEN_WORD &&
         first[-1].kind == TOKEN_AND && first[-1].text.bytes[0] == 'a' && first[-2].kind == TOKEN_WORD)
         return fail(parser, first[-1].text, "could be part of the heading. Put the heading in quotes, or write AND.");
+    if (field != NULL && field->scope.dialect == WEB_OF_SCIENCE && first->kind != TOKEN_OPEN &&
+        continues_without_field(end))
+        return fail(parser, field->text, "needs parentheses, to show which terms are in that field.");
     /* Such as "use medall" or "(Word variations have been searched)". Only we and PubMed imply AND there. */
     if (named == NULL && fields == 0 && evd_search_ends_term(first[-1].kind) &&
         (parser->dialects & ~(1U << OURS | 1U << PUBMED)) != 0)

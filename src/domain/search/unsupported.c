@@ -5,6 +5,7 @@
  * any word plain, and a pasted title finds its study without the grammar (pasted.c).
  */
 #include "domain/search/lexer.h"
+#include "evidenced/base/arena.h"
 
 #include <string.h>
 
@@ -82,8 +83,10 @@ static bool is_history(const struct word *word) {
            (word->next->kind != TOKEN_END || word->previous->kind != TOKEN_END);
 }
 
-/* exp Stroke/, Stroke/us, Stroke/ dt, stroke/exp, stroke (MeSH). PK/PD and nmol/ml are words. */
+/* exp Stroke/, Stroke/us, Stroke/ dt, stroke/exp, stroke (MeSH), Stroke+. PK/PD, nmol/ml, HIV+ and Rh+ are words. */
 static bool needs_thesaurus(const struct word *word) {
+    if (word->name.size_bytes > 2 && has_any(word->name, LOWER) && evd_text_equal(after_name(word), EVD_TEXT("+")))
+        return true;
     if (evd_search_is_among(word->text, "exp|explode")) return !word->follows_term && word->precedes_term;
     if (evd_text_equal(word->name, EVD_TEXT("MeSH"))) return true;
     if (word->previous->kind == TOKEN_TAG && word->previous->text.bytes[0] == '/') return true;
@@ -115,9 +118,10 @@ static bool is_field_before_term(const struct word *word) {
     const struct evd_search_token *next = word->next;
     bool is_upper = !has_any(word->text, LOWER);
     if (word->name.size_bytes < 2 || !word->precedes_term) return false;
+    if (next->kind == TOKEN_WORD && word->follows_term) /* after a capital, it may be an author's initials */
+        return is_upper && !has_any(word->previous->text, UPPER) && evd_search_is_among(word->text, "su|tx|mh|kw|ti");
     if (next->kind == TOKEN_WORD)
-        return !word->follows_term &&
-               (is_upper ? evd_search_is_field_name(word->text) : evd_search_is_among(word->text, "tx|mh|kw"));
+        return is_upper ? evd_search_is_field_name(word->text) : evd_search_is_among(word->text, "tx|mh|kw");
     if (next->kind == TOKEN_OPEN && evd_search_year_of(evd_text_cut(next[1].text, 4)) > 0 &&
         (word->follows_term || !(is_upper || evd_search_is_among(word->text, "year|yr|py|pd|date"))))
         return false;
@@ -138,6 +142,11 @@ static bool is_field_with_colon(const struct word *word) {
     if (name.size_bytes + 1 < word->text.size_bytes)
         return !has_only(name, DIGITS ";.'") || word->previous->kind == TOKEN_TAG;
     if (name.size_bytes == 0) name = word->previous->text;
+    if (!word->follows_term &&
+        evd_search_is_among(name,
+                            "condition|conditions|condition/disease|intervention|interventions|intervention/"
+                            "treatment|location|outcome|outcomes|population|sponsor|status")) /* of trial registries */
+        return word->precedes_term;
     return word->precedes_term && (next->kind != TOKEN_WORD || evd_search_is_field_name(name) ||
                                    (has_any(name, "._") && is_like_field_code(name)));
 }
@@ -325,4 +334,33 @@ void evd_search_refuse_unsupported(struct evd_search_source *source, const struc
         evd_search_fail(
             source, line->text,
             "looks like a line number of a search history. Delete it, write out that line's terms, or use quotes.");
+}
+
+/* "XX stroke" has the shape of "CT scan", and "Setting: ward" that of "Aspirin: a trial". */
+static bool may_be_field(const struct evd_search_token *token) {
+    if (token->kind != TOKEN_WORD || token[1].kind != TOKEN_WORD || token[-1].kind == TOKEN_FIELD ||
+        evd_search_operand_end(token, false)->kind == TOKEN_TAG)
+        return false;
+    bool is_first = !evd_search_ends_term(token[-1].kind);
+    if (token->text.bytes[token->text.size_bytes - 1] == ':') return is_first || !evd_search_ends_term(token[-2].kind);
+    return token->text.size_bytes == 2 && has_only(token->text, UPPER) &&
+           (is_first || evd_search_is_field_name(token->text));
+}
+
+struct evd_texts evd_search_query_doubts(struct evd_text text, struct evd_arena *arena) {
+    struct evd_search_source source = {.arena = arena};
+    struct evd_texts doubts = {.items = EVD_NEW_ARRAY(arena, struct evd_text, EVD_SEARCH_DOUBTS)};
+    struct evd_text field = {0};
+    bool has_abbreviation = false;
+    for (const struct evd_search_token *token = evd_search_tokenize(&source, text); token->kind != TOKEN_END; token++) {
+        if (field.size_bytes == 0 && may_be_field(token)) field = evd_text_cut(token->text, EVD_SEARCH_WORD_BYTES);
+        has_abbreviation |= token->scope.dialect == PUBMED && token->scope.fields == IN_JOURNAL;
+    }
+    if (field.size_bytes > 0)
+        doubts.items[doubts.count++] =
+            evd_text_print(arena, "“" EVD_TEXT_FMT "” was searched as a word, not as a field.", EVD_TEXT_ARG(field));
+    if (has_abbreviation)
+        doubts.items[doubts.count++] =
+            EVD_TEXT("Journals match as they were imported. Search for both the full name and its abbreviation.");
+    return doubts;
 }

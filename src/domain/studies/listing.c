@@ -1,6 +1,7 @@
 #include "evidenced/domain/studies/listing.h"
 
 #include "evidenced/domain/reconciliation/task.h"
+#include "evidenced/domain/references/study_fields.h"
 #include "evidenced/domain/references/title.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/stages/position.h"
@@ -47,6 +48,10 @@ evd_uuid evd_facet_tag(evd_uuid author, struct evd_text name) {
     return facet("tag", evd_uuid_nil(), author, (struct evd_text){lower, name.size_bytes});
 }
 
+evd_uuid evd_facet_duplicated(void) {
+    return facet("duplicated", evd_uuid_nil(), evd_uuid_nil(), EVD_TEXT(""));
+}
+
 evd_uuid evd_facet_import(evd_uuid import) {
     return facet("import", import, evd_uuid_nil(), EVD_TEXT(""));
 }
@@ -78,6 +83,21 @@ void evd_facets_add_tags(struct evd_uuids *facets, struct evd_tags tags, struct 
 
 void evd_facets_add_import(struct evd_uuids *facets, evd_uuid import, struct evd_arena *arena) {
     if (!evd_uuid_is_nil(import)) add(facets, evd_facet_import(import), arena);
+}
+
+static bool has_headings_or_types(const struct evd_study *study) {
+    return study->headings.size_bytes > 0 || study->publication_types.size_bytes > 0;
+}
+
+void evd_facets_add_match(struct evd_uuids *facets, const struct evd_citation *citation, struct evd_arena *arena) {
+    if (evd_uuid_equal(citation->base.id, citation->study)) return;
+    struct evd_study unused = {.year = 0};
+    evd_study_set_fields(&unused, citation->record, EVD_FIELDS_ALL & ~(unsigned)citation->filled);
+    if (has_headings_or_types(&unused)) add(facets, evd_facet_duplicated(), arena);
+}
+
+void evd_facets_add_merge(struct evd_uuids *facets, const struct evd_study *study, struct evd_arena *arena) {
+    if (evd_study_is_merged(study) && has_headings_or_types(study)) add(facets, evd_facet_duplicated(), arena);
 }
 
 void evd_facets_add_stages(struct evd_uuids *facets, const struct evd_workflow *workflow, const struct evd_study *study,

@@ -57,12 +57,16 @@ const struct evd_search_query *evd_search_pasted_candidates(struct evd_text text
 /** Is the text the study's whole title, or a reference with that title, its year and one of its authors? */
 bool evd_search_pasted_names(struct evd_text text, const struct evd_study *study, struct evd_arena *arena);
 
-enum { EVD_SEARCH_CAVEATS = 5 };
+enum { EVD_SEARCH_DOUBTS = 2, EVD_SEARCH_CAVEATS = 6 };
+
+/** Sentences on what a valid query may have meant otherwise. */
+struct evd_texts evd_search_query_doubts(struct evd_text text, struct evd_arena *arena);
 
 /* Studies whose records lack something that a query needs. */
 struct evd_search_caveat {
     const struct evd_search_query *studies;
-    const char *text; /* continues "12 studies have " */
+    const char *text;     /* continues "12 studies have " */
+    bool needs_duplicate; /* only those with a further record, whose headings and types are not searched */
 };
 
 /** Returns their number. They borrow from the query. */

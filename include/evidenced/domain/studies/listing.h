@@ -38,12 +38,15 @@ evd_uuid evd_facet_gold(evd_uuid stage, bool has_gold);
 /** A tag of this author, or with a nil author, one that anybody shared. */
 evd_uuid evd_facet_tag(evd_uuid author, struct evd_text name);
 evd_uuid evd_facet_import(evd_uuid import);
+evd_uuid evd_facet_duplicated(void); /* a matched or merged record had its own headings or types */
 
 /** These add the facets that the list lacks. A study that is gone has none in stages, and a nil import has none. */
 void evd_facets_add_stages(struct evd_uuids *facets, const struct evd_workflow *workflow, const struct evd_study *study,
                            struct evd_arena *arena);
 void evd_facets_add_tags(struct evd_uuids *facets, struct evd_tags tags, struct evd_arena *arena);
 void evd_facets_add_import(struct evd_uuids *facets, evd_uuid import, struct evd_arena *arena);
+void evd_facets_add_match(struct evd_uuids *facets, const struct evd_citation *citation, struct evd_arena *arena);
+void evd_facets_add_merge(struct evd_uuids *facets, const struct evd_study *study, struct evd_arena *arena);
 
 /** Never empty, at most EVD_SORT_KEY_BYTES, compared by bytes. */
 struct evd_text evd_sort_key_of(const struct evd_study *study, enum evd_study_sort sort, struct evd_arena *arena);
