@@ -86,3 +86,11 @@ test('the report names what is left out or shortened', async () => {
     assert.match(omissions.map(({ what, count, firstRow }) => `${count} from ${firstRow}: ${what}`).join(), expected);
   }
 });
+
+test('a row with only labels and no study is named, and the rest loads', async () => {
+  const { load } = await setUp(1), file = rayyan(`${INCLUDED} | RAYYAN-LABELS: RCT`, 'RAYYAN-LABELS: a,b', 'RAYYAN-LABELS: c');
+  const { status, changed, labels, omissions } = await load(file);
+  assert.deepEqual([status, changed, labels], ['succeeded', 1, 1]);
+  assert.deepEqual(omissions, [{ what: 'Rows with only labels left out, because their study is missing or uncertain', count: 2, firstRow: 3 }]);
+  assert.equal((await load(rayyan(INCLUDED, `${INCLUDED} | RAYYAN-LABELS: a`))).status, 'refused');
+});

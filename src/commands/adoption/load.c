@@ -50,15 +50,8 @@ static struct evd_text copy_text(const struct parser *parser, size_t at, struct 
     return evd_text_copy(parser->arena, evd_text_cut(text, max_bytes));
 }
 
-/* Counts something that the load does not take as it is. `what` is a literal. */
 static void report_omission(const struct parser *parser, const char *what) {
-    struct evd_bulk_report *report = &parser->load->file.report;
-    const struct evd_load_omission first = {.what = evd_text_from(what), .first_row = parser->source->number};
-    size_t at = 0;
-    while (at < report->omissions.count && !evd_text_equal(report->omissions.items[at].what, first.what))
-        at++;
-    if (at == report->omissions.count) EVD_LIST_PUT(parser->call->arena, report->omissions, NULL, &first);
-    report->omissions.items[at].count++;
+    evd_bulk_report_omission(&parser->load->file.report, what, parser->source->number, parser->call->arena);
 }
 
 static struct evd_text copy_reason(const struct parser *parser, struct evd_text reason) {

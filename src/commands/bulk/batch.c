@@ -13,6 +13,15 @@ struct evd_bulk_report *evd_bulk_report_of(struct evd_phase_step *step) {
     return step->operation->result->bulk;
 }
 
+void evd_bulk_report_omission(struct evd_bulk_report *report, const char *what, int64_t row, struct evd_arena *arena) {
+    const struct evd_load_omission first = {.what = evd_text_from(what), .first_row = row};
+    size_t at = 0;
+    while (at < report->omissions.count && !evd_text_equal(report->omissions.items[at].what, first.what))
+        at++;
+    if (at == report->omissions.count) EVD_LIST_PUT(arena, report->omissions, NULL, &first);
+    report->omissions.items[at].count++;
+}
+
 struct evd_bulk_batch *evd_bulk_batch_new(struct evd_call *call, size_t count) {
     struct evd_arena *arena = evd_call_arena(call);
     struct evd_bulk_batch *batch = EVD_NEW(arena, struct evd_bulk_batch);

@@ -12,6 +12,7 @@
 #include "evidenced/domain/studies/study_patch.h"
 #include "evidenced/workflow/bulk_locking.h"
 #include "evidenced/workflow/identities.h"
+#include "evidenced/workflow/notice_marks.h"
 
 #define EVD_BULK_RETENTION_MS (INT64_C(30) * 24 * 60 * 60 * 1000)
 enum { EVD_BULK_PLAN_BATCH = 500 }; /* rows in a step that writes no study */
@@ -23,8 +24,9 @@ struct evd_bulk_batch {
     const struct evd_study **studies; /* NULL where missing */
     const struct evd_lock_obstacle *obstacles;
     struct evd_identities identities;
-    struct evd_bulk_row *rows;   /* in planning: copies, with their studies found */
-    struct evd_uuid_map related; /* see evd_bulk_want */
+    struct evd_bulk_row *rows;     /* in planning: copies, with their studies found */
+    struct evd_notice_marks marks; /* in planning: the notices that name the rows' new identifiers */
+    struct evd_uuid_map related;   /* see evd_bulk_want */
 };
 
 /* batch.c */
@@ -33,6 +35,9 @@ evd_uuid evd_bulk_change_id(evd_uuid operation, evd_uuid study);
 
 /** The operation's report, to be changed. */
 struct evd_bulk_report *evd_bulk_report_of(struct evd_phase_step *step);
+
+/** Count something that a load does not take as it is. Borrows `what`. */
+void evd_bulk_report_omission(struct evd_bulk_report *report, const char *what, int64_t row, struct evd_arena *arena);
 
 struct evd_bulk_batch *evd_bulk_batch_new(struct evd_call *call, size_t count);
 

@@ -184,6 +184,29 @@ static void read_studies(struct evd_call *call, struct evd_bulk_batch *batch) {
     }
 }
 
+/* Reads the retraction notices and expressions of concern that name a DOI or PMID which a row changes. */
+static void read_notices(struct evd_call *call, struct evd_bulk_batch *batch) {
+    struct evd_secondary_identities *secondary = EVD_NEW(evd_call_arena(call), struct evd_secondary_identities);
+    struct evd_named_paper *papers = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_named_paper, batch->count);
+    evd_identities_init(&batch->identities, call, batch->count);
+    evd_secondary_identities_init(secondary, call, batch->count);
+    evd_notice_marks_init(&batch->marks, &batch->identities, secondary);
+    for (size_t i = 0; i < batch->count; i++) {
+        const struct evd_study_patch *patch = batch->rows[i].patch;
+        if ((patch->fields & EVD_FIELDS_DOI_AND_PMID) == 0 || !evd_study_is_there(batch->studies[i])) continue;
+        unsigned edited = evd_study_patch_edited_fields(batch->studies[i], patch);
+        if (edited & EVD_FIELDS_DOI) papers[i].doi = patch->values->doi;
+        if (edited & EVD_FIELDS_PMID) papers[i].pmid = patch->values->pmid;
+        evd_notice_marks_want_paper(&batch->marks, papers[i].doi, papers[i].pmid);
+    }
+    evd_identities_fetch(&batch->identities);
+    evd_secondary_identities_read_holders(secondary);
+    for (size_t i = 0; i < batch->count; i++)
+        evd_notice_marks_offer(&batch->marks, &(struct evd_study_row){.doi = papers[i].doi, .pmid = papers[i].pmid},
+                               batch->rows[i].study);
+    evd_notice_marks_read(&batch->marks);
+}
+
 /* Fewer rows when they hold many answers, or when the step has failed, as it may on very large studies. */
 static size_t batch_size(struct evd_call *call, const struct evd_bulk_chunk *chunk, size_t first) {
     static const size_t limits[] = {EVD_BULK_PLAN_BATCH, EVD_BULK_PLAN_BATCH / 20, 2};
@@ -219,6 +242,7 @@ static void read_rows(struct evd_call *call, struct evd_phase_step *step) {
         if (row->patch->fields != 0 && batch->studies[i] != NULL && batch->studies[i]->metadata_seq > 0)
             evd_bulk_want(call, batch, EVD_IN_CITATION, row->study); /* a study has the id of its first citation */
     }
+    read_notices(call, batch);
 }
 
 /* Leaves in the patch only the fields that the user edited, and refuses one that a spreadsheet damaged. */
@@ -275,7 +299,12 @@ static struct evd_bulk_problem *fold_row(struct evd_call *call, struct evd_phase
     problem = keep_edits(so_far, &patch, arena);
     if (problem != NULL) return problem;
     if (change->row == 0) change->row = row->row;
-    problem = compute(call, step, change, study, evd_study_patched(so_far, &patch, arena));
+    const struct evd_bulk_batch *batch = step->reads;
+    struct evd_study *target = evd_study_patched(so_far, &patch, arena);
+    if ((patch.fields & EVD_FIELDS_DOI_AND_PMID) != 0 && evd_notice_marks_apply(&batch->marks, target))
+        evd_study_set_fields(target, patch.values,
+                             (unsigned)row->patch->fields & EVD_FIELDS_RETRACTION); /* <clear> wins */
+    problem = compute(call, step, change, study, target);
     if (problem == NULL && patch.fields != 0) count_corrections(step, change, study);
     return problem;
 }
@@ -292,6 +321,13 @@ static void refuse_row(struct evd_call *call, struct evd_phase_step *step, const
     EVD_INSERT_RECORD(call, bulk_change, &refused);
 }
 
+static bool has_only_labels(const struct evd_study_patch *patch) {
+    for (size_t i = 0; i < patch->external.count; i++)
+        if (!evd_uuid_is_nil(patch->external.items[i].reviewer) || evd_external_is_id(&patch->external.items[i]))
+            return false;
+    return patch->external.count > 0 && patch->decisions.count == 0;
+}
+
 static bool plan_rows(struct evd_call *call, struct evd_phase_step *step) {
     struct evd_bulk_state *state = step->state;
     struct evd_bulk_batch *batch = step->reads;
@@ -301,6 +337,13 @@ static bool plan_rows(struct evd_call *call, struct evd_phase_step *step) {
     evd_uuid_map_init(&folded, evd_call_arena(call), batch->count);
     for (size_t i = 0; i < batch->count; i++) {
         const struct evd_bulk_row *row = &batch->rows[i];
+        if (has_only_labels(row->patch) && !evd_study_is_there(batch->studies[i])) {
+            evd_bulk_report_omission(report,
+                                     "Rows with only labels left out, because their study is missing or uncertain",
+                                     row->row, evd_call_arena(call));
+            report->labels -= (int64_t)row->patch->external.count;
+            continue;
+        }
         evd_uuid id = evd_bulk_change_id(call->ids.operation, row->study);
         struct evd_bulk_change *change = evd_uuid_map_get(&folded, id);
         if (change == NULL) {
