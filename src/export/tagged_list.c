@@ -1,7 +1,6 @@
 #include "evidenced/export/tagged_list.h"
 
 #include "evidenced/domain/results/dataset.h"
-#include "evidenced/domain/screening/blinding.h"
 #include "evidenced/formats/reference_write.h"
 #include "export/studies.h"
 
@@ -11,7 +10,7 @@
 struct tagged_list {
     struct evd_export_sheet sheet;
     struct evd_study_cursor after;
-    bool is_ris, has_started, shows_notes;
+    bool is_ris, has_started;
 };
 
 struct evd_tagged_rows evd_tagged_list_read(struct evd_call *call) {
@@ -31,7 +30,6 @@ struct evd_tagged_rows evd_tagged_list_read(struct evd_call *call) {
     for (size_t i = 0; list->is_ris && i < batch.count; i++)
         EVD_WANT(call, CITATION, rows[i].study->other_fields_from, &rows[i].citation);
     evd_reader_fetch(call);
-    list->shows_notes = evd_screening_is_visible(call->membership, NULL);
     return (struct evd_tagged_rows){.items = rows, .count = batch.count, .has_more = batch.has_more};
 }
 
@@ -55,7 +53,7 @@ static void write_row(const struct tagged_list *list, struct evd_sheet_writer *w
     const struct evd_answer_value tags = {.kind = EVD_ANSWER_TEXTS, .texts = row->tags};
     struct evd_buffer *out = writer->csv.buffer;
     if (list->is_ris)
-        evd_reference_write_ris(row->study, evd_other_fields_of(row->citation, list->shows_notes, out->arena),
+        evd_reference_write_ris(row->study, evd_other_fields_of(row->citation, row->shows_notes, out->arena),
                                 evd_dataset_value_text(&tags, out->arena), out);
     else
         evd_export_reference_row(writer, row->study, EVD_REFERENCE_COLUMNS, &row->tags);

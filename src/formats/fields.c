@@ -155,7 +155,7 @@ static struct evd_text clean_article_number(struct evd_text text, bool is_guess)
 static struct evd_text clean_mark(enum evd_reference_field field, struct evd_text text, bool is_guess) {
     if (is_guess) {
         text = field == EVD_REFERENCE_CONCERN ? evd_concern_in_note(text) : evd_retraction_in_note(text);
-        text = head(text, find(text, "RAYYAN-")); /* the votes that follow are blinded */
+        text = evd_note_without_votes(text);
         return strip(until(evd_text_cut(text, EVD_LIMIT_NAME_BYTES), "|\r\n"));
     }
     if (evd_given_is_none(text) || is_listed(text, "false|no|n|0|not retracted")) return nothing;

@@ -1,5 +1,6 @@
 #include "evidenced/formats/reference_write.h"
 
+#include "evidenced/domain/references/retraction.h"
 #include "formats/authors.h"
 #include "formats/entities.h"
 #include "formats/fields.h"
@@ -49,6 +50,7 @@ struct evd_text evd_reference_cell(const struct evd_study *study, size_t column,
     }
     if (column - 1 == EVD_REFERENCE_YEAR)
         return study->year == 0 ? text : evd_text_print(arena, "%lld", (long long)study->year);
+    if (strcmp(evd_reference_column_name(column), "retraction") == 0) return evd_note_without_votes(study->retraction);
     for (size_t i = 0; i < evd_type_study.field_count; i++)
         if (strcmp(evd_type_study.fields[i].key, evd_reference_column_name(column)) == 0)
             memcpy(&text, (const char *)study + evd_type_study.fields[i].offset, sizeof text);
@@ -132,7 +134,7 @@ static void write_extended_fields(const struct evd_study *study, struct evd_text
     write_value("PB", EVD_REFERENCE_PUBLISHER, study->publisher, out);
     write_value(evd_reference_type_is_edited(type) ? "A2" : "ED", EVD_REFERENCE_EDITORS, study->editors, out);
     write_value("C7", EVD_REFERENCE_ARTICLE_NUMBER, study->article_number, out);
-    write_value(NULL, EVD_REFERENCE_RETRACTION, study->retraction, out);
+    write_value(NULL, EVD_REFERENCE_RETRACTION, evd_note_without_votes(study->retraction), out);
     write_value(NULL, EVD_REFERENCE_SUPPLEMENT_PATHS, study->supplement_paths, out);
 }
 

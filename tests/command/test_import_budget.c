@@ -69,7 +69,9 @@ START_TEST(the_store_calls_around_an_operation_and_of_a_correction_are_these) {
                                  "insert openOperation 1\n");
     imports_run(&imports);
     expect_view(&evd_command_get_operation, ids, "get membership 1\nget operation 1\nget openOperation 1\n");
-    expect_view(&evd_command_list_citations, ids, "get membership 1\nget study 1\nscan citation 1\n");
+    expect_view(&evd_command_list_citations, ids,
+                "get membership 1\nget study 1\nscan stage 2\nget settingsVersion 2\nget stagePool 2\nget form 1\nscan "
+                "citation 1\n");
     expect_view(&evd_command_list_operations, ids, "get membership 1\nscan operation 1\n");
     expect_view(&evd_command_list_operation_rows, ids,
                 "get membership 1\nget operation 1\nget importBatch 1\n"); /* a batch a call, at most eight a page */

@@ -1,6 +1,7 @@
 // What an import keeps besides the citation: types, language, headings, other fields and notices.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { bulkUpdate, undoUpdate } from './support/bulk.js';
 import type { Caller, Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { deleteProject, dump, load } from './support/dump.js';
@@ -85,6 +86,24 @@ test('a reviewer gets no field that may hold a decision', async () => {
       assert.doesNotMatch((await ben.get(`${review.path}/${path}`)).text, /Excluded/, path);
     assert.match((await review.admin.get(`${review.path}/exports/study-list.ris`)).text, /Excluded/);
   }
+});
+
+test('a reconciler who also reviews gets the notes only after the study is screened', async () => {
+  const review = await imported(ris('N1  - RAYYAN-INCLUSION: {"Ada"=>"Excluded"}')), { id } = await first(review);
+  const screening = await Screening.add(review, { agreement: { mode: 'single' } }), ben = await review.member('reviewer', 'reconciler');
+  const seen = (caller: Caller) => Promise.all([`studies/${id}/citations`, 'exports/study-list.ris', 'exports/references.ris']
+    .map(async path => (await caller.get(`${review.path}/${path}`)).text.includes('RAYYAN')));
+  assert.deepEqual(await seen(ben), [false, false, false]);
+  assert.deepEqual(await seen(await review.member('reconciler')), [true, true, true]);
+  await body(screening.decide(ben, id, 'include'));
+  assert.deepEqual(await seen(ben), [true, true, false]);
+});
+
+test('votes that are stored in a retraction, as by release 0.4.0, are not shown', async () => {
+  const review = await imported(), ben = await review.member('reviewer');
+  await review.addStudies([{ title: 'Honey', retraction: 'Retraction in: Cough. 2022 | RAYYAN-INCLUSION: {"Ada"=>"Excluded"}' }]);
+  for (const path of ['studies', `studies/${review.studies[0]}/citations`, 'exports/study-list.ris', 'exports/study-list.csv'])
+    assert.match((await ben.get(`${review.path}/${path}`)).text, /Retraction in: Cough\. 2022[",\r]/, path);
 });
 
 test('the longest fields are shortened to the limit, and an ignored column is not kept', async () => {
@@ -194,6 +213,18 @@ test('a study that gets its PMID by a correction gets the mark too', async () =>
   const review = await imported('title\nHoney\n', RETRACTION);
   await body(review.admin.post(`${review.path}/studies/${(await first(review)).id}/correction`, { metadataVersion: 0, set: { pmid: '7' } }));
   assert.equal((await first(review)).retraction, CITED);
+});
+
+test('a study that gets its identifier by a bulk update gets the marks, until that is undone', async () => {
+  const review = await imported('title\nHoney\n', RETRACTION, notice('ECF - Cough. doi: 10.5555/honey.', 9)), { id } = await first(review);
+  const marks = () => first(review).then(({ retraction, concern }) => [retraction, concern]);
+  const update = await bulkUpdate(review, ['studyId,pmid,doi', `${id},7,https://doi.org/10.5555/HONEY`]);
+  assert.deepEqual(await marks(), [CITED, 'Notice: Cough. 2022. PMID: 9']);
+  await verified(review);
+  await undoUpdate(review, update.id);
+  assert.deepEqual(await marks(), [undefined, undefined]);
+  assert.equal((await bulkUpdate(review, ['studyId,pmid,retraction', `${id},7,<clear>`])).changed, 1);
+  assert.deepEqual(await marks(), [undefined, undefined]);
 });
 
 test('a dump keeps other fields, and a notice that waits for its paper', async () => {

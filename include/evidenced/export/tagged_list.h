@@ -13,6 +13,7 @@ struct evd_tagged_row {
     const struct evd_study *study;
     const struct evd_citation *citation; /* for RIS: the one with its other fields, if any */
     struct evd_texts tags;
+    bool shows_notes;
     bool is_chosen;
 };
 

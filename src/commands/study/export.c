@@ -46,7 +46,14 @@ static void export_read(struct evd_call *call) {
     struct evd_study_filter filter;
     struct evd_text_filter text;
     state->rows = evd_tagged_list_read(call);
-    state->refusal = evd_study_filter_of(call, evd_workflow_read(call), &filter);
+    const struct evd_workflow *workflow = evd_workflow_read(call);
+    for (size_t i = 0; i < state->rows.count; i++) {
+        struct evd_tagged_row *row = &state->rows.items[i];
+        row->shows_notes =
+            row->citation != NULL &&
+            evd_imported_notes_are_visible(call->membership, call->caller, workflow, row->study, evd_call_arena(call));
+    }
+    state->refusal = evd_study_filter_of(call, workflow, &filter);
     if (state->refusal.code == EVD_OK) state->refusal = evd_text_filter_read(call, &text);
     if (state->refusal.code == EVD_OK) choose(call, &filter, &text, state->rows);
 }

@@ -159,7 +159,7 @@ static struct evd_study_view view_of(struct evd_call *call, const struct evd_stu
                                   .publisher = study->publisher,
                                   .editors = study->editors,
                                   .article_number = study->article_number,
-                                  .retraction = study->retraction,
+                                  .retraction = evd_note_without_votes(study->retraction),
                                   .supplement_paths = study->supplement_paths,
                                   .publication_types = study->publication_types,
                                   .language = study->language,

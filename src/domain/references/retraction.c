@@ -110,6 +110,17 @@ struct evd_text evd_concern_in_note(struct evd_text note) {
     return EVD_TEXT("");
 }
 
+struct evd_text evd_note_without_votes(struct evd_text note) {
+    static const char *const entries[] = {"RAYYAN-", "USER-NOTES:", "ASReview_", "Exclusion reason:", NULL};
+    for (size_t at = 0; at < note.size_bytes; at++) {
+        if (!starts_with_any((struct evd_text){note.bytes + at, note.size_bytes - at}, entries)) continue;
+        while (at > 0 && strchr(" |;\r\n", note.bytes[at - 1]) != NULL)
+            at--;
+        return (struct evd_text){note.bytes, at};
+    }
+    return note;
+}
+
 struct evd_text evd_notice_citation(const struct evd_study_row *notice, struct evd_arena *arena) {
     enum { NAME_BYTES = 200 };
     struct evd_text name = evd_text_cut(notice->journal.size_bytes > 0 ? notice->journal : notice->title, NAME_BYTES);

@@ -107,6 +107,12 @@ bool evd_shared_tags_are_visible(const struct evd_membership *viewer, evd_uuid i
     return true;
 }
 
+bool evd_imported_notes_are_visible(const struct evd_membership *viewer, evd_uuid id,
+                                    const struct evd_workflow *workflow, const struct evd_study *study,
+                                    struct evd_arena *arena) {
+    return evd_screening_is_visible(viewer, NULL) && evd_shared_tags_are_visible(viewer, id, workflow, study, arena);
+}
+
 struct evd_tags evd_tags_visible(const struct evd_membership *viewer, evd_uuid id, const struct evd_workflow *workflow,
                                  const struct evd_study *study, struct evd_tags tags, struct evd_arena *arena) {
     if (tags.count == 0) return tags;

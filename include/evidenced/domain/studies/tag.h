@@ -40,6 +40,12 @@ void evd_tag_names_drop_unused(struct evd_tag_names *names);
 bool evd_shared_tags_are_visible(const struct evd_membership *viewer, evd_uuid id, const struct evd_workflow *workflow,
                                  const struct evd_study *study, struct evd_arena *arena);
 
+/** May they see its imported notes, which can hold votes? Administrators and reconcilers may, once they see its tags.
+ */
+bool evd_imported_notes_are_visible(const struct evd_membership *viewer, evd_uuid id,
+                                    const struct evd_workflow *workflow, const struct evd_study *study,
+                                    struct evd_arena *arena);
+
 /** Those of the study's tags that the viewer sees. */
 struct evd_tags evd_tags_visible(const struct evd_membership *viewer, evd_uuid id, const struct evd_workflow *workflow,
                                  const struct evd_study *study, struct evd_tags tags, struct evd_arena *arena);
