@@ -97,6 +97,8 @@ function meaningOf(context: Context, statement: Statement, items: Item[], possib
       ['iqr', 'range'],
     ].find((terms) => terms.includes(fitting[0]!)) ?? [];
   const contenders = possible.filter((term) => fitting.includes(term) || (paper && rivals.includes(term)));
+  // A whole number with decimals in brackets is a count, whatever the table's other rows hold.
+  if (fitting.includes('percent') && !isCount(items[0]!) && !namedBy(nearTexts(context), possible)) return 'percent';
   // Under “n (%) or mean ± SD”, brackets hold no SD.
   const table = possible.includes('percent') ? headings?.table?.replace(/(?<!\()±\s?\S+/g, '') : headings?.table;
   const named =
