@@ -10,7 +10,7 @@ enum {
     CONTAINED_BYTES = 15,
     ARTICLE_PAGES = 3, /* shorter items, such as letters and abstracts, share their pages */
     SUPPLEMENT_PAPER_PAGES = 5,
-    SESSION_PAGES = 12, /* a longer range in a supplement may be a whole session of abstracts */
+    SESSION_PAGES = 12, /* a longer range may be a whole session of abstracts */
     LOW_PAGES = 50,
     RELATED_PERCENT = 50,
     SIMILAR_PERCENT = 85
@@ -50,7 +50,7 @@ static void compare_titles(struct evd_reference_pair *pair, const struct evd_ref
     note(pair, UNTITLED, true, !is_known);
     note(pair, OWN_TITLE, true, is_own);
     note(pair, LONG_TITLE, is_own, a->title.size_bytes >= LONG_TITLE_BYTES && b->title.size_bytes >= LONG_TITLE_BYTES);
-    note(pair, TRANSLATED, true, a->is_translated || b->is_translated);
+    note(pair, TRANSLATED, true, a->is_translated != b->is_translated);
     note(pair, NUMBERS, a->numbers && b->numbers, a->numbers == b->numbers && !signs_conflict);
     note(pair, KIND, !is_given, a->notices == b->notices && a->part == b->part);
 }
@@ -124,9 +124,8 @@ static void compare_sources(struct evd_reference_pair *pair, const struct evd_re
          evd_bits_count(pair->agree &
                         (JOURNAL | YEAR | (a->volume == a->year && b->volume == b->year ? 0U : VOLUME))) >= 2);
     note(pair, ARTICLE, pair->agree & PAGES, is_article(a, b));
-    note(pair, RANGE,
-         a->first_page > 1 && evd_page_count(a) > 1 && a->first_page == b->first_page && a->last_page == b->last_page,
-         true);
+    note(pair, RANGE, a->first_page == b->first_page && a->last_page == b->last_page,
+         a->first_page > 1 && evd_page_count(a) > 1 && evd_page_count(a) <= SESSION_PAGES);
     note(pair, HIGH_PAGE, a->first_page == b->first_page,
          a->first_page > LOW_PAGES && a->first_page != a->year && b->first_page != b->year);
     note(pair, REGULAR, a->is_supplement == b->is_supplement, !a->is_supplement);

@@ -5,7 +5,7 @@
 #include "evidenced/domain/references/title.h"
 
 enum { GRAM_BYTES = 4, MIN_TITLE_BYTES = 8, MIN_ABSTRACT_BYTES = 200 };
-enum { HEADING_BYTES = 60, MAX_PAGES = 500 };
+enum { HEADING_BYTES = 60, MAX_PAGES = 500, COCHRANE_ISSUES = 12 };
 enum { ERRATUM = 1, RETRACTION = 2, REPLY = 4, COMMENT = 8 };
 
 #define WORDS(...) ((const char *const[]){__VA_ARGS__, NULL})
@@ -200,8 +200,7 @@ static void read_title(struct evd_reference_features *features, struct evd_text 
     features->signs = evd_title_signs(kept, arena);
     features->numbers = numbers_of(features->title);
     features->is_translated =
-        (evd_text_starts_with(title, EVD_TEXT("[")) && find_any(title, WORDS("]")) > kept.size_bytes / 2) ||
-        names_language(after(title, kept.size_bytes));
+        evd_text_starts_with(title, EVD_TEXT("[")) && find_any(title, WORDS("]")) > kept.size_bytes / 2;
     features->is_heading =
         whole.size_bytes < HEADING_BYTES &&
         contains_any(whole, WORDS("editor", "preface", "foreword", "book review", "this issue", "special issue",
@@ -306,6 +305,11 @@ struct evd_reference_features evd_reference_features_of(const struct evd_study *
         .supplement = first_number(after(study->issue, find_any(study->issue, WORDS("sup")))),
         .is_supplement = evd_study_is_in_supplement(study)};
     if (evd_is_registry_number(study->custom_id)) features.registry_number = evd_key_hash(0, study->custom_id);
+    /* The versions of a Cochrane review differ only in year and issue, and MEDLINE gives the issue as the volume. */
+    if (features.volume > 0 && features.volume <= COCHRANE_ISSUES && contains_any(study->journal, WORDS("cochrane"))) {
+        features.issue = features.volume;
+        features.volume = 0;
+    }
     read_title(&features, study->title, arena);
     features.authors = evd_author_list_of(study->authors, arena);
     read_pages(&features, study->pages);

@@ -304,8 +304,7 @@ static enum fit fit_of(const struct entry *row, const struct entry *study, enum 
     const struct evd_reference_pair pair =
         evd_references_compare(&row->features, &study->features, known_facts(row, study, kind));
     if (kind == STEM && pair.title_similarity < REWORDED_PERCENT) return FIT_NONE;
-    enum evd_duplicate_verdict verdict =
-        evd_duplicate_verdict_of(pair, has_details(row) ? EVD_MATCH_ROW : EVD_MATCH_TYPED_ROW);
+    enum evd_duplicate_verdict verdict = evd_duplicate_verdict_of(pair, EVD_MATCH_ROW);
     bool is_other = study->is_row && kind > OPEN_ALEX && kind != EXTERNAL_ID && is_other_record(row, study);
     if (verdict == EVD_DUPLICATE_CERTAIN && !is_other) return rank_of(row, study, kind, pair.agree & EVD_FACT_UNTITLED);
     if (share(row, study, COVIDENCE)) return FIT_DOUBTFUL;

@@ -13,9 +13,8 @@ enum evd_duplicate_verdict { EVD_DUPLICATE_NO, EVD_DUPLICATE_PROBABLE, EVD_DUPLI
 enum evd_match_use {
     EVD_MATCH_IMPORT,
     EVD_MATCH_SEARCH,
-    EVD_MATCH_ROW,       /* from another tool */
-    EVD_MATCH_TYPED_ROW, /* one without a database's details, such as volume or abstract */
-    EVD_MATCH_FILE       /* the words in a file's name */
+    EVD_MATCH_ROW, /* from another tool */
+    EVD_MATCH_FILE /* the words in a file's name */
 };
 
 enum evd_duplicate_verdict evd_duplicate_verdict_of(struct evd_reference_pair pair, enum evd_match_use use);

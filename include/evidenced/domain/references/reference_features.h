@@ -28,7 +28,7 @@ struct evd_reference_features {
     int32_t supplement; /* 2 for the issue "Suppl 2" */
     unsigned notices;   /* bit set: the title marks an erratum, retraction, reply or comment */
     bool is_supplement; /* it appeared in a supplement or at a conference */
-    bool is_translated; /* the title is in brackets, or has a note of its language */
+    bool is_translated; /* the title is in brackets, as MEDLINE's translations are */
     bool is_heading;    /* the title is one that recurs in a journal, such as "Editorial" */
     bool is_one_page;   /* given as "507-507"; a bare number may be a first page or an article number */
 };

@@ -2,11 +2,12 @@
 #include "../../../support/test.h"
 #include "evidenced/domain/references/duplicate_index.h"
 
-#define TITLE  "Early walking after hip surgery in older adults"
-#define BY     "|Okafor, N. and Müller, P.|2015"
-#define SOURCE "|Journal of Gait Research|12|3"
-#define PAPER  TITLE BY SOURCE "|211-219"
-#define POSTER BY SOURCE " Suppl|S41"
+#define TITLE    "Early walking after hip surgery in older adults"
+#define BY       "|Okafor, N. and Müller, P.|2015"
+#define SOURCE   "|Journal of Gait Research|12|3"
+#define PAPER    TITLE BY SOURCE "|211-219"
+#define COCHRANE "|Cochrane Database Syst Rev"
+#define POSTER   BY SOURCE " Suppl|S41"
 
 /* title|authors|year|journal|volume|issue|pages|doi|customId */
 static const struct {
@@ -56,18 +57,32 @@ static const struct {
     {EVD_DUPLICATE_CERTAIN, TITLE BY "|Gait|12|Suppl 1", TITLE BY "|Gait|12|3 SUPPL. 1"},
     /* One field is written differently, and the pages leave no room for two publications. */
     {EVD_DUPLICATE_CERTAIN, PAPER, TITLE "|Okafur N; Mueller P|2015" SOURCE "|211"},
-    {EVD_DUPLICATE_CERTAIN, PAPER, TITLE BY "|J Gait Res|12|4|211-9"},
-    {EVD_DUPLICATE_CERTAIN, PAPER, TITLE BY "|J Gait Res|21|3|211-9"},
     {EVD_DUPLICATE_CERTAIN, TITLE BY SOURCE "|211-212", "Orthopaedics: " TITLE BY SOURCE "|211-2"},
     {EVD_DUPLICATE_CERTAIN, PAPER, "[Walking early following hip surgery in older adults]" BY SOURCE "|211-219"},
-    {EVD_DUPLICATE_CERTAIN, TITLE " who live alone at home" BY SOURCE "|211-9",
-     TITLE " who live alone in home" BY SOURCE "|211-9"},
     {EVD_DUPLICATE_CERTAIN, TITLE BY SOURCE "|A412", TITLE " (abstract)" BY "|World Mobility Congress|||A412"},
     {EVD_DUPLICATE_PROBABLE, TITLE BY SOURCE "|A4", TITLE BY "|World Mobility Congress|||A4"},
     {EVD_DUPLICATE_PROBABLE, TITLE BY SOURCE "|12-14", TITLE BY "|J Gait Res|12|4|12-14"},
     {EVD_DUPLICATE_PROBABLE, TITLE BY SOURCE "|S61-2", TITLE ": costs" BY SOURCE "|S61-2"},
     {EVD_DUPLICATE_PROBABLE, TITLE " on 1.5 mg" BY SOURCE "|211-9", TITLE " on 15 mg" BY SOURCE "|211-9"},
     {EVD_DUPLICATE_PROBABLE, TITLE "|Zhang Y; Li H|2015" SOURCE, TITLE "|Zheng Y; Li H|2015" SOURCE},
+    /* A column has the same pages in each issue, which looks like a misprinted issue or volume. */
+    {EVD_DUPLICATE_PROBABLE, TITLE BY SOURCE "|62-63", TITLE BY "|J Gait Res|12|4|62-63"},
+    {EVD_DUPLICATE_PROBABLE, PAPER, TITLE BY "|J Gait Res|12|4|211-9"},
+    {EVD_DUPLICATE_PROBABLE, PAPER, TITLE BY "|J Gait Res|21|3|211-9"},
+    /* Unmarked abstracts with the pages of their session, and replies on one page. */
+    {EVD_DUPLICATE_PROBABLE, TITLE ": results in men" BY SOURCE "|211-9",
+     TITLE ": results in women" BY SOURCE "|211-9"},
+    {EVD_DUPLICATE_PROBABLE, "[" TITLE ": pain]" BY SOURCE "|211-9", "[" TITLE ": length of stay]" BY SOURCE "|211-9"},
+    {EVD_DUPLICATE_PROBABLE, TITLE ": pain" BY SOURCE "|211-290", "[" TITLE ": length of stay]" BY SOURCE "|211-290"},
+    {EVD_DUPLICATE_PROBABLE, TITLE " on nitrate" BY SOURCE "|211-2", TITLE " on nitrite" BY SOURCE "|211-2"},
+    {EVD_DUPLICATE_PROBABLE, TITLE ". I" BY SOURCE "|211-9", TITLE ". II" BY SOURCE "|211-9"},
+    {EVD_DUPLICATE_PROBABLE, "Reply|Lund A; Moe B; Lind K; Berg T|2015" SOURCE "|145",
+     "Reply|Diaz C; Moe B; Lind K; Berg T|2015" SOURCE "|145"},
+    /* Updates. */
+    {EVD_DUPLICATE_PROBABLE, TITLE BY COCHRANE "|4||CD001234", TITLE "|Okafor N|2016" COCHRANE "|4||CD001234"},
+    {EVD_DUPLICATE_PROBABLE, TITLE BY COCHRANE "|2||CD001234", TITLE BY COCHRANE "|2015|11|CD001234"},
+    {EVD_DUPLICATE_CERTAIN, TITLE BY COCHRANE "|2||CD001234", TITLE BY COCHRANE "|2015|2|CD001234"},
+    {EVD_DUPLICATE_PROBABLE, PAPER, TITLE "|Okafor N|2016|J Gait Res|13|3|211-219"},
     /* Siblings. */
     {EVD_DUPLICATE_PROBABLE, TITLE BY "|Gait|12|Suppl 1", TITLE BY "|Gait|12|Supplement_2"},
     {EVD_DUPLICATE_PROBABLE, PAPER, TITLE BY "|Age and Mobility|12"},

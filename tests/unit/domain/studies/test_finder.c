@@ -58,6 +58,7 @@ START_TEST(a_row_that_may_be_a_known_study_is_never_new) {
         {DOUBTFUL, TITLE "|Lund 2020", "The bed trial|Lund 2020|7"},
         {DOUBTFUL, TITLE "|Lund 2020||||211|Gait", "Frühes Gehen|Lund 2020||||211|Gang"},
         {DOUBTFUL, TITLE "|Lund 2020|||||Gait Research", "Early walking|Lund 2020|||||Gait Res"},
+        {DOUBTFUL, TITLE "|Lund 2020|||||Reviews", TITLE ": a meta-analysis|Lund 2020|||12|211|Gait"},
         {DOUBTFUL, TITLE "|Lund 2020", REWORDED},
         {DOUBTFUL, TITLE "|Lund 2020", REWORDED "|Lund 2021"},
         {DOUBTFUL, TITLE "|Lund 2020", REWORDED "|Lundt 2020"},
