@@ -129,6 +129,7 @@ test('the headings of columns place several results', () => check(
   ['sd', withSd('Outcome\tPlacebo\tDrug\tP\nPain\t«1 (2)\t3 (4)\t0.04»'), '3 4 / 1 2'], ['sd', withSd('It was «1 (2) with placebo and 3 (4)» with the drug.'), '3 4 / 1 2'],
   ['sd', withSd('Outcome\tControl\tActive\nPain\t«1 (2)\t3 (4)»'), /Check that each result/], ['sd', withSd('Outcome\tBaseline\tWeek 4\nPain\t«1 (2)\t3 (4)»'), /Check that each result/],
   ['sd', withSd('Arm\tn\tPain\nOutcomes that were measured at the last visit\nA\t«40\t1 (2)»'), '1 2 40'], ['sd', withSd('Arm\tDose\tPain\nA\t«40\t1 (2)»'), '1 2', 'no'],
+  ['sd', '#Mean| |#SD| |#n\n#«12.1| |#13| |#40»', '12.1 13 40'],
   ['sd', withSd('A\t«1 (2)\t5 (6)\nB 10 mg\t3 (4)»\t7 (8)'), '1 2 / 3 4'],
 ));
 

@@ -85,6 +85,13 @@ function sentenceAround(text: string, { start, end }: Span): string {
   return before + text.slice(start, end + MAX_SENTENCE).split(SENTENCE_END)[0]!;
 }
 
+/** In tight columns, the neighbour's heading is also within reach of a number. */
+function isCloser(heading: Box, other: Box, number: Box): boolean {
+  const overlap = ({ left, right }: Box) => Math.min(right, number.right) - Math.max(left, number.left);
+  const sharesLine = Math.abs(heading.baseline - other.baseline) < number.size / 2;
+  return sharesLine && overlap(heading) > overlap(other) && overlap(other) < (other.right - other.left) / 2;
+}
+
 function headingsAt(page: PrintedPage, pageNumber: number, span: Span): Headings {
   const lines = piecesOf(page.text, /[^\n]+/g);
   const row = lines.findIndex((line) => overlaps(line, span));
@@ -107,7 +114,8 @@ function headingsAt(page: PrintedPage, pageNumber: number, span: Span): Headings
       ({ left, right, baseline }) =>
         baseline < box.baseline - box.size / 2 && left < box.right + box.size / 2 && right > box.left - box.size / 2,
     )
-    .filter(({ left }) => left > margin || box.left <= margin)
+    .filter(({ left }) => left > margin || box.left <= margin + box.size)
+    .filter((cell, _, cells) => !cells.some((other) => isCloser(other, cell, box)))
     .sort((a, b) => b.baseline - a.baseline)
     .map(({ text }) => text);
   return {
