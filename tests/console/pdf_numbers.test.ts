@@ -57,7 +57,6 @@ story('columns one space apart fill a row where the PDF tags them as cells', asy
   await sees(page, 'Filled in: Mean 62, SD 139, n 411');
   await select('58', '402', '58 127 402');
   await copyTo(mean);
-  await click(page, 'Mean 58, SD 127, n 402');
   await sees(page, 'Filled in: Mean 58, SD 127, n 402');
   await select('73', '390', '73 155 390');
   await page.keyboard.press('Enter');
