@@ -52,6 +52,19 @@ test('a row gets one hint, whose acceptance outlasts other studies', async () =>
   assert.deepEqual(open.map(({ detail }) => /same numbers are in S1|quote says standard error/.exec(detail!)?.[0]), ['same numbers are in S1', 'quote says standard error']);
 });
 
+test('an SD that was converted from the quoted SE is no slip', async () => {
+  const { review, ada, add, findings } = await extracted([means({ Drug: 30, Placebo: 40 })]);
+  // Each arm has 100 participants, so an SD of 11.8 has an SE of 1.18.
+  for (const [at, text] of ['31 (SE 1.2)', '32 (SE 11.8), a change of 1.2', 'Table 1. Means and SEM'].entries()) {
+    const quotes = [{ sha256: 'a'.repeat(64), page: 1, text }];
+    const answers = flatten(means({ Drug: 31 + at, Placebo: 41 + at }, {}, '11.8')()).map(answer => answer.question === 'sd' ? { ...answer, quotes } : answer);
+    await body(ada.post(`${review.session(await add())}/complete`, review.body({}, { answers })));
+  }
+  await approve(review);
+  const slips = (await findings()).filter(({ detail }) => detail?.includes('quote says standard error'));
+  assert.deepEqual(slips.map(({ studies }) => studies[0]!.label).sort(), ['S2 n.d.', 'S3 n.d.']);
+});
+
 test('one registration in a record and in another study’s answers is a finding', async () => {
   const { review, ada, add, findings } = await extracted([() => ({ id: 'nct 01234567' }), () => ({ id: 'NCT07654321' })], [{ id: 'id', label: 'Registration', kind: 'text' }]);
   await complete(review, ada, await add({ abstract: 'Registered as NCT01234567.' }), { id: 'Not stated' });

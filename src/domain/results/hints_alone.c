@@ -3,6 +3,7 @@
 #include "evidenced/base/ascii.h"
 #include "evidenced/domain/results/dataset.h"
 #include "evidenced/domain/results/hints.h"
+#include "evidenced/domain/studies/quoted_number.h"
 
 #include <assert.h>
 #include <math.h>
@@ -12,6 +13,9 @@
 /* Exact and profile intervals are a little asymmetric. */
 static const double OFF_CENTRE_WIDTHS = 0.1;
 static const double LARGE_RISK_DIFFERENCE = 0.5;
+/* The most that rounding to two digits changes a number. */
+static const double ROUNDING_SHARE = 0.05;
+enum { MOST_PRINTED_DECIMALS = 4 };
 
 static bool is_letter_at(struct evd_text text, size_t at) {
     return at < text.size_bytes && evd_ascii_lower(text.bytes[at]) >= 'a' && evd_ascii_lower(text.bytes[at]) <= 'z';
@@ -37,7 +41,31 @@ static bool quotes_any(const struct evd_dataset_answer *answer, const char *cons
     return false;
 }
 
-static enum evd_hint hint_of_quotes(const struct evd_result *result) {
+static bool quotes_number(const struct evd_dataset_answer *answer, struct evd_text number, struct evd_arena *scratch) {
+    for (size_t i = 0; i < answer->revision->quotes.count; i++)
+        if (evd_text_has_number(answer->revision->quotes.items[i].text, number, scratch)) return true;
+    return false;
+}
+
+/* Is the entered SD the quoted SE times the root of n, or the reverse? */
+static bool is_converted(const struct evd_result *result, enum evd_measure measure,
+                         const struct evd_dataset_answer *quoted, struct evd_arena *scratch) {
+    const struct evd_text entered = evd_result_reported(result, measure),
+                          size = evd_result_reported(result, EVD_MEASURE_PARTICIPANTS);
+    if (entered.size_bytes == 0 || size.size_bytes == 0 || quotes_number(quoted, entered, scratch)) return false;
+    double root = sqrt(evd_result_number(size, scratch)), spread = evd_result_number(entered, scratch);
+    if (!(root > 0)) return false;
+    double other = measure == EVD_MEASURE_SD ? spread / root : spread * root;
+    for (int decimals = 0; decimals <= MOST_PRINTED_DECIMALS; decimals++) {
+        const struct evd_text printed = evd_text_print(scratch, "%.*f", decimals, other);
+        if (fabs(evd_result_number(printed, scratch) - other) <= ROUNDING_SHARE * other &&
+            quotes_number(quoted, printed, scratch))
+            return true;
+    }
+    return false;
+}
+
+static enum evd_hint hint_of_quotes(const struct evd_result *result, struct evd_arena *scratch) {
     static const char *const se[] = {"SE",   "SEM",  "s.e",   "± se",           "± sem", "±se",
                                      "±sem", "(se)", "(sem)", "standard error", NULL};
     static const char *const sd[] = {"sd", "s.d", "standard deviation", NULL};
@@ -48,7 +76,8 @@ static enum evd_hint hint_of_quotes(const struct evd_result *result) {
         result->point_measure == measure ? NULL : result->reported->answers[measure], result->answer};
     for (size_t i = 0; i < 2; i++) {
         if (quotes_any(answers[i], is_sd ? sd : se)) break;
-        if (quotes_any(answers[i], is_sd ? se : sd)) return is_sd ? EVD_HINT_QUOTE_SAYS_SE : EVD_HINT_QUOTE_SAYS_SD;
+        if (quotes_any(answers[i], is_sd ? se : sd) && !is_converted(result, measure, answers[i], scratch))
+            return is_sd ? EVD_HINT_QUOTE_SAYS_SE : EVD_HINT_QUOTE_SAYS_SD;
     }
     return EVD_NO_HINT;
 }
@@ -91,5 +120,5 @@ static bool may_be_percent(const struct evd_result *result, struct evd_arena *sc
 enum evd_hint evd_hint_of_result(const struct evd_result *result, struct evd_arena *scratch) {
     assert(result->reported != NULL);
     if (is_off_centre(result, scratch)) return EVD_HINT_OFF_CENTRE;
-    return may_be_percent(result, scratch) ? EVD_HINT_PERCENT : hint_of_quotes(result);
+    return may_be_percent(result, scratch) ? EVD_HINT_PERCENT : hint_of_quotes(result, scratch);
 }
