@@ -38,6 +38,12 @@ test('an empty project waits for its import', async () => {
   assert.deepEqual((await read(review, review.admin, false)).steps.map(line), ['yours 0/0, firstImport 1+0', 'later 0/0', 'later 0/0', 'later 0/0']);
 });
 
+test('screening comes before the PDFs of an extraction that does not depend on it', async () => {
+  const review = await Review.ready(daemon, 1);
+  for (let count = 0; count < 4; count++) await Screening.add(review, { agreement: { mode: 'single' } });
+  assert.match((await read(review, review.admin)).steps.map(({ kind }) => kind).join(' '), /(screening ){4}fullTexts extraction/);
+});
+
 test('the steps follow a review to its end, and a correction takes the end back', async () => {
   const chain = await Chain.ready(daemon, 2), { review, ada, ben } = chain, { admin } = review;
   const [study, other] = review.studies as [string, string];

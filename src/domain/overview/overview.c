@@ -240,13 +240,13 @@ static void count_comparison(const struct builder *builder, const struct evd_ove
     step->is_partial = totals->done > 0 && !step->is_blinded && !builder->facts->findings.is_known;
 }
 
-/* Twice the number of stages above it, and a pilot before its main stage. */
+/* By the number of stages above it, then screening before extraction, then a pilot before its main stage. */
 static size_t rank_of(const struct builder *builder, const struct evd_stage_rules *rules) {
-    size_t rank = !evd_stage_is_batched(rules);
+    size_t rank = (rules->profile == NULL ? 2U : 0U) + !evd_stage_is_batched(rules);
     for (size_t i = 0; i < rules->workflow->count; i++)
         if (evd_chain_contains(rules->workflow, rules->settings, rules->workflow->stages[i].settings->profile,
                                builder->arena))
-            rank += 2;
+            rank += 4;
     return rank;
 }
 
