@@ -12,5 +12,5 @@ export function useChecks() {
 }
 
 /** As a download, which has no time limit: the checks read the whole project. */
-const readChecks = async (api: ProjectApi, previous?: string): Promise<Schemas['ReviewChecks']> =>
+export const readChecks = async (api: ProjectApi, previous?: string): Promise<Schemas['ReviewChecks']> =>
   JSON.parse(await (await api.file('/checks', {}, { previous })).text());

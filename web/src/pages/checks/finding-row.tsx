@@ -7,6 +7,12 @@ import { nameOf, useMembers } from '../../components/members/members';
 import { FindingStudies } from './finding-studies';
 import { remedyOf, type Finding } from '../../rules/findings';
 
+/** The usual reasons to accept a finding, which take one click. */
+const CONFIRMATIONS: Partial<Record<Finding['kind'], { label: string; reason: string }>> = {
+  goldDiffers: { label: 'The final answer is right', reason: 'The final answer is a correction.' },
+  notInQuote: { label: 'I checked the number', reason: 'The number was checked against the paper.' },
+};
+
 export function FindingRow({ finding }: { finding: Finding }) {
   const { api, link, stages, hasRole, archived } = useProject();
   const members = useMembers();
@@ -15,6 +21,7 @@ export function FindingRow({ finding }: { finding: Finding }) {
   const stage = stages.find(({ id, formId }) => (finding.formId ? formId === finding.formId : id === finding.stageId));
   const remedy = accepted ? undefined : remedyOf(finding, stage?.id);
   const mayDecide = hasRole('admin') && !archived;
+  const confirmation = CONFIRMATIONS[finding.kind];
   return (
     <li class="row">
       <div class="grow">
@@ -36,11 +43,9 @@ export function FindingRow({ finding }: { finding: Finding }) {
           {remedy.label}
         </a>
       )}
-      {mayDecide && !accepted && finding.kind === 'goldDiffers' && (
-        <Button
-          onClick={() => api.post('/checks/accept', {}, { findingId, reason: 'The final answer is a correction.' })}
-        >
-          The final answer is right
+      {mayDecide && !accepted && confirmation && (
+        <Button onClick={() => api.post('/checks/accept', {}, { findingId, reason: confirmation.reason })}>
+          {confirmation.label}
         </Button>
       )}
       {mayDecide && (

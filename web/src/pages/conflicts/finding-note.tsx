@@ -1,10 +1,15 @@
 import { useEffect } from 'preact/hooks';
-import { useChecks } from '../../components/checks/use-checks';
+import { useProject } from '../../api/context';
+import { useRead } from '../../api/query';
+import { readChecks } from '../../components/checks/use-checks';
 import { Note } from '../../ui/layout';
 
 /** Repeats the finding that led here, and shows the table that it names unless the user has begun. */
 export function FindingNote({ id }: { id: string }) {
-  const detail = useChecks().value?.findings.find((finding) => finding.id === id)?.detail;
+  const { api } = useProject();
+  // With the key of the Checks page, that page would open with the findings from before the correction.
+  const checks = useRead(['finding', id], () => readChecks(api));
+  const detail = checks.value?.findings.find((finding) => finding.id === id)?.detail;
   useEffect(() => {
     if (document.activeElement?.matches('input, select, textarea')) return;
     [...document.querySelectorAll('table[aria-label]')]
