@@ -7,12 +7,14 @@ import { DiscardButton } from '../../components/answers/discard-button';
 import { FormToolbar } from '../../components/answers/form-toolbar';
 import { draftsClosed, holdDraft } from '../../components/answers/hold-draft';
 import { Questions, SubmitError } from '../../components/answers/questions';
+import { emptyTables } from './empty-tables';
 import { removedQuestions } from './removed-questions';
 import { SaveStatus } from '../../components/answers/save-status';
 import { CellTools } from '../../components/answers/table/cell-tools';
 import { useForm } from '../../components/answers/use-form';
 import { StudyLink } from '../../components/study/study-link';
 import { Button } from '../../ui/controls';
+import { askToConfirm } from '../../ui/dialog';
 import { useAction, useLoad, useNavigate, useRedraw } from '../../ui/hooks';
 import { Badge, ErrorNote, Loaded, Note, Page } from '../../ui/layout';
 import { FigureReader } from '../../components/figures/figure-reader';
@@ -89,6 +91,14 @@ function Editor({
     navigate(link('next', stage.id));
   }
 
+  async function complete() {
+    const empty = emptyTables(form.tree).map((name) => `“${name}”`);
+    const question = `You entered no numbers for ${new Intl.ListFormat('en-GB').format(empty)}. Complete the form without them?`;
+    if (empty.length > 0 && !(await askToConfirm(question, 'Complete anyway'))) return;
+    await submit('complete');
+    advance();
+  }
+
   return (
     <div class="stack">
       {!versionId && !archived && !mainReport && <ErrorNote error={opened.claimError} />}
@@ -152,7 +162,7 @@ function Editor({
         >
           Save
         </Button>
-        <Button action={action} disabled={!canEdit} kind="primary" onClick={() => submit('complete').then(advance)}>
+        <Button action={action} disabled={!canEdit} kind="primary" onClick={complete}>
           Complete
         </Button>
       </FormToolbar>
