@@ -138,7 +138,7 @@ function idleAction(step: Step, viewer: Viewer): Action | undefined {
     case 'fullTexts':
       return { label: 'See the full texts', path: 'full-texts' };
     case 'extraction':
-      return mayReview ? actionFor('forms', step, viewer) : list;
+      return mayReview && (step.total === 0 || step.done < step.total) ? actionFor('forms', step, viewer) : list;
     case 'comparison':
       return (step.waiting.length > 0 && conflicts) || list;
     case 'checks':

@@ -33,3 +33,6 @@ export function agreementOf(size: TeamSize): Schemas['AgreementInput'] {
   const { reviewers, consensus } = TEAM_SIZES[size];
   return { mode: reviewers === 1 ? 'single' : 'dual', consensus };
 }
+
+export const maySettle = ({ roles }: Schemas['MemberView']): boolean =>
+  roles.includes('admin') || roles.includes('reconciler');

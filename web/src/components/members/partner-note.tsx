@@ -1,32 +1,63 @@
-import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../api/context';
+import { useRead } from '../../api/query';
+import { maySettle } from '../../rules/team-size';
 import { Button } from '../../ui/controls';
 import { Note } from '../../ui/layout';
+import { allowConsensus, readTeamSize } from '../stages/stage-team';
 import { nameOf, useMembers } from './members';
-import { useIsPair } from './use-is-pair';
 
-/** Lets an administrator give the Reconciler role to whichever of a pair lacks it. */
+/** For an administrator: what keeps two reviewers from settling their differences, with the remedy. */
 export function PartnerNote() {
-  const { api, archived } = useProject();
+  const { api, stages, archived, link, hasRole } = useProject();
   const members = useMembers();
   const reviewers = members.filter(({ roles }) => roles.includes('reviewer'));
-  const partner = reviewers.find(({ roles }) => !roles.includes('admin') && !roles.includes('reconciler'));
-  const isPair = useIsPair(reviewers.length === 2 && !!partner && !archived).value;
-  if (!isPair || !partner) return null;
-  const name = nameOf(partner.investigatorId, members);
-  const grant = ({ investigatorId, roles, version }: Schemas['MemberView']) =>
-    api.post(
+  const partner = reviewers.find((member) => !maySettle(member));
+  const hasThird = members.some((member) => maySettle(member) && !reviewers.includes(member));
+  const active = stages.filter(({ status }) => status === 'Active');
+  const enabled = reviewers.length === 2 && hasRole('admin') && !archived;
+  const sizes = useRead(
+    ['team sizes', active.map(({ id }) => id)],
+    () => Promise.all(active.map((stage) => readTeamSize(api, stage))),
+    { enabled },
+  ).value;
+  if (!enabled || !sizes) return null;
+  const name = partner && nameOf(partner.investigatorId, members);
+
+  async function addRole() {
+    if (!partner) return;
+    const { investigatorId, roles, version } = partner;
+    await api.post(
       '/members',
       {},
       { investigatorId, roles: [...roles, 'reconciler'], base: { version } },
       { label: `Change the roles of ${name}` },
     );
+  }
+
+  if (sizes.includes('team') && !hasThird) {
+    const role = partner ? ` ${name} becomes a Reconciler, which also opens the results and exports.` : '';
+    return (
+      <Note tone="warn">
+        <span class="grow">
+          This review expects a third person to settle differences, and has none.{' '}
+          <a href={link('team')}>Invite a Reconciler</a>, or settle them together.
+        </span>
+        <Button
+          confirm={`Either of you can then record what you agree. All work is kept.${role}`}
+          onClick={() => addRole().then(() => allowConsensus(api, active))}
+        >
+          Work as a pair
+        </Button>
+      </Note>
+    );
+  }
+  if (!partner || !sizes.includes('pair')) return null;
   return (
     <Note>
       <span class="grow">
         {name} cannot see or settle conflicts yet. The Reconciler role allows that, and opens the results and exports.
       </span>
-      <Button onClick={() => grant(partner)}>Add the role</Button>
+      <Button onClick={addRole}>Add the role</Button>
     </Note>
   );
 }

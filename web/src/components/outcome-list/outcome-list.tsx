@@ -51,7 +51,8 @@ export function OutcomeList({ outcomes, newId, newFormat = 'events', onChange }:
       <div>
         <h2>The review’s outcomes</h2>
         <small>
-          Reviewers tick those that a paper reports, and get a table for each. They can add other outcomes and times.
+          Reviewers tick those that a paper reports, and get a table for each. They can add other outcomes and times. An
+          outcome’s unit cannot change later.
         </small>
       </div>
       {outcomes.map((listed, index) => (

@@ -37,7 +37,7 @@ async function resizeScreening(api: ProjectApi, profile: string, size: TeamSize)
   const agreement = { ...definition.agreement, reviewers: undefined, ...agreementOf(size) };
   const edit = { baseVersion: version, definition: { ...definition, agreement } };
   const edited = await api.post('/profiles/{profile}/draft', { profile }, edit);
-  await api.post('/profiles/{profile}/publications', { profile }, { baseVersion: edited.version });
+  return api.post('/profiles/{profile}/publications', { profile }, { baseVersion: edited.version });
 }
 
 async function resizeExtraction(api: ProjectApi, stage: Stage, form: string, size: TeamSize) {
@@ -47,6 +47,19 @@ async function resizeExtraction(api: ProjectApi, stage: Stage, form: string, siz
   const settings = { baseVersion: settingsVersion, capacity: { target: reviewers }, force: true };
   await api.succeeded((await api.post('/stages/{stage}/settings', { stage: stage.id }, settings)).id);
 }
+
+/** Lets the two reviewers of each stage that expects a third person settle their own differences. */
+export const allowConsensus = (api: ProjectApi, stages: Stage[]) =>
+  listedIfCutOff(RESIZING, async () => {
+    for (const stage of stages) {
+      // Read in turn, because stages can share their criteria or form.
+      if ((await readTeamSize(api, stage)) !== 'team') continue;
+      if (stage.formId) await api.post('/forms/{form}/consensus', { form: stage.formId }, { consensus: true });
+      if (!stage.profileId) continue;
+      const { operationId } = await resizeScreening(api, stage.profileId, 'pair');
+      if (operationId) await api.succeeded(operationId);
+    }
+  });
 
 export function StageTeam({ stage }: { stage: Stage }) {
   const { api } = useProject();

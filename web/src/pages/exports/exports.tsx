@@ -19,7 +19,8 @@ import { FlowScope, useAsOf } from '../../components/prisma/flow-scope';
 import { MethodsDraft } from './methods-draft';
 import { Fold } from './fold';
 import { PaperCard } from './paper-card';
-import { hasJudgements, resultDownloads } from './results-downloads';
+import { hasJudgements } from '../../rules/measures';
+import { resultDownloads } from './results-downloads';
 
 function Downloads<Scope>({ rows, scope, formName }: { rows: DownloadRow<Scope>[]; scope: Scope; formName?: string }) {
   return (
@@ -90,7 +91,7 @@ export function ExportsPage() {
         <Loaded from={forms}>
           {(items) =>
             items.map(({ id, name, publishedVersion }) => (
-              <Fold key={id} title={name} about="answers, results and quotes">
+              <Fold key={id} title={name} about="answers, results, risk of bias and quotes">
                 <FormExports scope={{ ...scope, form: id }} name={name} version={publishedVersion ?? 0} />
               </Fold>
             ))

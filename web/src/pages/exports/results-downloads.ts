@@ -1,4 +1,5 @@
 // A form's exports for analysis. Which of them it has depends on what its questions measure.
+import { hasEffects, hasJudgements } from '../../rules/measures';
 import type { Question } from '../../rules/tree';
 import type { DownloadFile, DownloadRow, FormScope } from '../../components/exports/downloads';
 
@@ -15,25 +16,6 @@ const file = (name: Name, label?: string): DownloadFile<FormScope> => ({
   label,
   load: ({ api, form }) => api.file(`/forms/{form}/exports/${name}`, { form }),
 });
-
-const measuresAny = (questions: Question[], ...wanted: Question['measures'][]): boolean =>
-  questions.some(({ measures }) => wanted.includes(measures));
-
-export const hasEffects = (questions: Question[]): boolean =>
-  measuresAny(
-    questions,
-    'events',
-    'mean',
-    'sd',
-    'se',
-    'median',
-    'eventCount',
-    'estimate',
-    'cases',
-    'correlation',
-    'truePositives',
-  );
-export const hasJudgements = (questions: Question[]): boolean => measuresAny(questions, 'biasDomain', 'biasOverall');
 
 const CHARACTERISTICS: DownloadRow<FormScope> = {
   title: 'Study characteristics',

@@ -6,16 +6,19 @@ import { Loaded, Note, Page } from '../../ui/layout';
 import { OwnForms } from './own-forms';
 import { StepRow } from './step-row';
 import { TeamNotes } from './team-notes';
+import { useHasEffects } from './use-has-effects';
 import { useOwnForms, type OwnForm } from './use-own-forms';
 
 function Steps({ steps, ownForms }: { steps: Step[]; ownForms: OwnForm[] }) {
   const { archived, link, hasRole } = useProject();
+  const unused = steps.find(({ kind, total }) => kind === 'analyses' && total === 0);
+  const shown = useHasEffects(Boolean(unused)) === false ? steps.filter((step) => step !== unused) : steps;
   const isFinished = ownForms.length === 0 && steps.some(({ kind, state }) => kind === 'checks' && state === 'done');
   return (
     <>
       {steps.length > 0 && (
         <ol class="card steps">
-          {steps.map((step, at) => (
+          {shown.map((step, at) => (
             <li key={`${step.kind} ${step.stageId}`}>
               <StepRow step={step} number={at + 1} title={stepTitle(step, steps)} ownForms={ownForms} />
             </li>

@@ -1,12 +1,20 @@
 import { useProject } from '../../api/context';
 import { useMembers } from '../../components/members/members';
 import type { Step } from '../../rules/overview';
+import { maySettle } from '../../rules/team-size';
 import { Note } from '../../ui/layout';
 
 /** For an administrator: why work may wait for nobody. */
 export function TeamNotes({ steps }: { steps: Step[] }) {
   const { link, hasRole } = useProject();
-  const isAlone = useMembers().length === 1;
+  const members = useMembers();
+  const isAlone = members.length === 1;
+  const reviewers = members.filter(({ roles }) => roles.includes('reviewer')).length;
+  const awaitsSettling = steps.some(({ waiting }) =>
+    waiting.some(({ kind, forOthers }) => (kind === 'conflicts' || kind === 'comparisons') && forOthers > 0),
+  );
+  // PartnerNote covers two reviewers.
+  const lacksReconciler = awaitsSettling && reviewers > 2 && members.filter(maySettle).length === 1;
   const needsOthers = steps.some(({ stageId, waiting }) => stageId && waiting.some(({ forOthers }) => forOthers > 0));
   const isNew = steps.every(({ stageId, done }) => !stageId || done === 0);
   return (
@@ -16,6 +24,14 @@ export function TeamNotes({ steps }: { steps: Step[] }) {
           <p>
             You are the only member{needsOthers && ', and some work needs another person'}. You can{' '}
             <a href={link('team')}>invite your team</a>.
+          </p>
+        </Note>
+      )}
+      {lacksReconciler && (
+        <Note tone="warn">
+          <p>
+            Nobody can settle the studies that you reviewed.{' '}
+            <a href={link('team')}>Give your colleagues the Reconciler role</a>.
           </p>
         </Note>
       )}
