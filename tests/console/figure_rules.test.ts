@@ -24,6 +24,7 @@ function started(kind: 'decimal' | 'series', ids: Question['measures'][], start 
   const questions = ids.map(id => ({ id, label: id, kind, measures: id }) as Question), answers = new Map<string, Edit>();
   const form = {
     tree: new FormTree(questions, []),
+    prepareUndo: (inverse: Edit[]) => (): void => form.apply(inverse),
     apply(edits: Edit[]) {
       for (const edit of edits) answers.set(edit.question, edit);
       form.tree = new FormTree(questions, [...answers.values()].filter((edit): edit is Answer => edit.value !== undefined));
@@ -101,11 +102,27 @@ test('a series keeps one mark for each number, through moves, skips and undoing'
   for (const text of ['', '0,5 1,5', '1, 1', 'day 1']) assert.equal(readTimes(text), undefined);
 });
 
+test('a corrected axis fills the same marks in again, unless a number was edited', () => {
+  const { form, reading, click, shown } = series('0 7 14', 10, 12, 20);
+  reading.correctAxis();
+  assert.throws(() => click(30), /Correct the axis/);
+  reading.values[1] = '';
+  assert.throws(() => reading.fillAgain(), /value of each tick/);
+  assert.equal(shown(), '');
+  reading.values[1] = '5';
+  reading.fillAgain();
+  assert.equal(shown(), '0: 1.00 ± 0.20; 7: 2.00');
+  form.apply([{ ...form.tree.answers[0]!, notes: 'Panel B' }]);
+  click(23);
+  assert.throws(() => reading.correctAxis(), /edited since/);
+  assert.equal(shown(), '0: 1.00 ± 0.20; 7: 2.00 ± 0.30');
+});
+
 test('the mean is offered only for intact readings of one place, within 1% of the axis', () => {
   const ticks = [{ ...at(0), value: '0' }, { ...at(50), value: '50' }];
   const read = (value: number, mark = at(value), page = 1) =>
     ({ value: String(value), quotes: [{ sha256: 'a', page, text: 'x', figure: { ticks, logarithmic: false, marks: [mark] } }] });
-  assert.deepEqual(meanOfReadings([read(20), read(20.5)]), { value: '20.3', notes: null, quotes: [...read(20).quotes, ...read(20.5).quotes] });
+  assert.deepEqual(meanOfReadings([read(20), read(20.5)]), { value: '20.25', notes: null, quotes: [...read(20).quotes, ...read(20.5).quotes] });
   for (const other of [read(20.51), read(20.1, at(30)), read(20.1, at(20.1, 7000)), read(20.1, at(20.1), 2), { value: '20.1' }])
     assert.equal(meanOfReadings([read(20), other]), undefined);
   const mean = (...other: Parameters<typeof series>) => meanOfReadings([series('0 7', 10, 12, 20).answer, series(...other).answer])?.value;

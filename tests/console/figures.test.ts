@@ -33,6 +33,16 @@ story('two bars with whiskers take 11 actions, and close readings are settled by
   assert.equal(await apart.getByText('Their mean').count(), 0);
   await audit(page, 'figure-comparison');
   await apart.getByRole('button', { name: /^You/ }).click();
+  // The reconciler's own marks, once withdrawn, leave the cells undecided and the other choices made.
+  const left = page.getByRole('button', { name: /differences? left/ }), before = await left.textContent();
+  await cell(page, 'Pain, Drug: Mean').click();
+  await click(page, 'Read a figure');
+  await calibrate(page, chart);
+  await readBars(page, chart, 'SE or SEM');
+  await left.waitFor({ state: 'detached' });
+  await click(page, 'Correct axis');
+  assert.equal(await left.textContent(), before);
+  await click(page, 'Stop reading');
   await sees(question(page, 'Pain, Drug: Mean'), 'Their mean');
   for (const offer of await page.getByRole('button', { name: 'Their mean' }).all()) await offer.click();
   await submit(page, 'Finalise');

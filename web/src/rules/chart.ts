@@ -77,7 +77,8 @@ export const readMark = (axis: Axis, mark: Mark): number =>
   mark.from ? Math.abs(valueAt(axis, mark) - valueAt(axis, mark.from)) : valueAt(axis, mark);
 
 /** Rounded to the first digit that a line's width changes at the mark. */
-export function roundedAt(axis: Axis, mark: Mark, value = readMark(axis, mark)): string {
+export function roundedAt(axis: Axis, mark: Mark): string {
+  const value = readMark(axis, mark);
   const units = Math.min(RESOLUTION, lengthOf(axis) / FEWEST_STEPS);
   const exponent = Math.floor(Math.log10(units * perUnit(axis, mark)));
   // With one digit or none, a short whisker would distort the study's weight.

@@ -1,6 +1,6 @@
 // The mean of reviewers' readings of one figure, where they differ only as two careful readings do. Pure.
 import type { Schemas } from '@evidenced/client';
-import { gives, lengthOf, perUnit, roundedAt, type Mark } from './chart';
+import { gives, lengthOf, perUnit, type Mark } from './chart';
 import { mergeQuotes } from './quote';
 import { fixed } from './rounding';
 import type { Answer, Value } from './tree';
@@ -32,7 +32,9 @@ function meanOf(all: Given[], numbers: (string | number)[], isOwn: (mark: Mark) 
   const values = numbers.map(Number);
   const share = (Math.max(...values) - Math.min(...values)) / (lengthOf(figure) * perUnit(figure, mark));
   if (!isOnePlace || Number(fixed(share, 9)) > SHARE_OF_AXIS) return undefined;
-  return roundedAt(figure, mark, values.reduce((sum, value) => sum + value) / values.length);
+  // With the readings' own decimals, the mean of 14 and 15 would be 15.
+  const decimals = 1 + Math.max(...numbers.map((number) => String(number).split('.')[1]?.length ?? 0));
+  return fixed(values.reduce((sum, value) => sum + value) / values.length, decimals).replace(/\.?0$/, '');
 }
 
 function meanPoint(all: Given[], points: SeriesPoint[]): SeriesPoint | undefined {

@@ -82,6 +82,21 @@ export function choose(
   return { ...resolution, answers, withdrawn, confirmed };
 }
 
+/** Puts the choices at `places` back as they were. A place that was undecided is so again. */
+export function revert(resolution: Resolution, earlier: Resolution, places: Place[]): Resolution {
+  const keys = new Set(places.map(keyOf));
+  const merged = <T extends Place>(now?: T[] | null, before?: T[] | null) => [
+    ...(now ?? []).filter((place) => !keys.has(keyOf(place))),
+    ...(before ?? []).filter((place) => keys.has(keyOf(place))),
+  ];
+  return {
+    ...resolution,
+    answers: merged(resolution.answers, earlier.answers),
+    withdrawn: merged(resolution.withdrawn, earlier.withdrawn),
+    confirmed: merged(resolution.confirmed, earlier.confirmed),
+  };
+}
+
 /** As `choose`, for typing. A new note or quote does not confirm a choice that the reviewers have since corrected. */
 export const amend: typeof choose = (resolution, place, value, ...rest) => {
   const before = resolution.answers.find((answer) => keyOf(answer) === keyOf(place));

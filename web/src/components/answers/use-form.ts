@@ -13,8 +13,8 @@ export type Change = (place: Place, value: Value | undefined, notes?: string | n
 type Source<A> = {
   read: () => A[];
   write: Change;
-  /** For a source where writing the earlier answers back would not undo the edits. Returns what undoes them. */
-  writeAll?: (edits: Edit[]) => () => void;
+  /** For a source where writing the earlier answers back would not undo the edits. Returns what undoes all or some. */
+  writeAll?: (edits: Edit[]) => (places?: Place[]) => void;
 };
 
 /** The rows or columns of the outcome tables may have changed. */
@@ -31,7 +31,7 @@ export class LiveForm<A extends Answer = Answer> {
   readonly #listeners = new Map<string, Set<() => void>>();
   #questions: Question[] = [];
   #source!: Source<A>;
-  #restore?: () => void;
+  #restore?: (places?: Place[]) => void;
   #next: 'compare' | 'keep' | 'rebuild' = 'rebuild';
 
   constructor(readonly redraw: () => void) {}
@@ -72,11 +72,13 @@ export class LiveForm<A extends Answer = Answer> {
     this.redraw();
   }
 
-  /** Reverts the last `apply`. `inverse` writes the earlier answers back. */
-  undo(inverse: Edit[]): void {
+  /** Returns what reverts the last `apply`, or only its `places`. `inverse` writes the earlier answers back. */
+  prepareUndo(inverse: Edit[], places?: Place[]): () => void {
     const restore = this.#restore;
-    restore?.();
-    this.apply(restore ? [] : inverse);
+    return () => {
+      restore?.(places);
+      this.apply(restore ? [] : inverse);
+    };
   }
 
   /** `topic` is a node's key, or a unit's id for the names of its instances. */

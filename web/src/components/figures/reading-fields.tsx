@@ -6,26 +6,39 @@ import type { Act } from './use-marking';
 import { WHISKERS, whiskersOf } from './whiskers';
 
 export function ReadingFields({ reading, act }: { reading: FigureReading; act: Act }) {
-  const { target, whiskers, values, baseline, logarithmic } = reading;
+  const { target, whiskers, values, baseline, logarithmic, isBeingCorrected } = reading;
   return (
     <>
-      <fieldset class="row tight" aria-label="Axis" disabled={reading.isInUse}>
-        <small>Ticks</small>
-        {['First tick', 'Second tick'].map((label, at) => (
-          <NumberInput
-            label={label}
-            kind="decimal"
-            value={values[at]!}
-            onChange={(text) => act(() => (values[at] = text))}
-          />
-        ))}
-        <Choice checked={logarithmic} onChange={() => act(() => (reading.logarithmic = !logarithmic))}>
-          Logarithmic
-        </Choice>
-        <Choice checked={Boolean(baseline)} onChange={() => act(() => (reading.baseline = baseline ? undefined : []))}>
-          Tilted
-        </Choice>
-      </fieldset>
+      <div class="row tight">
+        <fieldset class="row tight" aria-label="Axis" disabled={reading.isInUse}>
+          <small>Ticks</small>
+          {['First tick', 'Second tick'].map((label, at) => (
+            <NumberInput
+              label={label}
+              kind="decimal"
+              value={values[at]!}
+              onChange={(text) => act(() => (values[at] = text))}
+            />
+          ))}
+          <Choice checked={logarithmic} onChange={() => act(() => (reading.logarithmic = !logarithmic))}>
+            Logarithmic
+          </Choice>
+          <Choice
+            checked={Boolean(baseline)}
+            onChange={() => act(() => (reading.baseline = baseline ? undefined : []))}
+          >
+            Tilted
+          </Choice>
+        </fieldset>
+        <button
+          type="button"
+          class="quiet"
+          disabled={!isBeingCorrected && !reading.isInUse}
+          onClick={() => act(() => (isBeingCorrected ? reading.fillAgain() : reading.correctAxis()))}
+        >
+          {isBeingCorrected ? 'Fill in again' : 'Correct axis'}
+        </button>
+      </div>
       {target && (
         <div class="row tight" role="group" aria-label="Whiskers">
           <small>Whiskers</small>

@@ -1,16 +1,20 @@
 // Reading one axis of a figure: the ticks, then bar after bar. Each click is written to the form at once.
 import { axisProblem, fractionAt, isOnPage, mayBeTilted, type Axis, type Mark, type Point } from '../../rules/chart';
 import { readNumber } from '../../rules/numbers';
-import { contentOf, type Edit, type FormTree, type Question } from '../../rules/tree';
+import { contentOf, keyOf, type Edit, type FormTree, type Question } from '../../rules/tree';
 import { readTimes } from './series-target';
 import type { Slot, Target } from './target';
 import { MarkError, numbersOf, WHISKERS, whiskersOf, type Whiskers } from './whiskers';
 
-type Form = { tree: FormTree; apply: (edits: Edit[]) => void };
+type Form = {
+  tree: FormTree;
+  apply: (edits: Edit[]) => void;
+  prepareUndo: (inverse: Edit[], places: Edit[]) => () => void;
+};
 /** `points` are the clicks so far on the bar of `index`. */
 type Position = { find?: () => Target | undefined; whiskers?: Whiskers; times: string; index: number; points: Point[] };
 /** A skip has no point. */
-type Step = { from: Position; point?: Point; marks: Mark[]; written: Edit[]; previous: Edit[] };
+type Step = { from: Position; point?: Point; marks: Mark[]; written: Edit[]; previous: Edit[]; undo?: () => void };
 /** What the reviewer is asked for. A click is refused unless it belongs to the calibration or there is a slot. */
 type Next = { prompt: string; calibrates?: Point[]; slot?: Slot };
 
@@ -26,6 +30,8 @@ export class FigureReading {
   baseline?: Point[];
   position: Position = { times: '', index: 0, points: [] };
   readonly #steps: Step[] = [];
+  /** The steps to repeat once the axis is corrected. */
+  #suspended: Step[] = [];
 
   constructor(
     readonly form: Form,
@@ -44,9 +50,13 @@ export class FigureReading {
     return this.ticks.length === 2 && !axisProblem(this.axis);
   }
 
-  /** Numbers were read with this axis, so it can no longer change. */
+  /** Numbers were read with this axis, so it changes only after `correctAxis`. */
   get isInUse(): boolean {
     return this.#steps.length > 0;
+  }
+
+  get isBeingCorrected(): boolean {
+    return this.#suspended.length > 0;
   }
 
   get marks(): Mark[] {
@@ -75,7 +85,8 @@ export class FigureReading {
     if (baseline && baseline.length < 2)
       return { prompt: `Click ${baseline[0] ? 'the far' : 'one'} end of the other axis.`, calibrates: baseline };
     const problem = axisProblem(this.axis);
-    return problem ? { prompt: problem } : this.#nextBar();
+    if (problem) return { prompt: problem };
+    return this.isBeingCorrected ? { prompt: 'Correct the axis, then press “Fill in again”.' } : this.#nextBar();
   }
 
   /** A doubt that does not stop the reading. */
@@ -108,7 +119,7 @@ export class FigureReading {
   }
 
   mark(page: number, point: Point): void {
-    if (this.ticks.length > 0 && page !== this.page)
+    if ((this.ticks.length > 0 || this.isBeingCorrected) && page !== this.page)
       throw new MarkError(`The axis is on page ${this.page}. Press “New axis” for another figure.`);
     if (!isOnPage(point)) return;
     this.page = page;
@@ -122,11 +133,11 @@ export class FigureReading {
     const step = this.#steps.at(-1);
     if (!this.lastPoint || !isOnPage(point)) return;
     if (!step) return void (this.baseline?.[0] ? this.baseline : this.ticks).splice(-1, 1, point);
-    this.#refuseIfEdited(step);
+    this.#refuseIfEdited([step]);
     const { position, lastPoint } = this;
     try {
       this.position = step.from;
-      Object.assign(step, { ...this.#read(point), previous: step.previous });
+      Object.assign(step, { ...this.#read(point), previous: step.previous, undo: step.undo });
     } finally {
       this.position = { ...position, points: position.points.map((each) => (each === lastPoint ? step.point! : each)) };
     }
@@ -141,15 +152,47 @@ export class FigureReading {
   undo(): void {
     const step = this.#steps.at(-1);
     if (!step) return void (this.baseline?.pop() ?? this.ticks.pop());
-    this.#refuseIfEdited(step);
-    this.form.apply(step.previous);
+    this.#refuseIfEdited([step]);
+    step.undo?.();
     this.position = this.#steps.pop()!.from;
   }
 
-  #refuseIfEdited({ written }: Step): void {
+  /** Withdraws the numbers that this axis gave, and keeps their marks for `fillAgain`. */
+  correctAxis(): void {
+    this.#refuseIfEdited(this.#steps, 'A number was edited since. Press “New axis”, and read the figure again.');
+    this.#suspend([...this.#steps]);
+  }
+
+  /** Reads all marks with the corrected axis, or none. */
+  fillAgain(): void {
+    const steps = this.#suspended.splice(0);
+    try {
+      for (const { from, point } of steps) {
+        this.position = from;
+        if (point) this.#steps.push(this.#read(point));
+        else this.skip();
+      }
+    } catch (error) {
+      this.#suspend(steps);
+      throw error;
+    }
+  }
+
+  #suspend(steps: Step[]): void {
+    while (this.isInUse) this.undo();
+    this.#suspended = steps;
+  }
+
+  /** Undoing `steps` must not discard what was typed after or between them. */
+  #refuseIfEdited(steps: Step[], message = 'The last number was edited since. Change it in the form.'): void {
+    const undone = new Map<string, Edit>();
+    const content = (edit?: Edit) => contentOf(edit?.value === undefined ? undefined : edit);
     const isIntact = (edit: Edit) =>
-      contentOf(edit.value === undefined ? undefined : edit) === contentOf(this.form.tree.answerAt(edit));
-    if (!written.every(isIntact)) throw new MarkError('The last number was edited since. Change it in the form.');
+      content(edit) === content(undone.get(keyOf(edit)) ?? this.form.tree.answerAt(edit));
+    for (const { written, previous } of [...steps].reverse()) {
+      if (!written.every(isIntact)) throw new MarkError(message);
+      for (const edit of previous) undone.set(keyOf(edit), edit);
+    }
   }
 
   #nextBar(): Next {
@@ -185,6 +228,6 @@ export class FigureReading {
     this.form.apply(edits);
     const isComplete = points.length > WHISKERS[whiskers].clicks.length;
     this.position = isComplete ? { ...from, index: from.index + 1, points: [] } : { ...from, points };
-    return { from, point, marks, written, previous };
+    return { from, point, marks, written, previous, undo: this.form.prepareUndo(previous, written) };
   }
 }

@@ -8,7 +8,7 @@ import { Candidates } from './candidates';
 import { Differences } from './differences';
 import { InstanceDifferences } from './instance-differences';
 import type { Reconciling } from './reconciling';
-import { amend, choose, decidedKeys, finalAnswers, openKeys, type Row } from '../../rules/resolution';
+import { amend, choose, decidedKeys, finalAnswers, openKeys, revert, type Row } from '../../rules/resolution';
 import type { ResolutionDraft } from './resolution-draft';
 import { suggestPairs } from './resolution-pairs';
 
@@ -33,7 +33,7 @@ export function useComparison(opened: Opened, page: Pick<Reconciling, 'action' |
     writeAll(edits) {
       const { resolution } = autosave;
       autosave.set(edits.reduce((rest, edit) => choose(rest, edit, edit.value, edit.notes, edit.quotes), resolution));
-      return () => autosave.set({ ...resolution });
+      return (places = edits) => autosave.set(revert(autosave.resolution, resolution, places));
     },
   });
   const differences = useMemo(() => new Differences(questions, rows, candidates, ownCandidate), [rows]);

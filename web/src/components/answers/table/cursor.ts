@@ -151,7 +151,7 @@ export class Cursor {
   }
 
   undo(): void {
-    if (this.canUndo) this.form.undo([...this.lastFill!.previous].reverse());
+    if (this.canUndo) this.form.prepareUndo([...this.lastFill!.previous].reverse())();
   }
 
   #try(attempt: Attempt): void {
