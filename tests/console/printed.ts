@@ -39,13 +39,13 @@ export function selection(page: string, methods = ''): Excerpt {
 
 /**
  * The cells of the arms Drug and Placebo, as in `1 _ 3 / 4`, with any warnings; or else the question or the refusal.
- * `table` is a key of TABLES or a list of measures, in which `?` measures nothing, `>` is the cursor and `=` gives a value.
+ * `table` is a key of TABLES or a list of measures, in which `?` measures nothing, `>` is the cursor and `=` gives a value or the type of estimate.
  */
 export function filled(table: string, source: string | Excerpt, ...choices: string[]): string {
   const names = (TABLES[table] ?? table).split(' '), at = Math.max(names.findIndex(name => name.startsWith('>')), 0);
   const columns = names.map(name => name.replace('>', '').split('=')).map(([label = '', value]) =>
-    ({ label, value, measures: label === '?' ? undefined : label, kind: /events|participants/.test(label) ? 'integer' : 'decimal' }));
-  const rows = ['Drug', 'Placebo'].map(arm => ({ label: arm, arm: table === 'series' ? undefined : arm, columns, at })), replies = new Map<string, string>();
+    ({ label, value, estimateType: /^[A-Z]+$/.exec(value ?? '')?.[0], measures: label === '?' ? undefined : label, kind: /events|participants/.test(label) ? 'integer' : 'decimal' }));
+  const rows = ['Drug', 'Placebo'].map((arm, _, allArms) => ({ label: arm, allArms, arm: table === 'series' ? undefined : arm, columns, at })), replies = new Map<string, string>();
   const excerpt = typeof source !== 'string' ? source : source.includes('«') ? selection(source) : wholeText(source);
   for (;;)
     try {

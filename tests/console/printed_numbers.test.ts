@@ -102,6 +102,7 @@ test('the nearest heading says SD or SE, and doubt is asked about', () => {
     check(['se', selection(page, both), '12.1 3.4'], ['sd', withSd(page), /seems to say SE/], ['sd', page, /no column for the SE/, 'se']);
   const silent = table('Drug', 'Pain', 'Table 2. Mean ± SD');
   for (const methods of ['', both, 'Solomon SD, Petersen SE']) check(['sd', selection(silent, methods), 'asked: What is 3.4: SD or SE?']);
+  check(['se', 'Age\t1 (2)\nMean (SD)\nTabelle 2. MW ± SEM\nGewicht\t«71,5 ± 2,4»', '71.5 2.4']);
   check(['sd', withSd(silent), '12.1 3.4'], ['se', withSd(silent), /seems to say SD/], ['mean >sd', 'It was 12 (SEM «3.4»).', /seems to say SE/],
     ['sd', withSd(table('Drug', 'Pain', 'Values are mean ± 95% CI.')), /seems to say half/]);
 });
@@ -125,12 +126,39 @@ test('the counts of two categories are no fraction', () => check(
 ));
 
 test('the headings of columns place several results', () => check(
-  ['sd', 'Outcome\tDrug\tPlacebo\nPain\t«12.1\t15.2»', '12.1 / 15.2', '2'], ['sd', 'Outcome\tn\tMean\tSD\nPain\t«40\t12.1\t3.4»', '12.1 3.4 40'],
+  ['sd', 'Outcome\tA\tB\nPain\t«12.1\t15.2»', '12.1 / 15.2', '2'], ['sd', 'Outcome\tn\tMean\tSD\nPain\t«40\t12.1\t3.4»', '12.1 3.4 40'],
   ['sd', withSd('Outcome\tPlacebo\tDrug\tP\nPain\t«1 (2)\t3 (4)\t0.04»'), '3 4 / 1 2'], ['sd', withSd('It was «1 (2) with placebo and 3 (4)» with the drug.'), '3 4 / 1 2'],
   ['sd', withSd('Outcome\tControl\tActive\nPain\t«1 (2)\t3 (4)»'), /Check that each result/], ['sd', withSd('Outcome\tBaseline\tWeek 4\nPain\t«1 (2)\t3 (4)»'), /Check that each result/],
   ['sd', withSd('Arm\tn\tPain\nOutcomes that were measured at the last visit\nA\t«40\t1 (2)»'), '1 2 40'], ['sd', withSd('Arm\tDose\tPain\nA\t«40\t1 (2)»'), '1 2', 'no'],
   ['sd', '#Mean| |#SD| |#n\n#«12.1| |#13| |#40»', '12.1 13 40'],
   ['sd', withSd('A\t«1 (2)\t5 (6)\nB 10 mg\t3 (4)»\t7 (8)'), '1 2 / 3 4'],
+));
+
+test('a result or an n of another arm gets a warning', () => {
+  const spanned = (cells: string) => withSd(`Outcome\tDrug\t \tPlacebo\nScale\tn\tScore\tn\tScore\nPain\t${cells}`);
+  check(
+    ['events', 'Outcome\tDrug\tPlacebo\nDeath\t3/40\t«7/41»', /^7 41 ! .* 7 does not seem to belong to “Drug”/], ['events', 'Arm\tDeath\nPlacebo\t«7/41»', /Check the arm/],
+    ['events', 'Outcome\tAll\tDrug\nDeath\t«10/81»\t3/40', /Check the arm/], ['events', 'Outcome\tDrug\tPlacebo\nDeath\t«3/40»\t7/41', '3 40'],
+    ['events', 'Outcome\tActive\tPlacebo\nGuessed placebo\t«3/40»\t7/41', '3 40'], ['events', 'Outcome\tPlacebo\tDrug\nFalls\t«212\t187»', '187 / 212'],
+    ['events', 'Outcome\tStaff (n=88)\tA (n=25)\tB (n=63)\nAsthma\t«9»\t3\t6', /Check the arm/],
+    ['sd', spanned('«44\t1.5 (2)»\t51\t3.5 (4)'), '1.5 2 44'], ['sd', spanned('44\t1.5 (2)\t51\t«3.5 (4)»'), /Check the arm/],
+    ['sd', spanned('44\t«1.5 (2)\t51»\t3.5 (4)'), /n = 51 may belong to the neighbouring/], ['sd', 'Gain\t«52.3\t57.8\t1.42»', /do not fit/],
+  );
+});
+
+test('a column of P values is left out', () => check(
+  ['estimate', 'Outcome\tHR\tP Value\nDeath\t«0.74 (0.65–0.85)\t<0.001»', '0.74 0.65 0.85'], ['sd', 'Outcome\tMean\tSD\tp\nPain\t«5\t0.4\t0.03»', '5 0.4'],
+  ['?', 'Outcome\tP\nPain\t«0.03»', '0.03'], ['sd', 'Outcome\tMean\tSD\nPain\t«5\t<0.1»', /not a plain number/],
+));
+
+test('a doubtful type of estimate, spread or sign does not pass silently', () => check(
+  ['estimate=HR ciLower ciUpper', 'OR 2.5 (1.2 to 5.3)', /say OR, and the form has HR/], ['estimate=HR', 'The hazard ratio was «2.5».', '2.5'],
+  ['mean >sd', 'It was 12.1 ± «3.4».', /SD or SE/], ['mean >sd', withSd('It was 12.1 ± «3.4».'), '_ 3.4'], ['estimate', '-1.6 (95% CI -2.9-0.3)', /symmetric with −0.3/],
+));
+
+test('text from another PDF viewer keeps its results together and loses no sign', () => check(
+  ['sd', '12.1 ±\n3.4', '12.1 3.4'], ['sd', '12.1\r\n(3.4)\r\n15.2\r\n± 4.1', '12.1 3.4 / 15.2 4.1'], ['events', '27 of\n138', '27 138'], ['sd', '1\n-2', '1 / -2'],
+  ['estimate', '−2.7 (95% CI −4.4 to\n−1.0)', '-2.7 -4.4 -1.0'], ['sd', '\u000380.8 \u0004 0.8', /cannot be read/], ['sd', '\uf02d5 (2)', /cannot be read/], ['sd', '58 6 12', /store ± as 6/],
 ));
 
 test('no fill drops a sign or a digit, wherever the selection starts and ends', () => {

@@ -16,7 +16,8 @@ const MAX_NOTES = 12;
 const MAX_SENTENCE = 300;
 const MAX_HEADING = 50;
 
-const CAPTION = /^\s*(?:T ?a ?b ?l ?e|T ?A ?B ?L ?E|Fig(?:ure|\.)|FIG(?:URE|\.))\s*[A-Z]?[\dIVX]+(?![\d)]|,| \p{Ll})/u;
+const CAPTION =
+  /^\s*(?:T ?a ?b ?l ?e|T ?A ?B ?L ?E|Tab(?:elle|ell?a|la|leau)|Fig(?:ure|\.)|FIG(?:URE|\.))\s*[A-Z]?[\dIVX]+(?![\d)]|,| \p{Ll})/u;
 const SENTENCE_END = /(?<!\bvs|\bS\.[DE]|\bS\.E\.M)\.(?:\^\S+)?\s+(?=\p{Lu})/u;
 
 const hasWord = (text: string) =>
@@ -92,6 +93,18 @@ function isCloser(heading: Box, other: Box, number: Box): boolean {
   return sharesLine && overlap(heading) > overlap(other) && overlap(other) < (other.right - other.left) / 2;
 }
 
+const isOver = ({ left, right }: Box, box: Box) => left < box.right + box.size / 2 && right > box.left - box.size / 2;
+
+function otherColumns(headings: (Piece & Box)[], box: Box): string[] {
+  const isNearer = (other: Box, heading: Box) =>
+    Math.abs(other.baseline - heading.baseline) < box.size / 2 &&
+    (isOver(other, box) || (other.left - heading.left) * (box.left - other.left) > 0);
+  const possible = headings.filter(
+    (heading) => isOver(heading, box) || !headings.some((other) => isNearer(other, heading)),
+  );
+  return headings.map(({ text }) => text).filter((text) => !possible.some((heading) => heading.text === text));
+}
+
 function headingsAt(page: PrintedPage, pageNumber: number, span: Span): Headings {
   const lines = piecesOf(page.text, /[^\n]+/g);
   const row = lines.findIndex((line) => overlaps(line, span));
@@ -101,7 +114,7 @@ function headingsAt(page: PrintedPage, pageNumber: number, span: Span): Headings
   const table = tableAround(page, lines, row, box.size);
   // A long label may reach over the first column of numbers.
   const margin = boxOf(page, { start: table.start, end: span.end })!.left + 2 * box.size;
-  const column = piecesOf(page.text, /[^\t\n]+/g)
+  const above = piecesOf(page.text, /[^\t\n]+/g)
     .filter(
       (cell) =>
         overlaps(cell, table) &&
@@ -110,17 +123,16 @@ function headingsAt(page: PrintedPage, pageNumber: number, span: Span): Headings
         !CAPTION.test(cell.text),
     )
     .map((cell) => ({ ...cell, ...boxOf(page, cell)! }))
-    .filter(
-      ({ left, right, baseline }) =>
-        baseline < box.baseline - box.size / 2 && left < box.right + box.size / 2 && right > box.left - box.size / 2,
-    )
+    .filter(({ baseline }) => baseline < box.baseline - box.size / 2)
     .filter(({ left }) => left > margin || box.left <= margin + box.size)
-    .filter((cell, _, cells) => !cells.some((other) => isCloser(other, cell, box)))
-    .sort((a, b) => b.baseline - a.baseline)
-    .map(({ text }) => text);
+    .sort((a, b) => b.baseline - a.baseline);
   return {
     row: labelOfRow(lines, row),
-    column,
+    column: above
+      .filter((cell) => isOver(cell, box))
+      .filter((cell, _, cells) => !cells.some((other) => isCloser(other, cell, box)))
+      .map(({ text }) => text),
+    otherColumns: otherColumns(above, box),
     table: page.text.slice(table.start, table.end),
     scope: `table ${pageNumber} ${table.start}`,
   };

@@ -11,6 +11,8 @@ export type Headings = {
   row: string;
   /** Nearest first. */
   column: string[];
+  /** The headings that cannot span this column, because another on their line is nearer. */
+  otherColumns?: string[];
   /** The table with its caption and notes. */
   table?: string;
   /** Identifies the table in its paper, or else the page's running text. */

@@ -1,14 +1,14 @@
 // Distributes a selection, or typed or pasted text, over rows of number cells. Pure.
-import { foldName } from '../folding';
 import { readNumber } from '../numbers';
+import { isOfAnotherArm, orderOfArms } from './arms';
 import { ask, choicesOf, quoted, Refusal, type Replies } from './doubt';
 import { readable, selectedTokens, wholeText, type Excerpt, type Paper } from './excerpt';
 import { assignNumber, assignStatement, columnFor, type Assignment, type Column, type Context } from './meaning';
 import { isBare, isCount, signed, statementsOf, type Item, type Statement } from './statements';
-import type { Token } from './tokens';
+import { UNKNOWN, type Span, type Token } from './tokens';
 
 /** A row from the cursor down. `at` is its column under the cursor, or -1. */
-export type TargetRow = { label: string; arm?: string; columns: Column[]; at: number };
+export type TargetRow = { label: string; arm?: string; allArms?: string[]; columns: Column[]; at: number };
 /** `sum` says how a number that is not printed came about. */
 export type Filled = { row: number; column: number; text: string; sum?: string };
 export type Fill = { cells: Filled[]; warnings: string[]; quote: string };
@@ -16,8 +16,6 @@ export type Fill = { cells: Filled[]; warnings: string[]; quote: string };
 type Job = { text: string; paper?: Paper; rows: TargetRow[]; replies: Replies; fill: Fill };
 
 const MAX_LENGTH = 20_000;
-/** A longer heading above another spans all arms. */
-const MAX_ARM_HEADING = 30;
 
 /** The headings of a paper's columns that hold one number each. */
 const COLUMN_NAMES: [RegExp, string[]][] = [
@@ -106,10 +104,23 @@ function place(job: Job, statement: Statement, row: number, at?: number): number
   return Math.max(...assignments.map(({ column }) => column)) + 1;
 }
 
+/** Text from another PDF viewer may break a line inside a result, and have control characters for its signs. */
+const linesOf = (text: string): string[] =>
+  text
+    .replace(/\r\n?/g, '\n')
+    .replace(/\n+$/, '')
+    .replace(/(?![\t\n])[\p{Cc}\p{Co}]/gu, UNKNOWN)
+    .replace(
+      /\n(?:(?<=(?:[±/=,;]|\+\/?[-−–]|\d ?[-−–]|\b(?:to|of|CI|SD|SEM?)|[([][^)\]\t\n]*) *\n)|(?= *(?:[±([/]|\+\/|(?:to|of)\b)))/g,
+      ' ',
+    )
+    .split('\n');
+
 /** A line is a row and a tab starts the next cell, as in a spreadsheet. A second result on a line starts the next row. */
 function placeLines(job: Job): void {
+  if (/\d 6 \d/.test(job.text)) job.fill.warnings.push('Some PDFs store ± as 6. Check that the paper prints a 6 here.');
   let row = -1;
-  for (const line of job.text.replace(/[\r\n]+$/, '').split(/\r\n?|\n/)) {
+  for (const line of linesOf(job.text)) {
     let { at } = rowAt(job, ++row);
     let hasResult = false;
     const fields = line.split(/\t| (?=NR\b)|(?<=\bNR) /i).map((field) => field.trim());
@@ -143,8 +154,8 @@ function refuseStray(item: Item): void {
     throw new Refusal(`It is unclear what ${signed(item)} is. Select the result alone.`);
 }
 
-function namedColumn(job: Job, statement: Statement): number | undefined {
-  const { label } = statement.value!;
+function namedColumn(job: Job, statement: Span & { value?: Item }): number | undefined {
+  const label = statement.value?.label;
   const heading =
     label ??
     job
@@ -180,14 +191,21 @@ function layOutNumbers(job: Job, statements: Statement[]): Layout {
       (width) =>
         statements.length % width === 0 && at + width <= columns.length && statements.length / width <= job.rows.length,
     )
-    .map((width) => rowsOf(statements.map((statement, index) => ({ statement, at: at + (index % width) }))));
+    .map((width) => rowsOf(statements.map((statement, index) => ({ statement, at: at + (index % width) }))))
+    .filter((layout) =>
+      layout.flat().every((part) => columns[part.at!]!.kind !== 'integer' || !/[.·]/.test(part.statement.value!.text)),
+    );
   if (!layouts[0]) throw new Refusal(`These ${statements.length} numbers do not fit the cells from here.`);
+  const onePerArm = layouts.find(({ length }) => length === statements.length);
+  if (onePerArm && rowsFor(job, onePerArm).match === 'named') return onePerArm;
   const describe = (row: Layout[number]) =>
     row.map((part) => `${columns[part.at!]!.label} ${signed(part.statement.value!)}`).join(', ');
   const choices = layouts.map((layout) => ({
     id: String(layout.length),
-    label: layout
-      .map((row, index) => (layout[1] ? `${job.rows[index]!.arm ?? job.rows[index]!.label}: ` : '') + describe(row))
+    label: rowsFor(job, layout)
+      .order.map(
+        (row, index) => (layout[1] ? `${job.rows[row]!.arm ?? job.rows[row]!.label}: ` : '') + describe(layout[index]!),
+      )
       .join('; '),
   }));
   const reply = ask(job.replies, { id: 'layout', text: 'Where do these numbers belong?', choices });
@@ -202,7 +220,6 @@ function columnBeside(job: Job, statement: Statement): number | undefined {
   const {
     column: [heading],
   } = job.paper!.headingsAt(statement);
-  if (/^p\b/i.test(heading ?? '')) return undefined;
   const column = columnFor(row, ['participants']);
   if (column < 0 || !isCount(item))
     throw new Refusal(`It is unclear what ${signed(item)} is. Select the result alone.`);
@@ -236,44 +253,49 @@ function layOut(job: Job, statements: Statement[]): Layout {
   );
 }
 
-/** The row for each result: the arm that its heading names, or else the next. */
-function orderOfArms({ rows, paper, text, fill }: Job, layout: Layout): number[] {
-  const inOrder = layout.map((_, index) => index);
-  if (layout.length === 1 || !rows[0]!.arm) return inOrder;
-  const wordsOf = (name: string) =>
-    ` ${foldName(name)
-      .replace(/[^\p{L}\d]+/gu, ' ')
-      .trim()} `;
-  const headings = layout.map((parts, index) => {
-    const { statement } = parts.find(({ at }) => at === undefined) ?? parts[0]!;
-    const { row, column, table } = paper!.headingsAt(statement);
-    const following = text.slice(statement.end, layout[index + 1]?.[0]!.statement.start);
-    return wordsOf(
-      table
-        ? [row, ...column.filter((each, at) => at === 0 || each.length <= MAX_ARM_HEADING)].join(' ')
-        : (/^[^,;.]*?\b(?:in|with|for)\s[^,;.(]*?(?=\b(?:and|vs|versus)\b|[,;.(]|$)/.exec(following)?.[0] ?? ''),
-    );
-  });
-  const arms = rows.slice(0, layout.length).map(({ arm = '' }) => wordsOf(arm));
-  const named = headings.map((heading) => inOrder.filter((row) => heading.includes(arms[row]!)));
-  const claimed = named.filter(({ length }) => length === 1).flat();
-  const free = inOrder.filter((row) => !claimed.includes(row));
-  const isClear = new Set(claimed).size === claimed.length;
-  if (isClear && free.length === 0) return claimed;
-  const differIn = (pattern: RegExp) => new Set(headings.map((heading) => pattern.exec(heading)?.[0])).size > 1;
-  const isControl = (name: string) => / (?:placebo|controls?|sham|vehicle|usual) /.test(name);
-  const controls = [arms, headings].map((names) => names.findIndex(isControl));
-  if (
-    named.some((found, row) => found.length > 0 && !found.includes(row)) ||
-    (controls[0] !== controls[1] && !controls.includes(-1)) ||
-    new Set(arms).size < arms.length ||
-    differIn(
-      / (?:all|total|overall|baseline|before|after|pre|post|change|difference|(?:week|month|day) \d+|\d+ (?:week|month|day)s?) /,
-    )
-  )
-    fill.warnings.push('The paper’s headings do not match these rows. Check that each result is with its arm.');
-  return inOrder;
+const resultOf = (parts: Layout[number]) => (parts.find(({ at }) => at === undefined) ?? parts[0]!).statement;
+
+function rowsFor({ rows, paper, text }: Job, layout: Layout): ReturnType<typeof orderOfArms> {
+  if (layout.length === 1 || !rows[0]!.arm) return { order: [...layout.keys()], match: 'assumed' };
+  return orderOfArms(
+    paper!,
+    text,
+    layout.map(resultOf),
+    rows.slice(0, layout.length).map(({ arm = '' }) => arm),
+  );
 }
+
+function checkArm({ paper, text, fill }: Job, result: Statement, { arm, allArms = [] }: TargetRow): void {
+  const first = text.slice(result.start, result.value?.end ?? result.end);
+  if (arm && isOfAnotherArm(paper!.headingsAt(result), arm, allArms))
+    fill.warnings.push(`In the paper, ${first} does not seem to belong to ${quoted(arm)}. Check the arm.`);
+}
+
+/** Where each arm has a column for n, a drag that goes one cell too far takes the neighbour's. */
+function checkSize(job: Job, parts: Layout[number]): void {
+  const column = columnFor(job.rows[0]!, ['participants']);
+  const size = parts.find(({ at }) => at === column)?.statement;
+  if (!size || parts.length === 1) return;
+  const start = job.text.lastIndexOf('\n', size.start) + 1;
+  const cells = [
+    ...job.text
+      .slice(start)
+      .split('\n', 1)[0]!
+      .matchAll(/(?<=^|\t)[^\t\p{L}]*?\d(?:[^\t\p{L}]|to)*(?=\t|$)/gu),
+  ];
+  const areSizes = cells.map(
+    ({ 0: cell, index }) => namedColumn(job, { start: start + index, end: start + index + cell.length }) === column,
+  );
+  if (areSizes.filter(Boolean).length > 1 && areSizes[0] !== (size === parts[0]!.statement))
+    job.fill.warnings.push(`n = ${size.value!.text} may belong to the neighbouring result. Check it.`);
+}
+
+/** A column of P values has the P in its heading. */
+const isPValue = ({ text, paper }: Job, token: Token) =>
+  /^[<>≤]? ?(?:0?[.,·]\d+|1(?:[.,·]0+)?)$/.test(token.text) &&
+  /[\t\n]/.test(text.charAt(token.start - 1)) &&
+  !/^ ?[([±/]/.test(text.slice(token.end)) &&
+  paper!.headingsAt(token).column.some((heading) => /^p(?![\p{L}\d])|\bp\W?value/iu.test(heading));
 
 /** A column of percentages has its sign in the heading. */
 function withPercentSign({ text, paper, rows }: Job, token: Token): Token[] {
@@ -284,8 +306,11 @@ function withPercentSign({ text, paper, rows }: Job, token: Token): Token[] {
 
 function placeSelection(job: Job, excerpt: Excerpt): void {
   const { text, tokens } = selectedTokens(excerpt, job.replies);
+  const first = tokens.findIndex(({ kind }) => kind === 'number');
   const statements = statementsOf(
-    tokens.flatMap((token) => withPercentSign(job, token)),
+    tokens
+      .filter((token, at) => first < 0 || at <= first || !isPValue(job, token))
+      .flatMap((token) => withPercentSign(job, token)),
     job.replies,
   );
   if (!statements[0])
@@ -300,9 +325,14 @@ function placeSelection(job: Job, excerpt: Excerpt): void {
   );
   const layout = layOut(job, statements);
   rowAt(job, layout.length - 1);
-  const order = orderOfArms(job, layout);
-  for (const [index, parts] of layout.entries())
+  const { order, match } = rowsFor(job, layout);
+  if (match === 'doubtful')
+    job.fill.warnings.push('The paper’s headings do not match these rows. Check that each result is with its arm.');
+  for (const [index, parts] of layout.entries()) {
     for (const { statement, at } of parts) place(job, statement, order[index]!, at);
+    if (match === 'assumed') checkArm(job, resultOf(parts), rowAt(job, index));
+    checkSize(job, parts);
+  }
 }
 
 /** Throws a Refusal unless all of the excerpt fits, or an OpenDoubt if `replies` leave it several readings. */

@@ -2,10 +2,10 @@
 import { ask, choicesOf, quoted, Refusal, type Replies } from './doubt';
 import type { Headings, Paper } from './excerpt';
 import { amountOf, isCount, isPlusMinus, itemsIn, signed, type Item, type Statement } from './statements';
-import { termsIn, type Term } from './terms';
+import { ratiosIn, termsIn, type Term } from './terms';
 
 /** `value` is what the cell holds now. */
-export type Column = { label: string; kind: string; measures?: string; value?: string };
+export type Column = { label: string; kind: string; measures?: string; value?: string; estimateType?: string };
 /** `sum` says how a number that is not printed came about. */
 export type Assignment = { column: number; item: Item; sum?: string };
 
@@ -200,6 +200,14 @@ function assignCount(context: Context, statement: Statement, column: number): As
   return [{ column, item: count }, ...(total ? [{ column: sizeColumn, item: total, sum }] : [])];
 }
 
+function checkEstimateType(context: Context, item: Item, { estimateType }: Column): void {
+  const named = [item.before, ...nearTexts(context)].map(ratiosIn).find(({ length }) => length > 0);
+  if (estimateType && named && !named.includes(estimateType))
+    context.warn(
+      `The paper seems to say ${named.join(' or ')}, and the form has ${estimateType}. Check the type of estimate.`,
+    );
+}
+
 /** For a number whose column is settled, unless the paper calls it something else. */
 function confirm(context: Context, item: Item, column: number, hasBounds = false): void {
   const own = context.columns[column]!.measures as Term;
@@ -209,14 +217,16 @@ function confirm(context: Context, item: Item, column: number, hasBounds = false
     throw new Refusal(
       `±${item.text} does not belong in “${context.columns[column]!.label}”. Type the number as it is printed.`,
     );
+  if (context.columns[column]!.measures === 'estimate') checkEstimateType(context, item, context.columns[column]!);
   if (!isSpread && own !== 'mean' && own !== 'median') return;
   // Without an interval, HR is the heart rate.
   const possible: Term[] = isSpread ? ['sd', 'se'] : hasBounds ? ['mean', 'median', 'ratio'] : ['mean', 'median'];
   const named =
     namedBy([item.before, ...nearTexts(context), isSpread ? context.headings?.table : ''], possible) ??
     possible.filter((term) => context.paper?.conventions.includes(term));
-  if (named.length === 0 || named.includes(own)) return;
-  const term = choose(context, [item], [...named, own], named);
+  const isOpen = isSpread && context.paper && named.length !== 1;
+  if (!isOpen && (named.length === 0 || named.includes(own))) return;
+  const term = choose(context, [item], isOpen ? possible : [...named, own], named);
   if (term !== own) throw misfit(context, [term]);
 }
 
@@ -236,7 +246,7 @@ function checkConfidence(context: Context, value: Item, bounds: Item[]): void {
   if (level && level !== '95') context.warn(`This is a ${level}% interval. Enter that as the confidence level.`);
   const [centre, lower, upper] = [value, ...bounds].map(amountOf) as [number, number, number];
   const skewWith = (end: number) => Math.abs((end - centre) / (centre - lower) - 1);
-  if (centre < 0 && skewWith(upper) > 0.25 && skewWith(-upper) < 0.05 && upper >= 3 * stepOf(bounds[1]!))
+  if (centre < 0 && skewWith(upper) > 0.25 && skewWith(-upper) < 0.05 && upper > 2.5 * stepOf(bounds[1]!))
     context.warn(`The interval would be symmetric with −${bounds[1]!.text}. Check its sign.`);
 }
 

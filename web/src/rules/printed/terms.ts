@@ -1,6 +1,12 @@
 // The words by which a paper says what its numbers are. Pure.
 
 const COUNT = String.raw`\b(?:n|nos?\.?|numbers?|counts?|events?|cases|frequenc\w+)`;
+const RATIOS = {
+  HR: /\ba?HRs?\b|\b[Hh]azard [Rr]atio/,
+  OR: /\ba?ORs?\b|\b[Oo]dds [Rr]atio/,
+  RR: /\ba?RRs?\b|\b[Rr]isk [Rr]atio|[Rr]elative [Rr]isk/,
+  IRR: /\ba?IRRs?\b|\b[Rr]ate [Rr]atio/,
+};
 const TERMS = {
   sd: /(?<!\p{L})(?:SDs?\b|S\.D\b|standard deviation|st(?:d\.? ?)?dev)/iu,
   se: /(?<!\p{L}|per )(?:SEM?s?\b|S\.E\b|standard error|std\.? ?err)/iu,
@@ -14,7 +20,11 @@ const TERMS = {
   total: new RegExp(String.raw`${COUNT}[\w ]{0,25}/ ?(?:n\b|no\.|total|number|patients|participants)`, 'i'),
   mean: /\b(?:means?|average)\b/i,
   median: /\b(?:medians?|Mdn)\b/i,
-  ratio: /\ba?(?:[HOR]|IR)R\b|\b(?:[Hh]azard|[Oo]dds|[Rr]isk|[Rr]ate) [Rr]atio|[Rr]elative [Rr]isk/,
+  ratio: new RegExp(
+    Object.values(RATIOS)
+      .map(({ source }) => source)
+      .join('|'),
+  ),
 };
 
 export type Term = keyof typeof TERMS;
@@ -25,6 +35,10 @@ const flowed = (text: string): string =>
     .normalize('NFKC')
     .replace(/(?<=\p{Ll})[-\u2010]\n(?=\p{Ll})/gu, '')
     .replace(/\s+/g, ' ');
+
+/** As the ids of a form's types of estimate. */
+export const ratiosIn = (text: string): string[] =>
+  Object.entries(RATIOS).flatMap(([id, pattern]) => (pattern.test(flowed(text)) ? id : []));
 
 export function termsIn(text: string): Term[] {
   const line = flowed(text);

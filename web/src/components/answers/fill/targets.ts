@@ -29,8 +29,18 @@ const MAX_FILLED_POINTS = 200;
 
 const cannotBeUnreported = () => new Refusal('This form cannot store “not reported”. Leave the cell empty.');
 
-/** `rows` start with the cursor's. */
-export function tableTarget(tree: FormTree, rows: (Row & { arm?: string })[], start: Node): Target {
+function estimateTypeAt(tree: FormTree, { question, path }: Node): string | undefined {
+  if (question.measures !== 'estimate') return undefined;
+  return [...tree.questions.values()]
+    .filter(({ measures }) => measures === 'estimateType')
+    .map((type) => tree.answerAt({ question: type.id, path: path.slice(0, tree.frame(type).length) })?.value.toString())
+    .find(Boolean);
+}
+
+/** `first` is the cursor's row. */
+export function tableTarget(tree: FormTree, table: (Row & { arm?: string })[], start: Node, first = 0): Target {
+  const rows = table.slice(first);
+  const allArms = [...new Set(table.flatMap(({ arm }) => arm ?? []))];
   const numbers = rows.map(({ nodes }) => nodes.filter(({ question }) => isNumeric(question)));
   const answerOf = (node: Node) => tree.answerAt(placeOf(node));
   function entryOf({ row, column, text, sum }: Fill['cells'][number], quotes: Quote[] | undefined): Entry {
@@ -46,7 +56,12 @@ export function tableTarget(tree: FormTree, rows: (Row & { arm?: string })[], st
     rows: rows.map(({ label, arm }, index) => ({
       label,
       arm,
-      columns: numbers[index]!.map((node) => ({ ...node.question, value: answerOf(node)?.value.toString() })),
+      allArms,
+      columns: numbers[index]!.map((node) => ({
+        ...node.question,
+        value: answerOf(node)?.value.toString(),
+        estimateType: estimateTypeAt(tree, node),
+      })),
       at: numbers[index]!.findIndex(({ question }) => question === start.question),
     })),
     editsOf: ({ cells }, quotes) =>

@@ -15,7 +15,7 @@ export function useCell(form: LiveForm, position: CellPosition) {
   const { rows, row, node } = position;
   const below = () => rows.slice(rows.indexOf(row));
   const box: Box = {
-    target: () => tableTarget(form.tree, below(), node),
+    target: () => tableTarget(form.tree, rows, node, rows.indexOf(row)),
     focus(last) {
       const filled = last && below()[last.row]?.nodes.filter(({ question }) => isNumeric(question))[last.column];
       if (filled) focusAfter(keyOf(placeOf(filled)));
