@@ -208,5 +208,6 @@ struct evd_study_row evd_notice_marks_for(struct evd_identities *identities, con
     evd_notice_marks_offer(&marks, record, study);
     evd_notice_marks_read(&marks);
     const struct evd_named_study *named = evd_uuid_map_get(&marks.by_study, study);
-    return named == NULL ? (struct evd_study_row){.year = 0} : named->marks;
+    if (named == NULL) return (struct evd_study_row){.year = 0};
+    return named->marks;
 }

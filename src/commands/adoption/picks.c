@@ -14,7 +14,7 @@ static struct evd_text take_before(struct evd_text *text, char separator) {
 
 const struct evd_pick *evd_picks_find(struct evd_picks picks, int64_t row) {
     for (size_t i = 0; i < picks.count; i++)
-        if (picks.items[i].row == row) return &picks.items[i];
+        if (picks.items[i].row == row) return picks.items + i;
     return NULL;
 }
 

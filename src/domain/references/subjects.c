@@ -35,7 +35,8 @@ struct evd_text evd_author_keywords(const struct evd_study *study, struct evd_ar
         evd_buffer_add_text(&own, term);
     }
     if (heading.size_bytes > 0) return study->keywords;
-    return own.size_bytes == 0 ? (struct evd_text){0} : evd_buffer_text(&own);
+    if (own.size_bytes == 0) return (struct evd_text){0};
+    return evd_buffer_text(&own);
 }
 
 /* Subheadings follow a slash in MEDLINE, a bracket in the Cochrane Library and two hyphens at EBSCO. */

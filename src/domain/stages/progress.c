@@ -245,9 +245,9 @@ struct fact_lists {
 static struct evd_position_facts facts_of(const struct evd_progress_entry *entry, struct fact_lists *lists) {
     struct evd_position_facts facts = {.is_not_retrieved = entry->is_not_retrieved,
                                        .is_linked = entry->is_linked,
-                                       .included_by.items = lists->included,
-                                       .voted_under.items = lists->started,
-                                       .opened_in.items = lists->opened,
+                                       .included_by.items = &lists->included[0],
+                                       .voted_under.items = &lists->started[0],
+                                       .opened_in.items = &lists->opened[0],
                                        .added_at = entry->added_at};
     for (size_t i = 0; i < entry->facts.count && facts.included_by.count < EVD_LIMIT_SUMMARY_FORMS; i++) {
         const struct evd_progress_fact *fact = &entry->facts.items[i];

@@ -40,7 +40,8 @@ static struct vector axis_of(const struct evd_chart *chart) {
 /* The direction in which values stay the same. The ticks do not give it: a click may be anywhere along a tick. */
 static struct vector level_of(const struct evd_chart *chart) {
     if (chart->baseline.count == 2) return BETWEEN(chart->baseline.items[0], chart->baseline.items[1]);
-    return is_vertical(axis_of(chart)) ? (struct vector){.x = 1} : (struct vector){.y = 1};
+    if (is_vertical(axis_of(chart))) return (struct vector){.x = 1};
+    return (struct vector){.y = 1};
 }
 
 /* The distance between the ticks, across the level. */
