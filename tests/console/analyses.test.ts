@@ -1,7 +1,7 @@
 // From final answers to a forest plot, from the plot to the paper, and back with a correction.
 import assert from 'node:assert/strict';
 import { analysedReview, plotRow, pooled } from './analyses.js';
-import { audit, click, picture, question, sees, visit } from './browser.js';
+import { audit, boxOf, click, picture, question, sees, visit } from './browser.js';
 import { story } from './stories.js';
 import { countActions } from './tables.js';
 
@@ -22,7 +22,7 @@ story('a plot takes two clicks and its source a third, and it follows a correcti
   await plotRow(page, 'Abbott').getByText('32', { exact: true }).click();
   const mark = page.locator('[data-page-number="2"] .pdf-marks.shown > div');
   await mark.waitFor();
-  const { y } = (await mark.boundingBox())!;
+  const { y } = await boxOf(mark);
   assert.ok(y > (await page.locator('.pdf-pane').boundingBox())!.y && y < page.viewportSize()!.height, 'the passage is in view');
   assert.equal(await clicks(), 3);
 

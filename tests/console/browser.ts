@@ -90,6 +90,15 @@ export const textbox = (page: Page, name: string) => page.getByRole('textbox', {
 export const attach = (page: Page, name: string, text: string) =>
   page.locator('input[type=file]').setInputFiles({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(text) });
 
+/** For an element that the viewer may replace while it draws a page. */
+export async function boxOf(element: Locator) {
+  for (;;) {
+    await element.waitFor();
+    const box = await element.boundingBox();
+    if (box) return box;
+  }
+}
+
 /** Playwright reports no event when Firefox saves a blob. Until it is complete, the file is empty or has a `.part` beside it. */
 async function takeSavedFile(): Promise<string> {
   for (let polls = 0; polls < 600; polls++, await setTimeout(100)) {

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
-import { audit, card, click, faults, launch, newProfile, picture, question, sees, skip, visit } from './browser.js';
+import { audit, boxOf, card, click, faults, launch, newProfile, picture, question, sees, skip, visit } from './browser.js';
 import { voteByKeys } from './keyboard.js';
 
 /** Clicks twice, to sign in and to open the review. `use` gets the printed shell commands. */
@@ -44,7 +44,7 @@ async function fill(page: Page, cell: string, printed: string) {
   const run = page.locator('.textLayer').getByText(printed, { exact: true });
   await run.evaluate(text => text.scrollIntoView({ block: 'center' }));
   await run.hover();
-  const { x, y, width, height } = (await run.boundingBox())!;
+  const { x, y, width, height } = await boxOf(run);
   await page.mouse.move(x + 1, y + height / 2);
   await page.mouse.down();
   await page.mouse.move(x + width - 1, y + height / 2, { steps: 3 });

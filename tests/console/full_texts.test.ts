@@ -8,7 +8,7 @@ import type { Locator, Page } from 'playwright-core';
 import { cluesOf, weigh } from '../../web/src/components/full-texts/clues.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
-import { audit, card, click, download, sees } from './browser.js';
+import { audit, boxOf, card, click, download, sees } from './browser.js';
 import { unfoldExports } from './exports.js';
 import { daemon, open, story } from './stories.js';
 
@@ -31,7 +31,7 @@ async function ink(page: Page, file: string): Promise<number[]> {
 }
 
 async function assertCovers(mark: Locator, text: Locator) {
-  const [a, b] = [(await mark.boundingBox())!, (await text.boundingBox())!];
+  const [a, b] = [await boxOf(mark), await boxOf(text)];
   for (const side of ['x', 'y', 'width', 'height'] as const) assert.ok(Math.abs(a[side] - b[side]) < 5, JSON.stringify([a, b]));
 }
 
@@ -87,11 +87,11 @@ story('full texts are attached and read', async () => {
   await line('Table 1').selectText();
   await selected.waitFor();
   await search.fill('');
-  const { width } = (await selected.boundingBox())!;
+  const { width } = await boxOf(selected);
   await click(page, 'Zoom in');
   await line('Table 1').waitFor();
   await assertCovers(selected, line('Table 1'));
-  assert.ok((await selected.boundingBox())!.width > 1.1 * width, 'the selection outlasts typing and zooming');
+  assert.ok((await boxOf(selected)).width > 1.1 * width, 'the selection outlasts typing and zooming');
 
   for (const name of ['jpeg2000', 'fax', 'damaged', 'encrypted']) {
     const headers = { Authorization: `Bearer ${ada.token}`, ...review.header(), 'Content-Type': 'application/pdf' };

@@ -7,7 +7,7 @@ import { sha256, upload } from '../http/support/full_texts.js';
 import { cells } from '../http/support/results.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
-import { audit, click, download, question, sees } from './browser.js';
+import { audit, boxOf, click, download, question, sees } from './browser.js';
 import { voteByKeys } from './keyboard.js';
 import { unfoldExports } from './exports.js';
 import { daemon, open, story } from './stories.js';
@@ -25,7 +25,7 @@ async function assertShows(page: Page, quote: Locator, text: string) {
   await line(page, text).locator('..').locator('.endOfContent').waitFor({ state: 'attached' });
   const mark = page.locator('.pdf-marks.shown > div');
   await mark.waitFor();
-  const [a, b] = [(await mark.boundingBox())!, (await line(page, text).boundingBox())!];
+  const [a, b] = [await boxOf(mark), await boxOf(line(page, text))];
   for (const side of ['x', 'y', 'width', 'height'] as const) assert.ok(Math.abs(a[side] - b[side]) < 5, JSON.stringify([a, b]));
 }
 

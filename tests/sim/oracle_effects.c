@@ -40,21 +40,15 @@ static void check_reviewer(struct sim *sim, const struct evd_stage_totals *total
         sim_fail(sim, "a reviewer's statistics differ from their sessions");
 }
 
-static void check_statistics(struct sim *sim, const struct evd_settings_version *settings) {
+static void check_statistics(struct sim *sim, const struct evd_stage_rules *rules) {
     struct evd_arena *arena = &sim->oracle->arena;
-    struct evd_workflow workflow = {0};
-    SIM_EACH(sim, STAGE, stage, stage) {
-        evd_uuid id = evd_settings_version_id(stage->base.project_id, stage->base.id, stage->settings_seq);
-        struct evd_stage_rules other = {.settings = sim_find(sim, EVD_IN_SETTINGS_VERSION, id)};
-        workflow.stages = evd_list_put(arena, workflow.stages, &workflow.count, sizeof other, NULL, &other);
-    }
-    const struct evd_stage_rules rules = {.workflow = &workflow, .settings = settings};
+    const struct evd_settings_version *settings = rules->settings;
     struct evd_stage_totals *totals =
-        evd_totals_resume(sim_find(sim, EVD_IN_STAGE_TOTALS, settings->stage), &rules, arena);
+        evd_totals_resume(sim_find(sim, EVD_IN_STAGE_TOTALS, settings->stage), rules, arena);
     if (!evd_totals_are_complete(totals)) return;
     SIM_EACH(sim, PENDING_PROGRESS, pending_progress, pending) {
         for (size_t i = 0; i < pending->entries.count; i++)
-            evd_totals_apply(totals, &rules, &pending->entries.items[i], arena);
+            evd_totals_apply(totals, rules, &pending->entries.items[i], arena);
     }
     SIM_EACH(sim, STUDY, study, study) {
         subtract_study(sim, totals, settings, study);
@@ -105,9 +99,22 @@ static void check_inboxes(struct sim *sim) {
 }
 
 void sim_oracle_effects(struct sim *sim) {
-    SIM_EACH(sim, SETTINGS_VERSION, settings_version, settings) {
-        const struct evd_stage *stage = sim_find(sim, EVD_IN_STAGE, settings->stage);
-        if (stage->settings_seq == settings->seq) check_statistics(sim, settings);
+    struct evd_workflow workflow = {0};
+    SIM_EACH(sim, STAGE, stage, stage) {
+        evd_uuid id = evd_settings_version_id(stage->base.project_id, stage->base.id, stage->settings_seq);
+        const struct evd_settings_version *settings = sim_find(sim, EVD_IN_SETTINGS_VERSION, id);
+        if (settings == NULL) continue;
+        const struct evd_stage_rules rules = {.workflow = &workflow,
+                                              .stage = stage,
+                                              .settings = settings,
+                                              .form = sim_find(sim, EVD_IN_FORM, settings->form),
+                                              .profile = sim_find(sim, EVD_IN_PROFILE, settings->profile),
+                                              .required = sim_find(sim, EVD_IN_PROFILE, settings->requires_include),
+                                              .pool = sim_find(sim, EVD_IN_STAGE_POOL, stage->base.id)};
+        workflow.stages =
+            evd_list_put(&sim->oracle->arena, workflow.stages, &workflow.count, sizeof rules, NULL, &rules);
     }
+    for (size_t i = 0; i < workflow.count; i++)
+        check_statistics(sim, &workflow.stages[i]);
     check_inboxes(sim);
 }
