@@ -28,7 +28,7 @@ const PROJECT = newReview({
 
 const papers = new Map<Reference, Paper>();
 for (const trial of TRIALS) papers.set(trial, await trialPaper(trial));
-for (const study of EXCLUDED_REPORTS) papers.set(study, await ineligiblePaper(study));
+for (const study of [...EXCLUDED_REPORTS, DISPUTED]) papers.set(study, await ineligiblePaper(study));
 
 const fileName = ({ authors, year }: Reference): string => `${authors.split(' ')[0]}-${year}.pdf`;
 const writeTsv = (name: string, rows: unknown[][]): void =>
