@@ -117,6 +117,7 @@ test('headings tell medians, counts and intervals from means', () => check(
 test('a percentage checks n and never gives it', () => check(
   ['events participants=52', '34 (65.4)', '34'], ['events participants=53', '34 (65.4)', /^34 ! 34 of 53 is 64.2%/], ['events', '34/60 (65.4%)', /^34 60 ! /],
   ['events', '219 (69·7% [95% CI 63·6–73·8]) of 314', '219 314 ! 63·6 to 73·8 was left out.'],
+  ['sd', 'Death\t«3 (10.7)»\nData are mean (SD) or n (%).', /^3 10.7 ! .*not a count/], ['sd', 'Age, mean (SD)\t«63 (10.7)»', '63 10.7'],
   ['events', 'Age, mean (SD)\t61 (9)\nDeath\t«34 (65.4)»', '34'], ['events', '«19%»', /is a percentage/], ['events', '«19»% died', /is a percentage/], ['events', 'Sex\tn\t%\nMen\t«34\t65»', '34'], ['events', '19% (n = 58)', /is a percentage/],
 ));
 

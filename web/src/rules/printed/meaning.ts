@@ -98,7 +98,8 @@ function meaningOf(context: Context, statement: Statement, items: Item[], possib
     ].find((terms) => terms.includes(fitting[0]!)) ?? [];
   const contenders = possible.filter((term) => fitting.includes(term) || (paper && rivals.includes(term)));
   // A whole number with decimals in brackets is a count, whatever the table's other rows hold.
-  if (fitting.includes('percent') && !isCount(items[0]!) && !namedBy(nearTexts(context), possible)) return 'percent';
+  const looksCounted = possible.includes('percent') && !isCount(items[0]!) && !namedBy(nearTexts(context), possible);
+  if (looksCounted && fitting.includes('percent')) return 'percent';
   // Under “n (%) or mean ± SD”, brackets hold no SD.
   const table = possible.includes('percent') ? headings?.table?.replace(/(?<!\()±\s?\S+/g, '') : headings?.table;
   const named =
@@ -106,6 +107,8 @@ function meaningOf(context: Context, statement: Statement, items: Item[], possib
   if (fitting.length === 0) return named[0] ?? possible[0]!;
   const left = contenders.filter((term) => (named[0] ? named.includes(term) : term !== 'margin' && term !== 'count'));
   const targets = new Set(left.map((term) => (term === 'count' ? term : columnsFor(context, term).join())));
+  if (looksCounted && /%|percent/i.test(table ?? ''))
+    context.warn(`Check that ${quoted(context.printed)} is not a count with its percentage.`);
   if (targets.size === 1 && fitting.includes(left[0]!)) return left[0]!;
   return choose(
     context,
