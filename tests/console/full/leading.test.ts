@@ -211,7 +211,8 @@ story('moving in asks about names and doubtful rows, and a bulk update warns bef
   await page.keyboard.press('Enter');
   await page.locator('[name="member:Ada"]').selectOption(admin.id);
   await click(page, 'Check the file');
-  await sees(page, 'Row 3: Several studies fit');
+  await sees(page, 'Row 3: Editorial');
+  await sees(page, 'Several studies may be meant');
   await audit(page, 'leading-doubtful-rows');
 
   await body(admin.post(`${review.path}/studies/${review.studies[0]}/correction`, { metadataVersion: 0, set: { title: 'Naps at noon' } }));

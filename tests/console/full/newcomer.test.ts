@@ -29,6 +29,7 @@ story('a conflict that nobody may settle is announced, and two people become a p
 story('Complete asks about an empty table, but not about one that says NR', async () => {
   const { review, ben, show } = await startedReview(page => textbox(page, 'Outcome').pressSequentially('Death\nStroke\nBleeding'));
   const page = await show(ben, 'extract', review.stage, review.studies[0]!);
+  await page.getByLabel('Parallel groups').check();
   await nameArms(page, 'Drug', 'Placebo');
   for (const name of ['Death', 'Stroke', 'Bleeding']) {
     await page.getByRole('checkbox', { name }).check();
@@ -54,7 +55,9 @@ story('a mistyped unit is replaced by listing the outcome again', async () => {
   await click(lead, 'Review and publish');
   await click(lead.getByRole('dialog'), 'Publish');
   await lead.getByRole('dialog').waitFor({ state: 'detached' });
-  assert.match(JSON.stringify(await body(review.admin.get(`${review.path}/forms/${review.form}/versions/2`))), /"unit":"mm"/);
+  await sees(lead, 'Version 2');
+  const form = `${review.path}/forms/${review.form}`, { publishedVersionId } = await body(review.admin.get(form));
+  assert.match(JSON.stringify(await body(review.admin.get(`${form}/versions/${publishedVersionId}`))), /"unit":"mm"/);
 });
 
 story('a review without a meta-analysis has no step for one', async () => {

@@ -14,7 +14,7 @@ story('the results of a table and of a sentence fill their columns', async () =>
   for (const name of ['Death', 'Stay', 'Survival']) await page.getByRole('checkbox', { name }).check();
   for (const [name, first, last, result] of [
     ['Pain', '54.7', '3.9]', 'Aspirin: Mean -4.6, SD 3.9; Placebo: Mean 54.7, SD 7.1.'], ['Pain', '6.5', '0.2', 'The paper seems to say SE.'],
-    ['Pain', '11.1', '13.3', 'Where do these numbers belong?'], ['Pain', '75', '2.25', 'Mean -9.75, SD 2.25.'], ['Stay', '35', '47)', 'Median 35, Q1 30, Q3 47.'],
+    ['Pain', '11.1', '13.3', 'Aspirin: Mean 13.3; Placebo: Mean 11.1.'], ['Pain', '75', '2.25', 'Mean -9.75, SD 2.25.'], ['Stay', '35', '47)', 'Median 35, Q1 30, Q3 47.'],
     ['Death', '58', '19%)', 'Events 58.'], ['Death', '7/', '18', 'Events 7, n 25 (7 + 18).'], ['Death', '202', '215', 'Events 202, n 215.'],
     ['Death', '34', '65.4)', '34 of 215 is 15.8%'], ['Survival', '2.53', '5.31', 'Estimate 2.53, CI lower 1.20, CI upper 5.31.'],
   ] as const) await enter(first, last, result, page.getByRole('table', { name }).locator('.number input').first());
