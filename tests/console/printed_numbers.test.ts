@@ -144,6 +144,7 @@ test('a result or an n of another arm gets a warning', () => {
     ['events', 'Outcome\tStaff (n=88)\tA (n=25)\tB (n=63)\nAsthma\t«9»\t3\t6', /Check the arm/],
     ['sd', spanned('«44\t1.5 (2)»\t51\t3.5 (4)'), '1.5 2 44'], ['sd', spanned('44\t1.5 (2)\t51\t«3.5 (4)»'), /Check the arm/],
     ['sd', spanned('44\t«1.5 (2)\t51»\t3.5 (4)'), /n = 51 may belong to the neighbouring/], ['sd', 'Gain\t«52.3\t57.8\t1.42»', /do not fit/],
+    ['sd', 'Gain\t«11.1\t13.3»', /^asked: Where do these numbers belong/],
   );
 });
 
