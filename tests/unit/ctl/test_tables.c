@@ -195,7 +195,7 @@ static const struct {
     {"evidencectl _",
      "project member invitation whoami sign-in-link person import search duplicates study retrieval files profile "
      "highlights conflict form policy definition stage change claim batch session history draft task query "
-     "prisma checks agreement analysis export bulk-update adoption operation fence backup restore recovery "
+     "prisma overview checks agreement analysis export bulk-update adoption operation fence backup restore recovery "
      "verify integrity audit store indexes lock homes key token"},
     {"evidencectl fo", "form"},
     {"evidencectl form _", "create publish list show edit diff preview rename delete"},
