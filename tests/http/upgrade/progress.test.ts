@@ -15,7 +15,10 @@ testUpgrade('the progress of a project of a release is counted without a request
   const progress = () => body(ada.get(`${review.path}/stages/${review.stage}/progress`));
   await until('the recount', async () => (await progress()).complete);
   assert.deepEqual((await progress()).extraction, { untouched: 598, inProgress: 1, ready: 1 });
-  const { steps } = await body(review.admin.get(`${review.path}/overview`));
+  // Progress counts the last page itself, so it is complete before the stored totals are.
+  const overview = () => body(review.admin.get(`${review.path}/overview`));
+  await until('the stored totals', async () => (await overview()).complete);
+  const { steps } = await overview();
   assert.deepEqual(steps.slice(3, 5).map(({ waiting }: { waiting: unknown[] }) => waiting[0]),
     [{ kind: 'forms', forYou: 0, forOthers: 599 }, { kind: 'comparisons', forYou: 1, forOthers: 0 }]);
   await verified(review);
