@@ -5,10 +5,16 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/base/text.h"
 
+enum { EVD_HOST_MESSAGE_BYTES = 512 };
+
 struct evd_host_status {
     bool is_embedded;
-    int64_t disk_bytes, free_bytes; /* of the data directory's file system; both 0: unknown */
-    int64_t last_backup_ms;         /* wall clock; 0: none is recorded */
+    int64_t disk_bytes, free_bytes;              /* of the data directory's file system; both 0: unknown */
+    int64_t last_backup_ms;                      /* of the last good one, by the wall clock; 0: none is recorded */
+    int64_t backup_failed_ms;                    /* 0: none has failed since */
+    int64_t damaged_files;                       /* of the store, until they are repaired */
+    char backup_failure[EVD_HOST_MESSAGE_BYTES]; /* the cause, in ASCII */
+    char damage[EVD_HOST_MESSAGE_BYTES];         /* the first damaged file and the cause, in ASCII */
 };
 
 struct evd_host {
