@@ -73,8 +73,7 @@ void evd_attempt_want_admission(struct evd_call *call) {
         EVD_WANT(call, COMMAND_LEDGER, reads->ledger_id, &reads->ledger);
     }
     evd_restore_gate_want(call);
-    if (!evd_uuid_is_nil(call->personal_token) || !evd_uuid_is_nil(call->sign_in.session))
-        EVD_WANT(call, ACCOUNT, call->caller, &reads->account);
+    EVD_WANT(call, ACCOUNT, call->account, &reads->account);
     if (needs_no_membership(call->command)) return;
     if (acts_as_operator(call))
         EVD_WANT(call, PROJECT, call->ids.project, &reads->project);

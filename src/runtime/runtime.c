@@ -340,6 +340,7 @@ void evd_runtime_start(struct evd_call *call) {
 
 void evd_runtime_run(struct evd_runtime *runtime, struct evd_call *call) {
     call->runtime = runtime;
+    if (call->command->path != NULL && !call->command->anonymous && !call->is_operator) call->account = call->caller;
     call->is_step = call->long_read.is_needed = false;
     call->parts = (struct evd_parts){.timeout_ms = call->deadline_ms - now_ms(runtime)};
     for (size_t i = 0; i < EVD_PART_ARENAS; i++)

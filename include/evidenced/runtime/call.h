@@ -169,6 +169,10 @@ struct evd_call {
     void (*done)(struct evd_call *call);
     void *owner;
 
+    /* Who signed in; nil for the operator, and for anonymous and internal calls. Inside a project the runtime makes
+     * `caller` the member that this account is linked to, and changes it back before `done`. */
+    evd_uuid account;
+
     /* Made from the body. */
     void *request; /* of command->request's type */
     struct evd_sha256 digest;
@@ -203,6 +207,10 @@ struct evd_call {
     struct evd_task task;         /* when it can go on again */
     struct evd_txn *txn;          /* the attempt's */
     struct evd_long_read long_read;
+    struct evd_call_member {
+        evd_uuid id;
+        bool is_final, must_restart;
+    } member;                /* see src/runtime/member.c */
     bool is_step;            /* a later piece or part of a read that goes through the project */
     int64_t parked_since_ms; /* monotonic: in a share of the workers */
     evd_uuid lane_studies[EVD_COMMAND_LANES];

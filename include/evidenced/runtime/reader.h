@@ -21,6 +21,12 @@ void evd_reader_want(struct evd_call *call, evd_collection in, evd_uuid id, void
 /* struct evd_study *study; EVD_WANT(call, STUDY, id, &study); */
 #define EVD_WANT(call, COLLECTION, id, slot) evd_reader_want((call), EVD_IN_##COLLECTION, (id), (slot))
 
+/** Name the record with a member's name and address. For a linked member the fetch takes a second store call. */
+void evd_reader_want_person(struct evd_call *call, evd_uuid member, const struct evd_person **slot);
+
+/** The membership that the call's account signs in as, for a command that is `outside`; may be NULL. Fetches. */
+const struct evd_membership *evd_reader_own_membership(struct evd_call *call);
+
 /** Name the head of any project, for a view that is outside projects. */
 void evd_reader_want_project(struct evd_call *call, evd_uuid project, const struct evd_project **slot);
 
