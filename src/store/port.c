@@ -179,6 +179,15 @@ struct evd_store_result evd_store_probe(struct evd_store *store, int64_t deadlin
     return store->adapter->probe(store, deadline_ms);
 }
 
+void evd_store_purge(struct evd_store *store, int64_t wait_ms) {
+    if (store->adapter->purge != NULL) store->adapter->purge(store, wait_ms);
+}
+
+struct evd_purge_state evd_store_purge_state(struct evd_store *store) {
+    if (store->adapter->purge_state == NULL) return (struct evd_purge_state){.status = EVD_PURGE_UNSUPPORTED};
+    return store->adapter->purge_state(store);
+}
+
 bool evd_store_has_room(struct evd_store *store, uint64_t size_bytes) {
     return store->adapter->has_room == NULL || store->adapter->has_room(store, size_bytes);
 }

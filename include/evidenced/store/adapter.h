@@ -8,6 +8,7 @@
 #define EVIDENCED_STORE_ADAPTER_H
 
 #include "evidenced/store/audit.h"
+#include "evidenced/store/purge.h"
 #include "evidenced/store/store.h"
 
 struct evd_store_adapter {
@@ -29,6 +30,9 @@ struct evd_store_adapter {
     /* NULL: the adapter keeps no index entries of its own. */
     struct evd_store_result (*txn_audit_indexes)(struct evd_txn *, evd_uuid project, struct evd_index_audit *);
     bool (*has_room)(struct evd_store *, uint64_t size_bytes); /* NULL: always */
+    /* Both NULL: the adapter does not own its files. */
+    void (*purge)(struct evd_store *, int64_t wait_ms);
+    struct evd_purge_state (*purge_state)(struct evd_store *);
 };
 
 struct evd_store {

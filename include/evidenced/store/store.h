@@ -27,6 +27,7 @@
 struct evd_arena;
 struct evd_store;
 struct evd_txn;
+struct evd_write;
 
 /* A collection's number in the catalogue. It is part of stored keys: never renumber. */
 typedef uint8_t evd_collection;
@@ -95,6 +96,9 @@ struct evd_catalogue {
     size_t index_count;
     const struct evd_file_layout *files;   /* NULL: there are none */
     bool (*is_retired)(evd_collection in); /* its records are only ever deleted; NULL: none is */
+    /* Does this write, of a record outside projects, complete an erasure? The old versions of those records and of
+     * *ret_project's (nil: no project's) must then be purged. NULL: no write does. */
+    bool (*erases)(const struct evd_write *write, evd_uuid *ret_project);
 };
 
 /*
