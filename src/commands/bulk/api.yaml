@@ -82,6 +82,9 @@ types:
   load_omission:
     description: One kind of content in a loaded file that is left out or shortened.
     members: {what: "What happens to it, and why.", count: How often it occurs., firstRow: The row or line where it first occurs.}
+  weak_match:
+    description: A loaded row that gives only an author and year, or only a short title. If its own study is missing, it has found a namesake.
+    members: {row: The row number., citedAs: What the row calls its study., studyId: The study that gets the row's work., title: The start of that study's title.}
   bulk_report:
     description: The summary of a bulk update.
     members:
@@ -92,6 +95,8 @@ types:
       overwrittenCorrections: Studies in which the file replaces a value that was corrected or filled in after the import. An old export does that.
       labels: Labels in the file, which become tags at the cutover.
       omissions: What is left out or shortened, besides `ignoredColumns` and `notesWithoutDecision`.
+      weaklyMatched: Rows that would also fit a namesake of their study. Check them before the cutover.
+      weakMatches: The first 500 of them. `pick` confirms a row or leaves it out, and it is then no longer listed.
       notesWithoutDecision: Notes that were not loaded, because their author has no decision in that row.
       planDigest: A digest of the planned results.
       changed: Studies that the plan changes.
