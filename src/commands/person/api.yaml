@@ -158,7 +158,7 @@ operations:
     response: {sessions: [{id: 7d0e3b1a-52c4-8f6d-9a1b-0c2d3e4f5a6b, device: Firefox on Linux, current: true, createdAt: "2026-03-01T09:31:00.000Z", usedAt: "2026-03-02T10:00:00.000Z", expiresAt: "2026-05-31T10:00:00.000Z"}], address: null, pendingAddress: null}
 
 enums:
-  invitation_state: An unused invitation also counts as `revoked` while its creator is not an administrator, and after a restore.
+  invitation_state: An unused invitation also counts as `revoked` while its creator is not an enabled administrator, once its member has an account, and after a restore.
 
 types:
   receipt_status:
@@ -181,11 +181,12 @@ types:
     members:
       secret: A new random (version 4) UUID, other than the `Idempotency-Key`.
       roles: At least one role.
+      memberId: An `unlinked` member. The account that accepts is linked to it, and continues its work.
       expiresInHours: The default is 168, one week.
     names: {roles: role}
   invitation_view:
     description: An invitation.
-    members: {roles: The roles it grants., state: Its state now., createdBy: Who created it., expiresAt: When it expires., acceptedBy: Who accepted it.}
+    members: {roles: The roles it grants., state: Its state now., createdBy: Who created it., expiresAt: When it expires., acceptedBy: Who accepted it., memberId: The member that it is for.}
     names: {roles: role}
   invitation_page:
     description: One page of invitations.
@@ -196,7 +197,7 @@ types:
       refuseNamesake: Fail with the error `namesake` if a member has the same name. Otherwise the administrators get a notice.
   join_receipt:
     description: The project that the caller joined.
-    members: {projectId: The project's id., roles: All the caller's roles.}
+    members: {projectId: The project's id., roles: All the caller's roles., memberId: "The caller's id in this project, if it is not the account's."}
     names: {roles: role}
   sign_in_request:
     description: A link to use.
@@ -219,7 +220,7 @@ types:
     members: {secret: The secret from the invitation link.}
   invitation_preview:
     description: Whether an invitation can be used. Only a pending one has names and roles.
-    members: {state: Its state now., projectName: The project., inviterName: "Who created it, if they have a name.", roles: The roles that it adds.}
+    members: {state: Its state now., projectName: The project., inviterName: "Who created it, if they have a name.", roles: The roles that it adds., memberId: The member that it is for., memberName: That member's name.}
   password_sign_in_request:
     description: A name and its password.
     members: {signInName: The sign-in name., password: The password., device: A label for the list of sessions.}

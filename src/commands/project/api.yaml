@@ -74,16 +74,21 @@ types:
     members:
       name: The name that the person set; absent if there is none or it was erased.
       nameKey: Equal for names that differ only in case, accents and spaces. Such members may be one person.
+      unlinked: Nobody is known to sign in as this member here, so an invitation may name it.
+      accountId: The account that signs in as this member, if its id differs.
+      linkedAt: When the member was last linked or unlinked.
+      linkedBy: Whose invitation made the link; absent for the operator.
+      personId: The id that erases the name which came with a dump, if it is not the member's.
     names: {roles: role}
   project_page:
     description: One page of projects.
   project_row:
     description: A project the caller works in.
-    members: {roles: The caller's roles; empty for the operator., archived: True while the project is read-only.}
+    members: {roles: The caller's roles; empty for the operator., archived: True while the project is read-only., memberId: "The caller's id in this project, if it is not the account's."}
     names: {roles: role}
   project_view:
     description: A project.
-    members: {roles: The caller's roles., archived: True while the project is read-only.}
+    members: {roles: The caller's roles., archived: True while the project is read-only., memberId: "The caller's id in this project, if it is not the account's."}
     names: {roles: role}
   set_member_request:
     description: A person and all their roles.
