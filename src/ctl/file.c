@@ -103,15 +103,21 @@ static bool copy(struct evd_ctl *ctl, int from, int to, size_t *ret_bytes) {
     return true;
 }
 
+/* Not tmpfile(), which ignores TMPDIR in glibc. */
 static enum evd_ctl_exit copy_aside(struct evd_ctl *ctl, const char *name, int from, int *ret_file, size_t *ret_bytes) {
-    FILE *aside = tmpfile();
-    if (aside == NULL) return fail(ctl, "A temporary file", errno);
-    int file = copy(ctl, from, fileno(aside), ret_bytes) ? fcntl(fileno(aside), F_DUPFD_CLOEXEC, 0) : -1;
+    const char *directory = secure_getenv("TMPDIR");
+    if (directory == NULL || directory[0] == '\0') directory = P_tmpdir;
+    char *path = (char *)(uintptr_t)evd_text_print(&ctl->arena, "%s/evidencectl-XXXXXX", directory).bytes;
+    int file = mkostemp(path, O_CLOEXEC);
+    if (file >= 0 && unlink(path) == 0 && copy(ctl, from, file, ret_bytes)) {
+        *ret_file = file;
+        return EVD_CTL_DONE;
+    }
     int error = errno;
-    (void)fclose(aside);
-    if (file < 0) return fail(ctl, name, error);
-    *ret_file = file;
-    return EVD_CTL_DONE;
+    if (file >= 0) (void)close(file);
+    if (file >= 0 && error != ENOSPC && error != EDQUOT) return fail(ctl, name, error);
+    return EVD_CTL_FAIL(ctl, "A temporary file in %s: %s. Set TMPDIR to another directory.", directory,
+                        strerrordesc_np(error));
 }
 
 enum evd_ctl_exit evd_ctl_file_open(struct evd_ctl *ctl, const char *path, int *ret_file, size_t *ret_bytes) {
@@ -152,22 +158,12 @@ static enum evd_ctl_exit open_part(struct evd_ctl_output *output, const char *pa
         return fail(output->ctl, path, ENOMEM);
     }
     output->fd = mkostemp(output->part, O_CLOEXEC);
-    if (output->fd >= 0 && fchmod(output->fd, mode) == 0) return EVD_CTL_DONE;
+    output->mode = mode;
+    if (output->fd >= 0) return EVD_CTL_DONE;
     int error = errno;
-    if (output->fd >= 0) {
-        (void)close(output->fd);
-        (void)unlink(output->part);
-    }
     free(output->part);
     free(output->final);
     return fail(output->ctl, path, error);
-}
-
-/* What a file made in the usual way would have. */
-static mode_t usual_mode(void) {
-    mode_t mask = umask(0);
-    (void)umask(mask);
-    return 0666 & ~mask;
 }
 
 enum evd_ctl_exit evd_ctl_output_open(struct evd_ctl *ctl, const char *path, struct evd_ctl_output *ret_output) {
@@ -179,7 +175,7 @@ enum evd_ctl_exit evd_ctl_output_open(struct evd_ctl *ctl, const char *path, str
     bool is_there = stat(path, &status) == 0;
     if (is_there && S_ISDIR(status.st_mode)) return fail(ctl, path, EISDIR);
     if (!is_there || S_ISREG(status.st_mode))
-        return open_part(ret_output, path, is_there ? status.st_mode & 07777 : usual_mode());
+        return open_part(ret_output, path, is_there ? status.st_mode & 07777 : EVD_CTL_PRIVATE_MODE);
     ret_output->fd = open(path, O_WRONLY | O_CLOEXEC);
     return ret_output->fd < 0 ? fail(ctl, path, errno) : EVD_CTL_DONE;
 }
@@ -187,7 +183,7 @@ enum evd_ctl_exit evd_ctl_output_open(struct evd_ctl *ctl, const char *path, str
 enum evd_ctl_exit evd_ctl_output_close(struct evd_ctl_output *output, enum evd_ctl_exit status) {
     bool is_whole = status == EVD_CTL_DONE;
     if (output->fd == STDOUT_FILENO) return status;
-    if (output->part != NULL && is_whole) is_whole = fsync(output->fd) == 0;
+    if (output->part != NULL && is_whole) is_whole = fchmod(output->fd, output->mode) == 0 && fsync(output->fd) == 0;
     is_whole = (close(output->fd) == 0) && is_whole;
     if (output->part != NULL && is_whole) is_whole = rename(output->part, output->final) == 0;
     int error = errno;

@@ -22,6 +22,8 @@ enum evd_ctl_exit evd_ctl_file_read_json(struct evd_ctl *ctl, const char *path, 
  * can be sent again. The descriptor is the caller's. DONE; or FAILED, said. */
 enum evd_ctl_exit evd_ctl_file_open(struct evd_ctl *ctl, const char *path, int *ret_file, size_t *ret_bytes);
 
+enum { EVD_CTL_PRIVATE_MODE = 0600 };
+
 /* Where an answer is written. A regular file appears under its name when it is whole, and never otherwise; a device or
  * a pipe is written as it comes. */
 struct evd_ctl_output {
@@ -29,6 +31,7 @@ struct evd_ctl_output {
     int fd;
     char *part;  /* the name until it is whole; NULL: written directly */
     char *final; /* the name then */
+    mode_t mode; /* from then on: private, or that of the file it replaces. Until then it is private */
     const char *shown;
     struct evd_ctl_sink sink;
 };
