@@ -120,6 +120,9 @@ operations:
       The gold of the included studies: one row for each point of a series or innermost instance, with a unique study label
       and the answers of the enclosing and referenced instances. Cells hold labels, not ids. `NotFound` if the form was not
       published. See `docs/api/results.md`.
+
+      `level` names the row's repeating question. A multichoice is followed by a column of 1 or 0 for each option. Several
+      values in a cell are joined by `; `. A reserved column name, or one with a leading digit, gets `q_`.
     response: "study,year,gold_state,arm,control,outcome,events,analysed\r\nAronson 1948,1948,current,BCG,false,Tuberculosis,4,123\r\n"
   ExportResultsXlsx:
     tag: Exports
@@ -219,6 +222,8 @@ operations:
     description: |
       Plain text on the sources, the reviewers of each step, their agreement and how conflicts were settled. What the
       authors must add is in square brackets. The wording may change between releases.
+
+      It counts only current gold, and says how many studies that leaves out.
     response: "Records were identified from Embase (n = 212; imported on 1 March 2026).\n"
   ExportPaper:
     tag: Exports

@@ -33,6 +33,8 @@ operations:
     summary: Reject a change request
     description: |
       By an administrator, or by the requester to withdraw it.
+
+      A request that has become stale stays open until it is rejected.
     request: {comment: The paper is the right one.}
     response: *receipt
 

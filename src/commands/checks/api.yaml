@@ -8,6 +8,9 @@ operations:
     description: |
       Lists what is unfinished, doubtful or inconsistent, by the rules of the PRISMA flow and the exports. It reads the whole
       project, and shows nothing that blinding hides from the caller.
+
+      It covers the published forms that a stage uses. A finding about a group of studies gets a new id when one joins or
+      leaves.
     response: {asOf: "2026-03-01T09:30:00.000Z", open: 1, findings: [{id: &finding 7c1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f, kind: retracted, title: Included studies that are retracted, effect: They count as included., studyCount: 1, studies: [{id: 6f5e4d3c-2b1a-8f0e-9d8c-7b6a59483726, label: Lee 2020, title: "RETRACTED: A trial"}]}]}
   AcceptFinding:
     tag: Checks

@@ -30,6 +30,8 @@ operations:
       Merges into the draft: `answers` and `withdrawn` replace the entries at their paths, and `reverted` removes entries so
       that the saved answers apply. `writeSeq` must be the stored value plus one. Otherwise the response is `StaleBase`,
       `draftSequence`; send the full content with PUT.
+
+      The draft must exist. The conflict copy of a refused PATCH has only its changes; repeating it creates no second copy.
     request: {baseVersion: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819, holder: 5b8e6c1a-9d3f-4c27-8e41-0a6d2f7b9c13, writeSeq: 6, content: {answers: [{question: blinding, value: double, baseRevision: null}], withdrawn: []}, reverted: []}
     response: {sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8, stamp: "117203451199488009", etag: 7, baseVersion: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819, holder: 5b8e6c1a-9d3f-4c27-8e41-0a6d2f7b9c13, writeSeq: 6, leaseGeneration: 1, leaseExpiresAt: "2026-03-01T10:01:30.000Z"}
   DiscardDraft:

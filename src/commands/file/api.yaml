@@ -30,7 +30,10 @@ operations:
   GetFile:
     tag: Files
     summary: Download a file
-    description: The whole file or one range of it, as an attachment. An id always names the same bytes.
+    description: |
+      The whole file or one range of it, as an attachment. An id always names the same bytes.
+
+      Deleting the file or losing membership cuts a running download short.
     response: "%PDF-1.7 …"
   DeleteFile:
     tag: Files
@@ -50,6 +53,8 @@ operations:
     description: |
       Changes nothing. Matches by `pdfRelativePath`, then by an identifier in the name, then by `doi` and `title`. A file with equal
       evidence for several studies is `ambiguous`. Every study is read, so send many files in one request.
+
+      A merged study's file goes to its primary, and removed studies match nothing.
     request: {files: [{path: pdfs/10.1000_182.pdf}, {path: pdfs/download.pdf, doi: 10.1000/183, title: Aspirin in acute stroke}]}
     response: {items: [{path: pdfs/10.1000_182.pdf, result: matched, matchedBy: name, kind: report, studies: [{id: 52a1a2a8-0d7c-8b1c-8c5e-1f0a9d3b6e70, title: Aspirin after stroke, year: 2019}]}, {path: pdfs/download.pdf, result: unmatched, kind: report, studies: []}]}
   ListMissingFullTexts:
@@ -58,6 +63,8 @@ operations:
     description: |
       Studies without a report that have reached a stage which requires an inclusion or has a form; all studies without a report
       while there is no such stage. Those marked `notRetrieved` are listed too. A page may be short or empty and still have a `next`.
+
+      A study that was excluded at full text is left out, except for reviewers from whom that outcome is hidden.
     query: {stage: Only studies that have reached this stage.}
     response: {items: [{id: 52a1a2a8-0d7c-8b1c-8c5e-1f0a9d3b6e70, title: Aspirin after stroke, year: 2019, doi: 10.1000/182, retrieval: sought}], next: null}
   ExportMissingFullTexts:

@@ -52,6 +52,8 @@ operations:
     summary: Assign a task
     description: |
       The assignment expires, after one warning, unless the assignee autosaves or saves.
+
+      It also ends when the assignee loses their role. Their saved resolution stays.
     request: {assigneeId: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c}
     response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", task: {studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, state: open, generation: 1, assignment: {assigneeId: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, expiresAt: "2026-03-08T09:00:00.000Z"}, goldId: null, versionId: null, openQueries: 0, reviewRequested: false}}
   GetComparison:
@@ -59,6 +61,9 @@ operations:
     summary: Compare a task's candidates
     description: |
       The editor sees the pinned candidates, others the current ones. Applies the pairs of the caller's draft, or else of the last Save.
+
+      Pairs follow renamed instances, and invalid ones are dropped. A choice made before release 0.4.0 also counts as `changed`
+      if it matches no candidate and a reviewer has saved more than once.
     response: {task: {studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, state: open, generation: 1, claim: {editorId: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, leaseExpiresAt: "2026-03-01T09:15:00.000Z"}, goldId: null, versionId: null, openQueries: 0, reviewRequested: false}, inputEtag: 6e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, inputsChanged: false, formVersion: 1, candidates: 2, rows: [{question: participants, agreed: false, values: [{candidate: A, value: 120}, {candidate: B, value: 102}]}], draftEtag: 0}
   PutReconciliationDraft:
     tag: Reconciliation
@@ -80,6 +85,9 @@ operations:
     summary: Publish gold
     description: |
       Saves the resolution, validates the whole result, publishes it and ends the claim.
+
+      It refuses an unconfirmed choice in a changed row (`choiceOutdated`) and an option that the published form has removed
+      (`optionRemoved`). A completed stage must be reopened first.
     request: {generation: 1, inputEtag: 6e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, baseGold: null, baseVersion: null, resolution: {answers: [{question: participants, value: 120, baseRevision: null}]}}
     response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", task: {studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, state: reconciled, generation: 2, goldId: 8e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, versionId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, openQueries: 0, reviewRequested: false}}
   ApproveUnanimous:

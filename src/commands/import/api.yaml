@@ -15,6 +15,9 @@ operations:
 
       The same file with the same key is the same operation, and resumes an interrupted one. With a new key it is a new
       import whose records all match.
+
+      Without identifiers, equal fields suffice for a record from one of this service's exports, and for a study that AddStudies
+      or a release before 0.3.0 added. A study that a bulk update has locked is not filled in (`studyLocked`).
     request: "title,authors,year,doi\nAspirin in acute stroke,\"Doe, J; Roe, R\",2019,10.1000/182\n"
     response: {id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, kind: import, status: running, phase: applying, progress: {done: 0, total: 1200}, requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, requestedAt: "2026-03-01T09:40:00.000Z", finishedAt: null, dryRun: false, skipRefused: true, source: "Embase, 2026-03-01", counts: {rows: 1200, added: 0, matched: 0, refused: 0, removed: 0, stayed: 0}, undoes: null, undoneBy: null, refusal: null}
   UndoImport:
@@ -26,6 +29,8 @@ operations:
       imported again. Undo can be repeated while studies remain, for example after undoing the matching import; dry runs and refused
       imports have nothing to undo. Fields that the import filled in are emptied, unless they were corrected since or
       another import gave them too.
+
+      The marks that its retraction notices put on other studies are removed too.
     response: {id: 6c7d8e9f-0011-8223-b4c5-d6e7f8091021, kind: importUndo, status: running, phase: undoing, progress: {done: 0, total: 1187}, requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, requestedAt: "2026-03-01T10:00:00.000Z", finishedAt: null, dryRun: false, skipRefused: false, source: null, counts: {rows: 1187, added: 0, matched: 0, refused: 0, removed: 0, stayed: 0}, undoes: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, undoneBy: null, refusal: null}
   ListOperationRows:
     tag: Imports

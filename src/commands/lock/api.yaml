@@ -8,6 +8,10 @@ operations:
     description: |
       Excludes other lockers only: commands without a `Lock-Token` header are never blocked. Repeating the request with the
       same `lockId` returns the same lock while it is held. For administrators, reviewers and reconcilers.
+
+      After a crash or a change of the home map, it first stores its token in the study, which raises the study's `version`.
+      That fails with 423 during a bulk update, 409 if the study has a higher token, and 503 if the store is down or full.
+      Waiting does not count towards `subject-in-flight`.
     request: {lockId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223, leaseMs: 15000}
     response: &lock {token: &token 000000000000-00006b2dbf41-000000000000-00000000002a, leaseMs: 15000}
   GetLock:
@@ -18,7 +22,11 @@ operations:
   RenewLock:
     tag: Locks
     summary: Extend a lock's lease
-    description: For the holder. The token stays the same, and the lease is never shortened.
+    description: |
+      For the holder. The token stays the same, and the lease is never shortened.
+
+      The lock of a removed study can only be released or expire. After its home restarts, a holder on another node can continue
+      for at most 30 seconds.
     request: {token: *token}
     response: *lock
   ReleaseLock:

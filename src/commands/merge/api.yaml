@@ -94,7 +94,11 @@ operations:
   SplitCitation:
     tag: Duplicates
     summary: Split off a record that an import matched
-    description: The record becomes a study with the citation's id, and takes back the fields that it filled in. Review work stays with the old study. The pair is not offered as a duplicate.
+    description: |
+      The record becomes a study with the citation's id, and takes back the fields that it filled in. Review work stays with the
+      old study. The pair is not offered as a duplicate.
+
+      Earlier flows and the import's report do not change. Undoing the import removes the new study.
     request: {citationId: 3c4d5e6f-7081-8293-a4b5-c6d7e8f90011}
     response: *changed
 

@@ -14,6 +14,9 @@ operations:
     summary: Get the PRISMA flow
     description: |
       Counted from one snapshot of the project. Unfinished work has counts of its own, so the numbers always add up.
+
+      This is a long read. With `asOf`, a future time is `Malformed`, one that cannot be sealed is `StoreUnavailable`, and the
+      matches of an import that was undone later are `unlisted` duplicates.
     query: {diagram: Also return the SVG of the same count as `diagram`.}
     response: {report: null, flow: {complete: true, profiles: [], counts: [{key: database_results, label: Databases, n: 1194, unlisted: 18, parts: [{label: MEDLINE, n: 1194}]}], studiesDigest: e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855}}
   GetFlowSvg:
@@ -54,6 +57,9 @@ operations:
     description: |
       Records that were never imported are added to their source and to the step's count. To correct a step, send its
       replacement with `supersedes`. A second correction of the same step gets `StaleBase`.
+
+      The flow is not `complete` if the meta-analysis exceeds what the review includes, if studies outnumber their reports, or
+      if all included reports are additional ones.
     request: {kind: duplicates, count: 212, source: Embase}
     response: *receipt
   ListExternalSteps:
