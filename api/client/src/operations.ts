@@ -48,7 +48,7 @@ export type LoadOptions = Omit<ImportOptions, 'labels' | 'findDuplicates'> & {
   importMissing?: boolean;
   /** With `importMissing`, a row that only resembles a study is a new study. */
   addSimilar?: boolean;
-  /** For each doubtful row's number, the id of one of its candidates, or 'new' to import it. */
+  /** For each doubtful row's number, the id of one of its candidates, 'new' to import it, or 'skip' to leave it out. */
   picks?: Readonly<Record<number, string>>;
   /** What columns hold, as `{ Verdict: 'decision', N: 'question:size' }`. Append `@` and an id for one member's column. */
   targets?: Readonly<Record<string, string>>;
