@@ -1,11 +1,11 @@
 import type { Client, Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useAccess } from '../../components/account/access';
-import { SecretNote } from '../../components/account/secret-note';
 import { Button } from '../../ui/controls';
 import { dateTime } from '../../rules/format';
 import { Badge, Card, ErrorNote } from '../../ui/layout';
 import { useRead } from '../../api/query';
+import { NewToken } from './new-token';
 import { TokenForm } from './token-form';
 import { trackedCall } from '../../api/commands';
 
@@ -19,11 +19,12 @@ export function TokensCard({ client }: { client: Client }) {
   const { value: access, error } = useAccess(client);
   const { value: projects, error: projectsError } = useRead(['project-names'], () => loadProjectNames(client));
   const [isAdding, setAdding] = useState(false);
-  const [created, setCreated] = useState<Schemas['PersonalTokenReceipt'] | null>(null);
+  const [created, setCreated] = useState<{ id: string; token: string; project: string } | null>(null);
   async function create(request: Schemas['PersonalTokenRequest']) {
-    setCreated(
-      await trackedCall<Schemas['PersonalTokenReceipt']>('Create a token', () => client.personalTokens.create(request)),
+    const receipt = await trackedCall<Schemas['PersonalTokenReceipt']>('Create a token', () =>
+      client.personalTokens.create(request),
     );
+    setCreated({ ...receipt, project: request.projectId });
     setAdding(false);
   }
   async function revoke(id: string) {
@@ -38,15 +39,15 @@ export function TokensCard({ client }: { client: Client }) {
         projects.size > 0 && <Button onClick={() => setAdding(!isAdding)}>{isAdding ? 'Cancel' : 'New token'}</Button>
       }
     >
-      <p>A token lets R or a script work in one project as you.</p>
+      <p>
+        A token lets R or a script work in one project as you. See the{' '}
+        <a href="reference.html" target="_blank">
+          API reference
+        </a>
+        .
+      </p>
       {isAdding && <TokenForm projects={projects} onCreate={create} />}
-      {created && (
-        <SecretNote
-          label="Your new token"
-          hint="Copy it now, and keep it secret. It is not shown again."
-          secret={created.token}
-        />
-      )}
+      {created && <NewToken token={created.token} project={created.project} />}
       <ul class="list">
         {access.tokens.map((token) => (
           <li class="row" key={token.id}>
