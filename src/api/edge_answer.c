@@ -167,6 +167,11 @@ struct evd_edge_reply *evd_edge_call_reply(struct evd_edge_request *request) {
     const struct evd_call *call = &request->call;
     if (call->outcome.code == EVD_UNAUTHENTICATED && !evd_uuid_is_nil(call->personal_token))
         return evd_edge_unauthenticated(request, "the personal token has expired or was revoked");
+    if (call->outcome.code == EVD_UNAUTHENTICATED) {
+        struct evd_edge_reply *refusal = evd_edge_problem(request, &call->outcome, 0);
+        evd_edge_reply_header(refusal, "WWW-Authenticate", EVD_TEXT("Bearer realm=\"evidenced\""));
+        return refusal;
+    }
     if (call->download != NULL) return evd_edge_mark_end(request, evd_edge_download_reply(request));
     if (call->outcome.code != EVD_OK) return evd_edge_problem(request, &call->outcome, 0);
     bool is_view = call->command->commit == EVD_COMMIT_READ;

@@ -146,6 +146,7 @@ static struct evd_edge_reply *authenticate(struct evd_edge_request *request) {
     }
     call->caller = identity.investigator;
     call->token_expires_ms = identity.expires_ms;
+    call->sign_in.session = identity.session;
     call->may_create_projects = identity.may_create_projects;
     return NULL;
 }

@@ -2,7 +2,6 @@
 #include "edge_private.h"
 
 #include "evidenced/auth/token_mint.h"
-#include "evidenced/auth/token_profile.h"
 #include "evidenced/base/clock.h"
 
 #include <assert.h>
@@ -84,17 +83,9 @@ static struct evd_edge_reply *admit_anonymous(struct evd_edge_request *request) 
     return NULL;
 }
 
-/* Whatever administers a project or changes a person. Review work is spared the extra read. */
-static bool needs_live_session(const struct evd_command *command) {
-    if (command->anonymous) return false;
-    return command->uses_sign_in || command->scope == EVD_WRITES_DEFINITIONS || command->needs == EVD_CAN_ADMINISTER;
-}
-
 struct evd_edge_reply *evd_edge_take_sign_in(struct evd_edge_request *request) {
     const struct evd_edge_sign_in *sign_in = atomic_load(&request->edge->sign_in);
     struct evd_call *call = &request->call;
-    if (needs_live_session(call->command) && has_own_token(request))
-        call->sign_in.session = evd_token_profile(request->token, call->arena).session;
     if (!call->command->uses_sign_in) return NULL;
     if (sign_in == NULL)
         return evd_edge_refuse(request, EVD_NOT_FOUND,
@@ -107,8 +98,6 @@ struct evd_edge_reply *evd_edge_take_sign_in(struct evd_edge_request *request) {
 struct evd_edge_reply *evd_edge_sign_in_reply(struct evd_edge_request *request) {
     const struct evd_call_sign_in *sign_in = &request->call.sign_in;
     struct evd_edge_reply *reply = evd_edge_call_reply(request);
-    if (request->call.outcome.code == EVD_UNAUTHENTICATED)
-        evd_edge_reply_header(reply, "WWW-Authenticate", EVD_TEXT("Bearer realm=\"evidenced\""));
     if (request->call.outcome.code != EVD_OK) return reply;
     if (sign_in->mail != NULL) sign_in->service->send(sign_in->service->self, sign_in->mail);
     if (sign_in->new_cookie.size_bytes == 0) return reply;

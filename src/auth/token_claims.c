@@ -130,6 +130,9 @@ enum evd_token_refusal evd_token_claims_judge(const json_t *claims, const struct
         .may_create_projects = may_create || has_creator_role(claims, rules),
         .expires_ms = times.expires_ms,
     };
-    if (rules->is_own_issuer) (void)evd_uuid_parse(subject, &ret_identity->investigator);
+    if (rules->is_own_issuer) {
+        (void)evd_uuid_parse(subject, &ret_identity->investigator);
+        (void)evd_uuid_parse(evd_strict_json_text(json_object_get(claims, "sid")), &ret_identity->session);
+    }
     return EVD_TOKEN_NOT_REFUSED;
 }

@@ -21,10 +21,7 @@ struct evd_token_profile evd_token_profile(struct evd_text token, struct evd_are
         email.size_bytes = 0;
     if (email.size_bytes > 0) memcpy(decoded, email.bytes, email.size_bytes);
     if (name.size_bytes > 0) memcpy(decoded + email.size_bytes, name.bytes, name.size_bytes);
-    evd_uuid session = evd_uuid_nil();
-    (void)evd_uuid_parse(evd_strict_json_text(json_object_get(claims, "sid")), &session);
     json_decref(claims);
     return (struct evd_token_profile){.email = {decoded, email.size_bytes},
-                                      .name = {decoded + email.size_bytes, name.size_bytes},
-                                      .session = session};
+                                      .name = {decoded + email.size_bytes, name.size_bytes}};
 }

@@ -68,7 +68,22 @@ const struct evd_ctl_verb evd_ctl_verb_person_list = {
     .operands = "",
     .takes = EVD_CTL_READING,
     .summary = "List the accounts of built-in sign-in.",
+    .details = "With --json, a disabled account has disabledAt.",
     .run = list_people,
+};
+
+static enum evd_ctl_exit list_external(struct evd_ctl *ctl) {
+    static const struct evd_ctl_column columns[] = {
+        {"INVESTIGATOR", "id"}, {"DISABLED", "disabledAt"}, {"NAME", "name"}};
+    return evd_ctl_list(ctl, EVD_CTL_PATH_LIST_EXTERNAL_PEOPLE, NULL, columns, sizeof columns / sizeof *columns);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_person_external = {
+    .name = "person external",
+    .operands = "",
+    .takes = EVD_CTL_READING,
+    .summary = "List the people without a built-in account, such as a provider's users.",
+    .run = list_external,
 };
 
 static enum evd_ctl_exit set_right(struct evd_ctl *ctl, bool granted) {
@@ -123,8 +138,39 @@ const struct evd_ctl_verb evd_ctl_verb_person_sign_out = {
     ONE_ID("INVESTIGATOR"),
     .takes = EVD_CTL_READING,
     .summary = "End a person's sessions, and revoke their links and personal tokens.",
-    .details = "An open tab can go on working in its projects for up to five minutes.",
+    .details = "They can sign in again. To prevent that, use `person disable`.",
     .run = sign_out,
+};
+
+static enum evd_ctl_exit set_disabled(struct evd_ctl *ctl, bool is_disabled) {
+    const struct evd_ctl_call call =
+        evd_ctl_call_of(ctl, EVD_CTL_PATH_SET_DISABLED, evd_ctl_canonical_id(ctl, ctl->operands[0]), NULL);
+    return evd_ctl_make(ctl, &call, json_pack("{s:b}", "disabled", is_disabled), NULL);
+}
+
+static enum evd_ctl_exit disable(struct evd_ctl *ctl) {
+    return set_disabled(ctl, true);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_person_disable = {
+    .name = "person disable",
+    ONE_ID("INVESTIGATOR"),
+    .takes = EVD_CTL_READING,
+    .summary = "Stop all of a person's access at once. Their name, roles and work remain.",
+    .details = "This covers sessions, the password, links, personal tokens and an identity provider's tokens.",
+    .run = disable,
+};
+
+static enum evd_ctl_exit enable(struct evd_ctl *ctl) {
+    return set_disabled(ctl, false);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_person_enable = {
+    .name = "person enable",
+    ONE_ID("INVESTIGATOR"),
+    .takes = EVD_CTL_READING,
+    .summary = "Let a disabled person sign in again.",
+    .run = enable,
 };
 
 static enum evd_ctl_exit erase(struct evd_ctl *ctl) {

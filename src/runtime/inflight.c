@@ -78,13 +78,53 @@ static void take_barrier(struct evd_inflight_barrier **at, struct evd_call **don
     *done = waiting;
 }
 
+static bool awaits(const struct evd_call *call, const struct evd_inflight_entry *entry) {
+    return evd_uuid_is_nil(call->ids.project) || evd_uuid_equal(call->ids.project, entry->project);
+}
+
+/* False: the stripe has no attempt to wait for. */
+static bool wait_in(struct stripe *stripe, struct evd_call *call) {
+    size_t remaining = 0;
+    (void)pthread_mutex_lock(&stripe->mutex);
+    for (const struct evd_inflight_entry *entry = stripe->newest; entry != NULL; entry = entry->previous)
+        remaining += awaits(call, entry);
+    if (remaining > 0) {
+        call->barrier = (struct evd_inflight_barrier){
+            .next = stripe->barriers, .before_ticket = stripe->next_ticket, .remaining = remaining};
+        stripe->barriers = &call->barrier;
+    }
+    (void)pthread_mutex_unlock(&stripe->mutex);
+    return remaining > 0;
+}
+
+/* A call without a project waits in each stripe in turn. */
+static bool wait_from(struct evd_inflight *registry, struct stripe *stripe, struct evd_call *call) {
+    for (; stripe < registry->stripes + STRIPES; stripe++)
+        if (wait_in(stripe, call)) return true;
+    return false;
+}
+
+/* Takes the calls that `stripe` has released, without its mutex. Those that wait no further go in front of `done`. */
+static void pass_on(struct evd_inflight *registry, struct stripe *stripe, struct evd_call *released,
+                    struct evd_call **done) {
+    struct evd_call **at = &released;
+    while (*at != NULL) {
+        struct evd_call *call = *at, *next = call->next_waiting; /* once it waits, another thread may end it */
+        if (evd_uuid_is_nil(call->ids.project) && call->barrier.remaining == 0 && wait_from(registry, stripe + 1, call))
+            *at = next;
+        else
+            at = &call->next_waiting;
+    }
+    *at = *done;
+    *done = released;
+}
+
 /* Those it was the last for are put in front of `done`. */
 static void end_entry(struct stripe *stripe, const struct evd_inflight_entry *entry, struct evd_call **done) {
     unlink_entry(stripe, entry);
     for (struct evd_inflight_barrier **at = &stripe->barriers; *at != NULL;) {
         struct evd_inflight_barrier *barrier = *at;
-        bool counted = entry->ticket < barrier->before_ticket &&
-                       evd_uuid_equal(call_of_barrier(barrier)->ids.project, entry->project);
+        bool counted = entry->ticket < barrier->before_ticket && awaits(call_of_barrier(barrier), entry);
         if (counted && --barrier->remaining == 0)
             take_barrier(at, done);
         else
@@ -94,10 +134,11 @@ static void end_entry(struct stripe *stripe, const struct evd_inflight_entry *en
 
 struct evd_call *evd_inflight_leave(struct evd_inflight *registry, struct evd_call *call) {
     struct stripe *stripe = stripe_of(registry, call->in_flight.project);
-    struct evd_call *drained = NULL;
+    struct evd_call *released = NULL, *drained = NULL;
     (void)pthread_mutex_lock(&stripe->mutex);
-    end_entry(stripe, &call->in_flight, &drained);
+    end_entry(stripe, &call->in_flight, &released);
     (void)pthread_mutex_unlock(&stripe->mutex);
+    pass_on(registry, stripe, released, &drained);
     return drained;
 }
 
@@ -136,18 +177,8 @@ void evd_inflight_linger(struct evd_inflight *registry, struct evd_call *call, i
 }
 
 bool evd_inflight_drained(struct evd_inflight *registry, struct evd_call *call) {
-    struct stripe *stripe = stripe_of(registry, call->ids.project);
-    size_t remaining = 0;
-    (void)pthread_mutex_lock(&stripe->mutex);
-    for (const struct evd_inflight_entry *entry = stripe->newest; entry != NULL; entry = entry->previous)
-        remaining += evd_uuid_equal(entry->project, call->ids.project);
-    if (remaining > 0) {
-        call->barrier = (struct evd_inflight_barrier){
-            .next = stripe->barriers, .before_ticket = stripe->next_ticket, .remaining = remaining};
-        stripe->barriers = &call->barrier;
-    }
-    (void)pthread_mutex_unlock(&stripe->mutex);
-    return remaining == 0;
+    if (evd_uuid_is_nil(call->ids.project)) return !wait_from(registry, registry->stripes, call);
+    return !wait_in(stripe_of(registry, call->ids.project), call);
 }
 
 static void tick_stripe(struct stripe *stripe, int64_t now_ms, struct evd_call **done) {
@@ -171,9 +202,11 @@ static void tick_stripe(struct stripe *stripe, int64_t now_ms, struct evd_call *
 struct evd_call *evd_inflight_tick(struct evd_inflight *registry, int64_t now_ms) {
     struct evd_call *done = NULL;
     for (size_t i = 0; i < STRIPES; i++) {
+        struct evd_call *released = NULL;
         (void)pthread_mutex_lock(&registry->stripes[i].mutex);
-        tick_stripe(&registry->stripes[i], now_ms, &done);
+        tick_stripe(&registry->stripes[i], now_ms, &released);
         (void)pthread_mutex_unlock(&registry->stripes[i].mutex);
+        pass_on(registry, &registry->stripes[i], released, &done);
     }
     return done;
 }

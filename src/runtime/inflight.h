@@ -29,7 +29,7 @@ struct evd_call *evd_inflight_leave(struct evd_inflight *registry, struct evd_ca
 void evd_inflight_linger(struct evd_inflight *registry, struct evd_call *call, int64_t until_ms);
 
 /** True when no attempt of the call's project is registered; else the call will be returned by a later leave or tick.
- */
+ * A call without a project waits for the attempts of all projects. */
 bool evd_inflight_drained(struct evd_inflight *registry, struct evd_call *call);
 
 /** To be called now and then: returns the calls that need not wait any more, and those whose deadline is over, whose

@@ -1,5 +1,7 @@
-/* What a personal token may call. Checked in every attempt, so a revocation holds at once on every daemon. */
+/* Whether a token still counts, and what a personal one may call. Checked in every attempt, so a revocation holds at
+ * once on every daemon. */
 #include "evidenced/domain/people/access.h"
+#include "evidenced/domain/people/account.h"
 #include "runtime/private.h"
 
 #include <assert.h>
@@ -32,9 +34,22 @@ static struct evd_outcome refuse(const struct evd_call *call, const struct evd_p
     return evd_ok();
 }
 
+/* To an ended session, these respond with Refused and not 401, after a replay: see evd_attempt_admit. */
+static bool is_administrative(const struct evd_command *command) {
+    return command->uses_sign_in || command->scope == EVD_WRITES_DEFINITIONS || command->needs == EVD_CAN_ADMINISTER;
+}
+
+static _Noreturn void reject(struct evd_call *call, struct evd_text detail) {
+    evd_attempt_settle(call, (struct evd_outcome){.code = EVD_UNAUTHENTICATED, .detail = detail});
+}
+
 void evd_attempt_admit_personal_token(struct evd_call *call) {
+    const struct evd_account *account = call->reads->account;
+    if (evd_account_is_disabled(account)) reject(call, EVD_TEXT(EVD_ACCOUNT_DISABLED_TEXT));
+    if (!evd_uuid_is_nil(call->sign_in.session) && !is_administrative(call->command) &&
+        !evd_account_has_session(account, call->sign_in.session, call->now_ms))
+        reject(call, EVD_TEXT("This browser was signed out."));
     if (evd_uuid_is_nil(call->personal_token)) return;
-    struct evd_outcome outcome =
-        refuse(call, evd_account_find_token(call->reads->account, call->personal_token, call->now_ms));
+    struct evd_outcome outcome = refuse(call, evd_account_find_token(account, call->personal_token, call->now_ms));
     if (outcome.code != EVD_OK) evd_attempt_settle(call, outcome);
 }

@@ -577,8 +577,8 @@ static const struct evd_command *const elsewhere[] = {&evd_command_create_import
 static bool is_pinned(const struct evd_command *command) {
     for (size_t i = 0; i < pinned_count; i++)
         if (pinned[i] == command) return true;
-    if (strstr(command->path, "/lock") != NULL) return true; /* test_locks.c */
-    if (command->uses_sign_in) return true;                  /* test_sign_in.c */
+    if (strstr(command->path, "/lock") != NULL) return true;                                /* test_locks.c */
+    if (command->uses_sign_in || strstr(command->path, "/v1/server/") != NULL) return true; /* test_sign_in.c */
     for (size_t i = 0; i < sizeof elsewhere / sizeof elsewhere[0]; i++)
         if (elsewhere[i] == command) return true;
     return false;

@@ -386,8 +386,8 @@ START_TEST(whatever_is_asked_is_OutOfMemory_at_every_allocation_writes_nothing_a
     size_t count;
     const struct evd_command *const *table = evd_command_table(&count);
     for (size_t i = 0; i < count; i++)
-        times[i] +=
-            strstr(table[i]->path, "/lock") != NULL || table[i]->uses_sign_in; /* test_locks.c, test_sign_in.c */
+        times[i] += strstr(table[i]->path, "/lock") != NULL || table[i]->uses_sign_in ||
+                    strstr(table[i]->path, "/v1/server/") != NULL; /* test_locks.c, test_sign_in.c */
     set_up();
     extract();
     type();

@@ -205,6 +205,32 @@ START_TEST(a_recovery_link_lasts_a_day_and_sign_out_ends_sessions) {
 }
 END_TEST
 
+static enum evd_outcome_code create_mail_link(void) {
+    struct evd_link_mail mail = {.address = "ada@example.org"};
+    struct asked *asked = prepare(&control, &evd_create_mail_link, NULL);
+    asked_call(asked)->request = &mail;
+    asked_go(asked);
+    asked_await(asked);
+    enum evd_outcome_code code = asked_call(asked)->outcome.code;
+    asked_drop(asked);
+    return code;
+}
+
+START_TEST(a_disabled_person_is_mailed_no_link) {
+    struct browser ada = begin();
+    ids.investigator = ada.id;
+    ck_assert_int_eq(run(&ada, &evd_command_set_sign_in_address, 5, "{\"address\":\"ada@example.org\"}"), EVD_OK);
+    struct body link = secret_of(mailed.url);
+    ck_assert_int_eq(run(&ada, &evd_command_confirm_sign_in_address, 7, link.text), EVD_OK);
+    ck_assert_int_eq(run(&control, &evd_command_set_disabled, 6, "{\"disabled\":true}"), EVD_OK);
+    ck_assert_int_eq(run(&control, &evd_command_list_external_people, 3, NULL), EVD_OK);
+    ck_assert_int_eq(create_mail_link(), EVD_NOT_FOUND);
+    ck_assert_int_eq(run(&control, &evd_command_set_disabled, 5, "{\"disabled\":false}"), EVD_OK);
+    ck_assert_int_eq(create_mail_link(), EVD_OK);
+    end();
+}
+END_TEST
+
 START_TEST(a_personal_token_expires_and_frees_its_name) {
     struct browser ada = begin(), script = {.id = ada.id};
     char project[EVD_UUID_TEXT_BYTES + 1], request[TEXT_BYTES];
@@ -335,8 +361,8 @@ START_TEST(verify_finds_a_sign_in_address_that_leads_to_nobody) {
 END_TEST
 
 EVD_TEST_MAIN("commands: built-in sign-in", links_expire, a_session_ends_after_90_idle_days_or_a_year,
-              a_recovery_link_lasts_a_day_and_sign_out_ends_sessions, a_personal_token_expires_and_frees_its_name,
-              a_recovery_link_replaces_a_password_once_and_within_an_hour, an_unknown_name_is_hashed_too,
-              the_21st_session_replaces_the_least_recently_used,
+              a_recovery_link_lasts_a_day_and_sign_out_ends_sessions, a_disabled_person_is_mailed_no_link,
+              a_personal_token_expires_and_frees_its_name, a_recovery_link_replaces_a_password_once_and_within_an_hour,
+              an_unknown_name_is_hashed_too, the_21st_session_replaces_the_least_recently_used,
               revoking_does_not_lift_the_limit_on_confirmation_mail_but_time_does,
               an_invitation_signs_up_until_it_expires, verify_finds_a_sign_in_address_that_leads_to_nobody)

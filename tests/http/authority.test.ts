@@ -79,7 +79,7 @@ const rights: [Role[], string[]][] = [
   ]],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['addTag', 'removeTag', 'tagStudies', 'exportStudyListCsv', 'exportStudyListXlsx', 'exportStudyListRis', 'getStudyTags', 'getProjectTags']], // further limits: studies.test.ts
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], [ // project roles do not matter: server.test.ts
-    'getServer', 'listPeople', 'createRecoveryLink', 'signOutPerson', 'setCreator', 'getAccess', 'createPersonalToken', 'revokePersonalToken',
+    'getServer', 'listPeople', 'createRecoveryLink', 'signOutPerson', 'setCreator', 'setDisabled', 'listExternalPeople', 'getAccess', 'createPersonalToken', 'revokePersonalToken',
   ]],
   [['admin'], ['createInvitation', 'listInvitations', 'revokeInvitation']],
   [['admin'], ['mergeStudy', 'splitStudy', 'splitCitation', 'removeStudy', 'restoreStudy', 'listStudyEvents', 'getStudyLifecycle', 'findDuplicates', 'listDuplicates', 'confirmDuplicate', 'rejectDuplicate', 'listRejectedDuplicates', 'reopenDuplicate', 'countDuplicates', 'listDoubtfulMerges', 'approveMerge']],

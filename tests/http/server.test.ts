@@ -53,18 +53,19 @@ test('each kind of caller on each route', async context => {
     ['DELETE', `/v1/server/people/${id}/sessions`], ['POST', `/v1/server/people/${id}/creator`, granted],
     ['POST', `/v1/operator/people/${id}/administrator`, granted],
     ['GET', '/v1/me/access'], ['POST', '/v1/me/tokens', request()], ['DELETE', `/v1/me/tokens/${adas.id}`],
+    ['GET', '/v1/server/external-people'], ['POST', `/v1/server/people/${id}/disabled`, { disabled: false }],
   ];
   type Ask = (method: string, path: string, sent?: object) => Promise<Reply>;
   const using = (token: string | null): Ask => (method, path, sent) => script.ask(method, path, { token, ...(sent && { body: sent }) });
   const callers: [string, Ask, number[]][] = [
-    ['nobody', using(null), [401, 401, 401, 401, 401, 401, 401, 401, 401]],
-    ['a provider\'s user', using(review.admin.token), [404, 404, 404, 404, 404, 404, 200, 409, 404]],
-    ['a project\'s administrator', using(bob.token), [404, 404, 404, 404, 404, 404, 200, 200, 404]],
-    ['a former server administrator', using(demoted.token), [404, 404, 404, 404, 404, 404, 200, 404, 404]],
-    ['an ended session', using(ended.token), [409, 409, 409, 409, 409, 409, 409, 409, 409]],
-    ['a personal token', using(adas.token), [409, 409, 409, 409, 409, 409, 409, 409, 409]],
-    ['the operator', (...route) => asOperator(daemon, ...route), [200, 200, 200, 200, 200, 200, 200, 409, 404]],
-    ['a server administrator', using(ada.token), [200, 200, 200, 200, 200, 404, 200, 200, 200]],
+    ['nobody', using(null), [401, 401, 401, 401, 401, 401, 401, 401, 401, 401, 401]],
+    ['a provider\'s user', using(review.admin.token), [404, 404, 404, 404, 404, 404, 200, 409, 404, 404, 404]],
+    ['a project\'s administrator', using(bob.token), [404, 404, 404, 404, 404, 404, 200, 200, 404, 404, 404]],
+    ['a former server administrator', using(demoted.token), [404, 404, 404, 404, 404, 404, 200, 404, 404, 404, 404]],
+    ['an ended session', using(ended.token), [409, 409, 409, 409, 409, 409, 409, 409, 409, 401, 409]],
+    ['a personal token', using(adas.token), [409, 409, 409, 409, 409, 409, 409, 409, 409, 409, 409]],
+    ['the operator', (...route) => asOperator(daemon, ...route), [200, 200, 200, 200, 200, 200, 200, 409, 404, 200, 200]],
+    ['a server administrator', using(ada.token), [200, 200, 200, 200, 200, 404, 200, 200, 200, 200, 200]],
   ];
   for (const [name, ask, expected] of callers) {
     const statuses = [];
@@ -99,7 +100,7 @@ test('people are listed in pages, lose the right to create projects, and are sig
   await body(bob.fetchToken());
   assert.equal((await bob.ask('POST', '/v1/projects', { name: 'No' })).status, 409);
   control('person', 'sign-out', bob.id);
-  assert.deepEqual([(await bob.fetchToken()).status, await statusWith(token), (await bob.useLink(link)).status], [401, 401, 409]);
+  assert.deepEqual([await statusWith(bob), (await bob.fetchToken()).status, await statusWith(token), (await bob.useLink(link)).status], [401, 401, 401, 409]);
 });
 
 test('a read-only, a revoked and another project\'s token against every operation', async context => {
@@ -119,6 +120,17 @@ test('a read-only, a revoked and another project\'s token against every operatio
     const isReadable = name === 'getMe' || (method === 'get' && path.includes('{project}'));
     if (isReadable) assert.equal((await ask(readOnly)).status, (await ask(bob)).status, name);
     else assert.match((await ask(readOnly)).text, /is read-only|only in the project/, name);
+  }
+});
+
+test('a disabled person\'s access tokens against every operation', async context => {
+  const { review, script, bob, control } = await start(context), { ids } = await review.worked(await review.member('reviewer'));
+  for (const { id, token } of [bob, review.admin]) {
+    control('person', 'disable', id);
+    for (const { method, path, operation } of commands) {
+      const { status } = await script.ask(method.toUpperCase(), review.filled(path, ids), { ...exampleOf(operation), token });
+      assert.ok(status === 401 || (status === 404 && path.startsWith('/v1/operator/')), `${operation.operationId}: ${status}`);
+    }
   }
 });
 

@@ -18,6 +18,11 @@ export class Server {
     return attempt(this.#wire, { method: 'DELETE', path: pathOf('/v1/server/people/{investigator}/sessions', { investigator }) }, options);
   }
 
+  setDisabled(investigator: string, disabled: boolean, options: Patience = {}): Promise<Fate> {
+    const path = pathOf('/v1/server/people/{investigator}/disabled', { investigator });
+    return attempt(this.#wire, { method: 'POST', path, body: JSON.stringify({ disabled }) }, options);
+  }
+
   setCreator(investigator: string, granted: boolean, options: Patience = {}): Promise<Fate> {
     const path = pathOf('/v1/server/people/{investigator}/creator', { investigator });
     return attempt(this.#wire, { method: 'POST', path, body: JSON.stringify({ granted }) }, options);

@@ -40,6 +40,7 @@ struct evd_identity {
     evd_uuid investigator;    /* the claim when it is a UUID, neither nil nor of version 8; else H(issuer, claim) */
     bool may_create_projects; /* evidenced:create-project, in `scope` or `scp` (space-separated text or list) */
     int64_t expires_ms;       /* wall clock, `exp` without leeway */
+    evd_uuid session;         /* `sid` of built-in sign-in; nil for a provider's token */
 };
 
 /** Whom the daemon takes the subject of a token of that issuer for: `investigator` as told above. Pure. */

@@ -4,12 +4,10 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/base/text.h"
-#include "evidenced/base/uuid.h"
 
 struct evd_token_profile {
     struct evd_text name;
     struct evd_text email; /* left out if `email_verified` is there and not true */
-    evd_uuid session;      /* `sid`, if it is a UUID */
 };
 
 /** The claims of an already verified token, in the arena; empty where it has none. */

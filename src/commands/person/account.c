@@ -22,6 +22,20 @@ void evd_account_read(struct evd_account_state *state, struct evd_call *call, ev
     state->account.password_hash = (struct evd_text){0};
 }
 
+bool evd_account_read_is_known(const struct evd_account_state *state, struct evd_call *call) {
+    const struct evd_value who = {.kind = EVD_VALUE_UUID, .uuid = state->account.base.id};
+    const struct evd_scan scan = {.index = EVD_INDEX_own_projects, .equal = &who, .equal_count = 1, .limit = 1};
+    const struct evd_own_project *const *projects;
+    size_t count;
+    evd_reader_scan(call, &scan, &projects, &count);
+    return count > 0 || state->account.base.version > 0 || state->person.base.version > 0;
+}
+
+struct evd_outcome evd_account_refuse_link(const struct evd_account_state *state) {
+    if (!evd_account_is_disabled(&state->account)) return evd_ok();
+    return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("This person is disabled. Enable them first."));
+}
+
 void evd_account_read_own(struct evd_call *call) {
     evd_account_read(EVD_CALL_STATE(call, evd_account_state), call, call->caller);
 }

@@ -7,6 +7,7 @@
 #define EVIDENCED_SRC_COMMANDS_PERSON_ACCOUNT_H
 
 #include "commands/support.h"
+#include "evidenced/domain/people/access.h"
 #include "evidenced/domain/people/password.h"
 #include "evidenced/effects/sign_in.h"
 
@@ -28,6 +29,12 @@ static inline evd_uuid evd_sign_in_key_id(void) {
 
 /** Fetches the records. A nil investigator has an empty account. */
 void evd_account_read(struct evd_account_state *state, struct evd_call *call, evd_uuid investigator);
+
+/** After evd_account_read: whether anything is stored about this id, so that it is no typing error. */
+bool evd_account_read_is_known(const struct evd_account_state *state, struct evd_call *call);
+
+/** Refuses to make a link for a disabled account. */
+struct evd_outcome evd_account_refuse_link(const struct evd_account_state *state);
 
 /** A `read` that makes the caller's account the state. */
 void evd_account_read_own(struct evd_call *call);

@@ -172,7 +172,8 @@ static void mail_read(struct evd_call *call) {
 
 static struct evd_outcome mail_refuse(struct evd_call *call) {
     const struct evd_account_state *state = call->state;
-    if (state->person.sign_in_address.size_bytes == 0) return evd_outcome_of(EVD_NOT_FOUND);
+    if (state->person.sign_in_address.size_bytes == 0 || evd_account_is_disabled(&state->account))
+        return evd_outcome_of(EVD_NOT_FOUND);
     if (!evd_account_is_full(&state->account, EVD_CREDENTIAL_MAIL_LINK)) return evd_ok();
     return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("Too many links were mailed to this address."));
 }

@@ -137,7 +137,7 @@ operations:
   EndBrowserSession:
     tag: Sign-in
     summary: End one of your sessions
-    description: Here `session` is an id from GetAccount. Also revokes your unused links. The session's last token can read and review until it expires, within about five minutes, but cannot administer or change the account.
+    description: Here `session` is an id from GetAccount. Also revokes your unused links. The session's tokens stop at once.
     response: {sessions: [{id: 7d0e3b1a-52c4-8f6d-9a1b-0c2d3e4f5a6b, device: Firefox on Linux, current: true, createdAt: "2026-03-01T09:31:00.000Z", usedAt: "2026-03-02T10:00:00.000Z", expiresAt: "2026-05-31T10:00:00.000Z"}], address: null, pendingAddress: null}
   SetSignInAddress:
     tag: Sign-in

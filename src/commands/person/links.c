@@ -36,7 +36,7 @@ const struct evd_command evd_command_create_device_link = {
 struct operator_link {
     struct evd_account_state holder;
     bool is_named; /* by the request; otherwise the owner or a new account */
-    size_t projects;
+    bool is_known;
 };
 
 static struct evd_outcome operator_parse(struct evd_call *call) {
@@ -52,30 +52,26 @@ static void operator_read(struct evd_call *call) {
     const struct evd_operator_link_request *request = call->request;
     struct operator_link *state = EVD_CALL_STATE(call, operator_link);
     const struct evd_sign_in_key *key;
-    const struct evd_own_project *const *projects;
     EVD_WANT(call, SIGN_IN_KEY, evd_sign_in_key_id(), &key);
     evd_reader_fetch(call);
     assert(key != NULL); /* the daemon opened it before it offered sign-in */
     state->is_named = !evd_uuid_is_nil(request->investigator);
-    struct evd_value who = {.kind = EVD_VALUE_UUID, .uuid = state->is_named ? request->investigator : key->owner};
-    if (request->is_new) who.uuid = evd_uuid_random(evd_random_system());
-    evd_account_read(&state->holder, call, who.uuid);
-    const struct evd_scan scan = {.index = EVD_INDEX_own_projects, .equal = &who, .equal_count = 1, .limit = 1};
-    evd_reader_scan(call, &scan, &projects, &state->projects);
+    evd_uuid who = state->is_named ? request->investigator : key->owner;
+    evd_account_read(&state->holder, call, request->is_new ? evd_uuid_random(evd_random_system()) : who);
+    state->is_known = evd_account_read_is_known(&state->holder, call);
 }
 
 /* A typing error must not create an account. */
 static struct evd_outcome operator_refuse(struct evd_call *call) {
     const struct operator_link *state = call->state;
-    bool is_known =
-        state->holder.account.base.version > 0 || state->holder.person.base.version > 0 || state->projects > 0;
-    if (is_known || !state->is_named) return evd_ok();
+    if (state->is_known || !state->is_named) return evd_account_refuse_link(&state->holder);
     return (struct evd_outcome){.code = EVD_NOT_FOUND, .detail = EVD_TEXT("Nobody has this id.")};
 }
 
 static void operator_derive(struct evd_call *call) {
     const struct evd_operator_link_request *request = call->request;
     struct operator_link *state = call->state;
+    state->holder.account.is_provider_only = false;
     state->holder.account.may_create_projects |= request->may_create_projects || !state->is_named;
     if (state->is_named || state->holder.person.base.version > 0)
         evd_account_note_recovery(&state->holder.account, evd_uuid_nil(), call->now_ms);

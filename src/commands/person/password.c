@@ -22,9 +22,14 @@ static void sign_in_read(struct evd_call *call) {
     evd_password_guess_read(&state->guess, call, name, is_known ? account->base.id : call->sign_in.client);
 }
 
+/* Only the right password learns that the account is disabled. */
 static struct evd_outcome sign_in_refuse(struct evd_call *call) {
     const struct sign_in *state = call->state;
-    return evd_password_guess_refuse(&state->guess, call, EVD_TEXT("The sign-in name or the password is wrong."));
+    struct evd_outcome outcome =
+        evd_password_guess_refuse(&state->guess, call, EVD_TEXT("The sign-in name or the password is wrong."));
+    if (outcome.code == EVD_OK && evd_password_is_hashed(call) && evd_account_is_disabled(&state->holder.account))
+        return evd_refused(EVD_REASON_PERMISSION, EVD_TEXT(EVD_ACCOUNT_DISABLED_TEXT));
+    return outcome;
 }
 
 static void sign_in_derive(struct evd_call *call) {

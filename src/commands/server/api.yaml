@@ -1,7 +1,7 @@
 tags:
   Server: |
-    For the operator, and for server administrators with a live session. Every operation is `NotFound` for other people, and
-    unless `sign-in-url` is set.
+    For the operator, and for server administrators with a live session. Every operation is `NotFound` for other people.
+    Without `sign-in-url`, only SetDisabled and ListExternalPeople exist.
 
 parameters:
   token: The personal token's id.
@@ -9,14 +9,27 @@ parameters:
 operations:
   GetServer:
     tag: Server
-    summary: Read disk use and the time of the last backup
-    description: Both are known only for the embedded store.
+    summary: Read disk use, the state of backups and open damage
+    description: They are known only for the embedded store.
     response: {embeddedStore: true, diskBytes: 42949672960, freeBytes: 32212254720, lastBackupAt: "2026-03-01T03:00:00.000Z"}
   ListPeople:
     tag: Server
     summary: List built-in accounts
-    description: In order of id.
+    description: In order of id. Only a null `next` marks the last page.
     response: {items: [{id: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, name: Ada Lovelace, canCreateProjects: true, serverAdministrator: true, sessions: 0, tokens: 0}], next: null}
+  ListExternalPeople:
+    tag: Server
+    summary: List people without a built-in account
+    description: A provider's users who gave a name or were disabled, and the authors of loaded projects. Only a null `next` marks the last page.
+    response: {items: [{id: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, name: Ada Lovelace, canCreateProjects: false, serverAdministrator: false, sessions: 0, tokens: 0}], next: null}
+  SetDisabled:
+    tag: Server
+    summary: Disable or enable a person
+    description: |
+      After the response, every daemon gives a disabled person 401, also with a provider's token. Their name, roles and work remain.
+      Enabling restores the password and the provider's tokens, but no session, link, personal token or mail preference.
+    request: {disabled: true}
+    response: {id: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, name: Ada Lovelace, canCreateProjects: true, serverAdministrator: false, sessions: 0, tokens: 0, disabledAt: "2026-03-01T09:31:00.000Z"}
   CreateRecoveryLink:
     tag: Server
     summary: Make a sign-in link for another person
@@ -64,14 +77,22 @@ types:
       diskBytes: The size of the data directory's file system. Absent if unknown.
       freeBytes: How much of `diskBytes` is free.
       lastBackupAt: When the last successful backup ended. Absent if none is recorded.
+      backupFailedAt: When the last backup failed. Absent once a later one has succeeded.
+      backupFailure: The cause of that failure.
+      damagedFiles: The number of the store's files that are known to be damaged or missing. Absent if none is.
+      damage: The first of those files, and the cause.
   person_view:
-    description: A built-in account.
+    description: A person, with the rights and sessions of their built-in account.
     members:
       canCreateProjects: Whether the person may create projects.
       serverAdministrator: Whether the person may use the server page.
       sessions: The number of signed-in browsers.
       tokens: The number of personal tokens.
       usedAt: The last use of one of these sessions, to within a day.
+      disabledAt: When the person was disabled. Absent if they are enabled.
+  disabled_request:
+    description: A change to a person's access to the server.
+    members: {disabled: False enables the person again.}
   person_page:
     description: A page of accounts.
   right_request:

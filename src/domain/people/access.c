@@ -28,3 +28,17 @@ void evd_account_note_recovery(struct evd_account *account, evd_uuid by, int64_t
     account->recovery_link_at = now_ms;
     account->recovery_link_by = by;
 }
+
+bool evd_account_is_built_in(const struct evd_account *account) {
+    return account != NULL && account->base.version > 0 && !account->is_provider_only;
+}
+
+bool evd_account_is_disabled(const struct evd_account *account) {
+    return account != NULL && account->disabled_at != 0;
+}
+
+void evd_account_disable(struct evd_account *account, int64_t now_ms) {
+    account->is_provider_only = !evd_account_is_built_in(account);
+    account->credentials.count = account->tokens.count = 0;
+    if (account->disabled_at == 0) account->disabled_at = now_ms;
+}

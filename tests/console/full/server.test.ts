@@ -1,11 +1,13 @@
 // The server page and personal tokens.
 import assert from 'node:assert/strict';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { test } from 'node:test';
+import { Caller } from '../../http/support/caller.js';
 import { Daemon } from '../../http/support/daemon.js';
 import { ctl } from '../../http/support/integrity.js';
 import { audit, click, faults, launch, MARKUP, newProfile, sees, skip } from '../browser.js';
 
-test('a colleague uses a token, is signed out, and returns by a recovery link', { skip }, async t => {
+test('a colleague uses a token, is signed out, returns by a recovery link and is disabled', { skip }, async t => {
   const daemon = await Daemon.start({ 'console-directory': 'web/dist', 'sign-in-url': 'loopback' }), browser = await launch();
   t.after(() => browser.close().then(() => daemon.done()));
   const control = (...words: string[]) => JSON.parse(ctl([...words, '--json', '--control', daemon.control]));
@@ -28,6 +30,11 @@ test('a colleague uses a token, is signed out, and returns by a recovery link', 
   await click(ben, 'Create token');
   const headers = { Authorization: `Bearer ${await ben.getByLabel('Your new token').inputValue()}` };
   assert.equal((await fetch(`${daemon.api}/v1/me`, { headers })).status, 200);
+  for (const [language, program, flag] of [['curl', 'sh', '-c'], ['R', 'Rscript', '-e'], ['Python', 'python3', '-c']] as const) {
+    const line = await ben.getByLabel(`Line for ${language}`).inputValue(), env = { PATH: process.env['PATH'] };
+    await t.test(language, { skip: spawnSync(program, ['--version']).error !== undefined && `needs ${program}` },
+      () => assert.match(execFileSync(program, [flag, line], { env, encoding: 'utf8' }), /^{["']items["']: ?\[\]/));
+  }
   await audit(ben, 'tokens');
   await click(ben, 'Revoke');
   await ben.getByLabel('Your new token').waitFor({ state: 'detached' });
@@ -48,5 +55,20 @@ test('a colleague uses a token, is signed out, and returns by a recovery link', 
   await click(laptop, `Sign in as Ben ${MARKUP}`);
   await sees(laptop, 'made a recovery link for your account');
   await sees(laptop, 'Asthma');
+
+  await click(row, 'Disable');
+  await sees(row, 'No access since');
+  await click(laptop, 'Asthma');
+  await sees(laptop, 'You were signed out');
+  const cy = new Caller(daemon), external = ada.getByRole('listitem').filter({ hasText: 'Cy' });
+  await cy.ask('PUT', '/v1/me', { body: { name: 'Cy' } });
+  await ada.reload();
+  await click(external, 'Disable');
+  await sees(external, 'No access since');
+  await laptop.goto(`${daemon.api}/app/#/?token=${cy.token}`);
+  await sees(laptop, 'This account is disabled');
+  await click(external, 'Enable');
+  await sees(external, 'From an identity provider');
+  await audit(ada, 'server-disabled');
   assert.deepEqual(faults, []);
 });

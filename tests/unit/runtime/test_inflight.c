@@ -228,7 +228,28 @@ START_TEST(an_attempt_that_chooses_its_project_leaves_the_one_it_entered) {
 }
 END_TEST
 
-EVD_TEST_MAIN("runtime: the in-flight registry", with_nothing_registered_a_barrier_waits_for_nothing,
+START_TEST(a_barrier_without_a_project_waits_for_every_project) {
+    static const size_t orders[][3] = {{0, 1, 2}, {2, 1, 0}, {1, 2, 0}, {0, 2, 1}};
+    for (size_t i = 0; i < sizeof orders / sizeof *orders; i++) {
+        begin();
+        barrier = (struct evd_call){.deadline_ms = INT64_MAX};
+        calls[0].ids.project.bytes[0] = 0;
+        calls[2].ids.project.bytes[0] = 63;
+        for (size_t call = 0; call < 3; call++)
+            enter(call);
+        ck_assert(!evd_inflight_drained(registry, &barrier));
+        ck_assert_ptr_null(leave(orders[i][0]));
+        evd_inflight_linger(registry, &calls[orders[i][1]], 1);
+        ck_assert_ptr_null(evd_inflight_tick(registry, 5000));
+        ck_assert_ptr_eq(leave(orders[i][2]), &barrier);
+        ck_assert_ptr_null(barrier.next_waiting);
+        end();
+    }
+}
+END_TEST
+
+EVD_TEST_MAIN("runtime: the in-flight registry", a_barrier_without_a_project_waits_for_every_project,
+              with_nothing_registered_a_barrier_waits_for_nothing,
               a_barrier_is_told_by_the_last_of_the_attempts_before_it_in_whatever_order_they_end,
               an_attempt_begun_after_the_barrier_does_not_matter,
               attempts_of_another_project_do_not_matter_even_in_the_same_stripe,

@@ -17,4 +17,16 @@ void evd_account_prune_tokens(struct evd_account *account, evd_uuid revoked, int
 /** Records a link that somebody else made, for the owner to see. `by` is nil for the operator. */
 void evd_account_note_recovery(struct evd_account *account, evd_uuid by, int64_t now_ms);
 
+/** Whether it is a stored account of built-in sign-in. `account` may be NULL. */
+bool evd_account_is_built_in(const struct evd_account *account);
+
+/** `account` may be NULL. */
+bool evd_account_is_disabled(const struct evd_account *account);
+
+/** Ends its sessions, links and tokens for good. The password and the rights return when `disabled_at` is cleared. */
+void evd_account_disable(struct evd_account *account, int64_t now_ms);
+
+/** What its owner is told. */
+#define EVD_ACCOUNT_DISABLED_TEXT "This account is disabled. Ask the person who runs this server."
+
 #endif

@@ -6,9 +6,12 @@ import { Badge } from '../../ui/layout';
 import { SecretNote } from '../../components/account/secret-note';
 import { trackedCall } from '../../api/commands';
 
-type Props = { client: Client; person: Schemas['PersonView']; isSelf: boolean };
+export type Person = Schemas['PersonView'] & { isExternal?: boolean };
+type Props = { client: Client; person: Person; isSelf: boolean };
 
-function activityOf({ sessions, usedAt, tokens }: Schemas['PersonView']): string {
+function activityOf({ sessions, usedAt, tokens, disabledAt, isExternal }: Person): string {
+  if (disabledAt) return `No access since ${dateTime(disabledAt)}`;
+  if (isExternal) return 'From an identity provider or a loaded project';
   const day = usedAt && new Date(usedAt).toLocaleDateString('en', { dateStyle: 'medium' });
   const browsers = day ? `${count(sessions, 'browser')}, last used ${day}` : 'Signed out';
   return tokens > 0 ? `${browsers} · ${count(tokens, 'token')}` : browsers;
@@ -28,11 +31,19 @@ export function PersonRow({ client, person, isSelf }: Props) {
     await trackedCall(`Sign ${name} out`, () => client.server.signOut(person.id));
     setLink(null);
   }
+  async function setDisabled(disabled: boolean) {
+    await trackedCall(`${disabled ? 'Disable' : 'Enable'} ${name}`, () =>
+      client.server.setDisabled(person.id, disabled),
+    );
+    setLink(null);
+  }
+  const signsInHere = !person.isExternal && !person.disabledAt;
   return (
     <li class="stack">
       <div>
         <div class="row">
           <strong>{name}</strong>
+          {person.disabledAt && <Badge tone="warn">Disabled</Badge>}
           {person.serverAdministrator && <Badge tone="info">Server administrator</Badge>}
           {person.canCreateProjects && <Badge tone="good">Can create projects</Badge>}
         </div>
@@ -41,7 +52,7 @@ export function PersonRow({ client, person, isSelf }: Props) {
         </small>
       </div>
       <div class="row">
-        {!isSelf && (
+        {signsInHere && !isSelf && (
           <>
             <Button
               confirm={person.tokens > 0 ? `This revokes the personal tokens of ${name}. Continue?` : undefined}
@@ -54,15 +65,31 @@ export function PersonRow({ client, person, isSelf }: Props) {
             </Button>
           </>
         )}
-        <Button
-          onClick={() =>
-            trackedCall(`Change what ${name} may do`, () =>
-              client.server.setCreator(person.id, !person.canCreateProjects),
-            )
-          }
-        >
-          {person.canCreateProjects ? 'Disallow new projects' : 'Allow new projects'}
-        </Button>
+        {signsInHere && (
+          <Button
+            onClick={() =>
+              trackedCall(`Change what ${name} may do`, () =>
+                client.server.setCreator(person.id, !person.canCreateProjects),
+              )
+            }
+          >
+            {person.canCreateProjects ? 'Disallow new projects' : 'Allow new projects'}
+          </Button>
+        )}
+        {person.disabledAt && (
+          <Button confirm={`Let ${name} sign in again, with their former roles?`} onClick={() => setDisabled(false)}>
+            Enable
+          </Button>
+        )}
+        {!person.disabledAt && !isSelf && (
+          <Button
+            kind="danger"
+            confirm={`Stop all access of ${name} to this server now? Their name and work remain.`}
+            onClick={() => setDisabled(true)}
+          >
+            Disable
+          </Button>
+        )}
       </div>
       {link && (
         <SecretNote

@@ -1,19 +1,21 @@
-import type { Client, Schemas } from '@evidenced/client';
+import type { Client } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import type { User } from '../../components/account/user';
 import { nullIfMissing, ok } from '../../api/project-api';
 import { Field } from '../../ui/controls';
 import { Card, Empty, Loaded, Page } from '../../ui/layout';
 import { useRead } from '../../api/query';
-import { PersonRow } from './person-row';
+import { PersonRow, type Person } from './person-row';
 import { StorageCard } from './storage-card';
 
 const SHOWN = 50;
 
 async function load(client: Client) {
   const server = ok(await client.reads.get('/v1/server', {})).value;
-  const people: Schemas['PersonView'][] = [];
+  const people: Person[] = [];
   for await (const person of client.reads.each('/v1/server/people', {})) people.push(person);
+  for await (const person of client.reads.each('/v1/server/external-people', {}))
+    people.push({ ...person, isExternal: true });
   people.sort((a, b) => Number(!a.name) - Number(!b.name) || (a.name ?? '').localeCompare(b.name ?? ''));
   return { server, people };
 }
