@@ -6,7 +6,7 @@ import type { ProjectApi } from './project-api';
 
 export type Project = {
   api: ProjectApi;
-  /** The user's id. */
+  /** The user's member id, which is on their work. After a move it is not their account's. */
   me: string;
   stages: Schemas['StageView'][];
   archived: boolean;

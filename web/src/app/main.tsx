@@ -73,7 +73,7 @@ function App() {
             ) : (
               <Switch>
                 <Route path="/projects/:id/*?">
-                  {({ id }) => <ProjectShell key={id} client={user.client} me={user.me.id} id={id} />}
+                  {({ id }) => <ProjectShell key={id} client={user.client} account={user.me.id} id={id} />}
                 </Route>
                 <Route>
                   <main class="narrow" key={path}>

@@ -111,7 +111,7 @@ async function readProject(api: ProjectApi) {
   return view && { ...view, stages: inWorkflowOrder(await api.all('/stages', {})) };
 }
 
-export function ProjectShell({ client, me, id }: { client: Client; me: string; id: string }) {
+export function ProjectShell({ client, account, id }: { client: Client; account: string; id: string }) {
   const api = useMemo(() => new ProjectApi(client, id), [client, id]);
   const loading = useRead(['project'], () => readProject(api), { project: id });
   // A colleague may have added the stage that a link names, or changed the user's roles.
@@ -125,12 +125,12 @@ export function ProjectShell({ client, me, id }: { client: Client; me: string; i
         <Loaded from={loading}>{NotFound}</Loaded>
       </main>
     );
-  const { name, roles, stages, archived = false } = loading.value;
+  const { name, roles, stages, memberId, archived = false } = loading.value;
   return (
     <ProjectContext.Provider
       value={{
         api,
-        me,
+        me: memberId ?? account,
         stages,
         archived,
         hasRole: (...wanted) => wanted.some((role) => roles.includes(role)),

@@ -11,6 +11,7 @@ type Request = {
   source?: string;
   reason?: string;
   investigatorId?: string;
+  memberId?: string;
   roles?: string[];
   enrolled?: boolean;
   mainReportId?: string;
@@ -25,6 +26,8 @@ const ACTIONS: Record<string, string | null> = {
   RequestProjectDump: 'Requested a complete copy',
   LoadProject: 'Loaded the project from a complete copy',
   SetMember: 'Changed a member’s roles',
+  LinkMember: 'Linked an account to a member',
+  UnlinkMember: 'Unlinked a member’s account',
   WithdrawMemberWork: 'Began withdrawing a member’s work',
   CreateInvitation: 'Created an invitation',
   DeleteFile: 'Deleted a colleague’s file',
@@ -96,7 +99,7 @@ export const requestOf = ({ request }: AuditEntry): Request => JSON.parse(reques
 /** The id that follows `collection` in the entry's path. */
 export const idIn = (
   { path }: AuditEntry,
-  collection: 'studies' | 'stages' | 'forms' | 'profiles',
+  collection: 'studies' | 'stages' | 'forms' | 'profiles' | 'members',
 ): string | undefined => new RegExp(`/${collection}/([0-9a-f-]{36})`).exec(path)?.[1];
 
 /** Null for a check or a preview. */

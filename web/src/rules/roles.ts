@@ -8,8 +8,16 @@ export const ROLES: Record<Schemas['Role'], string> = {
   observer: 'Observer',
 };
 
-export function invitationText({ projectName, inviterName, roles = [] }: Schemas['InvitationPreview']): string {
+export function invitationText({
+  projectName,
+  inviterName,
+  memberId,
+  memberName,
+  roles = [],
+}: Schemas['InvitationPreview']): string {
   if (!projectName) return 'This invitation is no longer open.';
   const names = new Intl.ListFormat('en').format(roles.map((role) => ROLES[role as Schemas['Role']].toLowerCase()));
-  return `${inviterName ?? 'A colleague'} has invited you to “${projectName}” as ${names}.`;
+  const invited = `${inviterName ?? 'A colleague'} has invited you to “${projectName}” as ${names}.`;
+  if (!memberId) return invited;
+  return `${invited} You continue the work of ${memberName ?? 'an earlier member'}. Join only if that is you.`;
 }

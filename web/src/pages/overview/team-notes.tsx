@@ -1,5 +1,6 @@
 import { useProject } from '../../api/context';
 import { useMembers } from '../../components/members/members';
+import { unlinkedNames } from '../../components/members/unlinked';
 import type { Step } from '../../rules/overview';
 import { maySettle } from '../../rules/team-size';
 import { Note } from '../../ui/layout';
@@ -17,8 +18,16 @@ export function TeamNotes({ steps }: { steps: Step[] }) {
   const lacksReconciler = awaitsSettling && reviewers > 2 && members.filter(maySettle).length === 1;
   const needsOthers = steps.some(({ stageId, waiting }) => stageId && waiting.some(({ forOthers }) => forOthers > 0));
   const isNew = steps.every(({ stageId, done }) => !stageId || done === 0);
+  const unlinked = unlinkedNames(members);
   return (
     <>
+      {unlinked && needsOthers && (
+        <Note>
+          <p>
+            {unlinked} cannot open this project since its move. <a href={link('team')}>Invite them to continue</a>.
+          </p>
+        </Note>
+      )}
       {isAlone && (needsOthers || isNew) && (
         <Note tone={needsOthers ? 'warn' : 'info'}>
           <p>

@@ -15,8 +15,9 @@ export function AuditPage() {
   }
 
   function subjectOf(entry: AuditEntry): string | undefined {
-    const { name, source, investigatorId, roles } = requestOf(entry);
-    if (investigatorId) return nameOf(investigatorId, members) + (roles?.length === 0 ? ', who was removed' : '');
+    const { name, source, investigatorId, memberId, roles } = requestOf(entry);
+    const member = investigatorId ?? memberId ?? idIn(entry, 'members');
+    if (member) return nameOf(member, members) + (roles?.length === 0 ? ', who was removed' : '');
     const id = idIn(entry, 'stages') ?? idIn(entry, 'forms') ?? idIn(entry, 'profiles');
     const stage = id ? stages.find((one) => [one.id, one.formId, one.profileId].includes(id)) : undefined;
     return name ?? source ?? stage?.name;

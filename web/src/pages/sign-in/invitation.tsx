@@ -42,7 +42,7 @@ export function Invitation({ project, secret }: { project: string; secret: strin
             <SignInCard />
           ) : (
             <Card>
-              <SignUpForm project={project} secret={secret} />
+              <SignUpForm name={invitation.memberName} project={project} secret={secret} />
             </Card>
           )}
         </>

@@ -7,7 +7,7 @@ import { NewPasswordField, passwordOf } from '../../components/account/password-
 import { sendRepeatably } from './retry';
 import { SignInNameField } from '../../components/account/sign-in-name-field';
 
-export function SignUpForm({ project, secret }: { project: string; secret: string }) {
+export function SignUpForm({ name, project, secret }: { name?: string; project: string; secret: string }) {
   async function join(data: FormData, refuseNamesake: boolean) {
     const credentials = hasPasswords() && { signInName: textOf(data, 'username'), password: passwordOf(data) };
     const details = { name: textOf(data, 'person'), refuseNamesake, ...credentials };
@@ -19,7 +19,7 @@ export function SignUpForm({ project, secret }: { project: string; secret: strin
   return (
     <JoinForm join={join}>
       <Field label="Your name" hint="As your colleagues will see it.">
-        <input name="person" required pattern=".*\S.*" autocomplete="name" />
+        <input name="person" required pattern=".*\S.*" autocomplete="name" defaultValue={name} />
       </Field>
       {hasPasswords() && (
         <>

@@ -1,42 +1,31 @@
 import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
-import { ok } from '../../api/project-api';
-import { consoleUrl } from '../../api/auth';
 import { ROLES } from '../../rules/roles';
 import { useProject } from '../../api/context';
 import { nameOf, useMembers } from '../../components/members/members';
 import { PartnerNote } from '../../components/members/partner-note';
-import { useIsPair } from '../../components/members/use-is-pair';
-import { Button, Choice, Field } from '../../ui/controls';
-import { count, dateTime, toggled, words } from '../../rules/format';
-import { Badge, Card, Loaded, Note, Page, PagedList } from '../../ui/layout';
+import { unlinkedNames } from '../../components/members/unlinked';
+import { Button } from '../../ui/controls';
+import { count, dateTime, words } from '../../rules/format';
+import { Badge, Card, Note, Page, PagedList } from '../../ui/layout';
 import { hasNamesake, sharedNames } from './namesakes';
+import { InviteCard } from './invite-card';
+import { RolePicker } from './role-picker';
 import { WithdrawWork } from './withdraw-work';
-import { tracked } from '../../api/commands';
 
 type Role = Schemas['Role'];
 
-const ABILITIES: Record<Role, string> = {
-  reviewer: 'Screens studies and extracts data.',
-  reconciler: 'Resolves conflicts, compares extractions and exports.',
-  admin: 'Leads the review, and can do what a reconciler does.',
-  queryReviewer: 'Answers queries about final answers.',
-  observer: 'Reads the studies and follows the progress.',
-};
-
-function RolePicker({ label, roles, onChange }: { label: string; roles: Role[]; onChange: (roles: Role[]) => void }) {
-  return (
-    <div class="row tight" role="group" aria-label={label}>
-      {(Object.keys(ROLES) as Role[]).map((role) => (
-        <Choice checked={roles.includes(role)} onChange={() => onChange(toggled(roles, role))}>
-          {ROLES[role]}
-        </Choice>
-      ))}
-    </div>
-  );
-}
-
 type MemberProps = { member: Schemas['MemberView']; onWithdraw: () => void };
+
+/** Asked before somebody who may be an unlinked member starts to review under another id. */
+function questionBefore(roles: Role[], member: Schemas['MemberView'], members: Schemas['MemberView'][]) {
+  const others = unlinkedNames(members, 'disjunction');
+  const isAdded = roles.some(
+    (role) => !member.roles.includes(role) && (role === 'reviewer' || member.roles.length === 0),
+  );
+  if (!others || !isAdded || member.unlinked || member.accountId) return undefined;
+  return `Continue only if this person is not ${others} from before the move, or their votes would count twice. Otherwise ask the server’s operator to link them.`;
+}
 
 function Member({ member, onWithdraw }: MemberProps) {
   const { api, me } = useProject(),
@@ -64,10 +53,19 @@ function Member({ member, onWithdraw }: MemberProps) {
         <p>
           <strong>{name}</strong>
         </p>
-        {hasNamesake(member, members) && (
+        {member.linkedAt && !member.unlinked && (
+          <p>
+            <small>
+              Account linked by{' '}
+              {member.linkedBy ? `an invitation from ${nameOf(member.linkedBy, members)}` : 'the operator'},{' '}
+              {dateTime(member.linkedAt)}
+            </small>
+          </p>
+        )}
+        {!member.unlinked && hasNamesake(member, members) && (
           <small>
             Shares this name. {version === 1 ? 'Joined' : 'Last changed'} {dateTime(member.changedAt)}. Their Account
-            page shows the id <code>{investigatorId}</code>
+            page shows the id <code>{member.accountId ?? investigatorId}</code>
           </small>
         )}
       </div>
@@ -77,13 +75,18 @@ function Member({ member, onWithdraw }: MemberProps) {
           <Button kind="quiet" onClick={() => setRoles(undefined)}>
             Cancel
           </Button>
-          <Button kind={roles.length > 0 ? 'primary' : 'danger'} onClick={() => save(roles)}>
+          <Button
+            kind={roles.length > 0 ? 'primary' : 'danger'}
+            confirm={questionBefore(roles, member, members)}
+            onClick={() => save(roles)}
+          >
             {roles.length > 0 ? 'Save roles' : 'Remove from the project'}
           </Button>
         </>
       ) : (
         <>
-          {member.roles.length === 0 ? (
+          {member.unlinked && <Badge tone="warn">No account linked</Badge>}
+          {member.roles.length === 0 && !member.unlinked ? (
             <small>Former member</small>
           ) : (
             member.roles.map((role) => <Badge>{ROLES[role]}</Badge>)
@@ -104,26 +107,13 @@ function Member({ member, onWithdraw }: MemberProps) {
 
 export function TeamPage() {
   const { api } = useProject();
-  const [chosen, setRoles] = useState<Role[]>(),
-    [url, setUrl] = useState(''),
-    [copied, setCopied] = useState('');
   const members = useMembers();
-  const isPair = useIsPair();
-  // Somebody who joins a complete pair is not given the exports unasked.
-  const invitesPartner = isPair.value && members.filter((member) => member.roles.includes('reviewer')).length < 2;
-  const roles: Role[] = chosen ?? (invitesPartner ? ['reviewer', 'reconciler'] : ['reviewer']);
+  const unlinked = unlinkedNames(members);
   const [withdrawing, setWithdrawing] = useState<Schemas['MemberView']>(),
     [done, setDone] = useState('');
   function endWithdrawal(message = '') {
     setWithdrawing(undefined);
     setDone(message);
-  }
-  async function invite() {
-    setUrl('');
-    const { secret } = ok(
-      await tracked('Create an invitation', (patience) => api.client.people.invite(api.project, { roles }, patience)),
-    );
-    setUrl(`${consoleUrl}#/join/${api.project}/${secret}`);
   }
   return (
     <Page title="Team" lead="Reviewers screen and extract. Reconcilers and administrators resolve conflicts.">
@@ -133,6 +123,12 @@ export function TeamPage() {
           that is the case, choose Withdraw work beside one of the accounts. You see a preview first.
         </Note>
       ))}
+      {unlinked && (
+        <Note>
+          This project was moved here, and no account is linked to {unlinked} yet. Invite them by name below, even if
+          they have an account on this server. They then continue their own work.
+        </Note>
+      )}
       <PartnerNote />
       {done && <Note tone="good">{done}</Note>}
       {withdrawing && (
@@ -150,51 +146,16 @@ export function TeamPage() {
           {(member) => <Member member={member} onWithdraw={() => setWithdrawing(member)} />}
         </PagedList>
       </Card>
-      <Card title="Invite a colleague">
-        <Loaded from={isPair}>
-          {() =>
-            members.length > 0 && (
-              <>
-                <RolePicker label="Roles of the invitation" roles={roles} onChange={setRoles} />
-                {roles.map((role) => (
-                  <small>
-                    {ROLES[role]}: {ABILITIES[role]}
-                  </small>
-                ))}
-                {roles.includes('reviewer') && roles.includes('reconciler') && (
-                  <small>
-                    With both roles, they see other votes and answers once a study has all its reviews. Only the exports
-                    and the API show extractions earlier.
-                  </small>
-                )}
-                <div class="row">
-                  <Button kind="primary" disabled={roles.length === 0} onClick={invite}>
-                    Create a link
-                  </Button>
-                </div>
-              </>
-            )
-          }
-        </Loaded>
-        {url && (
-          <Note tone="good">
-            <div class="row inline grow">
-              <Field label="Invitation link" hint="Send it to one person. It works once and cannot be shown again.">
-                <input readOnly value={url} onFocus={(event) => event.currentTarget.select()} />
-              </Field>
-              <Button onClick={() => navigator.clipboard.writeText(url).then(() => setCopied(url))}>
-                {copied === url ? 'Copied' : 'Copy'}
-              </Button>
-            </div>
-          </Note>
-        )}
-      </Card>
+      <InviteCard />
       <Card title="Invitations">
         <PagedList load={(page) => api.get('/invitations', {}, page)} empty="Nobody has been invited yet.">
           {(invitation) => (
             <>
               <div class="grow">
-                <p>{invitation.roles.map((role) => ROLES[role]).join(', ')}</p>
+                <p>
+                  {invitation.memberId && `For ${nameOf(invitation.memberId, members)}: `}
+                  {invitation.roles.map((role) => ROLES[role]).join(', ')}
+                </p>
                 <small>
                   {invitation.state === 'pending'
                     ? `Expires ${dateTime(invitation.expiresAt)}`
