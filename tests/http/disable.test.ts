@@ -57,7 +57,7 @@ test('without built-in sign-in, a provider\'s token stops, also after an erasure
   const review = await Review.ready(daemon, 5), bob = await review.member('reviewer'), key = randomUUID(), sent = review.body({});
   const save = () => bob.post(`${review.session()}/save`, sent, key), receipt = await body(save());
   const stream = await Stream.open(`${daemon.api}${review.path}/events`, bob.token);
-  assert.match(ctl(['person', 'disable', randomUUID(), '--control', daemon.control], 3), /Nobody has this id/);
+  assert.match(ctl(['person', 'disable', randomUUID(), '--control', daemon.control], 3), /Nobody signs in with this id/);
   assert.equal(person(daemon, 'disable', bob.id, '--json'), person(daemon, 'disable', bob.id, '--json'));
   await stream.ended;
   assert.match(person(daemon, 'external'), new RegExp(`${bob.id} +\\d{4}-`));

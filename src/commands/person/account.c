@@ -28,7 +28,8 @@ bool evd_account_read_is_known(const struct evd_account_state *state, struct evd
     const struct evd_own_project *const *projects;
     size_t count;
     evd_reader_scan(call, &scan, &projects, &count);
-    return count > 0 || state->account.base.version > 0 || state->person.base.version > 0;
+    return count > 0 || state->account.base.version > 0 ||
+           (state->person.base.version > 0 && !state->person.is_from_dump);
 }
 
 struct evd_outcome evd_account_refuse_link(const struct evd_account_state *state) {

@@ -30,7 +30,7 @@ static inline evd_uuid evd_sign_in_key_id(void) {
 /** Fetches the records. A nil investigator has an empty account. */
 void evd_account_read(struct evd_account_state *state, struct evd_call *call, evd_uuid investigator);
 
-/** After evd_account_read: whether anything is stored about this id, so that it is no typing error. */
+/** After evd_account_read: whether somebody uses this id here. A name that came with a dump does not count. */
 bool evd_account_read_is_known(const struct evd_account_state *state, struct evd_call *call);
 
 /** Refuses to make a link for a disabled account. */

@@ -58,7 +58,7 @@ static void operator_read(struct evd_call *call) {
     state->is_named = !evd_uuid_is_nil(request->investigator);
     evd_uuid who = state->is_named ? request->investigator : key->owner;
     evd_account_read(&state->holder, call, request->is_new ? evd_uuid_random(evd_random_system()) : who);
-    state->is_known = evd_account_read_is_known(&state->holder, call);
+    state->is_known = evd_account_read_is_known(&state->holder, call) || state->holder.person.base.version > 0;
 }
 
 /* A typing error must not create an account. */

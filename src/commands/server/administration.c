@@ -113,6 +113,7 @@ static void page_derive(struct evd_call *call, bool is_built_in) {
     page.items.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_person_view, state->page.count);
     for (size_t i = 0; i < state->page.count; i++) {
         if (evd_account_is_built_in(state->accounts[i]) != is_built_in) continue;
+        if (state->accounts[i] == NULL && state->people[i]->is_from_dump) continue;
         struct evd_account current =
             evd_account_current(state->accounts[i], state->page.records[i]->id, state->caller.account.generation,
                                 call->now_ms, evd_call_arena(call));
@@ -262,7 +263,10 @@ static struct evd_outcome disabled_refuse(struct evd_call *call) {
     struct evd_outcome outcome = caller_refuse(call);
     if (outcome.code != EVD_OK) return outcome;
     if (!state->is_subject_known)
-        return (struct evd_outcome){.code = EVD_NOT_FOUND, .detail = EVD_TEXT("Nobody has this id.")};
+        return (struct evd_outcome){
+            .code = EVD_NOT_FOUND,
+            .detail = EVD_TEXT(
+                "Nobody signs in with this id. For a member of a loaded project, give the id of the linked account.")};
     if (!evd_uuid_equal(call->caller, call->ids.investigator)) return evd_ok();
     return evd_refused(EVD_REASON_PERMISSION, EVD_TEXT("You cannot disable or enable your own account."));
 }

@@ -20,7 +20,7 @@ operations:
   ListExternalPeople:
     tag: Server
     summary: List people without a built-in account
-    description: A provider's users who gave a name or were disabled, and the authors of loaded projects. Only a null `next` marks the last page.
+    description: A provider's users who gave a name or were disabled. Only a null `next` marks the last page.
     response: {items: [{id: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, name: Ada Lovelace, canCreateProjects: false, serverAdministrator: false, sessions: 0, tokens: 0}], next: null}
   SetDisabled:
     tag: Server

@@ -11,7 +11,7 @@ type Props = { client: Client; person: Person; isSelf: boolean };
 
 function activityOf({ sessions, usedAt, tokens, disabledAt, isExternal }: Person): string {
   if (disabledAt) return `No access since ${dateTime(disabledAt)}`;
-  if (isExternal) return 'From an identity provider or a loaded project';
+  if (isExternal) return 'From an identity provider';
   const day = usedAt && new Date(usedAt).toLocaleDateString('en', { dateStyle: 'medium' });
   const browsers = day ? `${count(sessions, 'browser')}, last used ${day}` : 'Signed out';
   return tokens > 0 ? `${browsers} · ${count(tokens, 'token')}` : browsers;
