@@ -139,8 +139,8 @@ tags:
     description: Profiles, votes, collective outcomes and adjudication.
   - name: Server
     description: |-
-      For the operator, and for server administrators with a live session. Every operation is `NotFound` for other people, and
-      unless `sign-in-url` is set.
+      For the operator, and for server administrators with a live session. Every operation is `NotFound` for other people.
+      Without `sign-in-url`, only SetDisabled and ListExternalPeople exist.
   - name: Tags
     description: Members' private or shared labels on studies. See docs/api/studies.md.
 paths:
@@ -3035,8 +3035,7 @@ paths:
       tags:
         - Sign-in
       summary: End one of your sessions
-      description: Here `session` is an id from GetAccount. Also revokes your unused links. The session's last token can read
-        and review until it expires, within about five minutes, but cannot administer or change the account.
+      description: Here `session` is an id from GetAccount. Also revokes your unused links. The session's tokens stop at once.
       parameters:
         - $ref: "#/components/parameters/Session"
       responses:
@@ -3510,8 +3509,8 @@ paths:
       operationId: getServer
       tags:
         - Server
-      summary: Read disk use and the time of the last backup
-      description: Both are known only for the embedded store.
+      summary: Read disk use, the state of backups and open damage
+      description: They are known only for the embedded store.
       parameters:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
@@ -3589,7 +3588,7 @@ paths:
       tags:
         - Server
       summary: List built-in accounts
-      description: In order of id.
+      description: In order of id. Only a null `next` marks the last page.
       parameters:
         - $ref: "#/components/parameters/Limit"
         - $ref: "#/components/parameters/Cursor"
@@ -4027,6 +4026,192 @@ paths:
         default:
           $ref: "#/components/responses/Transport"
       x-command: SetServerAdministrator
+      x-capability: nothing
+      x-max-bytes: 4096
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/server/external-people:
+    get:
+      operationId: listExternalPeople
+      tags:
+        - Server
+      summary: List people without a built-in account
+      description: A provider's users who gave a name or were disabled. Only a null `next` marks the last page.
+      parameters:
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PersonPage"
+              example:
+                items:
+                  - id: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                    name: Ada Lovelace
+                    canCreateProjects: false
+                    serverAdministrator: false
+                    sessions: 0
+                    tokens: 0
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListExternalPeople
+      x-capability: nothing
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/server/people/{investigator}/disabled:
+    post:
+      operationId: setDisabled
+      tags:
+        - Server
+      summary: Disable or enable a person
+      description: |-
+        After the response, every daemon gives a disabled person 401, also with a provider's token. Their name, roles and work remain.
+        Enabling restores the password and the provider's tokens, but no session, link, personal token or mail preference.
+
+        The body has at most 4 KiB.
+      parameters:
+        - $ref: "#/components/parameters/Investigator"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DisabledRequest"
+            example:
+              disabled: true
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PersonView"
+              example:
+                id: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                name: Ada Lovelace
+                canCreateProjects: true
+                serverAdministrator: false
+                sessions: 0
+                tokens: 0
+                disabledAt: 2026-03-01T09:31:00.000Z
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: SetDisabled
       x-capability: nothing
       x-max-bytes: 4096
       x-outcomes:
@@ -39894,6 +40079,17 @@ components:
           items:
             $ref: "#/components/schemas/LoadOmission"
           description: What is left out or shortened, besides `ignoredColumns` and `notesWithoutDecision`.
+        weaklyMatched:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Rows that would also fit a namesake of their study. Check them before the cutover.
+        weakMatches:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/WeakMatch"
+          description: The first 500 of them. `pick` confirms a row or leaves it out, and it is then no longer listed.
     BulkResult:
       type: string
       description: What the update does, or would do, with a row.
@@ -41879,6 +42075,16 @@ components:
           format: int64
           minimum: 1
           description: The version that you saw.
+      additionalProperties: false
+    DisabledRequest:
+      type: object
+      description: A change to a person's access to the server.
+      required:
+        - disabled
+      properties:
+        disabled:
+          type: boolean
+          description: False enables the person again.
       additionalProperties: false
     DiscontinuityView:
       type: object
@@ -45969,6 +46175,15 @@ components:
             maxLength: 40
             x-max-bytes: 40
           description: The roles that it adds.
+        memberId:
+          type: string
+          format: uuid
+          description: The member that it is for.
+        memberName:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: That member's name.
     InvitationPreviewRequest:
       type: object
       description: An invitation.
@@ -46005,10 +46220,17 @@ components:
           minimum: 1
           maximum: 2160
           description: The default is 168, one week.
+        memberId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: An `unlinked` member. The account that accepts is linked to it, and continues its work.
       additionalProperties: false
     InvitationState:
       type: string
-      description: An unused invitation also counts as `revoked` while its creator is not an administrator, and after a restore.
+      description: An unused invitation also counts as `revoked` while its creator is not an enabled administrator, once its
+        member has an account, and after a restore.
       enum:
         - pending
         - accepted
@@ -46054,6 +46276,10 @@ components:
           type: string
           format: uuid
           description: Who accepted it.
+        memberId:
+          type: string
+          format: uuid
+          description: The member that it is for.
     JoinReceipt:
       type: object
       description: The project that the caller joined.
@@ -46077,6 +46303,10 @@ components:
           items:
             $ref: "#/components/schemas/Role"
           description: All the caller's roles.
+        memberId:
+          type: string
+          format: uuid
+          description: The caller's id in this project, if it is not the account's.
     JoinRequest:
       type: object
       description: The invitation to accept.
@@ -47140,6 +47370,25 @@ components:
           type: string
           format: uuid
           description: Equal for names that differ only in case, accents and spaces. Such members may be one person.
+        unlinked:
+          type: boolean
+          description: Nobody is known to sign in as this member here, so an invitation may name it.
+        accountId:
+          type: string
+          format: uuid
+          description: The account that signs in as this member, if its id differs.
+        linkedAt:
+          type: string
+          format: date-time
+          description: When the member was last linked or unlinked.
+        linkedBy:
+          type: string
+          format: uuid
+          description: Whose invitation made the link; absent for the operator.
+        personId:
+          type: string
+          format: uuid
+          description: The id that erases the name which came with a dump, if it is not the member's.
     MergeApprovalRequest:
       type: object
       description: The approval of a doubtful merge.
@@ -48812,7 +49061,7 @@ components:
           description: The `cursor` of the next page; null on the last.
     PersonView:
       type: object
-      description: A built-in account.
+      description: A person, with the rights and sessions of their built-in account.
       required:
         - id
         - name
@@ -48854,6 +49103,10 @@ components:
           type: string
           format: date-time
           description: The last use of one of these sessions, to within a day.
+        disabledAt:
+          type: string
+          format: date-time
+          description: When the person was disabled. Absent if they are enabled.
     PersonalTokenReceipt:
       type: object
       description: A new personal token, which cannot be shown again.
@@ -49613,6 +49866,10 @@ components:
         archived:
           type: boolean
           description: True while the project is read-only.
+        memberId:
+          type: string
+          format: uuid
+          description: The caller's id in this project, if it is not the account's.
     ProjectView:
       type: object
       description: A project.
@@ -49650,6 +49907,10 @@ components:
         archived:
           type: boolean
           description: True while the project is read-only.
+        memberId:
+          type: string
+          format: uuid
+          description: The caller's id in this project, if it is not the account's.
     PublicationInProgress:
       type: object
       description: A publication is running. A new version of this form is being published.
@@ -52161,6 +52422,25 @@ components:
           type: string
           format: date-time
           description: When the last successful backup ended. Absent if none is recorded.
+        backupFailedAt:
+          type: string
+          format: date-time
+          description: When the last backup failed. Absent once a later one has succeeded.
+        backupFailure:
+          type: string
+          maxLength: 512
+          x-max-bytes: 512
+          description: The cause of that failure.
+        damagedFiles:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The number of the store's files that are known to be damaged or missing. Absent if none is.
+        damage:
+          type: string
+          maxLength: 512
+          x-max-bytes: 512
+          description: The first of those files, and the cause.
     SessionChangesView:
       type: object
       description: What one version changed.
@@ -55595,6 +55875,33 @@ components:
           format: int64
           minimum: 0
           description: The rest.
+    WeakMatch:
+      type: object
+      description: A loaded row that gives only an author and year, or only a short title. If its own study is missing, it has
+        found a namesake.
+      required:
+        - row
+        - studyId
+      properties:
+        row:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The row number.
+        citedAs:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: What the row calls its study.
+        studyId:
+          type: string
+          format: uuid
+          description: The study that gets the row's work.
+        title:
+          type: string
+          maxLength: 200
+          x-max-bytes: 200
+          description: The start of that study's title.
     WithdrawAdjudicationRequest:
       type: object
       description: Withdraws an adjudication.

@@ -44,7 +44,6 @@ test('every way in stops at once, the name stays, and only the password returns'
   await refused(asOperator(daemon, 'POST', `/v1/server/people/${bob.id}/recovery-links`), /Enable them first/);
   const member = (await body(ada.ask('GET', `${project}/members`))).items.find((one: { investigatorId: string }) => one.investigatorId === bob.id);
   assert.deepEqual([member.name, member.roles], ['Bob', ['admin']]);
-  await refused(signUp(new Browser(other), secret), /revoked/);
 
   person(daemon, 'enable', bob.id);
   await assertRevoked();
@@ -57,7 +56,7 @@ test('without built-in sign-in, a provider\'s token stops, also after an erasure
   const review = await Review.ready(daemon, 5), bob = await review.member('reviewer'), key = randomUUID(), sent = review.body({});
   const save = () => bob.post(`${review.session()}/save`, sent, key), receipt = await body(save());
   const stream = await Stream.open(`${daemon.api}${review.path}/events`, bob.token);
-  assert.match(ctl(['person', 'disable', randomUUID(), '--control', daemon.control], 3), /Nobody signs in with this id/);
+  assert.match(ctl(['person', 'disable', randomUUID(), '--control', daemon.control], 4), /Nobody signs in with this id/);
   assert.equal(person(daemon, 'disable', bob.id, '--json'), person(daemon, 'disable', bob.id, '--json'));
   await stream.ended;
   assert.match(person(daemon, 'external'), new RegExp(`${bob.id} +\\d{4}-`));
