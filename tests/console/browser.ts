@@ -10,7 +10,8 @@ import { chromium, firefox, type Browser, type Locator, type Page } from 'playwr
 const DESKTOP = { width: 1280, height: 760 }, PHONE = { width: 375, height: 720 };
 const onPath = (...names: string[]) => names.flatMap(name => process.env['PATH']!.split(delimiter).map(directory => join(directory, name))).find(existsSync);
 export const isFirefox = process.env['CONSOLE_BROWSER'] === 'firefox';
-const executablePath = isFirefox ? process.env['FIREFOX'] ?? onPath('firefox-esr', 'firefox') : process.env['CHROMIUM'] ?? onPath('chromium');
+/** The headless shell has the same engine, and takes half the time because it draws no window around each page. */
+const executablePath = isFirefox ? process.env['FIREFOX'] ?? onPath('firefox-esr', 'firefox') : process.env['CHROMIUM'] ?? onPath('chromium-headless-shell', 'chromium');
 
 export const skip = !executablePath && (isFirefox ? 'needs firefox: sh deploy/bootstrap check-full' : 'needs chromium: sh deploy/bootstrap check');
 export const MARKUP = '<u>x</u>';
