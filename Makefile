@@ -34,11 +34,14 @@ O       := $(BUILD)/$(PROFILE)
 WERROR  ?= $(if $(filter release,$(PROFILE)),,-Werror)
 WARNINGS = -Wall -Wextra $(WERROR) -Wshadow -Wstrict-prototypes -Wmissing-prototypes -Wpointer-arith \
            -Wcast-qual -Wwrite-strings -Wvla -Wformat=2 -Wundef -Wimplicit-fallthrough -Wswitch-enum
-CPPFLAGS += -D_GNU_SOURCE -DEVD_VERSION='"$(VERSION)"' -Iinclude -Isrc -I$(O)/gen -include evidenced/base/banned.h
+override CPPFLAGS += -D_GNU_SOURCE -DEVD_VERSION='"$(VERSION)"' -Iinclude -Isrc -I$(O)/gen -include evidenced/base/banned.h
 CFLAGS_BASE = -std=gnu17 -g -fno-common -fstack-protector-strong -fPIE $(WARNINGS)
 
-CFLAGS_release  = -O2 -D_FORTIFY_SOURCE=2
-CFLAGS_test     = -O2 -D_FORTIFY_SOURCE=2 -DEVD_TEST=1
+# A distribution may set another level.
+FORTIFY = $(if $(findstring -D_FORTIFY_SOURCE,$(CPPFLAGS) $(CFLAGS)),,-D_FORTIFY_SOURCE=2)
+
+CFLAGS_release  = -O2 $(FORTIFY)
+CFLAGS_test     = -O2 $(FORTIFY) -DEVD_TEST=1
 CFLAGS_asan     = -O1 -DEVD_TEST=1 -fsanitize=address,undefined -fno-sanitize-recover=undefined -fno-omit-frame-pointer
 CFLAGS_tsan     = -O1 -DEVD_TEST=1 -fsanitize=thread -fno-omit-frame-pointer
 CFLAGS_coverage = -O0 -DEVD_TEST=1 --coverage
@@ -54,7 +57,7 @@ CC = clang
 endif
 ifneq ($(PROFILE),release)
 # Line tables are enough for backtraces and much cheaper to compile and link. For a debugger, pass CFLAGS=-g.
-CFLAGS ?= -g1
+CFLAGS := $(or $(CFLAGS),-g1)
 endif
 ifeq ($(filter ccache,$(CC)),)
 CCACHE := $(shell command -v ccache)
@@ -64,7 +67,7 @@ $(error PROFILE is one of: release test asan tsan coverage fuzz)
 endif
 
 # libxlsxwriter's header mentions strncpy, so it must come before banned.h.
-%/export/sheet.o %/export/sheet.ok: private CPPFLAGS := -include xlsxwriter.h $(CPPFLAGS)
+%/export/sheet.o %/export/sheet.ok: private override CPPFLAGS := -include xlsxwriter.h $(CPPFLAGS)
 
 ALL_CFLAGS = $(CFLAGS_BASE) $(CFLAGS_$(PROFILE)) $(LIBRARY_CFLAGS) $(CFLAGS)
 ALL_LDFLAGS = $(LDFLAGS_BASE) $(LDFLAGS_$(PROFILE)) $(LDFLAGS)

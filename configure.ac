@@ -3,6 +3,8 @@
 AC_PREREQ([2.71])
 AC_INIT([evidenced], [m4_esyscmd_s([cat VERSION])])
 AC_CONFIG_SRCDIR([src/main.c])
+# Without this, autoconf's default of -g -O2 would override the flags of each profile.
+: "${CFLAGS=}"
 AC_PROG_CC
 AC_PATH_PROG([PKG_CONFIG], [pkg-config], [no])
 AS_IF([test "x$PKG_CONFIG" = xno], [AC_MSG_ERROR([pkg-config is missing; run: sh deploy/bootstrap])])

@@ -117,6 +117,7 @@ tools-check:
 	@tools/arch-check --self-test
 	@tools/pure-check --self-test
 	@tools/stages-test
+	@tools/configure-test
 	@tests/support/run-test
 	@tests/http/run-test
 
