@@ -48,15 +48,9 @@ static void check_stage(struct evd_call *call, struct evd_report_checks *reading
 
 static void add_pairs(struct evd_call *call, struct evd_report_checks *reading, const struct evd_batch *batch) {
     const struct evd_pair_studies *studies =
-        evd_pair_studies_read(call, (const struct evd_duplicate_pair *const *)batch->records, batch->count);
-    const struct evd_duplicate_pair *direct[EVD_BATCH_RECORDS] = {NULL}; /* merges may have changed the studies */
+        evd_listed_pairs_read(call, (const struct evd_duplicate_pair *const *)batch->records, batch->count);
     for (size_t i = 0; i < batch->count; i++)
         if (studies[i].is_open)
-            EVD_WANT(call, DUPLICATE_PAIR, evd_pair_id(studies[i].primary->base.id, studies[i].duplicate->base.id),
-                     &direct[i]);
-    evd_reader_fetch(call);
-    for (size_t i = 0; i < batch->count; i++)
-        if (studies[i].is_open && (direct[i] == NULL || direct[i]->state.value == EVD_PAIR_QUEUED))
             evd_study_checks_add_pair(&reading->studies, studies[i].primary->base.id, studies[i].duplicate->base.id);
 }
 

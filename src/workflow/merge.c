@@ -163,6 +163,22 @@ struct evd_pair_studies *evd_pair_studies_read(struct evd_call *call, const stru
     return studies;
 }
 
+struct evd_pair_studies *evd_listed_pairs_read(struct evd_call *call, const struct evd_duplicate_pair *const *pairs,
+                                               size_t count) {
+    struct evd_pair_studies *studies = evd_pair_studies_read(call, pairs, count);
+    struct direct {
+        const struct evd_duplicate_pair *pair;
+    } *direct = EVD_NEW_ARRAY(evd_call_arena(call), struct direct, count);
+    for (size_t i = 0; i < count; i++)
+        if (studies[i].is_open)
+            EVD_WANT(call, DUPLICATE_PAIR, evd_pair_id(studies[i].primary->base.id, studies[i].duplicate->base.id),
+                     &direct[i].pair);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++)
+        studies[i].is_open &= direct[i].pair == NULL || evd_uuid_equal(direct[i].pair->base.id, pairs[i]->base.id);
+    return studies;
+}
+
 static const struct evd_reference_features *read_group(struct evd_call *call, const struct evd_study *study) {
     const struct evd_study *members[EVD_LIMIT_STUDY_ALIASES + 1] = {study};
     struct evd_reference_features *group =

@@ -51,6 +51,10 @@ struct evd_pair_studies {
 struct evd_pair_studies *evd_pair_studies_read(struct evd_call *call, const struct evd_duplicate_pair *const *pairs,
                                                size_t count);
 
+/** The same, but a pair is closed if merges led it to two studies that have a pair of their own. */
+struct evd_pair_studies *evd_listed_pairs_read(struct evd_call *call, const struct evd_duplicate_pair *const *pairs,
+                                               size_t count);
+
 /** Do the rules merge these two, given their aliases? Fetches those. */
 bool evd_studies_are_certain_duplicates(struct evd_call *call, const struct evd_study *a, const struct evd_study *b);
 

@@ -79,7 +79,6 @@ struct queue {
     struct evd_value state;
     struct evd_page_scan page;
     const struct evd_pair_studies *studies;
-    const struct evd_duplicate_pair *direct[EVD_LIMIT_PAGE]; /* of those studies, which merges may have changed */
 };
 
 static struct evd_outcome queue_parse(struct evd_call *call) {
@@ -88,18 +87,7 @@ static struct evd_outcome queue_parse(struct evd_call *call) {
 
 static void read_studies(struct evd_call *call, struct queue *queue) {
     queue->studies =
-        evd_pair_studies_read(call, (const struct evd_duplicate_pair *const *)queue->page.records, queue->page.count);
-    for (size_t i = 0; i < queue->page.count; i++) {
-        const struct evd_pair_studies *pair = &queue->studies[i];
-        if (pair->is_open)
-            EVD_WANT(call, DUPLICATE_PAIR, evd_pair_id(pair->primary->base.id, pair->duplicate->base.id),
-                     &queue->direct[i]);
-    }
-}
-
-static bool is_listed(const struct queue *queue, size_t at) {
-    return queue->studies[at].is_open &&
-           (queue->direct[at] == NULL || evd_uuid_equal(queue->direct[at]->base.id, queue->page.records[at]->id));
+        evd_listed_pairs_read(call, (const struct evd_duplicate_pair *const *)queue->page.records, queue->page.count);
 }
 
 static void read_pairs(struct evd_call *call, enum evd_pair_state state) {
@@ -147,7 +135,7 @@ static void queue_derive(struct evd_call *call) {
     size_t count = 0;
     for (size_t i = 0; i < queue->page.count; i++) {
         evd_uuid id = queue->page.records[i]->id;
-        if (is_listed(queue, i)) items[count++] = show_pair(id, queue->studies[i], evd_call_arena(call));
+        if (queue->studies[i].is_open) items[count++] = show_pair(id, queue->studies[i], evd_call_arena(call));
     }
     evd_view_page(call, queue_list.answer, items, count, evd_list_next(call, &queue_list, &queue->page));
 }
@@ -189,10 +177,9 @@ static void count_read(struct evd_call *call) {
         struct queue *queue = EVD_NEW(evd_call_arena(call), struct queue);
         evd_reader_scan(call, &scan, &queue->page.records, &queue->page.count);
         read_studies(call, queue);
-        evd_reader_fetch(call);
         for (size_t i = 0; i < queue->page.count; i++) {
             const struct evd_duplicate_pair *pair = (const struct evd_duplicate_pair *)queue->page.records[i];
-            size->queued += is_listed(queue, i);
+            size->queued += queue->studies[i].is_open;
             after.uuid = pair->first;
             scan.after_id = pair->base.id;
         }

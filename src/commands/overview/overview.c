@@ -1,7 +1,6 @@
 /* The overview reads stored totals and the heads of a few queues. Only with `complete` may it walk the project. */
 #include "commands/support.h"
 #include "evidenced/domain/checks/project.h"
-#include "evidenced/domain/references/duplicate.h"
 #include "evidenced/effects/statistics.h"
 #include "evidenced/export/open_findings.h"
 #include "evidenced/runtime/walk.h"
@@ -99,21 +98,6 @@ static bool is_search_due(struct evd_call *call, struct evd_unsearched unsearche
     return acceptance == NULL;
 }
 
-/* Merges may have led a pair to two studies that have a pair of their own. The queue lists only that one. */
-static int64_t count_listed(struct evd_call *call, const struct evd_duplicate_pair *const *pairs, size_t count) {
-    const struct evd_pair_studies *studies = evd_pair_studies_read(call, pairs, count);
-    const struct evd_duplicate_pair *direct[PAIR_PAGE] = {NULL};
-    int64_t listed = 0;
-    for (size_t i = 0; i < count; i++)
-        if (studies[i].is_open)
-            EVD_WANT(call, DUPLICATE_PAIR, evd_pair_id(studies[i].primary->base.id, studies[i].duplicate->base.id),
-                     &direct[i]);
-    evd_reader_fetch(call);
-    for (size_t i = 0; i < count; i++)
-        listed += studies[i].is_open && (direct[i] == NULL || evd_uuid_equal(direct[i]->base.id, pairs[i]->base.id));
-    return listed;
-}
-
 static void read_pairs(struct evd_call *call, struct evd_overview_facts *facts) {
     const struct evd_value queued = {.kind = EVD_VALUE_TEXT,
                                      .text = evd_name_text(&evd_names_pair_state, evd_name_of(EVD_PAIR_QUEUED))};
@@ -125,7 +109,9 @@ static void read_pairs(struct evd_call *call, struct evd_overview_facts *facts) 
         struct evd_reader_scope scope = evd_reader_scope_begin(call);
         const struct evd_duplicate_pair *const *pairs;
         size_t count = evd_walk_read(call, &walk, scan, &pairs);
-        facts->pairs += count_listed(call, pairs, count);
+        const struct evd_pair_studies *studies = evd_listed_pairs_read(call, pairs, count);
+        for (size_t i = 0; i < count; i++)
+            facts->pairs += studies[i].is_open;
         facts->has_more_pairs = count == PAIR_PAGE;
         if (facts->has_more_pairs) evd_walk_pass(&walk, &scan, pairs[count - 1]);
         evd_reader_scope_end(call, &scope);
