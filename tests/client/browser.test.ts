@@ -12,7 +12,7 @@ import { Review } from '../http/support/review.js';
 import type { Caller } from '../http/support/caller.js';
 
 /** Debian's name, and those of others. */
-const program = process.env['CHROMIUM'] ?? ['chromium', 'chromium-browser', 'google-chrome'].flatMap(name =>
+const program = process.env['CHROMIUM'] ?? ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome'].flatMap(name =>
   (process.env['PATH'] ?? '').split(delimiter).map(directory => join(directory, name))).find(path => existsSync(path));
 const skip = program === undefined ? 'no chromium here: sh deploy/bootstrap check' : false;
 
