@@ -488,6 +488,29 @@ START_TEST(a_long_check_reports_its_progress) {
 }
 END_TEST
 
+START_TEST(a_field_passes_to_its_next_source_among_many_citations) {
+    begin();
+    struct evd_buffer repeats;
+    evd_buffer_init(&repeats, &arena, 4096);
+    evd_buffer_print(&repeats, "title,doi\n");
+    for (int row = 0; row < 210; row++) /* more than a page */
+        evd_buffer_print(&repeats, "Walking,10.1/w\n");
+    const char *bare = evd_text_print(&arena, EVD_TEXT_FMT, EVD_TEXT_ARG(evd_buffer_text(&repeats))).bytes;
+    evd_uuid first = import("title,doi\nWalking,10.1/w\n", "1 0 0");
+    evd_uuid second = import("title,doi,abstract\nRETRACTED: Walking,10.1/w,One\n", "0 1 0");
+    (void)import(bare, "0 210 0");
+    evd_uuid third = import("title,doi,abstract\nRETRACTED: Walking,10.1/w,Two\n", "0 1 0");
+    (void)import("title,doi,abstract\nWalking,10.1/w,Three\n", "0 1 0");
+    (void)import(bare, "0 210 0");
+    (void)undo(second);
+    ck_assert(evd_text_equal(study_of(first)->abstract, EVD_TEXT("Two")) && study_of(first)->retraction.size_bytes > 0);
+    (void)undo(third);
+    ck_assert(evd_text_equal(study_of(first)->abstract, EVD_TEXT("Three")) &&
+              study_of(first)->retraction.size_bytes == 0);
+    end();
+}
+END_TEST
+
 EVD_TEST_MAIN("commands: import matching", records_that_share_an_identifier_match_only_by_title,
               a_match_fills_empty_fields_and_undo_empties_those_not_corrected,
               undo_hands_a_field_to_another_import_that_gave_it,
@@ -503,4 +526,5 @@ EVD_TEST_MAIN("commands: import matching", records_that_share_an_identifier_matc
               a_second_identifier_leads_to_the_study_until_its_import_is_undone,
               a_doi_that_was_stored_damaged_is_found_until_it_is_corrected,
               screening_decisions_do_not_make_another_record, a_long_check_reports_its_progress,
-              a_notice_about_a_locked_study_warns_and_is_undone_later)
+              a_notice_about_a_locked_study_warns_and_is_undone_later,
+              a_field_passes_to_its_next_source_among_many_citations)

@@ -8,6 +8,8 @@
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/workflow/unfill.h"
 
+enum { LATER_CITATIONS = 16 }; /* read beyond a batch's own, to see whether another import has matched the study */
+
 struct evd_undone_study {
     const struct evd_study *stored;
     struct evd_study *changed;
@@ -15,6 +17,7 @@ struct evd_undone_study {
     const struct evd_study_fingerprint *fingerprint;
     const struct evd_citation *const *citations;
     size_t citation_count, row_count;
+    struct evd_unfill_sources sources;
     unsigned emptied; /* fields */
     bool is_added, has_session, loses_others;
     bool names_locked; /* it is a notice about a study that is locked */
@@ -51,16 +54,18 @@ static void want_row(struct evd_call *call, struct evd_batch_undo *undo, size_t 
     EVD_WANT(call, CITATION, evd_import_row_id(call, undo->batch, row), &undo->citations[at]);
 }
 
-static void scan_study(struct evd_call *call, struct evd_undone_study *study) {
+static void scan_study(struct evd_call *call, struct evd_undone_study *study, evd_uuid import) {
     struct evd_value id = {.kind = EVD_VALUE_UUID, .uuid = study->stored->base.id};
     struct evd_scan scan = {.index = EVD_INDEX_citations_of_study,
                             .equal = &id,
                             .equal_count = 1,
                             .descending = true,
-                            .limit = study->row_count + EVD_UNFILL_CITATIONS};
-    if (study->is_added) study->has_session = evd_study_has_session(call, id.uuid);
-    if (study->is_added || study->emptied != 0 || study->loses_others)
-        evd_reader_scan(call, &scan, &study->citations, &study->citation_count);
+                            .limit = study->row_count + LATER_CITATIONS};
+    if (study->emptied != 0 || study->loses_others)
+        study->sources = evd_unfill_sources_read(call, study->stored, import);
+    if (!study->is_added) return;
+    study->has_session = evd_study_has_session(call, id.uuid);
+    evd_reader_scan(call, &scan, &study->citations, &study->citation_count);
 }
 
 static void read_updates(struct evd_call *call, const struct evd_batch_undo *undo) {
@@ -151,7 +156,7 @@ void evd_batch_undo_read(struct evd_call *call, struct evd_batch_undo *undo, con
     read_notices(call, undo);
     withdraw_marks(call, undo);
     for (struct evd_undone_study *study = undo->studies; study != NULL; study = study->next)
-        if (study->changed != NULL) scan_study(call, study);
+        if (study->changed != NULL) scan_study(call, study, batch->operation);
     read_updates(call, undo);
 }
 
@@ -183,8 +188,7 @@ static void undo_study(struct evd_call *call, struct evd_batch_undo *undo, const
     if (!is_removed && study->emptied == 0 && !study->loses_others) return;
     if (study->loses_others) study->changed->other_fields_from = evd_uuid_nil();
     if (study->emptied != 0 || study->loses_others)
-        evd_study_unfill(call, study->changed, study->emptied, study->citations, study->citation_count,
-                         undo->batch->operation);
+        evd_study_unfill(call, study->changed, study->emptied, study->sources, undo->batch->operation);
     if (loses_mark(study)) (void)evd_notice_marks_apply(&undo->marks, study->changed);
     if (is_removed) remove_study(call, undo, study);
     evd_identities_move(&undo->identities, study->stored, is_removed ? NULL : study->changed);

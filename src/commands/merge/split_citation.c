@@ -10,9 +10,10 @@
 #include <assert.h>
 
 struct splitting {
-    const struct evd_citation *citation, *const *others;
+    const struct evd_citation *citation;
+    struct evd_unfill_sources sources;                            /* of the matched study */
     const struct evd_study *studies[EVD_LIMIT_STUDY_ALIASES + 1]; /* the matched one, then those it is merged into */
-    size_t other_count, study_count;
+    size_t study_count;
     const struct evd_workflow *workflow;
     struct evd_identities identities;
     struct evd_study_row marks; /* from notices about the record */
@@ -37,13 +38,7 @@ static void split_read(struct evd_call *call) {
         id = study->removed->merged_into;
     }
     state->marks = evd_notice_marks_for(&state->identities, state->citation->record, state->citation->base.id);
-    const struct evd_value id = {.kind = EVD_VALUE_UUID, .uuid = state->citation->study};
-    const struct evd_scan scan = {.index = EVD_INDEX_citations_of_study,
-                                  .equal = &id,
-                                  .equal_count = 1,
-                                  .descending = true,
-                                  .limit = EVD_UNFILL_CITATIONS + 1};
-    evd_reader_scan(call, &scan, &state->others, &state->other_count);
+    if (state->study_count > 0) state->sources = evd_unfill_sources_read(call, state->studies[0], request->citation);
     state->workflow = evd_workflow_read(call);
 }
 
@@ -78,7 +73,8 @@ static void take_fields_back(struct evd_call *call, struct splitting *state) {
             study->other_fields_from = evd_uuid_nil();
         else if (fields == 0)
             return;
-        evd_study_unfill(call, study, fields, state->others, i == 0 ? state->other_count : 0, citation->base.id);
+        evd_study_unfill(call, study, fields, i == 0 ? state->sources : (struct evd_unfill_sources){0},
+                         citation->base.id);
         evd_study_set_fields(study, &alias, fields & evd_study_row_fields(&alias));
         alias = evd_study_row_of(study);
         evd_identities_move(&state->identities, state->studies[i], study);
