@@ -260,11 +260,9 @@ static struct evd_text spelling_of(struct evd_spellings *spellings, enum evd_mea
     evd_uuid key = evd_result_name_id(measure, name, scratch);
     const struct evd_text *first = evd_uuid_map_get(&spellings->by_key, key);
     if (first != NULL) return *first;
-    if (spellings->count == EVD_MOST_SPELLINGS || name.size_bytes > EVD_LIMIT_NAME_BYTES) return name;
     struct evd_text *copy = EVD_NEW(spellings->by_key.arena, struct evd_text);
     *copy = evd_text_copy(spellings->by_key.arena, name);
     evd_uuid_map_put(&spellings->by_key, key, copy);
-    spellings->count++;
     return name;
 }
 

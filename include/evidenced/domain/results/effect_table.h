@@ -54,14 +54,11 @@ evd_uuid evd_result_name_id(enum evd_measure measure, struct evd_text name, stru
 /* The first spelling of each outcome, time and subgroup in a file. Starts zeroed. */
 struct evd_spellings {
     struct evd_uuid_map by_key;
-    size_t count;
 };
-
-enum { EVD_MOST_SPELLINGS = 10000 };
 
 /**
  * The subject, with the names that would be paired spelt as they were first, so that selecting rows by name finds all
- * of them. New names are copied to `arena`; those past the limit or over EVD_LIMIT_NAME_BYTES stay as they are.
+ * of them. New names are copied to `arena`, whose cap bounds them.
  */
 struct evd_result_subject evd_spellings_apply(struct evd_spellings *spellings, struct evd_result_subject subject,
                                               struct evd_arena *arena, struct evd_arena *scratch);

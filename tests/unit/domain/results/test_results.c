@@ -198,5 +198,20 @@ START_TEST(critical_values_are_those_of_r) {
 }
 END_TEST
 
+START_TEST(spellings_are_unified_however_many_and_long_the_names) {
+    begin();
+    struct evd_spellings spellings = {0};
+    for (int i = 0; i < 10010; i++) {
+        int width = i == 0 ? 500 : 1;
+        const struct evd_result_subject first = {.outcome = evd_text_print(&arena, "Pain %0*d", width, i)};
+        const struct evd_result_subject later = {.outcome = evd_text_print(&arena, "pain %0*d", width, i)};
+        (void)evd_spellings_apply(&spellings, first, &arena, &arena);
+        ck_assert(evd_text_equal(evd_spellings_apply(&spellings, later, &arena, &arena).outcome, first.outcome));
+    }
+    end();
+}
+END_TEST
+
 EVD_TEST_MAIN("domain: results", critical_values_are_those_of_r, results_are_paired_or_omitted_with_a_reason,
-              a_row_repeats_what_encloses_it_and_what_it_refers_to, column_names_are_valid_and_unique)
+              a_row_repeats_what_encloses_it_and_what_it_refers_to, column_names_are_valid_and_unique,
+              spellings_are_unified_however_many_and_long_the_names)
