@@ -306,10 +306,34 @@ START_TEST(the_index_records_of_earlier_releases_are_deleted) {
 }
 END_TEST
 
+START_TEST(an_export_finds_a_pasted_reference_that_is_not_indexed) {
+    begin();
+    post(&evd_command_add_studies,
+         json_of("{'studies':[{'title':'Early walking after hip surgery','authors':'Lund A','year':2020}]}"));
+    house.clock.wall_ms++;
+    add_numbered(0, 540);
+    ck_assert(search("walking", 9) == 0 && indexing);
+    struct evd_text query = EVD_TEXT("Lund A, Early walking after hip surgery, Lancet 2020");
+    const struct evd_argument arguments[16] = {{.texts = &query, .count = 1}};
+    struct asked *asked = asked_new(&house, &evd_command_export_study_list_csv, ids, house.admin, command_id(0), NULL);
+    struct streamed file = {0};
+    asked_call(asked)->arguments = arguments;
+    asked_call(asked)->page.limit = 100;
+    while (asked_piece(asked, &file)) {
+    }
+    asked_drop(asked);
+    ck_assert_int_eq(file.code, EVD_OK);
+    ck_assert(strstr(file.bytes, "Early walking") != NULL && strstr(file.bytes, "All b") == NULL);
+    streamed_done(&file);
+    end();
+}
+END_TEST
+
 EVD_TEST_MAIN("commands: search", a_change_under_a_clock_that_was_set_back_is_found,
               the_indexer_waits_for_a_slow_commit, a_restore_or_a_load_outdates_the_file_and_a_deletion_removes_it,
               the_index_records_of_earlier_releases_are_deleted, only_an_identifier_finds_a_merged_study,
               words_match_whatever_their_case_accents_and_markup, identifiers_come_first_and_corrections_show_at_once,
 
               an_import_is_indexed_while_it_runs, a_paced_indexer_takes_its_backlog_in_parts_and_misses_no_study,
-              pages_merge_index_and_backlog_and_a_rare_word_bounds_the_reads)
+              pages_merge_index_and_backlog_and_a_rare_word_bounds_the_reads,
+              an_export_finds_a_pasted_reference_that_is_not_indexed)

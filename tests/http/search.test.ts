@@ -79,3 +79,12 @@ test('a page counts the studies whose matched or merged record may have the head
   await merge(own, (await page('cream')).items[0]!.id, (await page('milk')).items[0]!.id);
   assert.match(String((await page('Humans/')).warnings), /2 studies have had a duplicate/);
 });
+
+test('a pasted title that many studies share is exported whole, and the list warns', async () => {
+  const title = 'To run or not to run? A reply (n = 2)', many = await Review.create(daemon);
+  const rows = Array.from({ length: 120 }, (_, i) => `${title},10.1000/run${i}\n`);
+  await body(many.admin.finish(`${many.path}/imports`, fileOf(`title,doi\n${rows.join('')}`)));
+  const read = async (path: string) => (await many.admin.get(`${many.path}/${path}?query=${encodeURIComponent(title)}`)).text;
+  assert.match(await read('studies'), /the list may lack some/);
+  assert.equal((await read('exports/study-list.csv')).match(/10\.1000\/run/g)?.length, 120);
+});

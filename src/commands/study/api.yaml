@@ -38,6 +38,8 @@ operations:
     description: |
       The studies that ListStudies gives for these filters, in the order they were added, with the columns of `references.csv` and
       the `tags` that the caller sees. It does not use the index, so it is complete during indexing.
+
+      A pasted title that is no valid query is `Malformed` until its study is indexed.
     query: &listFilters
       query: As in ListStudies.
       outcome: As in ListStudies.

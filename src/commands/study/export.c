@@ -11,14 +11,6 @@ struct exporting {
     struct evd_tagged_rows rows;
 };
 
-static bool matches_text(const struct evd_text_filter *text, const struct evd_study *study, struct evd_arena *arena) {
-    if (!text->is_given || evd_uuids_contain(text->identified, study->base.id)) return true;
-    struct evd_arena_mark mark = evd_arena_mark(arena);
-    bool matches = text->tree != NULL && evd_search_query_matches(text->tree, study, arena);
-    evd_arena_rewind(arena, mark);
-    return matches;
-}
-
 static struct evd_texts names_of(struct evd_tag_list list, struct evd_arena *arena) {
     struct evd_texts names = {EVD_NEW_ARRAY(arena, struct evd_text, list.tags.count), list.tags.count};
     for (size_t i = 0; i < names.count; i++)
@@ -31,7 +23,7 @@ static void choose(struct evd_call *call, const struct evd_study_filter *filter,
     struct evd_arena *arena = evd_call_arena(call);
     struct evd_uuids ids = {EVD_NEW_ARRAY(arena, evd_uuid, rows.count), rows.count}; /* a nil id reads as missing */
     for (size_t i = 0; i < rows.count; i++)
-        if (matches_text(text, rows.items[i].study, arena)) ids.items[i] = rows.items[i].study->base.id;
+        if (evd_text_filter_matches(text, rows.items[i].study, arena)) ids.items[i] = rows.items[i].study->base.id;
     const struct evd_study **studies = evd_study_filter_read(call, filter, ids);
     const struct evd_tags *tags = evd_tags_read(call, studies, rows.count);
     for (size_t i = 0; i < rows.count; i++) {

@@ -79,6 +79,8 @@ static void pasted_read(struct evd_call *call, struct evd_text text, struct evd_
     struct evd_arena *arena = evd_call_arena(call);
     const struct evd_search_query *candidates = evd_search_pasted_candidates(text, filter->tree != NULL, arena);
     if (candidates == NULL) return;
+    filter->text = text;
+    filter->candidates = candidates;
     const struct evd_index_query query = {.match = evd_search_query_fts5(candidates, arena),
                                           .is_removed = evd_call_argument(call, &evd_parameter_removed).number == 1,
                                           .sort = EVD_SORT_ID,
@@ -86,6 +88,7 @@ static void pasted_read(struct evd_call *call, struct evd_text text, struct evd_
     const struct evd_study **studies = EVD_NEW_ARRAY(arena, const struct evd_study *, PER_READ);
     struct evd_study_finder finder = {0};
     struct evd_index_result found = evd_study_finder_find(&finder, call, &query);
+    filter->has_unread_candidates = found.count == query.limit;
     for (size_t i = 0; i < found.count; i++)
         EVD_WANT(call, STUDY, found.hits[i].id, &studies[i]);
     evd_reader_fetch(call);
@@ -111,6 +114,18 @@ struct evd_outcome evd_text_filter_read(struct evd_call *call, struct evd_text_f
             .code = EVD_MALFORMED, .detail = error.message, .members = EVD_TEXT("\"parameter\":\"query\"")};
     *ret_filter = filter;
     return evd_ok();
+}
+
+bool evd_text_filter_matches(const struct evd_text_filter *filter, const struct evd_study *study,
+                             struct evd_arena *scratch) {
+    if (!filter->is_given || evd_uuids_contain(filter->identified, study->base.id)) return true;
+    struct evd_arena_mark mark = evd_arena_mark(scratch);
+    bool matches = filter->tree != NULL && evd_search_query_matches(filter->tree, study, scratch);
+    if (!matches && filter->candidates != NULL)
+        matches = evd_search_query_matches(filter->candidates, study, scratch) &&
+                  evd_search_pasted_names(filter->text, study, scratch);
+    evd_arena_rewind(scratch, mark);
+    return matches;
 }
 
 static void warn(struct selecting *state, struct evd_text warning) {
@@ -145,6 +160,8 @@ static struct evd_outcome read_text(struct selecting *state) {
         text.tree == NULL ? evd_text_from("") : evd_search_query_fts5(text.tree, evd_call_arena(state->call));
     state->query.also = text.identified;
     if (text.is_pasted) warn(state, EVD_TEXT("This was read as the title or reference of a study."));
+    if (text.is_pasted && text.has_unread_candidates)
+        warn(state, EVD_TEXT("Many titles have these words, so the list may lack some. Its export has all."));
     if (text.tree == NULL) return outcome;
     struct evd_arena *arena = evd_call_arena(state->call);
     struct evd_texts doubts =

@@ -28,11 +28,18 @@ struct evd_text_filter {
     bool is_given;                       /* if not, every study */
     const struct evd_search_query *tree; /* NULL if it names studies but is no valid query */
     struct evd_uuids identified;
-    bool is_pasted; /* some of these are named by title, and do not match the tree */
+    struct evd_text text;
+    const struct evd_search_query *candidates; /* the studies whose title or reference it may be; NULL: none */
+    bool is_pasted;                            /* some of these are named by title, and do not match the tree */
+    bool has_unread_candidates;
 };
 
 /** Malformed for a syntax error. Fetches. */
 struct evd_outcome evd_text_filter_read(struct evd_call *call, struct evd_text_filter *ret_filter);
+
+/** Tests the study itself, so that an index that lags cannot leave it out. */
+bool evd_text_filter_matches(const struct evd_text_filter *filter, const struct evd_study *study,
+                             struct evd_arena *scratch);
 
 /** Does the request have one of these parameters, or `stage` without `state`? */
 bool evd_selection_is_wanted(const struct evd_call *call);
