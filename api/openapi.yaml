@@ -8220,6 +8220,8 @@ paths:
         The studies that ListStudies gives for these filters, in the order they were added, with the columns of `references.csv` and
         the `tags` that the caller sees. It does not use the index, so it is complete during indexing.
 
+        A pasted title that is no valid query is `Malformed` until its study is indexed.
+
         Any role in the project may do this.
       parameters:
         - $ref: "#/components/parameters/Project"
@@ -10851,7 +10853,10 @@ paths:
         - Duplicates
       summary: Split off a record that an import matched
       description: |-
-        The record becomes a study with the citation's id, and takes back the fields that it filled in. Review work stays with the old study. The pair is not offered as a duplicate.
+        The record becomes a study with the citation's id, and takes back the fields that it filled in. Review work stays with the
+        old study. The pair is not offered as a duplicate.
+
+        Earlier flows and the import's report do not change. Undoing the import removes the new study.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -10962,6 +10967,10 @@ paths:
       description: |-
         Excludes other lockers only: commands without a `Lock-Token` header are never blocked. Repeating the request with the
         same `lockId` returns the same lock while it is held. For administrators, reviewers and reconcilers.
+
+        After a crash or a change of the home map, it first stores its token in the study, which raises the study's `version`.
+        That fails with 423 during a bulk update, 409 if the study has a higher token, and 503 if the store is down or full.
+        Waiting does not count towards `subject-in-flight`.
 
         The body has at most 1 MiB.
       parameters:
@@ -11209,6 +11218,9 @@ paths:
       summary: Extend a lock's lease
       description: |-
         For the holder. The token stays the same, and the lease is never shortened.
+
+        The lock of a removed study can only be released or expire. After its home restarts, a holder on another node can continue
+        for at most 30 seconds.
 
         The body has at most 1 MiB.
       parameters:
@@ -12252,6 +12264,8 @@ paths:
       description: |-
         The whole file or one range of it, as an attachment. An id always names the same bytes.
 
+        Deleting the file or losing membership cuts a running download short.
+
         Any role in the project may do this.
       parameters:
         - $ref: "#/components/parameters/Project"
@@ -12609,6 +12623,8 @@ paths:
         Changes nothing. Matches by `pdfRelativePath`, then by an identifier in the name, then by `doi` and `title`. A file with equal
         evidence for several studies is `ambiguous`. Every study is read, so send many files in one request.
 
+        A merged study's file goes to its primary, and removed studies match nothing.
+
         Any role in the project may do this. The body has at most 8 MiB.
       parameters:
         - $ref: "#/components/parameters/Project"
@@ -12708,6 +12724,8 @@ paths:
       description: |-
         Studies without a report that have reached a stage which requires an inclusion or has a form; all studies without a report
         while there is no such stage. Those marked `notRetrieved` are listed too. A page may be short or empty and still have a `next`.
+
+        A study that was excluded at full text is left out, except for reviewers from whom that outcome is hidden.
 
         Any role in the project may do this.
       parameters:
@@ -13379,6 +13397,9 @@ paths:
         The same file with the same key is the same operation, and resumes an interrupted one. With a new key it is a new
         import whose records all match.
 
+        Without identifiers, equal fields suffice for a record from one of this service's exports, and for a study that AddStudies
+        or a release before 0.3.0 added. A study that a bulk update has locked is not filled in (`studyLocked`).
+
         Needs the role `admin`. The body has at most 512 MiB.
       parameters:
         - $ref: "#/components/parameters/Project"
@@ -13614,6 +13635,8 @@ paths:
         imported again. Undo can be repeated while studies remain, for example after undoing the matching import; dry runs and refused
         imports have nothing to undo. Fields that the import filled in are emptied, unless they were corrected since or
         another import gave them too.
+
+        The marks that its retraction notices put on other studies are removed too.
 
         Needs the role `admin`.
       parameters:
@@ -18327,6 +18350,8 @@ paths:
         Merges into the draft: `answers` and `withdrawn` replace the entries at their paths, and `reverted` removes entries so
         that the saved answers apply. `writeSeq` must be the stored value plus one. Otherwise the response is `StaleBase`,
         `draftSequence`; send the full content with PUT.
+
+        The draft must exist. The conflict copy of a refused PATCH has only its changes; repeating it creates no second copy.
 
         Needs the role `reviewer`. The body has at most 1 MiB.
       parameters:
@@ -23067,6 +23092,9 @@ paths:
         a vote, and studies added later, are still screened. It is `Refused` unless the test allows stopping or `force` is set, and
         `Fenced` while the ranking is not current.
 
+        `methods.txt` gives the counts at closing, without those of a previous version of the review, and the `p` of the test as
+        repeated now. It notes if that fails or the number set aside has changed.
+
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
         - $ref: "#/components/parameters/Project"
@@ -24079,6 +24107,8 @@ paths:
       description: |-
         The assignment expires, after one warning, unless the assignee autosaves or saves.
 
+        It also ends when the assignee loses their role. Their saved resolution stays.
+
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
         - $ref: "#/components/parameters/Project"
@@ -24259,6 +24289,9 @@ paths:
       summary: Compare a task's candidates
       description: |-
         The editor sees the pinned candidates, others the current ones. Applies the pairs of the caller's draft, or else of the last Save.
+
+        Pairs follow renamed instances, and invalid ones are dropped. A choice made before release 0.4.0 also counts as `changed`
+        if it matches no candidate and a reviewer has saved more than once.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -24675,6 +24708,9 @@ paths:
       summary: Publish gold
       description: |-
         Saves the resolution, validates the whole result, publishes it and ends the claim.
+
+        It refuses an unconfirmed choice in a changed row (`choiceOutdated`) and an option that the published form has removed
+        (`optionRemoved`). A completed stage must be reopened first.
 
         Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
       parameters:
@@ -26925,6 +26961,9 @@ paths:
       description: |-
         Counted from one snapshot of the project. Unfinished work has counts of its own, so the numbers always add up.
 
+        This is a long read. With `asOf`, a future time is `Malformed`, one that cannot be sealed is `StoreUnavailable`, and the
+        matches of an import that was undone later are `unlisted` duplicates.
+
         Needs the role `admin` or `reconciler`.
       parameters:
         - $ref: "#/components/parameters/Project"
@@ -27657,6 +27696,9 @@ paths:
       description: |-
         Records that were never imported are added to their source and to the step's count. To correct a step, send its
         replacement with `supersedes`. A second correction of the same step gets `StaleBase`.
+
+        The flow is not `complete` if the meta-analysis exceeds what the review includes, if studies outnumber their reports, or
+        if all included reports are additional ones.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -29700,6 +29742,8 @@ paths:
       summary: Reject a change request
       description: |-
         By an administrator, or by the requester to withdraw it.
+
+        A request that has become stale stays open until it is rejected.
 
         Any role in the project may do this. The body has at most 1 MiB.
       parameters:
@@ -33425,6 +33469,9 @@ paths:
         and the answers of the enclosing and referenced instances. Cells hold labels, not ids. `NotFound` if the form was not
         published. See `docs/api/results.md`.
 
+        `level` names the row's repeating question. A multichoice is followed by a column of 1 or 0 for each option. Several
+        values in a cell are joined by `; `. A reserved column name, or one with a leading digit, gets `q_`.
+
         Needs the role `admin` or `reconciler`.
       parameters:
         - $ref: "#/components/parameters/Project"
@@ -35071,6 +35118,8 @@ paths:
         Plain text on the sources, the reviewers of each step, their agreement and how conflicts were settled. What the
         authors must add is in square brackets. The wording may change between releases.
 
+        It counts only current gold, and says how many studies that leaves out.
+
         Needs the role `admin` or `reconciler`.
       parameters:
         - $ref: "#/components/parameters/Project"
@@ -35593,6 +35642,9 @@ paths:
       description: |-
         Lists what is unfinished, doubtful or inconsistent, by the rules of the PRISMA flow and the exports. It reads the whole
         project, and shows nothing that blinding hides from the caller.
+
+        It covers the published forms that a stage uses. A finding about a group of studies gets a new id when one joins or
+        leaves.
 
         Needs the role `admin` or `reconciler`.
       parameters:
