@@ -8,6 +8,8 @@
 #include "target.h"
 #include "verify.h"
 
+#include "evidenced/domain/people/member.h"
+
 #include <errno.h>
 #include <unistd.h>
 
@@ -37,6 +39,7 @@ static enum evd_ctl_exit download(struct evd_ctl *ctl, const struct evd_ctl_sink
 static enum evd_ctl_exit dump(struct evd_ctl *ctl) {
     struct evd_ctl_output output;
     enum evd_ctl_exit status = evd_ctl_output_open(ctl, evd_ctl_value(ctl, EVD_CTL_OPTION_OUTPUT), &output);
+    output.mode = EVD_CTL_PRIVATE_MODE; /* also over a readable file */
     return status == EVD_CTL_DONE ? evd_ctl_output_close(&output, download(ctl, &output.sink)) : status;
 }
 
@@ -122,12 +125,38 @@ static enum evd_ctl_exit read_all(struct evd_ctl *ctl, struct reader *reader, co
     return status;
 }
 
+/* The daemon would refuse only the last block, which the reader holds now. */
+static enum evd_ctl_exit check_members(struct evd_ctl *ctl, struct reader *reader) {
+    struct evd_text links[EVD_LOAD_LINKS + 1];
+    struct evd_member_load load = {.links = links, .keeps_roles = evd_ctl_has(ctl, EVD_CTL_OPTION_KEEP_MEMBERS)};
+    for (size_t i = 0; i <= EVD_LOAD_LINKS && evd_ctl_value_at(ctl, EVD_CTL_OPTION_MEMBER, i) != NULL; i++)
+        links[load.link_count++] = evd_text_from(evd_ctl_value_at(ctl, EVD_CTL_OPTION_MEMBER, i));
+    struct evd_membership **members;
+    size_t count = evd_dump_block_members(&reader->block, &reader->arena, &members);
+    struct evd_outcome outcome = evd_members_load(members, count, &load, &reader->arena);
+    if (outcome.code == EVD_OK) return EVD_CTL_DONE;
+    evd_ctl_complain(ctl, EVD_TEXT_FMT " Nothing was loaded. The dump's members are:", EVD_TEXT_ARG(outcome.detail));
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_person *person = evd_dump_block_find(&reader->block, EVD_IN_PERSON, members[i]->investigator);
+        struct evd_text name = person == NULL || person->name.size_bytes == 0 ? EVD_TEXT("(no name)") : person->name;
+        char id[EVD_UUID_TEXT_BYTES + 1];
+        evd_uuid_format(members[i]->investigator, id);
+        evd_ctl_add(ctl, "%s  " EVD_TEXT_FMT, id, EVD_TEXT_ARG(name));
+    }
+    return outcome.code == EVD_MALFORMED ? EVD_CTL_MISUSED : EVD_CTL_REFUSED;
+}
+
 static enum evd_ctl_exit send_all(struct evd_ctl *ctl, struct reader *reader) {
     evd_uuid_format(reader->block.position.project, reader->project);
     struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_LOAD_PROJECT, reader->project, NULL);
     call.content_type = "application/octet-stream";
-    if (evd_ctl_has(ctl, EVD_CTL_OPTION_KEEP_MEMBERS))
-        call.path = evd_text_print(&ctl->arena, "%s?keepMembers=true", call.path).bytes;
+    struct evd_buffer path;
+    evd_buffer_init(&path, &ctl->arena, 0);
+    evd_buffer_add_text(&path, evd_text_from(call.path));
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_KEEP_MEMBERS)) evd_ctl_query(&path, "keepMembers", EVD_TEXT("true"));
+    for (size_t i = 0; evd_ctl_value_at(ctl, EVD_CTL_OPTION_MEMBER, i) != NULL; i++)
+        evd_ctl_query(&path, "member", evd_text_from(evd_ctl_value_at(ctl, EVD_CTL_OPTION_MEMBER, i)));
+    call.path = evd_text_copy(&ctl->arena, evd_buffer_text(&path)).bytes;
     enum evd_ctl_exit status = read_all(ctl, reader, &call);
     if (status != EVD_CTL_DONE && reader->loaded_blocks > 0)
         evd_ctl_add(ctl,
@@ -146,9 +175,10 @@ static enum evd_ctl_exit load(struct evd_ctl *ctl) {
     evd_arena_defer(&ctl->arena, reader_close, reader);
     enum evd_ctl_exit status = evd_ctl_file_open(ctl, reader->path, &reader->file, &reader->size_bytes);
     if (status == EVD_CTL_DONE) status = read_all(ctl, reader, NULL);
+    if (status == EVD_CTL_DONE) status = check_members(ctl, reader);
     if (status == EVD_CTL_DONE) status = send_all(ctl, reader);
     if (status != EVD_CTL_DONE) return status;
-    if (!evd_ctl_has(ctl, EVD_CTL_OPTION_KEEP_MEMBERS))
+    if (!evd_ctl_has(ctl, EVD_CTL_OPTION_KEEP_MEMBERS) && !evd_ctl_has(ctl, EVD_CTL_OPTION_MEMBER))
         evd_ctl_complain(ctl,
                          "Nobody has access yet. Grant it with: evidencectl member set --project %s INVESTIGATOR admin",
                          reader->project);
@@ -161,9 +191,9 @@ const struct evd_ctl_verb evd_ctl_verb_project_load = {
     .operand = EVD_CTL_OPERAND_FILE,
     .least = 1,
     .most = 1,
-    .takes = EVD_CTL_READING | EVD_CTL_TAKES(KEEP_MEMBERS),
+    .takes = EVD_CTL_READING | EVD_CTL_TAKES(KEEP_MEMBERS) | EVD_CTL_TAKES(MEMBER),
     .summary = "Create a project from its dump, and verify it.",
     .details = "For the operator. The project appears whole or not at all. Prints its id, then the output of `verify`.",
-    .example = "evidencectl project load review.evdump --keep-members",
+    .example = "evidencectl project load review.evdump --keep-members --member $OLD=$NEW",
     .run = load,
 };

@@ -66,9 +66,9 @@ const struct evd_ctl_verb evd_ctl_verb_project_show = {
 
 /* Members. */
 
-static const char *investigator(struct evd_ctl *ctl) {
+static const char *investigator(struct evd_ctl *ctl, size_t operand) {
     const char *issuer = evd_ctl_value(ctl, EVD_CTL_OPTION_ISSUER);
-    struct evd_text who = evd_text_from(ctl->operands[0]);
+    struct evd_text who = evd_text_from(ctl->operands[operand]);
     char *text = evd_arena_alloc(&ctl->arena, EVD_UUID_TEXT_BYTES + 1);
     evd_uuid id;
     if (issuer == NULL && !evd_uuid_parse(who, &id)) return NULL;
@@ -78,7 +78,7 @@ static const char *investigator(struct evd_ctl *ctl) {
 }
 
 static enum evd_ctl_exit set_roles(struct evd_ctl *ctl) {
-    const char *who = investigator(ctl);
+    const char *who = investigator(ctl, 0);
     if (who == NULL) return evd_ctl_misuse(ctl, "INVESTIGATOR is a UUID; or the subject of a token, with --issuer.");
     json_t *roles = json_array();
     for (size_t i = 1; i < ctl->operand_count; i++)
@@ -119,6 +119,41 @@ const struct evd_ctl_verb evd_ctl_verb_member_remove = {
     .run = set_roles,
 };
 
+static enum evd_ctl_exit link_account(struct evd_ctl *ctl) {
+    const char *member = ctl->operands[0], *account = investigator(ctl, 1);
+    evd_uuid parsed;
+    if (!evd_uuid_parse(evd_text_from(member), &parsed) || account == NULL)
+        return evd_ctl_misuse(ctl, "MEMBER and ACCOUNT are UUIDs. With --issuer, ACCOUNT is the subject of a token.");
+    struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_LINK_MEMBER, member, NULL);
+    return evd_ctl_make(ctl, &call, json_pack("{s:s}", "accountId", account), account);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_member_link = {
+    EVD_CTL_PROJECT_VERB("member link", "MEMBER ACCOUNT", TEXT, 2, EVD_CTL_CHANGING | EVD_CTL_TAKES(ISSUER), 0),
+    .summary = "Let an account sign in as a member, in place of the previous one.",
+    .details =
+        "For the operator. With --issuer, ACCOUNT is the subject of the person's tokens. Prints the account's id.",
+    .example = "evidencectl member link $MEMBER $ACCOUNT",
+    .run = link_account,
+};
+
+static enum evd_ctl_exit unlink_account(struct evd_ctl *ctl) {
+    struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_UNLINK_MEMBER, ctl->operands[0], NULL);
+    struct evd_ctl_answer response;
+    enum evd_ctl_exit status = evd_ctl_ask(ctl, &call, &response);
+    if (status != EVD_CTL_DONE) return status;
+    (void)evd_ctl_print_json(ctl, &response);
+    evd_ctl_answer_done(&response);
+    return status;
+}
+
+const struct evd_ctl_verb evd_ctl_verb_member_unlink = {
+    EVD_CTL_PROJECT_VERB("member unlink", "MEMBER", ID, 1, EVD_CTL_CHANGING, 0),
+    .summary = "Let nobody sign in as a member. Roles and work remain.",
+    .details = "For the operator. An administrator can then invite the right person as that member.",
+    .run = unlink_account,
+};
+
 static enum evd_ctl_exit withdraw_work(struct evd_ctl *ctl) {
     bool is_dry_run = evd_ctl_has(ctl, EVD_CTL_OPTION_DRY_RUN);
     if (!is_dry_run && !evd_ctl_has(ctl, EVD_CTL_OPTION_REASON))
@@ -137,8 +172,9 @@ const struct evd_ctl_verb evd_ctl_verb_member_withdraw = {
 };
 
 static enum evd_ctl_exit list(struct evd_ctl *ctl) {
-    static const struct evd_ctl_column columns[] = {
-        {"INVESTIGATOR", "investigatorId"}, {"ROLES", "roles"}, {"CHANGED", "changedAt"}, {"NAME", "name"}};
+    static const struct evd_ctl_column columns[] = {{"INVESTIGATOR", "investigatorId"}, {"ROLES", "roles"},
+                                                    {"CHANGED", "changedAt"},           {"NAME", "name"},
+                                                    {"ACCOUNT", "accountId"},           {"UNLINKED", "unlinked"}};
     return evd_ctl_list(ctl, EVD_CTL_PATH_LIST_MEMBERS, NULL, columns, sizeof columns / sizeof *columns);
 }
 

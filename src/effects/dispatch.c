@@ -84,7 +84,7 @@ static void fan_out_read(struct evd_call *call) {
     if (state->people.count == 0) read_members(call, state);
     if (content->kind.value == EVD_NOTICE_OPERATION_FINISHED) return; /* not worth a mail */
     for (size_t i = 0; i < state->people.count; i++)
-        EVD_WANT(call, PERSON, state->people.items[i], &state->persons[i]);
+        evd_reader_want_person(call, state->people.items[i], &state->persons[i]);
     for (size_t i = 0; content->is_arrival && i < state->people.count; i++)
         EVD_WANT(call, INBOX_ITEM, evd_inbox_item_id(content, state->people.items[i]), &state->earlier[i]);
 }
@@ -142,7 +142,7 @@ static void lease_read(struct evd_call *call) {
     const struct evd_project *project;
     const struct evd_inbox_item *item;
     struct evd_notice_subject subject;
-    EVD_WANT(call, PERSON, intent->recipients.items[0], &person);
+    evd_reader_want_person(call, intent->recipients.items[0], &person);
     EVD_WANT(call, MEMBERSHIP, evd_membership_id(intent->project, intent->recipients.items[0]), &member);
     EVD_WANT(call, PROJECT, intent->project, &project);
     EVD_WANT(call, INBOX_ITEM, intent->base.id, &item);

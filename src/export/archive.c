@@ -41,7 +41,7 @@ static void people_read(struct evd_call *call, const struct evd_export_stream *s
     people->count = evd_export_scan_all(call, EVD_INDEX_memberships, &people->members);
     people->persons = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_person *, people->count);
     for (size_t i = 0; i < people->count; i++) {
-        EVD_WANT(call, PERSON, people->members[i]->investigator, &people->persons[i]);
+        evd_reader_want_person(call, people->members[i]->investigator, &people->persons[i]);
         if (i % EVD_LIMIT_PAGE == EVD_LIMIT_PAGE - 1) evd_reader_fetch(call);
     }
 }

@@ -210,7 +210,7 @@ static void read_entries(struct evd_call *call, const struct evd_export *export)
     for (size_t i = 0; i < page->count; i++)
         if (!page->entries[i].left_out) EVD_WANT(call, PIN_MAP, page->entries[i].version_id, &page->entries[i].map);
     for (size_t i = 0; export->part->has_names && i < page->count; i++)
-        EVD_WANT(call, PERSON, page->entries[i].version->author, &page->entries[i].author);
+        evd_reader_want_person(call, page->entries[i].version->author, &page->entries[i].author);
     evd_reader_fetch(call);
     read_revisions(call, page);
     if (export->part->gold != NULL && !page->corrupt) evd_export_read_gold_states(call, export->part, page);

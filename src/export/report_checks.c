@@ -23,7 +23,7 @@ static void read_members(struct evd_call *call, struct evd_report_checks *readin
     const struct evd_person **people =
         EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_person *, reading->member_count);
     for (size_t i = 0; i < reading->member_count; i++)
-        EVD_WANT(call, PERSON, reading->members[i]->investigator, &people[i]);
+        evd_reader_want_person(call, reading->members[i]->investigator, &people[i]);
     evd_reader_fetch(call);
     for (size_t i = 0; i < reading->member_count; i++)
         evd_checks_add_person(&reading->checks, reading->members[i]->investigator, people[i]);
@@ -111,7 +111,7 @@ struct evd_report_checks *evd_report_checks_new(struct evd_call *call, const str
 static void read_person(struct evd_call *call, struct evd_checks *checks, evd_uuid id) {
     const struct evd_person *person;
     if (evd_uuid_map_get(&checks->names, id) != NULL) return;
-    EVD_WANT(call, PERSON, id, &person);
+    evd_reader_want_person(call, id, &person);
     evd_reader_fetch(call);
     evd_checks_add_person(checks, id, person);
 }

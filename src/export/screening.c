@@ -70,7 +70,7 @@ static void want_labels(struct evd_call *call, const struct evd_study_screening 
         struct cited_decision *cited = &screening->decisions[i];
         if (cited->decision == NULL) continue;
         EVD_WANT(call, PROFILE_VERSION, evd_profile_version_id(profile, cited->decision->profile_seq), &cited->version);
-        if (has_names) EVD_WANT(call, PERSON, cited->decision->author, &cited->author);
+        if (has_names) evd_reader_want_person(call, cited->decision->author, &cited->author);
     }
 }
 

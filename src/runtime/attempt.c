@@ -97,7 +97,7 @@ void evd_attempt_admit(struct evd_call *call) {
     evd_attempt_admit_personal_token(call);
     call->membership = reads->membership;
     bool belongs = needs_no_membership(call->command) ||
-                   (acts_as_operator(call) ? reads->project != NULL : evd_authority_is_member(reads->membership));
+                   (acts_as_operator(call) ? reads->project != NULL : evd_member_admit(call));
     if (!belongs) evd_attempt_settle(call, evd_outcome_of(EVD_NOT_FOUND));
     if (reads->ledger != NULL) replay(call, reads->ledger);
     if (!evd_uuid_is_nil(call->sign_in.session) &&
@@ -205,6 +205,7 @@ static void write_ledger(struct evd_call *call) {
     ledger->command = evd_text_from(call->command->name);
     ledger->command_id = call->command_id;
     ledger->caller = call->caller;
+    if (!evd_uuid_equal(call->account, call->caller)) ledger->account = call->account;
     ledger->digest = (struct evd_text){(const char *)call->digest.bytes, sizeof call->digest.bytes};
     ledger->receipt = call->receipt;
     evd_audit_describe(call, ledger);
@@ -289,6 +290,7 @@ static bool begin_writing(struct evd_call *call) {
 
 static enum evd_store_status commit_checked(struct evd_call *call) {
     if (call->runtime->options.conformance) evd_conformance_check(call);
+    evd_member_confirm(call);
     EVD_CALL_CRASH_POINT(call, DERIVED);
     return call->writes->count == 0 ? EVD_STORE_OK : commit(call);
 }
@@ -410,7 +412,7 @@ static bool rests_on_reads(enum evd_outcome_code code) {
 
 /* A refusal, a replayed receipt: none may be told that a failover could still take back. True: run again. */
 static bool must_read_again(struct evd_call *call) {
-    if (call->txn == NULL || !rests_on_reads(call->outcome.code)) return false;
+    if (call->txn == NULL || call->member.must_restart || !rests_on_reads(call->outcome.code)) return false;
     struct evd_store_result result = evd_txn_confirm(call->txn);
     if (result.status != EVD_STORE_OK) call->outcome = outcome_of_store(result.status);
     return came_first(result.status);

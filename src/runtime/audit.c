@@ -3,6 +3,8 @@
  * those are follows from the command table, so none can be forgotten.
  */
 #include "evidenced/base/buffer.h"
+#include "evidenced/domain/people/member.h"
+#include "evidenced/records/bson.h"
 #include "evidenced/records/json.h"
 #include "evidenced/records/keys.h"
 #include "runtime/private.h"
@@ -95,6 +97,25 @@ static void add_file(const struct evd_study_file *file, struct evd_buffer *to) {
     evd_buffer_add_byte(to, ',');
 }
 
+/* The links that the call makes or ends, by member. An invitation's request names neither side. */
+static void add_links(struct evd_call *call, struct evd_buffer *to) {
+    size_t start = to->size_bytes;
+    for (size_t i = 0; i < call->writes->count; i++) {
+        const struct evd_write *write = &call->writes->items[i];
+        struct evd_membership member = {0};
+        char id[EVD_UUID_TEXT_BYTES + 1], account[EVD_UUID_TEXT_BYTES + 1] = "none";
+        if (write->key.in != EVD_IN_MEMBERSHIP || write->kind == EVD_DELETE) continue;
+        if (evd_bson_decode(&evd_type_membership, write->after.bson, write->after.size_bytes, evd_call_arena(call),
+                            &member) != EVD_DECODED ||
+            member.linked_at != call->now_ms)
+            continue;
+        evd_uuid_format(member.investigator, id);
+        if (!member.is_unlinked) evd_uuid_format(evd_member_account(&member), account);
+        evd_buffer_print(to, "%s\"%s\":\"%s\"", to->size_bytes == start ? "\"links\":{" : ",", id, account);
+    }
+    if (to->size_bytes > start) evd_buffer_add_text(to, EVD_TEXT("},"));
+}
+
 static struct evd_text request_of(struct evd_call *call) {
     const struct evd_type *type = call->command->references ? NULL : call->command->request;
     struct evd_buffer json, omitted;
@@ -106,6 +127,7 @@ static struct evd_text request_of(struct evd_call *call) {
         if (call->command->anonymous || !add_member(&type->fields[i], call->request, &json))
             add_omitted(&omitted, type->fields[i].key);
     add_query(call, &json, &omitted);
+    add_links(call, &json);
     add_file(colleagues_file(call), &json);
     struct evd_text names = evd_buffer_text(&omitted);
     if (names.size_bytes > 0) evd_buffer_print(&json, "\"omitted\":[" EVD_TEXT_FMT "],", EVD_TEXT_ARG(names));

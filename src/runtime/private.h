@@ -13,6 +13,7 @@
 #include "runtime/inflight.h"
 #include "runtime/lanes.h"
 #include "runtime/locking_hooks.h"
+#include "runtime/member.h"
 #include "runtime/pacer.h"
 #include "runtime/queue.h"
 #include "runtime/revision.h"
@@ -29,6 +30,7 @@ struct evd_runtime {
     struct evd_result_cache *results;
     struct evd_study_index *study_index;
     struct evd_revisions revisions;
+    struct evd_member_hints hints;
     struct evd_share long_reads, read_steps;
     _Atomic bool is_gate_lifted, stops_long_reads;
     _Atomic evd_stamp watermark;
@@ -84,6 +86,7 @@ struct evd_reads {
         size_t entry;
     } definitions[EVD_READ_DEFINITIONS];
     size_t definition_count;
+    struct evd_wanted_person *people;
     uint64_t revision;                     /* of the project before the snapshot; 0 unless the call is a view */
     struct evd_commit_counter *committing; /* the counter that this attempt has begun a commit in, or NULL */
     uint64_t stored_revision;              /* 0 until it is read */
@@ -94,7 +97,7 @@ struct evd_reads {
     const struct evd_command_ledger *ledger;
     const struct evd_project *project;
     const struct evd_project_check *check;
-    const struct evd_account *account; /* of a caller with a personal token or a session to check */
+    const struct evd_account *account; /* of call->account */
     evd_uuid ledger_id;
 };
 

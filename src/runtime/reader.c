@@ -217,6 +217,7 @@ void evd_reader_fetch(struct evd_call *call) {
         reads->slot_count = 0;
     }
     if (!reads->admitted) evd_attempt_admit(call);
+    if (reads->people != NULL) evd_member_fetch_people(call);
 }
 
 size_t evd_reader_scan_all(struct evd_call *call, struct evd_scan scan, void *ret_records) {

@@ -22,6 +22,7 @@
 
 enum { TICK_MS = 20 };
 
+static void restart(struct evd_runtime *runtime, struct evd_call *call);
 static void enter_lanes(struct evd_runtime *runtime, struct evd_call *call);
 static void run_attempt(struct evd_runtime *runtime, struct evd_call *call);
 
@@ -121,6 +122,7 @@ static void answer(struct evd_call *call) {
         return;
     }
     EVD_CALL_CRASH_POINT(call, ANSWER_BEFORE);
+    if (!evd_uuid_is_nil(call->account)) call->caller = call->account;
     call->done(call);
 }
 
@@ -153,6 +155,10 @@ static void finish(struct evd_runtime *runtime, struct evd_call *call) {
         evd_arena_done(&call->parts.arenas[i]);
     leave_lanes(runtime, call);
     if (!evd_locking_finish(call)) return;
+    if (call->member.must_restart) {
+        restart(runtime, call);
+        return;
+    }
     tell_begun(runtime, call);
     bool awaits = done && call->command->awaits_earlier_attempts && !call->takes_nothing_away;
     if (done && evd_watermark_finish(call)) awaits = true;
@@ -338,9 +344,8 @@ void evd_runtime_start(struct evd_call *call) {
     if (evd_locking_start(call)) enter_lanes(call->runtime, call);
 }
 
-void evd_runtime_run(struct evd_runtime *runtime, struct evd_call *call) {
-    call->runtime = runtime;
-    if (call->command->path != NULL && !call->command->anonymous && !call->is_operator) call->account = call->caller;
+static void begin(struct evd_runtime *runtime, struct evd_call *call) {
+    call->caller = call->member.id;
     call->is_step = call->long_read.is_needed = false;
     call->parts = (struct evd_parts){.timeout_ms = call->deadline_ms - now_ms(runtime)};
     for (size_t i = 0; i < EVD_PART_ARENAS; i++)
@@ -356,8 +361,26 @@ void evd_runtime_run(struct evd_runtime *runtime, struct evd_call *call) {
     evd_runtime_start(call);
 }
 
+/* The digest, the command's `parse` and the check of a lock all depend on the member. */
+static void restart(struct evd_runtime *runtime, struct evd_call *call) {
+    assert(call->lanes_held == 0 && call->parts.committed == 0);
+    call->member.must_restart = false;
+    call->stream = (struct evd_stream){0};
+    call->locking =
+        (struct evd_call_locking){.fenced = call->locking.fenced, .lock.handle.token = call->locking.lock.handle.token};
+    evd_arena_reset(&call->attempt_arena);
+    begin(runtime, call);
+}
+
+void evd_runtime_run(struct evd_runtime *runtime, struct evd_call *call) {
+    call->runtime = runtime;
+    evd_member_guess(call);
+    begin(runtime, call);
+}
+
 void evd_runtime_run_again(struct evd_runtime *runtime, struct evd_call *call) {
     assert(call->command->streamed && call->lane_count == 0 && call->stream.more);
+    call->caller = call->member.id;
     call->stream.more = call->long_read.is_needed = false;
     call->is_step = !call->command->endless && !call->command->sends_file; /* a reviewer is waiting for those */
     call->attempts_charged = call->attempts_free = 0; /* each piece has its own, however long the whole takes */
@@ -471,6 +494,7 @@ struct evd_runtime *evd_runtime_open(const struct evd_runtime_options *options) 
     size_t slots = options->workers < EVD_LIMIT_WORKERS_PER_SHARE ? 1 : options->workers / EVD_LIMIT_WORKERS_PER_SHARE;
     evd_share_init(&runtime->long_reads, slots);
     evd_share_init(&runtime->read_steps, slots);
+    (void)pthread_mutex_init(&runtime->hints.mutex, NULL);
     (void)pthread_mutex_init(&runtime->mutex, NULL);
     (void)pthread_cond_init(&runtime->work, NULL);
     evd_condition_init(&runtime->timer);
@@ -531,5 +555,6 @@ void evd_runtime_close(struct evd_runtime *runtime) {
     (void)pthread_cond_destroy(&runtime->timer);
     (void)pthread_cond_destroy(&runtime->work);
     (void)pthread_mutex_destroy(&runtime->mutex);
+    (void)pthread_mutex_destroy(&runtime->hints.mutex);
     free(runtime);
 }

@@ -5,6 +5,7 @@
  */
 #include "../support/bulk_commands.h"
 #include "../support/calls.h"
+#include "../support/dumping.h"
 #include "../support/extraction.h"
 #include "../support/merging.h"
 #include "../support/publishing.h"
@@ -105,6 +106,17 @@ static void pin_projects(void) {
     pin_view(&evd_command_list_projects, none, person(1), "scan ownProject 1\nget project 1\n");
     pin_view(&evd_command_get_project, ids, person(1), "get project 1\nget membership 1\n");
     pin_view(&evd_command_list_members, ids, house.admin, "get membership 1\nscan membership 2\nget person 2\n");
+    calls_watch(&house);
+    dumping_link(&house, person(1), evd_uuid_nil());
+    compare(&evd_command_unlink_member,
+            "get project 1\nget membership 1\nget commandLedger 1\nget ownProject 1\nscan membership 2\nget person 1\n"
+            "insert commandLedger 1\nreplace project 1\nreplace membership 1\ndelete ownProject 1\n");
+    calls_watch(&house);
+    dumping_link(&house, person(1), person(1));
+    compare(&evd_command_link_member,
+            "get project 1\nget membership 1\nget commandLedger 1\nget ownProject 1\nget ownProject 1\nscan membership "
+            "2\nget person 1\n"
+            "insert commandLedger 1\ninsert ownProject 1\ninsert person 1\nreplace project 1\nreplace membership 1\n");
 }
 
 static void pin_forms_and_stages(void) {

@@ -398,6 +398,9 @@ START_TEST(whatever_is_asked_is_OutOfMemory_at_every_allocation_writes_nothing_a
     merging_run_all(&house, NULL);
     reconciling_run_all(&house, NULL);
     analyse();
+    dumping_link(&house, person(1), person(77));
+    view(&evd_command_get_project, (struct evd_ids){.project = house.project}, person(77));
+    dumping_link(&house, person(1), evd_uuid_nil());
     delete ();
     for (size_t i = 0; i < count; i++)
         ck_assert_msg(times[i] > 0, "%s was not asked", table[i]->name);

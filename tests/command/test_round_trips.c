@@ -1,9 +1,11 @@
 /* Round trips of a reviewer's frequent commands. On MongoDB 8 each read is one, and a commit is two. */
 #include "../support/behind.h"
+#include "../support/dumping.h"
 #include "../support/extraction.h"
 #include "../support/imports.h"
 #include "../support/publishing.h"
 
+#include "evidenced/records/keys.h"
 #include "evidenced/store/adapter.h"
 
 enum { COMMIT_TRIPS = 2, STUDIES = 12 };
@@ -94,6 +96,24 @@ START_TEST(a_later_Save_takes_three_and_keeps_what_a_colleague_did_meanwhile) {
 }
 END_TEST
 
+START_TEST(a_linked_accounts_Save_takes_three_and_verify_checks_the_link) {
+    open_project();
+    add_extraction();
+    evd_uuid base = run(&evd_command_save, 1, save_body(&house, NULL, 1, 1, "a"), "versionId");
+    dumping_link(&house, person(1), person(77));
+    run(&evd_command_get_session, 77, NULL, NULL); /* finds the member */
+    run(&evd_command_save, 77, save_body(&house, format(base).text, 2, 2, "a"), NULL);
+    ck_assert_uint_eq(reads + COMMIT_TRIPS, 3);
+    expect_no_findings();
+    behind_lose(&house, EVD_IN_OWN_PROJECT, evd_own_project_id(person(77), house.project));
+    struct streamed lines =
+        ask_streamed(&house, &evd_command_verify_project, (struct evd_ids){.project = house.project}, house.admin, 100);
+    ck_assert_ptr_nonnull(strstr(lines.bytes, "a linked account"));
+    streamed_done(&lines);
+    close_project();
+}
+END_TEST
+
 START_TEST(a_Save_recomputes_a_summary_that_disagrees_with_its_session) {
     struct evd_arena arena = {.cap_bytes = SIZE_MAX};
     open_project();
@@ -155,13 +175,14 @@ START_TEST(a_stranger_is_refused_after_one_page_of_stages_and_a_member_gets_all)
     reads = 0;
     struct reply reply = ask(&house, &evd_command_next_study, ids, person(99), command_id(1), "{}");
     ck_assert_int_eq(reply.code, EVD_NOT_FOUND);
-    ck_assert_uint_eq(reads, 2);
+    ck_assert_uint_eq(reads, 3); /* the third looks for a link */
     reply_done(&reply);
     run(&evd_command_next_study, 2, json_of("{}"), "study");
     close_project();
 }
 END_TEST
 
-EVD_TEST_MAIN("commands: round trips", a_later_Save_takes_three_and_keeps_what_a_colleague_did_meanwhile,
+EVD_TEST_MAIN("commands: round trips", a_linked_accounts_Save_takes_three_and_verify_checks_the_link,
+              a_later_Save_takes_three_and_keeps_what_a_colleague_did_meanwhile,
               a_Save_recomputes_a_summary_that_disagrees_with_its_session, a_vote_takes_five_and_next_seven,
               a_stranger_is_refused_after_one_page_of_stages_and_a_member_gets_all)

@@ -4,6 +4,7 @@ import { after, before, test } from 'node:test';
 import { Caller, newKey, type Schemas } from './support/caller.js';
 import { exampleOf, operations } from './support/contract.js';
 import { Daemon } from './support/daemon.js';
+import { linked } from './support/members.js';
 import { Review, type Ids } from './support/review.js';
 import { Tab } from './support/tab.js';
 
@@ -42,8 +43,9 @@ test('a challenge comes with it, and says what is wrong with the token', async (
 });
 
 test('to whom is no member a project is not there, and neither is one that does not exist', async () => {
-  const stranger = new Caller(daemon);
-  for (const { method, path, operation } of commands) {
+  const replaced = await review.member('admin', 'reviewer');
+  await linked(review, replaced);
+  for (const stranger of [new Caller(daemon), replaced]) for (const { method, path, operation } of commands) {
     if (['createProject', 'listProjects', 'getMe', 'setName', 'findReceipt', 'getMailPreference', 'setMailPreference'].includes(operation.operationId)) continue; // of no project
     const theirs = await stranger.refused('NotFound', method.toUpperCase(), review.filled(path, ids), exampleOf(operation));
     const none = await stranger.refused('NotFound', method.toUpperCase(), review.filled(path, { ...ids, project: newKey() }), exampleOf(operation));
@@ -81,6 +83,7 @@ const rights: [Role[], string[]][] = [
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], [ // project roles do not matter: server.test.ts
     'getServer', 'listPeople', 'createRecoveryLink', 'signOutPerson', 'setCreator', 'setDisabled', 'listExternalPeople', 'getAccess', 'createPersonalToken', 'revokePersonalToken',
   ]],
+  [[], ['linkMember', 'unlinkMember']], // the operator
   [['admin'], ['createInvitation', 'listInvitations', 'revokeInvitation']],
   [['admin'], ['mergeStudy', 'splitStudy', 'splitCitation', 'removeStudy', 'restoreStudy', 'listStudyEvents', 'getStudyLifecycle', 'findDuplicates', 'listDuplicates', 'confirmDuplicate', 'rejectDuplicate', 'listRejectedDuplicates', 'reopenDuplicate', 'countDuplicates', 'listDoubtfulMerges', 'approveMerge']],
   [['admin'], ['createBulkUpdate', 'listBulkUpdateRows', 'undoBulkUpdate', 'releaseBulkUpdate']],
@@ -142,11 +145,11 @@ const rights: [Role[], string[]][] = [
 ];
 const mayCall = new Map(rights.flatMap(([roles, names]) => names.map(name => [name, roles] as const)));
 
-for (const role of ['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'] as const)
-  test(`${role}: every operation is allowed or Refused for permission, as the table says`, async () => {
+for (const [role, isLinked] of [['admin'], ['reviewer'], ['reconciler'], ['queryReviewer'], ['observer'], ['admin', true], ['reviewer', true]] as const)
+  test(`${isLinked ? 'linked ' : ''}${role}: every operation is allowed or Refused for permission, as the table says`, async () => {
     const review = await Review.ready(daemon, 5); // its own: the administrator's calls complete the stage
     const { ids } = await review.worked(await review.member('reviewer'));
-    const person = await review.member(role);
+    const member = await review.member(role), person = isLinked ? await linked(review, member) : member;
     for (const { method, path, operation } of commands) {
       const { operationId } = operation;
       if (operationId === 'createProject') continue; // by scope: below

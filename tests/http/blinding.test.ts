@@ -8,6 +8,7 @@ import { newKey, type Caller, type Schemas } from './support/caller.js';
 import { operations } from './support/contract.js';
 import { parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
+import { linked } from './support/members.js';
 import { read, settled } from './support/publishing.js';
 import { Review, questions } from './support/review.js';
 import { Screening, body } from './support/screening.js';
@@ -70,10 +71,11 @@ async function walk(viewer: Caller, ids: Record<string, string>): Promise<Map<st
 }
 
 // A reconciler sees both votes once they are in, so only a plain reviewer is followed past their own vote.
-for (const [roles, votes] of [[['reviewer'], true], [['reviewer', 'reconciler'], false]] as [Schemas['Role'][], boolean][])
-  test(`a ${roles.join(' and ')} reads the same whether the colleague included or excluded`, async () => {
+for (const [roles, votes, isLinked] of [[['reviewer'], true], [['reviewer', 'reconciler'], false], [['reviewer', 'reconciler'], false, true], [['reviewer'], true, true]] as [Schemas['Role'][], boolean, true?][])
+  test(`a ${isLinked ? 'linked ' : ''}${roles.join(' and ')} reads the same whether the colleague included or excluded`, async () => {
     const walks = await Promise.all(colleagues.map(async colleague => {
-      const { screening, viewer, study, ids } = await world(roles, colleague), seen = await walk(viewer, ids);
+      const { review, screening, viewer: member, study, ids } = await world(roles, colleague);
+      const viewer = isLinked ? await linked(review, member) : member, seen = await walk(viewer, ids);
       if (votes) {
         await body(screening.decide(viewer, study, 'exclude'));
         for (const [name, response] of await walk(viewer, ids)) seen.set(`${name} after voting`, response);

@@ -94,12 +94,20 @@ static void compare_messages(void) {
         ck_assert_msg(seen.messages[i][0] == '\0', "a message too many, %s, for\n%s", seen.messages[i], seen.calls);
 }
 
+/* One for the call, and one for each further part. */
+static void omit_callers_account(void) {
+    static const char line[] = "get account 1\n";
+    for (char *at = seen.calls; at != NULL && (at = strstr(at, line)) != NULL; at = strstr(at, "get membership"))
+        memmove(at, at + strlen(line), strlen(at) - strlen(line) + 1);
+}
+
 const char *calls_watched(struct house *house) {
     evd_store_observe(house->store, NULL, NULL);
     if (has_messages(house)) {
         evd_mongo_watch(house->store, NULL, NULL);
         compare_messages();
     }
+    omit_callers_account();
     return seen.calls;
 }
 

@@ -10,7 +10,8 @@
 /** Begin anew. One house at a time. */
 void calls_watch(struct house *house);
 
-/** All since; stop watching. Valid until the next calls_watch. */
+/** All since, except the caller's account, which is in every first fetch; stop watching. Valid until the next
+ * calls_watch. */
 const char *calls_watched(struct house *house);
 
 /** The same list whatever the numbers of records are: `get study`. */

@@ -46,9 +46,9 @@ struct evd_text dumping_next_block(struct evd_text *rest) {
 
 enum evd_outcome_code dumping_load_block(struct house *house, evd_uuid project, struct evd_text block) {
     static const struct evd_text yes = EVD_TEXT_INIT("true");
-    static const struct evd_argument keep_members = {.texts = &yes, .count = 1, .number = 1};
+    static const struct evd_argument keep_members[] = {{.texts = &yes, .count = 1, .number = 1}, {0}};
     struct asked *asked = operator_asks(house, &evd_command_load_project, project, evd_uuid_nil());
-    asked_call(asked)->arguments = &keep_members;
+    asked_call(asked)->arguments = keep_members;
     asked_call(asked)->body = block;
     return outcome_of(asked);
 }
@@ -56,4 +56,17 @@ enum evd_outcome_code dumping_load_block(struct house *house, evd_uuid project, 
 void dumping_load(struct house *house, evd_uuid project, const struct streamed *dump) {
     for (struct evd_text rest = {dump->bytes, dump->size_bytes}; rest.size_bytes > 0;)
         ck_assert_int_eq(dumping_load_block(house, project, dumping_next_block(&rest)), EVD_OK);
+}
+
+void dumping_link(struct house *house, evd_uuid member, evd_uuid account) {
+    static unsigned serial = 48000000;
+    char body[64], id[EVD_UUID_TEXT_BYTES + 1];
+    bool unlinks = evd_uuid_is_nil(account);
+    evd_uuid_format(account, id);
+    (void)snprintf(body, sizeof body, "{\"accountId\":\"%s\"}", id);
+    struct asked *asked = asked_new(house, unlinks ? &evd_command_unlink_member : &evd_command_link_member,
+                                    (struct evd_ids){.project = house->project, .investigator = member}, person(9000),
+                                    command_id(serial++), unlinks ? NULL : body);
+    asked_call(asked)->is_operator = true;
+    ck_assert_int_eq(outcome_of(asked), EVD_OK);
 }

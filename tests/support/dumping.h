@@ -17,4 +17,7 @@ struct evd_text dumping_next_block(struct evd_text *rest);
 enum evd_outcome_code dumping_load_block(struct house *house, evd_uuid project, struct evd_text block);
 void dumping_load(struct house *house, evd_uuid project, const struct streamed *dump);
 
+/** The operator links an account to a member of the house's project. A nil account unlinks. */
+void dumping_link(struct house *house, evd_uuid member, evd_uuid account);
+
 #endif

@@ -4,6 +4,7 @@
  * outside the project, and shows the requester when that has finished.
  */
 #include "commands/support.h"
+#include "evidenced/domain/people/member.h"
 #include "evidenced/operation/phase.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/job.h"
@@ -133,8 +134,7 @@ static void delete_read(struct evd_call *call) {
     struct deletion *state = call->state;
     EVD_WANT(call, PROJECT, call->ids.project, &state->project);
     EVD_WANT(call, KNOWN_PROJECT, call->ids.project, &state->known);
-    EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, call->caller), &state->caller);
-    evd_reader_fetch(call);
+    state->caller = evd_reader_own_membership(call);
     if (state->project == NULL && call->is_operator) EVD_WANT(call, PROJECT_LOAD, call->ids.project, &state->load);
     if (state->project == NULL || !(call->is_operator || evd_authority_has(state->caller, EVD_CAN_ADMINISTER))) return;
     state->running = other_operation(call);
@@ -142,7 +142,7 @@ static void delete_read(struct evd_call *call) {
     evd_reader_scan(call, &scan, &state->members, &state->member_count);
     state->own = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_own_project *, state->member_count);
     for (size_t i = 0; i < state->member_count; i++)
-        EVD_WANT(call, OWN_PROJECT, evd_own_project_id(state->members[i]->investigator, call->ids.project),
+        EVD_WANT(call, OWN_PROJECT, evd_own_project_id(evd_member_account(state->members[i]), call->ids.project),
                  &state->own[i]);
 }
 

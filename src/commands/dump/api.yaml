@@ -20,7 +20,9 @@ operations:
     description: |
       For the operator. Send the dump's blocks in order; the project appears with the last. Repeating a block changes nothing.
       `InUse` if the project exists or another dump of it is partly loaded, and `Fenced` while it is being erased.
-    query: {keepMembers: "With the last block: members keep their roles."}
+    query:
+      keepMembers: "With the last block: members keep their roles. `Refused` for the id that older local installations share, unless `member` names it."
+      member: "With the last block: `OLD=NEW` links an account to a member, who keeps their roles. `OLD=none` leaves the member unlinked."
     request: EVDDUMP…
     response: {projectId: 3f0c31f1-94c5-8d5e-9b8f-5a0b9a6e7c11, blocks: 12, finished: false}
 

@@ -2,8 +2,7 @@
  * Loading a dump, one block for each request and commit. Until the last block the project has no head and no members,
  * and has a deletion record, so no request or job touches it. commands/deletion erases an abandoned load.
  */
-#include "commands/project/members.h"
-#include "evidenced/formats/dump.h"
+#include "commands/dump/people.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/runtime/copy.h"
 
@@ -12,6 +11,8 @@
 enum { ABANDONED_MS = 60 * 60 * 1000 };
 
 static const struct evd_parameter keep_members = {.name = "keepMembers", .kind = EVD_PARAMETER_FLAG};
+static const struct evd_parameter member_links = {
+    .name = "member", .kind = EVD_PARAMETER_TEXT, .max_count = EVD_LOAD_LINKS};
 
 struct loading {
     enum evd_dump_fault fault;
@@ -20,6 +21,7 @@ struct loading {
     const struct evd_project *project;
     const struct evd_project_deletion *deletion;
     const struct evd_project_load *load;
+    struct evd_loaded_people people;
 };
 
 static struct evd_outcome load_parse(struct evd_call *call) {
@@ -37,6 +39,12 @@ static void load_read(struct evd_call *call) {
     state->existing = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_record *, block->count);
     for (size_t i = 0; i < block->count; i++)
         evd_reader_want(call, block->records[i].in, block->records[i].decoded->id, &state->existing[i]);
+    const struct evd_argument links = evd_call_argument(call, &member_links);
+    const struct evd_member_load members = {.links = links.texts,
+                                            .link_count = links.count,
+                                            .keeps_roles = evd_call_argument(call, &keep_members).number != 0,
+                                            .now_ms = call->now_ms};
+    if (block->is_last) evd_loaded_people_read(&state->people, call, block, &members);
 }
 
 static struct evd_text digest_of(const struct evd_dump_position *position) {
@@ -91,32 +99,25 @@ static struct evd_outcome load_refuse(struct evd_call *call) {
     if (position->dumped_at_ms > call->now_ms)
         return refusal(EVD_CLOCK_DRIFT,
                        "The dump is dated in this server's future. Check the clocks of both machines.");
-    return overwrites(state) ? refusal(EVD_MALFORMED, evd_dump_fault_sentence(EVD_DUMP_DAMAGED)) : evd_ok();
+    return overwrites(state) ? refusal(EVD_MALFORMED, evd_dump_fault_sentence(EVD_DUMP_DAMAGED))
+                             : state->people.outcome;
 }
 
 /* Resets what was valid only in the service that wrote the dump. True if the record changed. */
 static bool adapt(const struct evd_call *call, evd_collection in, void *record) {
     if (in == EVD_IN_STUDY && ((struct evd_study *)record)->lock_token.size_bytes > 0)
         ((struct evd_study *)record)->lock_token = (struct evd_text){0};
-    else if (in == EVD_IN_MEMBERSHIP && evd_call_argument(call, &keep_members).number == 0)
-        ((struct evd_membership *)record)->roles.count = 0;
     else if (in == EVD_IN_OPEN_OPERATION)
         ((struct evd_open_operation *)record)->lease_expires_at = call->now_ms; /* so that a daemon takes it over */
     else if (in == EVD_IN_PROJECT_CHECK)
         ((struct evd_project_check *)record)->started_at = 0;
     else
-        return false;
+        return in == EVD_IN_MEMBERSHIP; /* by evd_loaded_people_read */
     return true;
 }
 
 static void copy_record(struct evd_call *call, const struct evd_dump_record *record) {
     struct evd_image image = record->image;
-    if (record->in == EVD_IN_PERSON) {
-        const struct evd_person *dumped = (const struct evd_person *)record->decoded;
-        struct evd_person person = {.base.id = dumped->base.id, .name = dumped->name, .erased_at = dumped->erased_at};
-        EVD_INSERT_RECORD(call, person, &person);
-        return;
-    }
     if (adapt(call, record->in, record->decoded))
         image = evd_bson_encode(evd_type_of_collection(record->in), record->decoded, evd_call_arena(call));
     evd_writes_copy(call, record->in, record->decoded->id, image);
@@ -138,12 +139,7 @@ static void finish(struct evd_call *call, const struct loading *state) {
         .base.id = project->base.id, .project = project->base.id, .name = project->name, .loaded_at = call->now_ms};
     EVD_INSERT_RECORD(call, known_project, &known);
     EVD_DELETE_RECORD(call, project_deletion, state->deletion);
-    for (size_t i = 0; i < state->block.count; i++) {
-        if (state->block.records[i].in != EVD_IN_MEMBERSHIP) continue;
-        struct evd_own_project own =
-            evd_own_project_of((const struct evd_membership *)state->block.records[i].decoded, project);
-        if (own.roles.count > 0) EVD_INSERT_RECORD(call, own_project, &own);
-    }
+    evd_loaded_people_write(&state->people, call, &state->block, project);
 }
 
 static struct evd_project_load load_block(struct evd_call *call, const struct loading *state) {
@@ -157,9 +153,8 @@ static struct evd_project_load load_block(struct evd_call *call, const struct lo
                                     .expires_at = call->now_ms + ABANDONED_MS};
     EVD_PUT_RECORD(call, project_load, &load);
     if (block->position.number == 0) begin(call, state);
-    /* A person whom this service knows stays as they are, so an old dump undoes no erasure. */
     for (size_t i = 0; i < block->count; i++)
-        if (state->existing[i] == NULL) copy_record(call, &block->records[i]);
+        if (state->existing[i] == NULL && block->records[i].in != EVD_IN_PERSON) copy_record(call, &block->records[i]);
     if (block->is_last) finish(call, state);
     return load;
 }
@@ -179,7 +174,7 @@ const struct evd_command evd_command_load_project = {
     .path = "/v1/operator/projects/{project}/dump-blocks",
     .commit = EVD_COMMIT_SWAP,
     .scope = EVD_WRITES_DEFINITIONS,
-    .query = EVD_QUERY(&keep_members),
+    .query = EVD_QUERY(&keep_members, &member_links),
     .references = true,
     .outside = true,
     .operator_may = true,

@@ -57,10 +57,11 @@ static void add_image(struct writer *writer, evd_collection in, struct evd_image
 /* Without addresses, because a confirmed one signs its owner in. */
 static void add_person(struct writer *writer, const struct evd_membership *member) {
     const struct evd_person *stored;
-    EVD_WANT(writer->call, PERSON, member->investigator, &stored);
+    evd_reader_want_person(writer->call, member->investigator, &stored);
     evd_reader_fetch(writer->call);
     if (stored == NULL) return;
-    const struct evd_person person = {.base = stored->base, .name = stored->name, .erased_at = stored->erased_at};
+    struct evd_person person = {.base = stored->base, .name = stored->name, .erased_at = stored->erased_at};
+    person.base.id = member->investigator;
     add_image(writer, EVD_IN_PERSON, evd_bson_encode(&evd_type_person, &person, evd_call_arena(writer->call)));
 }
 

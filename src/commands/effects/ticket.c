@@ -35,6 +35,7 @@ static void create_derive(struct evd_call *call) {
     const struct evd_ticket_receipt receipt = {.ticket = generate(call),
                                                .expires_at = within_token(call, EVD_TICKET_LIFETIME_MS)};
     struct evd_stream_ticket kept[KEPT_TICKETS] = {{.digest = digest_of(receipt.ticket),
+                                                    .account = call->account,
                                                     .expires_at = receipt.expires_at,
                                                     .stream_ends_at = within_token(call, EVD_TICKET_STREAM_MS)}};
     struct evd_stream_tickets record = {.base.id = call->membership->base.id, .tickets = {kept, 1}};
@@ -81,7 +82,9 @@ static struct evd_outcome check_refuse(struct evd_call *call) {
 
 static void check_derive(struct evd_call *call) {
     struct evd_ticket_check *check = call->request;
-    check->stream_ends_ms = ((const struct evd_stream_ticket *)call->state)->stream_ends_at;
+    const struct evd_stream_ticket *ticket = call->state;
+    if (!evd_uuid_is_nil(ticket->account)) check->member = ticket->account; /* the stream ends with its link */
+    check->stream_ends_ms = ticket->stream_ends_at;
     call->receipt = EVD_TEXT("{}");
 }
 

@@ -19,20 +19,36 @@ static evd_uuid id_of(const struct evd_call *call, evd_uuid secret) {
     return evd_uuid_derive("invitation", parts, 2);
 }
 
-static void respond(struct evd_call *call, const struct evd_invitation *invitation) {
-    struct evd_invitation_view view =
-        evd_invitation_view_of(invitation, call->membership, 0, call->now_ms); /* new or revoked */
+static void respond(struct evd_call *call, const struct evd_invitation *invitation,
+                    const struct evd_invitation_parties *parties) {
+    struct evd_invitation_view view = evd_invitation_view_of(invitation, parties, 0, call->now_ms); /* new or revoked */
     evd_call_receipt(call, &evd_type_invitation_view, &view);
 }
 
+struct creation {
+    const struct evd_invitation *existing;
+    struct evd_invitation_parties parties;
+};
+
 static void create_read(struct evd_call *call) {
     const struct evd_invitation_request *request = call->request;
-    EVD_WANT(call, INVITATION, id_of(call, request->secret), &call->state);
+    const struct evd_invitation *planned =
+        &(struct evd_invitation){.created_by = call->caller, .member = request->member};
+    struct creation *state = EVD_CALL_STATE(call, creation);
+    EVD_WANT(call, INVITATION, id_of(call, request->secret), &state->existing);
+    evd_invitation_parties_read(&state->parties, call, &planned, 1);
 }
 
 static struct evd_outcome create_refuse(struct evd_call *call) {
     const struct evd_invitation_request *request = call->request;
-    if (call->state != NULL || evd_uuid_version(request->secret) != RANDOM_UUID_VERSION ||
+    const struct creation *state = call->state;
+    const struct evd_membership *member = state->parties.member;
+    if (!evd_uuid_is_nil(request->member) && member == NULL) return evd_outcome_of(EVD_NOT_FOUND);
+    if (member != NULL &&
+        (member == call->membership || !evd_member_awaits_account(member, state->parties.member_account)))
+        return evd_refused(EVD_REASON_ADMISSION,
+                           EVD_TEXT("This member already has an account here. Only the operator can link another."));
+    if (state->existing != NULL || evd_uuid_version(request->secret) != RANDOM_UUID_VERSION ||
         evd_uuid_equal(request->secret, call->command_id)) /* command ids are logged */
         return evd_invalid(call, "/secret", EVD_ERROR_WEAK_SECRET);
     if (request->roles.count == 0) return evd_invalid(call, "/roles", EVD_ERROR_ROLE_MISSING);
@@ -44,12 +60,13 @@ static void create_derive(struct evd_call *call) {
     int64_t hours = request->expires_in_hours == 0 ? DEFAULT_HOURS : request->expires_in_hours;
     struct evd_invitation invitation = {.base.id = id_of(call, request->secret),
                                         .roles = request->roles,
+                                        .member = request->member,
                                         .created_by = call->caller,
                                         .from_operator = call->is_operator,
                                         .created_at = call->now_ms,
                                         .expires_at = call->now_ms + hours * HOUR_MS};
     EVD_INSERT_RECORD(call, invitation, &invitation);
-    respond(call, &invitation);
+    respond(call, &invitation, &((const struct creation *)call->state)->parties);
 }
 
 const struct evd_command evd_command_create_invitation = {
@@ -83,7 +100,7 @@ static void revoke_derive(struct evd_call *call) {
     struct evd_invitation *invitation = EVD_CHANGE(call, invitation, call->state);
     if (evd_uuid_is_nil(invitation->revoked_by)) invitation->revoked_by = call->caller;
     EVD_REPLACE_RECORD(call, invitation, invitation);
-    respond(call, invitation);
+    respond(call, invitation, &(struct evd_invitation_parties){0});
 }
 
 const struct evd_command evd_command_revoke_invitation = {
@@ -102,8 +119,10 @@ const struct evd_command evd_command_revoke_invitation = {
 
 struct acceptance {
     const struct evd_invitation *invitation;
-    const struct evd_membership *inviter;
+    struct evd_invitation_parties parties;
     struct evd_member_change member;
+    struct evd_member_linking link;
+    bool links; /* the invitation is for a member, and unused */
     int64_t restored_ms;
     bool has_namesake;
 };
@@ -114,7 +133,7 @@ static bool invitation_read(struct acceptance *state, struct evd_call *call, evd
     evd_reader_fetch(call);
     if (state->invitation == NULL) return false;
     state->restored_ms = evd_discontinuity_latest_ms(call);
-    EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, state->invitation->created_by), &state->inviter);
+    evd_invitation_parties_read(&state->parties, call, &state->invitation, 1);
     return true;
 }
 
@@ -126,11 +145,25 @@ static bool namesake_read(const struct evd_member_change *change, struct evd_cal
     const struct evd_person **people = EVD_NEW_ARRAY(arena, const struct evd_person *, change->member_count);
     for (size_t i = 0; i < change->member_count; i++)
         if (evd_authority_is_member(change->members[i]))
-            EVD_WANT(call, PERSON, change->members[i]->investigator, &people[i]);
+            evd_reader_want_person(call, change->members[i]->investigator, &people[i]);
     evd_reader_fetch(call);
     for (size_t i = 0; i < change->member_count; i++)
         if (people[i] != NULL && evd_uuid_equal(evd_person_name_key(people[i]->name, arena), key)) return true;
     return false;
+}
+
+static void invitee_read(struct acceptance *state, struct evd_call *call, struct evd_text name) {
+    struct evd_member_change *change = &state->member;
+    const struct evd_invitation *invitation = state->invitation;
+    state->links = !evd_uuid_is_nil(invitation->member) && evd_uuid_is_nil(invitation->accepted_by);
+    evd_member_change_read(change, call, state->links ? invitation->member : call->caller);
+    if (state->links) {
+        evd_member_linking_read(&state->link, call, change, call->caller);
+        return;
+    }
+    const struct evd_membership *own = evd_member_of_account(change->members, change->member_count, call->caller);
+    if (own != NULL && own != change->before) evd_member_change_read(change, call, own->investigator);
+    state->has_namesake = namesake_read(change, call, name);
 }
 
 static void accept_read(struct evd_call *call) {
@@ -139,16 +172,20 @@ static void accept_read(struct evd_call *call) {
     const struct evd_person *person;
     EVD_WANT(call, PERSON, call->caller, &person);
     if (!invitation_read(state, call, request->secret)) return;
-    evd_member_change_read(&state->member, call, call->caller);
-    state->has_namesake = person != NULL && namesake_read(&state->member, call, person->name);
+    invitee_read(state, call, person == NULL ? (struct evd_text){0} : person->name);
 }
 
 static struct evd_outcome acceptance_refuse(const struct acceptance *state, struct evd_call *call,
                                             bool refuses_namesake) {
     if (state->invitation == NULL) return evd_outcome_of(EVD_NOT_FOUND);
-    struct evd_outcome outcome =
-        evd_invitation_admit(state->invitation, state->inviter, state->member.before, state->restored_ms, call->now_ms);
+    struct evd_outcome outcome = evd_invitation_admit(state->invitation, &state->parties, state->member.before,
+                                                      state->restored_ms, call->now_ms);
     if (outcome.code != EVD_OK) return outcome;
+    if (state->links) return evd_member_linking_refuse(&state->link, call);
+    if (state->member.before != NULL && !evd_uuid_equal(evd_member_account(state->member.before), call->caller))
+        return evd_refused(
+            EVD_REASON_ADMISSION,
+            EVD_TEXT("This account was unlinked from its work in this project. Ask the operator to link it again."));
     if (refuses_namesake && state->has_namesake) return evd_invalid(call, "/refuseNamesake", EVD_ERROR_NAMESAKE);
     return evd_member_change_refuse(&state->member, call);
 }
@@ -161,19 +198,27 @@ static struct evd_outcome accept_refuse(struct evd_call *call) {
 /* Returns the caller's roles. */
 static struct evd_texts grant(struct evd_call *call, const struct acceptance *state) {
     struct evd_texts roles;
-    if (!evd_invitation_grant(state->invitation, state->member.before, evd_call_arena(call), &roles)) return roles;
+    if (!evd_invitation_grant(state->invitation, state->member.before, evd_call_arena(call), &roles) && !state->links)
+        return roles;
     struct evd_invitation *invitation = EVD_CHANGE(call, invitation, state->invitation);
-    invitation->accepted_by = call->caller;
+    invitation->accepted_by = state->member.investigator;
     EVD_REPLACE_RECORD(call, invitation, invitation);
-    (void)evd_member_change_write(&state->member, call, roles);
+    struct evd_membership *member = evd_member_change_apply(&state->member, call, roles);
+    member->is_unconfirmed = false;
+    if (state->links)
+        evd_member_linking_write(&state->link, call, member,
+                                 invitation->from_operator ? evd_uuid_nil() : invitation->created_by);
+    else
+        evd_member_change_store(&state->member, call, member);
     if (state->has_namesake) evd_notify_namesake(call);
     return roles;
 }
 
 static void accept_derive(struct evd_call *call) {
     const struct acceptance *state = call->state;
-    const struct evd_join_receipt receipt = {
+    struct evd_join_receipt receipt = {
         .project = call->ids.project, .name = state->member.project->name, .roles = grant(call, state)};
+    if (!evd_uuid_equal(state->member.investigator, call->caller)) receipt.member = state->member.investigator;
     evd_call_receipt(call, &evd_type_join_receipt, &receipt);
 }
 
@@ -194,7 +239,7 @@ const struct evd_command evd_command_accept_invitation = {
 struct preview {
     struct acceptance acceptance;
     const struct evd_project *project;
-    const struct evd_person *inviter;
+    const struct evd_person *inviter, *member;
 };
 
 static void preview_read(struct evd_call *call) {
@@ -202,7 +247,8 @@ static void preview_read(struct evd_call *call) {
     struct preview *state = EVD_CALL_STATE(call, preview);
     if (!invitation_read(&state->acceptance, call, request->secret)) return;
     EVD_WANT(call, PROJECT, call->ids.project, &state->project);
-    EVD_WANT(call, PERSON, state->acceptance.invitation->created_by, &state->inviter);
+    evd_reader_want_person(call, state->acceptance.invitation->created_by, &state->inviter);
+    evd_reader_want_person(call, state->acceptance.invitation->member, &state->member);
 }
 
 static struct evd_outcome preview_refuse(struct evd_call *call) {
@@ -214,12 +260,14 @@ static void preview_derive(struct evd_call *call) {
     const struct preview *state = call->state;
     const struct acceptance *read = &state->acceptance;
     struct evd_invitation_preview preview = {.state = evd_name_of(evd_invitation_state_of(
-                                                 read->invitation, read->inviter, read->restored_ms, call->now_ms))};
+                                                 read->invitation, &read->parties, read->restored_ms, call->now_ms))};
     /* A link that no longer admits anybody reveals no names either. */
     if (preview.state.value == EVD_INVITATION_PENDING) {
         preview.project_name = state->project->name;
         preview.roles = read->invitation->roles;
         if (state->inviter != NULL) preview.inviter_name = state->inviter->name;
+        preview.member = read->invitation->member;
+        if (state->member != NULL) preview.member_name = state->member->name;
     }
     evd_call_receipt(call, &evd_type_invitation_preview, &preview);
 }
@@ -272,6 +320,8 @@ static void sign_up_read(struct evd_call *call) {
     struct acceptance *acceptance = &state->acceptance;
     if (!invitation_read(acceptance, call, request->secret)) return;
     evd_uuid earlier = acceptance->invitation->accepted_by, fresh = evd_uuid_random(evd_random_system());
+    if (!evd_uuid_is_nil(earlier) && acceptance->parties.member != NULL)
+        earlier = evd_member_account(acceptance->parties.member);
     evd_account_read(&state->newcomer, call, evd_uuid_is_nil(earlier) ? fresh : earlier);
     state->retry = evd_account_retry_digest(call, request->retry_secret);
     state->lost_session = evd_account_find_lost_session(&state->newcomer.account, state->retry, call->now_ms);
@@ -279,8 +329,7 @@ static void sign_up_read(struct evd_call *call) {
     state->choice = (struct evd_password_choice){
         .account = &state->newcomer.account, .name = request->sign_in_name, .password = request->password};
     if (sets_password(request)) evd_password_choice_read(&state->choice, call);
-    evd_member_change_read(&acceptance->member, call, call->caller);
-    acceptance->has_namesake = namesake_read(&acceptance->member, call, request->name);
+    invitee_read(acceptance, call, request->name);
 }
 
 static struct evd_outcome sign_up_refuse(struct evd_call *call) {
@@ -305,11 +354,12 @@ static void sign_up_derive(struct evd_call *call) {
         evd_password_choice_derive(&state->choice, call);
         if (!evd_password_is_hashed(call)) return;
     }
-    (void)grant(call, &state->acceptance);
-    if (request->name.bytes != NULL) {
-        state->newcomer.person.name = evd_text_trim(request->name);
+    if (request->name.bytes != NULL) state->newcomer.person.name = evd_text_trim(request->name);
+    if (state->acceptance.links)
+        state->acceptance.link.person = &state->newcomer.person; /* the link writes it */
+    else if (request->name.bytes != NULL)
         EVD_PUT_RECORD(call, person, &state->newcomer.person);
-    }
+    (void)grant(call, &state->acceptance);
     if (state->lost_session != NULL) evd_account_end_session(account, state->lost_session);
     evd_account_start_session(account, call,
                               (struct evd_session_terms){.device = request->device, .retry = state->retry});

@@ -1,6 +1,7 @@
 /* A person's name, mail preference and erasure. None uses the ledger, whose receipts could not be erased. */
 #include "commands/person/account.h"
 #include "evidenced/domain/people/notice.h"
+#include "evidenced/records/list.h"
 
 #define OF_CALLER .outside = true, .uses_profile = true, .read = caller_read
 #define PUT_PERSON                                                                                                     \
@@ -14,6 +15,7 @@ static void caller_read(struct evd_call *call) {
     evd_reader_fetch(call);
     if (stored != NULL) *person = *stored;
     person->base.id = call->caller;
+    person->is_from_dump = false;
 }
 
 static void me_derive(struct evd_call *call) {
@@ -111,6 +113,7 @@ struct erasure {
     struct evd_account_state holder;
     const struct evd_address_owner *address_owner;
     const struct evd_name_owner *name_owner;
+    const struct evd_person **aliases;
 };
 
 static void erase_read(struct evd_call *call) {
@@ -119,6 +122,11 @@ static void erase_read(struct evd_call *call) {
     EVD_WANT(call, ADDRESS_OWNER, evd_address_owner_id(state->holder.person.sign_in_address), &state->address_owner);
     EVD_WANT(call, NAME_OWNER, evd_person_name_key(state->holder.account.sign_in_name, evd_call_arena(call)),
              &state->name_owner);
+    const struct evd_uuids aliases = state->holder.person.aliases;
+    state->aliases = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_person *, aliases.count);
+    for (size_t i = 0; i < aliases.count; i++)
+        if (!evd_uuids_contain((struct evd_uuids){aliases.items, i}, aliases.items[i]))
+            EVD_WANT(call, PERSON, aliases.items[i], &state->aliases[i]);
 }
 
 /* The operator gets NotFound for an unknown id, so that a typing error does not pass for an erasure. */
@@ -136,14 +144,24 @@ static bool has_personal_data(const struct evd_person *person) {
            person->pending_address.size_bytes > 0;
 }
 
+/* Drops unknown fields too. */
+static void erase_record(struct evd_call *call, struct evd_person *person) {
+    if (person->erased_at != 0 && !has_personal_data(person)) return;
+    *person = (struct evd_person){.base = person->base,
+                                  .erased_at = call->now_ms,
+                                  .is_from_dump = person->is_from_dump,
+                                  .aliases = person->aliases};
+    EVD_PUT_RECORD(call, person, person);
+}
+
 static void erase_derive(struct evd_call *call) {
     struct erasure *state = call->state;
     struct evd_person *person = &state->holder.person;
     struct evd_account *account = &state->holder.account;
-    if (person->erased_at == 0 || has_personal_data(person)) {
-        *person = (struct evd_person){.base = person->base, .erased_at = call->now_ms}; /* drops unknown fields too */
-        EVD_PUT_RECORD(call, person, person);
-    }
+    erase_record(call, person);
+    for (size_t i = 0; i < person->aliases.count; i++)
+        if (state->aliases[i] != NULL && state->aliases[i]->is_from_dump) /* otherwise it is somebody's account */
+            erase_record(call, EVD_CHANGE(call, person, state->aliases[i]));
     account->sign_in_name = account->password_hash = (struct evd_text){0};
     account->known_browsers.count = 0;
     account->credentials.count = 0;

@@ -27,8 +27,10 @@ static void lookup_read(struct evd_call *call) {
 
 static void lookup_derive(struct evd_call *call) {
     const struct receipt_lookup *state = call->state;
-    const struct evd_receipt_status status = {.found = state->entry != NULL &&
-                                                       evd_uuid_equal(state->entry->caller, call->caller)};
+    const struct evd_command_ledger *entry = state->entry;
+    const struct evd_receipt_status status = {
+        .found = entry != NULL &&
+                 evd_uuid_equal(evd_uuid_is_nil(entry->account) ? entry->caller : entry->account, call->caller)};
     evd_call_receipt(call, &evd_type_receipt_status, &status);
 }
 

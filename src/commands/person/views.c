@@ -1,33 +1,49 @@
 #include "commands/person/views.h"
 
 #include "commands/support.h"
-#include "evidenced/domain/people/invitation.h"
+#include "evidenced/domain/people/member.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/discontinuity.h"
 
 struct evd_invitation_view evd_invitation_view_of(const struct evd_invitation *invitation,
-                                                  const struct evd_membership *inviter, int64_t restored_ms,
+                                                  const struct evd_invitation_parties *parties, int64_t restored_ms,
                                                   int64_t now_ms) {
     return (struct evd_invitation_view){
         .id = invitation->base.id,
         .roles = invitation->roles,
-        .state = evd_name_of(evd_invitation_state_of(invitation, inviter, restored_ms, now_ms)),
+        .state = evd_name_of(evd_invitation_state_of(invitation, parties, restored_ms, now_ms)),
         .created_by = invitation->created_by,
         .created_at = invitation->created_at,
         .expires_at = invitation->expires_at,
+        .member = invitation->member,
         .accepted_by = invitation->accepted_by};
+}
+
+void evd_invitation_parties_read(struct evd_invitation_parties *parties, struct evd_call *call,
+                                 const struct evd_invitation *const *items, size_t count) {
+    for (size_t i = 0; i < count; i++) {
+        EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, items[i]->created_by), &parties[i].inviter);
+        if (evd_uuid_is_nil(items[i]->member)) continue;
+        EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, items[i]->member), &parties[i].member);
+    }
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++) {
+        EVD_WANT(call, ACCOUNT, evd_member_account(parties[i].inviter), &parties[i].inviter_account);
+        EVD_WANT(call, ACCOUNT, evd_member_account(parties[i].member), &parties[i].member_account);
+    }
+    evd_reader_fetch(call);
 }
 
 struct list_invitations {
     struct evd_page_scan page;
-    const struct evd_membership *inviters[EVD_LIMIT_PAGE];
+    struct evd_invitation_parties parties[EVD_LIMIT_PAGE];
     int64_t restored_ms;
 };
 
 static void show(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {
     const struct list_invitations *state = call->state;
     *(struct evd_invitation_view *)ret_item = evd_invitation_view_of(
-        (const struct evd_invitation *)record, state->inviters[at], state->restored_ms, call->now_ms);
+        (const struct evd_invitation *)record, &state->parties[at], state->restored_ms, call->now_ms);
 }
 
 static const struct evd_list_view invitations = {
@@ -42,10 +58,8 @@ static void list_read(struct evd_call *call) {
     evd_reader_fetch(call);
     state->restored_ms = evd_discontinuity_latest_ms(call);
     evd_list_read(call, &invitations, NULL, 0, &state->page);
-    for (size_t i = 0; i < state->page.count; i++) {
-        const struct evd_invitation *invitation = (const struct evd_invitation *)state->page.records[i];
-        EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, invitation->created_by), &state->inviters[i]);
-    }
+    evd_invitation_parties_read(state->parties, call, (const struct evd_invitation *const *)state->page.records,
+                                state->page.count);
 }
 
 static void list_derive(struct evd_call *call) {

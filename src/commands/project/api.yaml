@@ -33,6 +33,19 @@ operations:
       sent. The last administrator cannot be removed (`ValidationFailed`, code `lastAdmin`).
     request: {investigatorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, roles: [reviewer]}
     response: {commandId: 1d7f0a5c-93a4-4b7e-b1de-7f6c9a0e2b44, stamp: "117203451199488001", id: 52a1a2a8-0d7c-8b1c-8c5e-1f0a9d3b6e70, version: 1}
+  LinkMember:
+    tag: Projects
+    summary: Link an account to a member
+    description: |
+      For the operator. The account signs in as this member, and the previous one has no access once this response is sent.
+      `Refused` if the account is disabled, is another member, or was one whose work still counts.
+    request: {accountId: 4c8e1f2a-6b3d-4e5f-9a7b-0c1d2e3f4a5b}
+    response: {commandId: 1d7f0a5c-93a4-4b7e-b1de-7f6c9a0e2b44, stamp: "117203451199488001", id: 52a1a2a8-0d7c-8b1c-8c5e-1f0a9d3b6e70, version: 2}
+  UnlinkMember:
+    tag: Projects
+    summary: Unlink a member's account
+    description: For the operator. Nobody signs in as the member until a new link or invitation. Roles and work stay.
+    response: {commandId: 1d7f0a5c-93a4-4b7e-b1de-7f6c9a0e2b44, stamp: "117203451199488001", id: 52a1a2a8-0d7c-8b1c-8c5e-1f0a9d3b6e70, version: 2}
   ListMembers:
     tag: Projects
     summary: List members
@@ -64,6 +77,9 @@ types:
   form_setup:
     description: A new stage's form.
     members: {consensus: As for a form that is created alone.}
+  link_member_request:
+    description: An account.
+    members: {accountId: The id that `GET /v1/me` gives the person.}
   member_base:
     description: The membership that the caller saw.
     members: {version: Its version; 0 for a person who was never a member.}

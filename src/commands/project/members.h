@@ -1,14 +1,15 @@
-/* Changing one person's roles, for SetMember and invitations. */
+/* Changing a member's roles or account. */
 #ifndef EVIDENCED_SRC_COMMANDS_PROJECT_MEMBERS_H
 #define EVIDENCED_SRC_COMMANDS_PROJECT_MEMBERS_H
 
 #include "commands/support.h"
+#include "evidenced/domain/people/member.h"
 
 struct evd_member_change {
     evd_uuid investigator;
     const struct evd_project *project;
     const struct evd_membership *before;
-    const struct evd_own_project *own; /* the person's, of this project */
+    const struct evd_own_project *own; /* the entry of the member's account */
     const struct evd_membership *const *members;
     size_t member_count;
     const struct evd_revocation *revocation; /* only when roles can be taken away */
@@ -32,5 +33,34 @@ struct evd_outcome evd_member_change_refuse(const struct evd_member_change *stat
 /** Returns the written membership. Writes the project too, so that changes of members conflict with each other. */
 const struct evd_membership *evd_member_change_write(const struct evd_member_change *state, struct evd_call *call,
                                                      struct evd_texts roles);
+
+/** The two halves of that: the membership with these roles, and writing it. */
+struct evd_membership *evd_member_change_apply(const struct evd_member_change *state, struct evd_call *call,
+                                               struct evd_texts roles);
+void evd_member_change_store(const struct evd_member_change *state, struct evd_call *call,
+                             struct evd_membership *membership);
+
+struct evd_member_linking {
+    const struct evd_member_change *change;
+    evd_uuid account; /* nil: unlink */
+    const struct evd_account *credentials;
+    const struct evd_person *person, *previous; /* of the account, and of the one that it replaces */
+    const struct evd_membership *former;        /* another member that the account is or was */
+    bool has_worked;                            /* as `former` */
+};
+
+/** Borrows `change`, which was read for the member. */
+void evd_member_linking_read(struct evd_member_linking *link, struct evd_call *call,
+                             const struct evd_member_change *change, evd_uuid account);
+
+/** NotFound without the member. Refused for a disabled account, and as evd_member_refuse_second. */
+struct evd_outcome evd_member_linking_refuse(const struct evd_member_linking *link, struct evd_call *call);
+
+/** Links and stores `member`, a copy of the membership. For a new account it also writes `link->person`. */
+void evd_member_linking_write(const struct evd_member_linking *link, struct evd_call *call,
+                              struct evd_membership *member, evd_uuid inviter);
+
+/** evd_person_add_alias, in derive. Ends the attempt with SizeLimitExceeded if it fails. */
+void evd_member_add_alias(const struct evd_membership *member, struct evd_call *call, struct evd_person *person);
 
 #endif

@@ -52,8 +52,11 @@ static struct evd_membership *membership_new(struct evd_call *call, evd_uuid inv
 }
 
 struct evd_own_project evd_own_project_of(const struct evd_membership *membership, const struct evd_project *project) {
-    return (struct evd_own_project){.base.id = evd_own_project_id(membership->investigator, project->base.id),
-                                    .investigator = membership->investigator,
+    evd_uuid account = evd_member_account(membership);
+    return (struct evd_own_project){.base.id = evd_own_project_id(account, project->base.id),
+                                    .investigator = account,
+                                    .member = evd_uuid_is_nil(membership->account) ? evd_uuid_nil()
+                                                                                   : membership->investigator,
                                     .project = project->base.id,
                                     .name = project->name,
                                     .roles = membership->roles};
@@ -108,6 +111,10 @@ void evd_member_change_read(struct evd_member_change *state, struct evd_call *ca
     EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, investigator), &state->before);
     EVD_WANT(call, OWN_PROJECT, evd_own_project_id(investigator, call->ids.project), &state->own);
     evd_reader_fetch(call);
+    if (state->before != NULL) /* a store call only for a linked member */
+        EVD_WANT(call, OWN_PROJECT, evd_own_project_id(evd_member_account(state->before), call->ids.project),
+                 &state->own);
+    evd_reader_fetch(call);
     struct evd_scan scan = {.index = EVD_INDEX_memberships, .limit = EVD_LIMIT_PROJECT_MEMBERS + 1};
     evd_reader_scan(call, &scan, &state->members, &state->member_count);
 }
@@ -151,10 +158,24 @@ struct evd_outcome evd_member_refuse_stale(struct evd_call *call, const struct e
     return stale;
 }
 
+/* The id of a linked account must not become a second member, nor seem to be removed. */
+static struct evd_outcome refuse_linked_account(const struct evd_member_change *state, struct evd_call *call) {
+    const struct evd_membership *linked =
+        evd_member_of_account(state->members, state->member_count, state->investigator);
+    if (linked == NULL || linked == state->before || !evd_uuid_is_nil(evd_member_account(state->before)))
+        return evd_ok();
+    char id[EVD_UUID_TEXT_BYTES + 1];
+    evd_uuid_format(linked->investigator, id);
+    return evd_refused(
+        EVD_REASON_ADMISSION,
+        evd_text_print(evd_call_arena(call), "This account signs in as member %s. Change that member's roles.", id));
+}
+
 static struct evd_outcome set_refuse(struct evd_call *call) {
     const struct evd_set_member_request *request = call->request;
     const struct evd_member_change *state = call->state;
     struct evd_outcome outcome = evd_roles_refuse(call, request->roles);
+    if (outcome.code == EVD_OK) outcome = refuse_linked_account(state, call);
     if (outcome.code == EVD_OK) outcome = evd_member_refuse_stale(call, state->before, request->base);
     if (outcome.code == EVD_OK) outcome = evd_member_change_refuse(state, call);
     if (outcome.code != EVD_OK) return outcome;
@@ -167,34 +188,44 @@ static struct evd_outcome set_refuse(struct evd_call *call) {
 static void write_own_project(struct evd_call *call, const struct evd_member_change *state,
                               const struct evd_membership *membership) {
     struct evd_own_project own = evd_own_project_of(membership, state->project);
-    bool belongs = membership->roles.count > 0;
-    if (state->own == NULL) {
-        if (belongs) EVD_INSERT_RECORD(call, own_project, &own);
-    } else if (belongs) {
+    bool belongs = membership->roles.count > 0 && !membership->is_unlinked;
+    if (belongs && state->own != NULL && evd_uuid_equal(state->own->base.id, own.base.id)) {
         struct evd_own_project *changed = EVD_CHANGE(call, own_project, state->own);
         changed->roles = membership->roles;
         EVD_REPLACE_RECORD(call, own_project, changed);
-    } else {
-        EVD_DELETE_RECORD(call, own_project, state->own);
+        return;
     }
+    if (state->own != NULL) EVD_DELETE_RECORD(call, own_project, state->own);
+    if (belongs) EVD_INSERT_RECORD(call, own_project, &own);
 }
 
-const struct evd_membership *evd_member_change_write(const struct evd_member_change *state, struct evd_call *call,
-                                                     struct evd_texts roles) {
+struct evd_membership *evd_member_change_apply(const struct evd_member_change *state, struct evd_call *call,
+                                               struct evd_texts roles) {
     struct evd_membership *membership;
     if (state->before == NULL) {
         membership = membership_new(call, state->investigator, roles);
         membership->archived = !state->project->enrolled;
-        EVD_INSERT_RECORD(call, membership, membership);
     } else {
         membership = EVD_CHANGE(call, membership, state->before);
         membership->roles = roles;
         membership->changed_by = call->caller;
         membership->changed_at = call->now_ms;
-        EVD_REPLACE_RECORD(call, membership, membership);
+        membership->is_withdrawn &= roles.count == 0;
     }
+    return membership;
+}
+
+void evd_member_change_store(const struct evd_member_change *state, struct evd_call *call,
+                             struct evd_membership *membership) {
+    EVD_PUT_RECORD(call, membership, membership);
     write_own_project(call, state, membership);
     EVD_REPLACE_RECORD(call, project, EVD_CHANGE(call, project, state->project));
+}
+
+const struct evd_membership *evd_member_change_write(const struct evd_member_change *state, struct evd_call *call,
+                                                     struct evd_texts roles) {
+    struct evd_membership *membership = evd_member_change_apply(state, call, roles);
+    evd_member_change_store(state, call, membership);
     return membership;
 }
 

@@ -2,6 +2,7 @@
  * The projects a person works in; one of them as its members see it, and who they are.
  */
 #include "commands/support.h"
+#include "evidenced/domain/people/member.h"
 #include "evidenced/domain/people/password.h"
 
 struct get_project {
@@ -22,6 +23,7 @@ static void get_derive(struct evd_call *call) {
                                     .archived = !project->enrolled,
                                     .created_at = project->created_at};
     if (call->membership != NULL) view.roles = call->membership->roles;
+    if (call->membership != NULL && !evd_uuid_is_nil(call->membership->account)) view.member = call->caller;
     evd_call_receipt(call, &evd_type_project_view, &view);
 }
 
@@ -47,8 +49,11 @@ static bool is_archived(const struct evd_call *call, size_t at) {
 
 static void show_own(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {
     const struct evd_own_project *own = (const struct evd_own_project *)record;
-    *(struct evd_project_row *)ret_item = (struct evd_project_row){
-        .id = own->project, .name = own->name, .roles = own->roles, .archived = is_archived(call, at)};
+    *(struct evd_project_row *)ret_item = (struct evd_project_row){.id = own->project,
+                                                                   .name = own->name,
+                                                                   .roles = own->roles,
+                                                                   .member = own->member,
+                                                                   .archived = is_archived(call, at)};
 }
 
 static void show_known(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {
@@ -99,16 +104,23 @@ const struct evd_command evd_command_list_projects = {
 struct list_members {
     struct evd_page_scan page;
     const struct evd_person *people[EVD_LIMIT_PAGE];
+    const struct evd_account *accounts[EVD_LIMIT_PAGE];
 };
 
 static void show_member(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {
     const struct evd_membership *membership = (const struct evd_membership *)record;
-    const struct evd_person *person = ((const struct list_members *)call->state)->people[at];
+    const struct list_members *state = call->state;
+    const struct evd_person *person = state->people[at];
     struct evd_member_view *view = ret_item;
     *view = (struct evd_member_view){.investigator = membership->investigator,
                                      .roles = membership->roles,
                                      .changed_at = membership->changed_at,
-                                     .version = record->version};
+                                     .version = record->version,
+                                     .account = membership->account,
+                                     .person = membership->person,
+                                     .linked_at = membership->linked_at,
+                                     .linked_by = membership->linked_by};
+    view->is_unlinked = membership != call->membership && evd_member_awaits_account(membership, state->accounts[at]);
     if (person == NULL) return;
     view->name = person->name;
     view->name_key = evd_person_name_key(person->name, evd_call_arena(call));
@@ -125,9 +137,11 @@ static void members_read(struct evd_call *call) {
     evd_reader_fetch(call);
     struct list_members *state = EVD_CALL_STATE(call, list_members);
     evd_list_read(call, &members, NULL, 0, &state->page);
-    for (size_t i = 0; i < state->page.count; i++)
-        EVD_WANT(call, PERSON, ((const struct evd_membership *)state->page.records[i])->investigator,
-                 &state->people[i]);
+    for (size_t i = 0; i < state->page.count; i++) {
+        const struct evd_membership *member = (const struct evd_membership *)state->page.records[i];
+        evd_reader_want_person(call, member->investigator, &state->people[i]);
+        if (member->is_unconfirmed) EVD_WANT(call, ACCOUNT, evd_member_account(member), &state->accounts[i]);
+    }
 }
 
 static void members_derive(struct evd_call *call) {

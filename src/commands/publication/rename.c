@@ -2,6 +2,7 @@
  * Renaming a project, a form or a stage. A name is not part of any published version.
  */
 #include "commands/support.h"
+#include "evidenced/domain/people/member.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/definition.h"
 
@@ -33,7 +34,8 @@ static void project_read(struct evd_call *call) {
     evd_reader_scan(call, &scan, &members, &state->member_count);
     state->own = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_own_project *, state->member_count);
     for (size_t i = 0; i < state->member_count; i++)
-        EVD_WANT(call, OWN_PROJECT, evd_own_project_id(members[i]->investigator, call->ids.project), &state->own[i]);
+        EVD_WANT(call, OWN_PROJECT, evd_own_project_id(evd_member_account(members[i]), call->ids.project),
+                 &state->own[i]);
 }
 
 static struct evd_outcome project_refuse(struct evd_call *call) {

@@ -64,6 +64,21 @@ static bool remove_derive(struct evd_call *call, struct evd_phase_step *step) {
     return true;
 }
 
+static void mark_read(struct evd_call *call, struct evd_phase_step *step) {
+    const struct evd_work_withdrawal *state = step->state;
+    EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, state->member), &step->reads);
+}
+
+/* The member's account may now be linked to another member. */
+static bool mark_derive(struct evd_call *call, struct evd_phase_step *step) {
+    const struct evd_membership *before = step->reads;
+    if (step->operation->dry_run || before == NULL || before->roles.count > 0) return true;
+    struct evd_membership *member = EVD_CHANGE(call, membership, before);
+    member->is_withdrawn = true;
+    EVD_REPLACE_RECORD(call, membership, member);
+    return true;
+}
+
 const struct evd_operation_plan evd_plan_work_withdrawal = {
     .kind = EVD_OPERATION_WORK_WITHDRAWAL,
     .state = &evd_type_work_withdrawal,
@@ -83,7 +98,8 @@ const struct evd_operation_plan evd_plan_work_withdrawal = {
                    {.name = EVD_PHASE_SWEEPING,
                     .read = evd_withdrawal_sessions_read,
                     .refuse = evd_withdrawal_sessions_refuse,
-                    .derive = evd_withdrawal_sessions_write}),
+                    .derive = evd_withdrawal_sessions_write},
+                   {.name = EVD_PHASE_SWEEPING, .read = mark_read, .derive = mark_derive}),
 };
 
 static void begin_read(struct evd_call *call) {

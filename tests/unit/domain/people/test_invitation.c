@@ -3,7 +3,8 @@
 #include "evidenced/domain/people/invitation.h"
 
 static struct evd_text roles[] = {EVD_TEXT_INIT("admin"), EVD_TEXT_INIT("reviewer")};
-static const struct evd_membership admin = {.roles = {roles, 1}}, reviewer = {.roles = {roles + 1, 1}};
+static const struct evd_membership inviters[] = {{.roles = {roles, 1}}, {.roles = {roles + 1, 1}}};
+static const struct evd_invitation_parties admin = {.inviter = &inviters[0]}, reviewer = {.inviter = &inviters[1]};
 
 START_TEST(an_invitation_ends_at_its_expiry_or_with_its_creators_role) {
     struct evd_invitation invitation = {.expires_at = 100};
@@ -12,7 +13,8 @@ START_TEST(an_invitation_ends_at_its_expiry_or_with_its_creators_role) {
                      "This invitation has expired. Ask for a new one.");
     ck_assert_int_eq(evd_invitation_state_of(&invitation, &reviewer, 0, 99), EVD_INVITATION_REVOKED);
     invitation.from_operator = true;
-    ck_assert_int_eq(evd_invitation_state_of(&invitation, NULL, 0, 99), EVD_INVITATION_PENDING);
+    ck_assert_int_eq(evd_invitation_state_of(&invitation, &(struct evd_invitation_parties){0}, 0, 99),
+                     EVD_INVITATION_PENDING);
 }
 END_TEST
 
@@ -31,5 +33,17 @@ START_TEST(a_restore_revokes_the_invitations_before_it) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: invitations", an_invitation_ends_at_its_expiry_or_with_its_creators_role,
-              a_removed_member_needs_a_newer_invitation, a_restore_revokes_the_invitations_before_it)
+START_TEST(an_invitation_ends_with_the_account_that_made_it) {
+    const struct evd_invitation invitation = {.created_at = 50, .expires_at = 100};
+    const struct evd_membership relinked = {.roles = {roles, 1}, .linked_at = 51};
+    const struct evd_account disabled = {.disabled_at = 51};
+    const struct evd_invitation_parties cases[] = {{.inviter = &relinked},
+                                                   {.inviter = admin.inviter, .inviter_account = &disabled}};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+        ck_assert_int_eq(evd_invitation_state_of(&invitation, &cases[i], 0, 60), EVD_INVITATION_REVOKED);
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: invitations", an_invitation_ends_with_the_account_that_made_it,
+              an_invitation_ends_at_its_expiry_or_with_its_creators_role, a_removed_member_needs_a_newer_invitation,
+              a_restore_revokes_the_invitations_before_it)

@@ -1,0 +1,25 @@
+/* The members and their names, which are in a dump's last block. */
+#ifndef EVIDENCED_SRC_COMMANDS_DUMP_PEOPLE_H
+#define EVIDENCED_SRC_COMMANDS_DUMP_PEOPLE_H
+
+#include "commands/project/members.h"
+#include "evidenced/formats/dump.h"
+
+struct evd_loaded_people {
+    struct evd_membership **members;
+    size_t member_count;
+    struct evd_stored_people {
+        const struct evd_person *of_account, *original;
+    } * stored;                 /* parallel to `members` */
+    struct evd_outcome outcome; /* of evd_members_load */
+};
+
+/** Changes the block's memberships in place. */
+void evd_loaded_people_read(struct evd_loaded_people *people, struct evd_call *call, const struct evd_dump_block *block,
+                            const struct evd_member_load *load);
+
+/** Writes the names and each account's entry for the project, but not the memberships. */
+void evd_loaded_people_write(const struct evd_loaded_people *people, struct evd_call *call,
+                             const struct evd_dump_block *block, const struct evd_project *project);
+
+#endif
