@@ -22,7 +22,12 @@ BUILDS_CONSOLE   = $(if $(CONSOLE_PREBUILT),,$(shell command -v $(NPM)))
 console-if-possible: $(if $(BUILDS_CONSOLE),console)
 	@test -e $(CONSOLE)/index.html || echo 'Continuing without the web console, which needs npm to build.' >&2
 
-$(CONSOLE)/index.html: $(CONSOLE_SRCS) web/tsconfig.json $(NPM_PACKAGES)
+# A classic script: the sandboxed page could load a module only through CORS.
+$(CONSOLE)/reference.js: $(wildcard web/src/pages/api-reference/*) api/openapi-3.0.json $(NPM_PACKAGES)
+	@$(ESBUILD) --format=iife --minify --target=$(BROWSERS) --alias:@evidenced/openapi=./api/openapi-3.0.json --outfile=$@ \
+	    web/src/pages/api-reference/main.ts
+
+$(CONSOLE)/index.html: $(CONSOLE)/reference.js $(CONSOLE_SRCS) web/tsconfig.json $(NPM_PACKAGES)
 	@echo '  ESBUILD web'
 	@$(ESBUILD) --minify --target=$(BROWSERS) --outdir=$(@D) console=web/src/app/main.tsx console=web/src/app/style.css
 	@$(ESBUILD) --minify --target=$(BROWSERS) --outdir=$(@D) --loader:.bcmap=binary --loader:.pfb=binary \
@@ -31,7 +36,7 @@ $(CONSOLE)/index.html: $(CONSOLE_SRCS) web/tsconfig.json $(NPM_PACKAGES)
 	@cp $(PDFJS)/wasm/*_nowasm_fallback.js $(@D)
 	@cd node_modules && tail -n +1 $$($(NPM) ls --omit=dev --omit=optional --all --parseable | sed -n '/esbuild/d; /@napi-rs/d; s|.*/node_modules/||p' | \
 	    xargs -I{} find {} -maxdepth 1 -iname 'licen[cs]e*') \
-	    $(PDFJS_LICENSES) >$(abspath $(@D))/LICENSES
+	    $(PDFJS_LICENSES) rapidoc/dist/rapidoc-min.js.LICENSE.txt >$(abspath $(@D))/LICENSES
 	@cp web/public/* $(@D)
 
 # Checks the sources in $1 against this build's client, with a configuration in $2.

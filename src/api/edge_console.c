@@ -14,8 +14,30 @@
 #define SCRIPT_ASSET(name)                                                                                             \
     { "/app/" name, name, "text/javascript; charset=utf-8" }
 
+/*
+ * The API reference's renderer needs inline styles and builds HTML from strings. The sandbox gives the page an origin
+ * of its own, so it cannot reach the console's storage or windows. It may open no connection.
+ */
+#define REFERENCE_POLICY                                                                                               \
+    "sandbox allow-scripts; default-src 'none'; script-src 'self'; style-src 'unsafe-inline'; img-src 'self' data:; "  \
+    "base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
+
 enum { MAX_FILE_BYTES = 8 * 1024 * 1024 };
-enum { INDEX, SCRIPT, STYLE, ICON, PDF, PDF_WORKER, PDF_DATA, JPEG_2000_DECODER, FAX_DECODER, SETTINGS, ASSET_COUNT };
+enum {
+    INDEX,
+    SCRIPT,
+    STYLE,
+    ICON,
+    PDF,
+    PDF_WORKER,
+    PDF_DATA,
+    JPEG_2000_DECODER,
+    FAX_DECODER,
+    REFERENCE,
+    REFERENCE_SCRIPT,
+    SETTINGS,
+    ASSET_COUNT
+};
 
 static const struct {
     const char *path, *file, *content_type;
@@ -29,6 +51,8 @@ static const struct {
     [PDF_DATA] = SCRIPT_ASSET("pdf-data.js"),
     [JPEG_2000_DECODER] = SCRIPT_ASSET("openjpeg_nowasm_fallback.js"),
     [FAX_DECODER] = SCRIPT_ASSET("jbig2_nowasm_fallback.js"),
+    [REFERENCE] = {"/app/reference.html", "reference.html", "text/html; charset=utf-8"},
+    [REFERENCE_SCRIPT] = SCRIPT_ASSET("reference.js"),
     [SETTINGS] = {"/app/settings.json", NULL, "application/json"},
 };
 
@@ -187,7 +211,9 @@ static struct evd_edge_reply *asset_reply(struct evd_edge_request *request, int 
     struct evd_edge_reply *reply = evd_edge_reply_new(request, cached ? 304 : 200);
     evd_edge_reply_header(reply, "ETag", etag);
     evd_edge_reply_header(reply, "Cache-Control", EVD_TEXT("no-cache"));
-    evd_edge_reply_header(reply, "Content-Security-Policy", evd_text_trim(evd_text_from(console->policy)));
+    evd_edge_reply_header(reply, "Content-Security-Policy",
+                          asset == REFERENCE ? EVD_TEXT(REFERENCE_POLICY)
+                                             : evd_text_trim(evd_text_from(console->policy)));
     evd_edge_reply_header(reply, "X-Content-Type-Options", EVD_TEXT("nosniff"));
     evd_edge_reply_header(reply, "Referrer-Policy", EVD_TEXT("no-referrer"));
     if (cached) return reply;

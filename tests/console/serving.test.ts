@@ -24,6 +24,15 @@ test('only the console files are served, under a strict policy', async t => {
   for (const url of [`${page.url}LICENSES`, `${daemon.admin}/app/`, `${daemon.admin}/`]) assert.equal((await fetch(url)).status, 404);
 });
 
+test('the API reference is sandboxed, may open no connection and ships with its licences', async t => {
+  const daemon = await Daemon.start(installed);
+  t.after(() => daemon.done());
+  const policy = (await fetch(`${daemon.api}/app/reference.html`)).headers.get('content-security-policy')!;
+  assert.match(policy, /^sandbox allow-scripts; default-src 'none'; script-src 'self';/);
+  assert.doesNotMatch(policy, /connect-src/);
+  assert.equal(readFileSync('web/dist/LICENSES', 'utf8').match(/^==> rapidoc\//gm)?.length, 2);
+});
+
 test('the daemon runs with the console off or not installed', async t => {
   for (const options of [{ ...installed, console: 'off' }, {}]) {
     const daemon = await Daemon.start(options);
