@@ -1,4 +1,4 @@
-// Writes the description of the API: openapi.yaml (3.1), openapi-3.0.json and problems/*.md.
+// Writes the description of the API: openapi.yaml (3.1), openapi-3.0.json, openapi.json (3.0 with open enums, as served) and problems/*.md.
 //
 //   generate.mjs TABLES OUT TEXT...   TABLES: what tools/describe prints; OUT: the directory to write to
 //
@@ -7,6 +7,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import yaml from 'yaml';
+import { openResponses } from './open-responses.mjs';
 
 const here = dirname(fileURLToPath(import.meta.url));
 const tables = JSON.parse(readFileSync(process.argv[2], 'utf8'));
@@ -39,7 +40,8 @@ const pascal = name => name.split('_').map(part => part[0].toUpperCase() + part.
 const camel = name => name[0].toLowerCase() + name.slice(1);
 const ref = (section, name) => ({ $ref: `#/components/${section}/${name}` });
 const outcomeOf = Object.fromEntries(tables.outcomes.map(outcome => [outcome.name, outcome]));
-const components = { schemas: {}, parameters: {}, responses: {}, headers: {}, securitySchemes: {} };
+const core = words('core');
+const components = { schemas: {}, parameters: {}, responses: {}, headers: {}, examples: {}, securitySchemes: {} };
 
 // Schemas of types. One that is both asked and answered has two: what is asked may leave out by null and takes no
 // member it does not know; what is answered may grow.
@@ -232,6 +234,15 @@ function problemResponse(names) {
   };
 }
 
+// A core command's own refusals, each with its meaning, the recovery and an example.
+function explainedResponse(names) {
+  const response = problemResponse(names);
+  const explain = name => `- \`${name}\`: ${words('outcomes', name, 'means')} ${words('outcomes', name, 'do')}`.replaceAll('\n', '\n  ');
+  for (const name of names) components.examples[name] = { summary: name, value: problemExample(outcomeOf[name]) };
+  response.content['application/problem+json'].examples = Object.fromEntries(names.map(name => [name, ref('examples', name)]));
+  return { ...response, description: names.map(explain).join('\n') };
+}
+
 // One outcome alone at its status, or the same few for all commands of a kind, are written once.
 function sharedResponse(name, names) {
   const response = problemResponse(names);
@@ -248,7 +259,8 @@ function refusals(command) {
   const responses = {};
   for (const status of [...new Set(names.map(name => outcomeOf[name].status))].sort()) {
     const here = names.filter(name => outcomeOf[name].status === status);
-    if (here.length === 1) responses[status] = sharedResponse(here[0], here);
+    if (status === 409 && core.includes(command.name)) responses[status] = explainedResponse(here);
+    else if (here.length === 1) responses[status] = sharedResponse(here[0], here);
     else if (status === 503 && !here.includes('LockUnavailable')) responses[status] = sharedResponse(command.writes ? 'UnavailableToWrite' : 'UnavailableToRead', here);
     else responses[status] = problemResponse(here);
   }
@@ -270,7 +282,8 @@ function headerParameters() {
     description: "`Range` is ignored unless this is the file's `ETag`.",
   };
   made.IdempotencyKey = {
-    name: 'Idempotency-Key', in: 'header', required: true, schema: { type: 'string', format: 'uuid' },
+    // With `format: uuid`, generated Python clients pass their HTTP library an object that it rejects.
+    name: 'Idempotency-Key', in: 'header', required: true, schema: { type: 'string' },
     description: 'A client-generated UUID of any version except 8. Use a new one per command and the same one for retries.',
     example: '4e5f6071-8293-44a5-b6c7-d8e9f0011223',
   };
@@ -361,7 +374,10 @@ function parameters(command) {
 function content(command) {
   const [type] = (command.contentType ?? 'application/json').split(';');
   const schema = command.answer === null ? { type: 'string', ...(/sheet$|zip$|octet-stream$/.test(type) && { format: 'binary' }) } : structure(command.answer, false);
-  return { [type]: { schema, example: words('operations', command.name, 'response') } };
+  // Generators drop a response whose media types they do not know, or decode it by the first one.
+  const isKnown = type === 'application/json' || type.startsWith('text/');
+  const bytes = { schema: { type: 'string', format: 'binary', description: `The body as bytes. Its \`Content-Type\` is \`${type}\`.` } };
+  return { ...(!isKnown && { 'application/octet-stream': bytes }), [type]: { schema, example: words('operations', command.name, 'response') } };
 }
 
 const operationPath = '/v1/projects/{project}/operations/{operation}';
@@ -460,6 +476,7 @@ function operation(command) {
   if (hasBody) made.requestBody = requestBody(command);
   made.responses = { ...success(command), ...refusals(command) };
   made['x-command'] = command.name;
+  if (core.includes(command.name)) made['x-core'] = true;
   made['x-capability'] = command.needs;
   if (hasBody) made['x-max-bytes'] = command.bodyLimitBytes;
   made['x-outcomes'] = command.outcomes;
@@ -468,6 +485,11 @@ function operation(command) {
 
 function paths() {
   const made = {};
+  for (const name of core) {
+    const command = tables.commands.find(one => one.name === name);
+    if (command === undefined) faults.push(`there is no core command ${name}`);
+    else made[command.path] = {};
+  }
   for (const command of tables.commands) (made[command.path] ??= {})[command.method] = operation(command);
   sharedResponse('Unready', ['StoreUnavailable', 'Draining', 'ClockDrift']);
   for (const [path, item] of Object.entries(prose.pages)) made[path] = item;
@@ -504,13 +526,26 @@ function prune(made) {
   const text = JSON.stringify(made);
   const isUsed = (section, name) => text.includes(`"#/components/${section}/${name}"`);
   for (const name of Object.keys(made.components.schemas))
-    if (`${name}OrNull` in made.components.schemas && !isUsed('schemas', name)) delete made.components.schemas[name];
+    if ((`${name}OrNull` in made.components.schemas || made.components.schemas[name].enum) && !isUsed('schemas', name)) delete made.components.schemas[name];
   for (const section of ['parameters', 'headers'])
     for (const name of Object.keys(made.components[section])) if (!isUsed(section, name)) delete made.components[section][name];
   return made;
 }
 
 const sorted = object => Object.fromEntries(Object.entries(object).sort(([a], [b]) => (a < b ? -1 : 1)));
+
+// The tags of the core commands come first. The last tag has no operations: it explains the outcomes.
+function tags() {
+  const names = new Set([...core.map(name => words('operations', name, 'tag')), ...Object.keys(prose.tags).sort()]);
+  const explain = ({ name, status, retryable }) => [
+    `### ${name}`, `${status}${retryable ? ', retryable' : ''}. ${words('outcomes', name, 'means')}`,
+    words('outcomes', name, 'when'), words('outcomes', name, 'do'),
+  ].join('\n\n');
+  return [
+    ...[...names].map(name => ({ name, description: words('tags', name) })),
+    { name: 'Outcomes', description: tables.outcomes.map(explain).sort().join('\n\n') },
+  ];
+}
 
 function document() {
   commonComponents();
@@ -523,7 +558,7 @@ function document() {
     },
     servers: [{ url: 'http://127.0.0.1:8080', description: 'The default address.' }],
     security: [{ token: [] }],
-    tags: Object.keys(prose.tags).map(name => ({ name, description: words('tags', name) })),
+    tags: tags(),
     paths: paths(),
   };
   Object.assign(components.schemas, prose.schemas);
@@ -546,7 +581,8 @@ function older(node, named = false) {
   if (types.length > 1) made.anyOf = types.map(name => ({ type: name, ...nullable }));
   for (const [key, child] of Object.entries(rest)) made[key] = key === 'example' ? child : older(child, key === 'properties');
   if (only !== undefined) made.enum = [only];
-  if (examples !== undefined) made.example = examples[0];
+  if (Array.isArray(examples)) made.example = examples[0];
+  else if (examples !== undefined) made.examples = examples;
   return made;
 }
 
@@ -613,8 +649,10 @@ if (faults.length > 0) {
   for (const fault of new Set(faults)) console.error(`api: ${fault}`);
   process.exit(1);
 }
-const banner = '# Made by api/generate.mjs from the tables of the service and api/prose.yaml. Do not edit: run `make api`.\n';
+const banner = '# Made by api/generate.mjs from the tables of the service and api/prose.yaml. Do not edit: run `make api`.\n'
+  + '# Its enums list exactly the values of this version. Generate clients from openapi.json, where they are open.\n';
 mkdirSync(join(out, 'problems'), { recursive: true });
 writeFileSync(join(out, 'openapi.yaml'), banner + yaml.stringify(described, { lineWidth: 120, blockQuote: 'literal', aliasDuplicateObjects: false }));
 writeFileSync(join(out, 'openapi-3.0.json'), `${JSON.stringify(olderDocument(described), null, 2)}\n`);
+writeFileSync(join(out, 'openapi.json'), `${JSON.stringify(olderDocument(prune(openResponses(described))), null, 1)}\n`);
 for (const [kebab, body] of pages) writeFileSync(join(out, 'problems', `${kebab}.md`), body);

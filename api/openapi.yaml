@@ -1,4 +1,5 @@
 # Made by api/generate.mjs from the tables of the service and api/prose.yaml. Do not edit: run `make api`.
+# Its enums list exactly the values of this version. Generate clients from openapi.json, where they are open.
 openapi: 3.1.0
 info:
   title: evidenced
@@ -7,6 +8,17 @@ info:
   description: |-
     Reviewers extract data from studies into forms; administrators set up the project, its forms, stages and studies.
     No reviewer's work is ever lost, doubled or silently overwritten if clients follow the rules below.
+
+    ## The core
+
+    | Step | Operations |
+    |---|---|
+    | An administrator publishes a form | [publishForm](#publishForm) |
+    | A reviewer claims a study | [nextStudy](#nextStudy) or [claimStudy](#claimStudy), then [renewClaim](#renewClaim) and [leaveClaim](#leaveClaim) |
+    | They save answers, and finish | [save](#save), [getSession](#getSession), [complete](#complete) |
+    | The administrator closes the stage | [completeStage](#completeStage) |
+
+    Their examples follow one study. Each command's 409 response lists its outcomes and how to recover from them.
 
     ## Basics
 
@@ -33,6 +45,12 @@ info:
     A refused change is not applied. A refused Save or autosave may still store its content as a conflict copy (`copyId`).
     Each outcome has a page: its `type`
     `urn:evidenced:problem:stale-base` is explained at `/problems/stale-base`.
+
+    ## Generating a client
+
+    Use `GET /v1/openapi.json`, which needs no token. Its response enums and outcomes are open, so the client accepts values from
+    later versions. `openapi.yaml` and `openapi-3.0.json` have exactly this version's values, for type checking. Downloads such as XLSX are also described as
+    `application/octet-stream`, so that a generated client returns their bytes.
 
     ## Conventions
 
@@ -89,24 +107,14 @@ servers:
 security:
   - token: []
 tags:
-  - name: Projects
-    description: Projects, members and roles.
+  - name: Claims
+    description: Getting the next study, holding it while you work, and releasing studies in batches.
+  - name: Sessions
+    description: One reviewer's work on one study's form.
   - name: Forms
     description: Questions and published form versions.
   - name: Stages
     description: The steps of a review and their settings.
-  - name: Studies
-    description: The publications under review.
-  - name: Imports
-    description: Importing reference files, per-row results and undo.
-  - name: Sessions
-    description: One reviewer's work on one study's form.
-  - name: Drafts
-    description: Autosave, leases and conflict copies.
-  - name: Exports
-    description: Data exports and consistency checks.
-  - name: Service
-    description: Health probes and problem pages. No token is needed.
   - name: Adoption
     description: Moving a review in progress from another tool. See docs/api/adoption.md.
   - name: Analyses
@@ -115,24 +123,26 @@ tags:
     description: Changing many studies from a spreadsheet, all or nothing. See docs/api/bulk-updates.md.
   - name: Checks
     description: What to settle before a review is published. See docs/api/checks.md.
-  - name: Claims
-    description: Getting the next study, holding it while you work, and releasing studies in batches.
-  - name: Progress and notices
-    description: How far a stage is, what needs a person, and hints that something changed.
-  - name: Files
-    description: The reports and supplements of studies. See `docs/api/files.md`.
-  - name: Reconciliation
-    description: Tasks, the blinded comparison, gold and queries.
-  - name: Locks
-    description: Exclusive, leased locks on a study, for jobs that span several requests. See docs/api/locks.md for the guarantees.
+  - name: Drafts
+    description: Autosave, leases and conflict copies.
   - name: Duplicates
     description: Finding, merging and removing studies. See docs/api/duplicates.md.
+  - name: Exports
+    description: Data exports and consistency checks.
+  - name: Files
+    description: The reports and supplements of studies. See `docs/api/files.md`.
+  - name: Imports
+    description: Importing reference files, per-row results and undo.
+  - name: Locks
+    description: Exclusive, leased locks on a study, for jobs that span several requests. See docs/api/locks.md for the guarantees.
   - name: People
     description: The caller's identity, erasure and invitations.
-  - name: Sign-in
-    description: |-
-      Built-in sign-in by passwords and links. Every operation is `NotFound` unless `sign-in-url` is set. Those without a token need an
-      `Origin` header equal to it.
+  - name: Progress and notices
+    description: How far a stage is, what needs a person, and hints that something changed.
+  - name: Projects
+    description: Projects, members and roles.
+  - name: Reconciliation
+    description: Tasks, the blinded comparison, gold and queries.
   - name: Reports
     description: The PRISMA 2020 flow, and agreement between reviewers.
   - name: Screening
@@ -141,9 +151,1966 @@ tags:
     description: |-
       For the operator, and for server administrators with a live session. Every operation is `NotFound` for other people.
       Without `sign-in-url`, only SetDisabled and ListExternalPeople exist.
+  - name: Service
+    description: Health probes and problem pages. No token is needed.
+  - name: Sign-in
+    description: |-
+      Built-in sign-in by passwords and links. Every operation is `NotFound` unless `sign-in-url` is set. Those without a token need an
+      `Origin` header equal to it.
+  - name: Studies
+    description: The publications under review.
   - name: Tags
     description: Members' private or shared labels on studies. See docs/api/studies.md.
+  - name: Outcomes
+    description: |-
+      ### AlreadyDecided
+
+      409. Nothing was changed.
+
+      A change request was already approved or rejected, a finding was already accepted, or an operation can no longer be cancelled.
+
+      Read it again to see the decision.
+
+      ### AsOfTooRecent
+
+      409. The data for that time is not final yet.
+
+      `asOf` is later than the service's clock.
+
+      Use `latestAsOf` or an earlier time, or leave `asOf` out.
+
+      ### AtCapacity
+
+      409. All reviewer slots on this study are taken. One may become free.
+
+      A claim, first Save or first vote, when saved work and other reviewers' claims hold every slot.
+
+      Keep the draft, offer another study. The same request may succeed once somebody withdraws.
+
+      ### BodyTooLarge
+
+      413. The request is too large.
+
+      The body exceeds the route's size limit.
+
+      Split the data into several requests.
+
+      ### Busy
+
+      429, retryable. The service is overloaded, or the user has reached a rate limit.
+
+      The caller exceeded a concurrency or rate limit, the IP address failed authentication too often, or a study or worker queue is full.
+
+      Wait `Retry-After` seconds and send the same request with the same key. Send fewer at once.
+
+      ### Cancelled
+
+      409. The operation was stopped before it finished.
+
+      As the `refusal` of an operation that was cancelled, or whose fence expired or was released.
+
+      Start it again if it is still wanted.
+
+      ### ClockDrift
+
+      503, retryable. A server clock is wrong. Nothing was changed.
+
+      The host's clock is over a minute behind a stored stamp. Either it is slow, or the record was written by a clock that was ahead. The record becomes writable when the clock catches up. It is also returned when the clock differs from another daemon's by more than `max-clock-skew-ms`.
+
+      Wait `Retry-After` seconds and send the same request with the same key.
+
+      ### CommandDigestMismatch
+
+      409. The client has a bug.
+
+      A different request or caller already used this `Idempotency-Key` in the project. JSON formatting is ignored in the comparison.
+
+      Generate a new key for each command. Reuse a key only for retries.
+
+      ### ConflictedLegacyAnswer
+
+      409. An answer migrated from an older system has two values.
+
+      The session is based on a migrated answer with two values.
+
+      Show the session's `conflictingAnswers`, and send the one that the person chooses, or withdraw the answer.
+
+      ### DraftLeaseHeld
+
+      409. The user has this draft open in another tab. The changes are stored as a conflict copy.
+
+      Another tab holds the lease during an autosave, a Save without `draft`, a discard, an adoption or a heartbeat. The
+      content of an autosave or Save is stored as a conflict copy.
+
+      Make the editor read-only and offer to take over, using `leaseGeneration`.
+
+      ### Draining
+
+      503, retryable. This instance is being restarted.
+
+      The instance is shutting down; another takes over.
+
+      Wait `Retry-After` seconds and send the same request with the same key.
+
+      ### EnoughReviewers
+
+      409. This study has all the reviewers it needs.
+
+      A claim, first Save or first vote, when the form's `target` is met or the profile has its votes.
+
+      Keep the draft, offer another study.
+
+      ### Fenced
+
+      409, retryable. The form or stage is being changed.
+
+      A form or stage that the command depends on is fenced, usually for seconds.
+
+      Wait `Retry-After` seconds and send the same request with the same key.
+
+      ### FormVersionNotRenderable
+
+      409. The form version has questions that this service does not support.
+
+      A form version written by a newer version of the service.
+
+      Show `detail`; load the form again after the service was updated.
+
+      ### HeadersTooLarge
+
+      431. The client has a bug.
+
+      The request has more than 100 headers, or more than 24 KiB of them.
+
+      Send fewer headers. The service needs no cookies.
+
+      ### InUse
+
+      409. Nothing was deleted.
+
+      A stage, profile or form that is to be deleted is in use, or a project is not archived. Also as the `refusal` of a deletion that found votes, sessions or drafts.
+
+      Remove the use that `detail` names. Review work is never deleted, except with its whole project.
+
+      ### LengthRequired
+
+      411. The client has a bug.
+
+      The request has neither a `Content-Length` nor a chunked body.
+
+      Send the body's length.
+
+      ### LockHeld
+
+      423, retryable. Another holder has the study's lock.
+
+      The lock was still held when `waitMs` ended.
+
+      Send the request again, or wait longer.
+
+      ### LockNotHeld
+
+      409. The token does not hold the study's lock. The request had no effect on the study.
+
+      See `cause`.
+
+      Stop the work that relied on the lock. Acquire it again and read the study again before you continue.
+
+      ### LockUnavailable
+
+      503, retryable. The cluster cannot decide who holds the lock, and does not fall back to a weaker one.
+
+      See `cause`.
+
+      Send the request again after `Retry-After`. If the problem lasts, the operator should check the home map.
+
+      ### Locked
+
+      409, retryable. An administrator is updating many studies at once, this one among them. It takes minutes.
+
+      The study is held by a bulk update, since `since`. Every write of the study is refused, and so are changes to the whole project.
+
+      Keep the draft. Retry with the same key after `Retry-After` (120 s).
+
+      ### Malformed
+
+      400. The client has a bug.
+
+      The request cannot be read: not JSON, a member missing, unknown, repeated or of the wrong type, a missing or
+      unusable `Idempotency-Key`, a query parameter out of range, headers that contradict each other.
+
+      Fix the client. `pointer`, `header` or `parameter` locates the error, if present.
+
+      ### MethodNotAllowed
+
+      405. The client has a bug.
+
+      The route does not support the method; `Allow` lists those it supports.
+
+      Correct the client.
+
+      ### NotFound
+
+      404. The resource does not exist, or the user has no access.
+
+      The route or record does not exist, the record belongs to another project, or the caller is not a member. These cases are deliberately indistinguishable.
+
+      Reload the list that linked to the resource.
+
+      ### NotImplemented
+
+      501. The client has a bug.
+
+      The method, transfer coding or HTTP version is not supported.
+
+      Fix the client or the reverse proxy.
+
+      ### NotReady
+
+      409. The stage stays Active.
+
+      As the `refusal` of a stage completion that found unfinished work.
+
+      Resolve what the operation's `result.blockers` lists, then complete the stage again.
+
+      ### OutOfMemory
+
+      503, retryable. The request needs too much memory.
+
+      The request exceeded its memory limit.
+
+      Retry once after `Retry-After` seconds. If that fails, send a smaller request.
+
+      ### OutcomeUnknown
+
+      409, retryable. The result is not known yet. A retry will not apply the command twice.
+
+      The commit could not be confirmed before the deadline.
+
+      Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
+
+      ### PathTooLong
+
+      414. The client has a bug.
+
+      The path is longer than 2,048 bytes.
+
+      Correct the client.
+
+      ### PreconditionFailed
+
+      412. The resource has changed.
+
+      `If-Match` or `If-None-Match` failed. An autosave's content is stored as a conflict copy.
+
+      Reload the resource and show the differences.
+
+      ### PreconditionRequired
+
+      428. The client has a bug.
+
+      The request needs `If-Match` or `If-None-Match` and has neither.
+
+      Correct the client.
+
+      ### PreviewDigestChanged
+
+      409. Nothing was published.
+
+      The draft changed after the preview, or a session was started or changed its state or version.
+
+      Preview again and confirm the new impact, or publish without a preview.
+
+      ### PublicationInProgress
+
+      409, retryable. A new version of this form is being published.
+
+      A first Save on a form whose publication is still moving sessions, or a second publication at once.
+
+      Wait `Retry-After` seconds and send the same request with the same key.
+
+      ### RangeNotSatisfiable
+
+      416. The client has a bug.
+
+      A `Range` starts after the last byte of the file.
+
+      Read the file's size from `Content-Range`, and request a range within it.
+
+      ### Refused
+
+      409. The action is not allowed; `detail` gives the reason.
+
+      `reason` says which rule:
+
+      - `permission`: the member's roles do not allow it, or the token lacks the scope.
+      - `notYetAvailable`: the configured store does not support it, for example a backup on MongoDB.
+      - `writerFloor`: a newer version of the service wrote records this one does not fully know; it will not write over them.
+        It also occurs temporarily while an older version is running during an upgrade; `detail` then says so.
+      - `admission`: the stage has nothing published, or the reviewer has too many unfinished studies.
+      - `notAssigned`: the study is outside the open batches.
+      - `reviewedTheStudy`: the caller's own work on the study rules this out.
+      - `enrolment`: the project is archived.
+      - `ownership`, `statisticsMode`: reserved.
+
+      Show `detail`. A retry gets the same response until roles, definitions or the service change.
+
+      ### RequestTimeout
+
+      408, retryable. The connection is too slow, or broke.
+
+      The request did not arrive in time (15 s unless configured, plus 1 s per 64 KiB of body). This version closes the connection without an answer.
+
+      Send the same request with the same key.
+
+      ### RetryableConflict
+
+      409, retryable. Too many requests are competing for the same records. The draft is safe.
+
+      The command reached its deadline (10 s by default) or 20 attempts because of write conflicts or the study's queue.
+
+      Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
+
+      ### SizeLimitExceeded
+
+      409. The request exceeds a size limit.
+
+      More than 10,000 answers or 8 MiB in a session, 200 reviewers or 64 forms on a study, 32 stages on a form, or 2,000 members in
+      a project. For drafts, `limit` is `draftContent` (too large for one Save) or `draftCopies` (eight unresolved conflict
+      copies exist; this content was **not** stored and the client must keep it).
+
+      Show `detail`. Reduce the size before sending again.
+
+      ### StageCompleted
+
+      409. This stage is closed. What was typed is kept.
+
+      The command's stage is Completed, or one that shares the form and has the study in its pool.
+
+      Show `detail`. The change needs a change request.
+
+      ### StaleAutosave
+
+      409. Another tab saved the session. The changes are stored as a conflict copy.
+
+      An autosave made from an older version than the session's current one. The content is kept as a conflict copy.
+
+      Load the session, show the differences and let the user choose.
+
+      ### StaleBase
+
+      409. Another user or tab changed the data that this request was based on. The change was not applied.
+
+      The declared base is outdated. `base` identifies it:
+
+      - `session`: the session has a newer version than `baseVersion` (Save, Complete, Fix, Upgrade, Withdraw).
+      - `answers`: an answer that another form of the same author shares was changed there; `answers` has both values.
+      - `decision`, `votes`: the caller's vote, the adjudication or the adjudicated votes changed (Decide, WithdrawVote, Adjudicate).
+      - `profile`, `profileVersion`: the profile changed, or votes under that version no longer count.
+      - `batchPlan`: another batch was opened (OpenBatch).
+      - `membership`: the person's roles changed (SetMember).
+      - `gold`, `inputs`, `task`: the gold snapshot, the candidates or the task changed (reconciliation).
+      - `queryTarget`: the gold answer has a newer revision (RaiseQuery).
+      - `formVersion`: another version of the form was published since the person looked (Upgrade).
+      - `draft`: the stored draft is not the one the command declares, or `draft` is null although a non-empty draft without a
+        live lease exists.
+      - `draftSequence`: an autosave reused a sequence number for other content (stored as `copyId`), or its number is
+        old or skips one. Send the full content with PUT and `writeSeq` plus one.
+      - `draftLease`: somebody else took the draft over meanwhile (TakeOverDraft).
+      - `form`: the form changed since the publisher loaded it (PublishForm).
+      - `policy`, `settings`: the publication policy or the stage's settings changed since the administrator looked.
+      - `name`: the project, form or stage no longer has the name `baseName`.
+      - `metadata`: the study's fields were corrected since the person looked at them (CorrectStudy).
+
+      Keep the user's input. Load the current state, show both and let the user choose. Then send the new base with a new
+      `Idempotency-Key`. Never substitute the base automatically: that overwrites unseen work.
+
+      ### StaleProjection
+
+      409, retryable. The study is being re-evaluated under newer definitions.
+
+      The study's summary was computed under outdated definitions.
+
+      Wait `Retry-After` seconds and send the same request with the same key.
+
+      ### StepLocked
+
+      409. The study has not reached this step.
+
+      The step this one depends on has not included the study.
+
+      Offer another study.
+
+      ### StoreCorrupt
+
+      503. A record is damaged. Nothing was changed.
+
+      A stored record fails its integrity check or cannot be decoded.
+
+      Show `detail` and the request id. Do not retry; the operator must investigate.
+
+      ### StoreFull
+
+      503, retryable. The store is out of disk space. The draft is safe.
+
+      The disk is nearly full. Uploads and imports are refused first. Reading still works.
+
+      Keep the user's input, suggest contacting an administrator, and retry after `Retry-After` seconds.
+
+      ### StoreUnavailable
+
+      503, retryable. The service cannot reach its records right now. The draft is safe.
+
+      The store is starting, recovering or not reachable.
+
+      Wait `Retry-After` seconds and send the same request with the same key.
+
+      ### StudyBusy
+
+      409. Nothing was merged, split or removed.
+
+      A study has a claim, an unsaved draft, or a reconciliation or query in progress. `detail` says which.
+
+      Wait for that work to end, or release it, and try again.
+
+      ### TaskHeld
+
+      409. Somebody else is working on this task.
+
+      Another reconciler or query reviewer holds the task.
+
+      Offer another task.
+
+      ### Unauthenticated
+
+      401. The person has to sign in again.
+
+      There is no bearer token, or it is expired, not yet valid, for another audience, or not signed by a known key. `WWW-Authenticate` says which.
+
+      Get a new token and send the same request with the same key. Keep what was typed.
+
+      ### UnsupportedMediaType
+
+      415. The client has a bug.
+
+      The `Content-Type` is not `application/json`, or there is a `Content-Encoding`.
+
+      Correct the client.
+
+      ### ValidationFailed
+
+      409. Some values are invalid; nothing was saved.
+
+      The request is well-formed but fails validation. Up to 1,000 errors are listed; `errorCount` is the total.
+
+      Mark each invalid field. `question` and `path` locate it in the form. `pointer` locates it in the request body, and is
+      empty for a missing or previously saved answer. Branch on `code` and show `message`.
 paths:
+  /v1/projects/{project}/stages/{stage}/next:
+    post:
+      operationId: nextStudy
+      tags:
+        - Claims
+      summary: Claim the next study
+      description: |-
+        Claims a study that needs the caller, in random or priority order. A claim the caller already holds is returned first.
+        When there is none, `study` is null and `reason` says why.
+        To load studies before they are shown, send `ahead` and `except`, then ClaimStudy when one is shown.
+
+        Needs the role `reviewer`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NextRequest"
+            example:
+              pageId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NextReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                study: d1c2b3a4-9586-8776-a594-b3c2d1e0f011
+                claim:
+                  studyId: d1c2b3a4-9586-8776-a594-b3c2d1e0f011
+                  stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                  kind: formSlot
+                  scopeId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                  reviewerId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                  pages: 1
+                  claimedAt: 2026-03-01T09:00:00.000Z
+                  leaseMs: 7200000
+                  leaseExpiresAt: 2026-03-01T11:00:00.000Z
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
+            - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
+            - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+            - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
+            - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+              examples:
+                RetryableConflict:
+                  $ref: "#/components/examples/RetryableConflict"
+                OutcomeUnknown:
+                  $ref: "#/components/examples/OutcomeUnknown"
+                Refused:
+                  $ref: "#/components/examples/Refused"
+                SizeLimitExceeded:
+                  $ref: "#/components/examples/SizeLimitExceeded"
+                CommandDigestMismatch:
+                  $ref: "#/components/examples/CommandDigestMismatch"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: NextStudy
+      x-core: true
+      x-capability: extract
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/studies/{study}/claim:
+    post:
+      operationId: claimStudy
+      tags:
+        - Claims
+      summary: Claim a particular study
+      description: |-
+        Takes a slot, or adds a page to the caller's claim. The first Save or decision replaces the claim.
+
+        Needs the role `reviewer`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ClaimRequest"
+            example:
+              pageId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClaimReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                claim:
+                  studyId: d1c2b3a4-9586-8776-a594-b3c2d1e0f011
+                  stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                  kind: formSlot
+                  scopeId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                  reviewerId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                  pages: 1
+                  claimedAt: 2026-03-01T09:00:00.000Z
+                  leaseMs: 7200000
+                  leaseExpiresAt: 2026-03-01T11:00:00.000Z
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
+            - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
+            - `Fenced`: The form or stage is being changed. Wait `Retry-After` seconds and send the same request with the same key.
+            - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
+            - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+            - `PublicationInProgress`: A new version of this form is being published. Wait `Retry-After` seconds and send the same request with the same key.
+            - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
+            - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
+            - `AtCapacity`: All reviewer slots on this study are taken. One may become free. Keep the draft, offer another study. The same request may succeed once somebody withdraws.
+            - `EnoughReviewers`: This study has all the reviewers it needs. Keep the draft, offer another study.
+            - `StepLocked`: The study has not reached this step. Offer another study.
+            - `StageCompleted`: This stage is closed. What was typed is kept. Show `detail`. The change needs a change request.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/AtCapacity"
+                  - $ref: "#/components/schemas/EnoughReviewers"
+                  - $ref: "#/components/schemas/StepLocked"
+                  - $ref: "#/components/schemas/StageCompleted"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    AtCapacity: "#/components/schemas/AtCapacity"
+                    EnoughReviewers: "#/components/schemas/EnoughReviewers"
+                    StepLocked: "#/components/schemas/StepLocked"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+              examples:
+                RetryableConflict:
+                  $ref: "#/components/examples/RetryableConflict"
+                Locked:
+                  $ref: "#/components/examples/Locked"
+                Fenced:
+                  $ref: "#/components/examples/Fenced"
+                OutcomeUnknown:
+                  $ref: "#/components/examples/OutcomeUnknown"
+                Refused:
+                  $ref: "#/components/examples/Refused"
+                PublicationInProgress:
+                  $ref: "#/components/examples/PublicationInProgress"
+                SizeLimitExceeded:
+                  $ref: "#/components/examples/SizeLimitExceeded"
+                CommandDigestMismatch:
+                  $ref: "#/components/examples/CommandDigestMismatch"
+                AtCapacity:
+                  $ref: "#/components/examples/AtCapacity"
+                EnoughReviewers:
+                  $ref: "#/components/examples/EnoughReviewers"
+                StepLocked:
+                  $ref: "#/components/examples/StepLocked"
+                StageCompleted:
+                  $ref: "#/components/examples/StageCompleted"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ClaimStudy
+      x-core: true
+      x-capability: extract
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - PublicationInProgress
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - AtCapacity
+        - EnoughReviewers
+        - StepLocked
+        - StageCompleted
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/studies/{study}/claim/heartbeat:
+    post:
+      operationId: renewClaim
+      tags:
+        - Claims
+      summary: Send a claim's heartbeat
+      description: |-
+        Extends the lease once a quarter of it has passed. `claim` is null when the claim has ended.
+
+        Needs the role `reviewer`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/Study"
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ClaimRequest"
+            example:
+              pageId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClaimReceipt"
+              example:
+                stamp: "117203451199488004"
+                claim:
+                  studyId: d1c2b3a4-9586-8776-a594-b3c2d1e0f011
+                  stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                  kind: formSlot
+                  scopeId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                  reviewerId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                  pages: 1
+                  claimedAt: 2026-03-01T09:00:00.000Z
+                  leaseMs: 7200000
+                  leaseExpiresAt: 2026-03-01T11:00:00.000Z
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
+            - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
+            - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
+            - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+            - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+              examples:
+                RetryableConflict:
+                  $ref: "#/components/examples/RetryableConflict"
+                Locked:
+                  $ref: "#/components/examples/Locked"
+                OutcomeUnknown:
+                  $ref: "#/components/examples/OutcomeUnknown"
+                Refused:
+                  $ref: "#/components/examples/Refused"
+                SizeLimitExceeded:
+                  $ref: "#/components/examples/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: RenewClaim
+      x-core: true
+      x-capability: extract
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/studies/{study}/claim/leave:
+    post:
+      operationId: leaveClaim
+      tags:
+        - Claims
+      summary: Leave a study
+      description: |-
+        Removes a page from the claim. The last page releases it, unless a recently written draft keeps it.
+
+        Needs the role `reviewer`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/LeaveClaimRequest"
+            example:
+              pageId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClaimReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                claim: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
+            - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
+            - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
+            - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+            - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
+            - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+              examples:
+                RetryableConflict:
+                  $ref: "#/components/examples/RetryableConflict"
+                Locked:
+                  $ref: "#/components/examples/Locked"
+                OutcomeUnknown:
+                  $ref: "#/components/examples/OutcomeUnknown"
+                Refused:
+                  $ref: "#/components/examples/Refused"
+                SizeLimitExceeded:
+                  $ref: "#/components/examples/SizeLimitExceeded"
+                CommandDigestMismatch:
+                  $ref: "#/components/examples/CommandDigestMismatch"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: LeaveClaim
+      x-core: true
+      x-capability: extract
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/forms/{form}/session/save:
+    post:
+      operationId: save
+      tags:
+        - Sessions
+      summary: Save answers
+      description: |-
+        Creates a version of the caller's session by applying changes to `baseVersion`. Send only changed answers.
+        `baseVersion` is null for the first Save, and then the `versionId` of the previous receipt.
+
+        Save allows missing and out-of-range answers, and refuses malformed ones. It makes a completed session incomplete; the
+        completed version stays in the history. Withdrawing an instance or split option also withdraws its child answers.
+
+        | Refusal | Cause | Action |
+        |---|---|---|
+        | `StaleBase`, base `session` | another tab saved | read the session, show both, save from the new base |
+        | `StaleBase`, base `answers` | the author changed a shared answer in another form | show both values, save with the current `baseRevision`; equal values never conflict |
+        | `StaleBase`, base `draft` | the stored draft differs from the declared one | read the session and compare |
+        | `EnoughReviewers`, `AtCapacity` | no reviewer slot is free | keep the draft, offer another study |
+        | `Locked`, `Fenced`, `RetryableConflict` | other work is in progress | wait, retry with the same key |
+        | `StageCompleted` | the stage is closed | keep the draft; it needs a change request |
+        | `ValidationFailed` | see `errors` | mark the fields |
+
+        Needs the role `reviewer`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SaveRequest"
+            example:
+              stage: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+              formVersion: 1
+              baseVersion: null
+              draft: null
+              answers:
+                - question: randomised
+                  value: true
+                  baseRevision: null
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SessionReceipt"
+              example:
+                commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+                stamp: "117203451199488006"
+                sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8
+                versionId: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
+                versionSeq: 1
+                state: savedIncomplete
+                formVersion: 1
+                studyVersion: 5
+                draftEtag: 1
+                answerCount: 1
+                answers:
+                  - question: randomised
+                    revision: c3d4e5f6-0718-892a-b3c4-d5e6f708192a
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: Another user or tab changed the data that this request was based on. The change was not applied. Keep the user's input. Load the current state, show both and let the user choose. Then send the new base with a new
+              `Idempotency-Key`. Never substitute the base automatically: that overwrites unseen work.
+            - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
+            - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
+            - `Fenced`: The form or stage is being changed. Wait `Retry-After` seconds and send the same request with the same key.
+            - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
+            - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+            - `PublicationInProgress`: A new version of this form is being published. Wait `Retry-After` seconds and send the same request with the same key.
+            - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
+            - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
+            - `FormVersionNotRenderable`: The form version has questions that this service does not support. Show `detail`; load the form again after the service was updated.
+            - `DraftLeaseHeld`: The user has this draft open in another tab. The changes are stored as a conflict copy. Make the editor read-only and offer to take over, using `leaseGeneration`.
+            - `AtCapacity`: All reviewer slots on this study are taken. One may become free. Keep the draft, offer another study. The same request may succeed once somebody withdraws.
+            - `EnoughReviewers`: This study has all the reviewers it needs. Keep the draft, offer another study.
+            - `StepLocked`: The study has not reached this step. Offer another study.
+            - `StageCompleted`: This stage is closed. What was typed is kept. Show `detail`. The change needs a change request.
+            - `ValidationFailed`: Some values are invalid; nothing was saved. Mark each invalid field. `question` and `path` locate it in the form. `pointer` locates it in the request body, and is
+              empty for a missing or previously saved answer. Branch on `code` and show `message`.
+            - `LockNotHeld`: The token does not hold the study's lock. The request had no effect on the study. Stop the work that relied on the lock. Acquire it again and read the study again before you continue.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/FormVersionNotRenderable"
+                  - $ref: "#/components/schemas/DraftLeaseHeld"
+                  - $ref: "#/components/schemas/AtCapacity"
+                  - $ref: "#/components/schemas/EnoughReviewers"
+                  - $ref: "#/components/schemas/StepLocked"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                  - $ref: "#/components/schemas/LockNotHeld"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
+                    DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
+                    AtCapacity: "#/components/schemas/AtCapacity"
+                    EnoughReviewers: "#/components/schemas/EnoughReviewers"
+                    StepLocked: "#/components/schemas/StepLocked"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
+              examples:
+                StaleBase:
+                  $ref: "#/components/examples/StaleBase"
+                RetryableConflict:
+                  $ref: "#/components/examples/RetryableConflict"
+                Locked:
+                  $ref: "#/components/examples/Locked"
+                Fenced:
+                  $ref: "#/components/examples/Fenced"
+                OutcomeUnknown:
+                  $ref: "#/components/examples/OutcomeUnknown"
+                Refused:
+                  $ref: "#/components/examples/Refused"
+                PublicationInProgress:
+                  $ref: "#/components/examples/PublicationInProgress"
+                SizeLimitExceeded:
+                  $ref: "#/components/examples/SizeLimitExceeded"
+                CommandDigestMismatch:
+                  $ref: "#/components/examples/CommandDigestMismatch"
+                FormVersionNotRenderable:
+                  $ref: "#/components/examples/FormVersionNotRenderable"
+                DraftLeaseHeld:
+                  $ref: "#/components/examples/DraftLeaseHeld"
+                AtCapacity:
+                  $ref: "#/components/examples/AtCapacity"
+                EnoughReviewers:
+                  $ref: "#/components/examples/EnoughReviewers"
+                StepLocked:
+                  $ref: "#/components/examples/StepLocked"
+                StageCompleted:
+                  $ref: "#/components/examples/StageCompleted"
+                ValidationFailed:
+                  $ref: "#/components/examples/ValidationFailed"
+                LockNotHeld:
+                  $ref: "#/components/examples/LockNotHeld"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: Save
+      x-core: true
+      x-capability: extract
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - PublicationInProgress
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - FormVersionNotRenderable
+        - DraftLeaseHeld
+        - AtCapacity
+        - EnoughReviewers
+        - StepLocked
+        - StageCompleted
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/forms/{form}/session:
+    get:
+      operationId: getSession
+      tags:
+        - Sessions
+      summary: Read your session
+      description: |-
+        Returns all answers. One that the author has since changed in another form is `outdated`, with the new value in
+        `current`; Fix accepts that value. If `current` is absent the answer was withdrawn: withdraw it here too, or save it
+        again. Returns 404 if the caller has no session.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SessionView"
+              example:
+                sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8
+                studyId: d1c2b3a4-9586-8776-a594-b3c2d1e0f011
+                formId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                reviewerId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                versionId: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
+                versionSeq: 1
+                state: savedIncomplete
+                formVersion: 1
+                stamp: "117203451199488006"
+                exposureClass: unknown
+                draftEtag: 1
+                answers:
+                  - question: randomised
+                    value: true
+                    revision: c3d4e5f6-0718-892a-b3c4-d5e6f708192a
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
+            - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+              examples:
+                RetryableConflict:
+                  $ref: "#/components/examples/RetryableConflict"
+                Refused:
+                  $ref: "#/components/examples/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetSession
+      x-core: true
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/forms/{form}/session/complete:
+    post:
+      operationId: complete
+      tags:
+        - Sessions
+      summary: Complete your session
+      description: |-
+        Saves and validates the whole session: required answers, ranges, options and conditions, for each instance and
+        selected option. All errors are returned together, each with its question, path, rule, and expected and actual values.
+        Refusals are the same as for Save.
+
+        Needs the role `reviewer`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SaveRequest"
+            example:
+              stage: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+              formVersion: 1
+              baseVersion: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
+              draft: null
+              answers:
+                - question: blinding
+                  value: double
+                  notes: Methods, p. 3
+                  baseRevision: null
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SessionReceipt"
+              example:
+                commandId: 5f607182-93a4-45b6-87d8-e9f001122334
+                stamp: "117203451199488007"
+                sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8
+                versionId: d4e5f607-1829-8a3b-84d5-e6f708192a3b
+                versionSeq: 2
+                state: completed
+                formVersion: 1
+                studyVersion: 6
+                draftEtag: 2
+                answerCount: 2
+                answers:
+                  - question: blinding
+                    revision: e5f60718-293a-8b4c-95e6-f708192a3b4c
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: Another user or tab changed the data that this request was based on. The change was not applied. Keep the user's input. Load the current state, show both and let the user choose. Then send the new base with a new
+              `Idempotency-Key`. Never substitute the base automatically: that overwrites unseen work.
+            - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
+            - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
+            - `Fenced`: The form or stage is being changed. Wait `Retry-After` seconds and send the same request with the same key.
+            - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
+            - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+            - `PublicationInProgress`: A new version of this form is being published. Wait `Retry-After` seconds and send the same request with the same key.
+            - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
+            - `ConflictedLegacyAnswer`: An answer migrated from an older system has two values. Show the session's `conflictingAnswers`, and send the one that the person chooses, or withdraw the answer.
+            - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
+            - `FormVersionNotRenderable`: The form version has questions that this service does not support. Show `detail`; load the form again after the service was updated.
+            - `DraftLeaseHeld`: The user has this draft open in another tab. The changes are stored as a conflict copy. Make the editor read-only and offer to take over, using `leaseGeneration`.
+            - `AtCapacity`: All reviewer slots on this study are taken. One may become free. Keep the draft, offer another study. The same request may succeed once somebody withdraws.
+            - `EnoughReviewers`: This study has all the reviewers it needs. Keep the draft, offer another study.
+            - `StepLocked`: The study has not reached this step. Offer another study.
+            - `StageCompleted`: This stage is closed. What was typed is kept. Show `detail`. The change needs a change request.
+            - `ValidationFailed`: Some values are invalid; nothing was saved. Mark each invalid field. `question` and `path` locate it in the form. `pointer` locates it in the request body, and is
+              empty for a missing or previously saved answer. Branch on `code` and show `message`.
+            - `LockNotHeld`: The token does not hold the study's lock. The request had no effect on the study. Stop the work that relied on the lock. Acquire it again and read the study again before you continue.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/ConflictedLegacyAnswer"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/FormVersionNotRenderable"
+                  - $ref: "#/components/schemas/DraftLeaseHeld"
+                  - $ref: "#/components/schemas/AtCapacity"
+                  - $ref: "#/components/schemas/EnoughReviewers"
+                  - $ref: "#/components/schemas/StepLocked"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                  - $ref: "#/components/schemas/LockNotHeld"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    ConflictedLegacyAnswer: "#/components/schemas/ConflictedLegacyAnswer"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
+                    DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
+                    AtCapacity: "#/components/schemas/AtCapacity"
+                    EnoughReviewers: "#/components/schemas/EnoughReviewers"
+                    StepLocked: "#/components/schemas/StepLocked"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+                    LockNotHeld: "#/components/schemas/LockNotHeld"
+              examples:
+                StaleBase:
+                  $ref: "#/components/examples/StaleBase"
+                RetryableConflict:
+                  $ref: "#/components/examples/RetryableConflict"
+                Locked:
+                  $ref: "#/components/examples/Locked"
+                Fenced:
+                  $ref: "#/components/examples/Fenced"
+                OutcomeUnknown:
+                  $ref: "#/components/examples/OutcomeUnknown"
+                Refused:
+                  $ref: "#/components/examples/Refused"
+                PublicationInProgress:
+                  $ref: "#/components/examples/PublicationInProgress"
+                SizeLimitExceeded:
+                  $ref: "#/components/examples/SizeLimitExceeded"
+                ConflictedLegacyAnswer:
+                  $ref: "#/components/examples/ConflictedLegacyAnswer"
+                CommandDigestMismatch:
+                  $ref: "#/components/examples/CommandDigestMismatch"
+                FormVersionNotRenderable:
+                  $ref: "#/components/examples/FormVersionNotRenderable"
+                DraftLeaseHeld:
+                  $ref: "#/components/examples/DraftLeaseHeld"
+                AtCapacity:
+                  $ref: "#/components/examples/AtCapacity"
+                EnoughReviewers:
+                  $ref: "#/components/examples/EnoughReviewers"
+                StepLocked:
+                  $ref: "#/components/examples/StepLocked"
+                StageCompleted:
+                  $ref: "#/components/examples/StageCompleted"
+                ValidationFailed:
+                  $ref: "#/components/examples/ValidationFailed"
+                LockNotHeld:
+                  $ref: "#/components/examples/LockNotHeld"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          description: |-
+            - `StoreUnavailable`: The store is unavailable.
+            - `StoreFull`: The store is full.
+            - `StoreCorrupt`: A stored record cannot be read.
+            - `ClockDrift`: The clock is wrong.
+            - `LockUnavailable`: Locking is unavailable.
+            - `Draining`: Shutting down.
+            - `OutOfMemory`: Out of memory.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StoreUnavailable"
+                  - $ref: "#/components/schemas/StoreFull"
+                  - $ref: "#/components/schemas/StoreCorrupt"
+                  - $ref: "#/components/schemas/ClockDrift"
+                  - $ref: "#/components/schemas/LockUnavailable"
+                  - $ref: "#/components/schemas/Draining"
+                  - $ref: "#/components/schemas/OutOfMemory"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                    StoreFull: "#/components/schemas/StoreFull"
+                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                    ClockDrift: "#/components/schemas/ClockDrift"
+                    LockUnavailable: "#/components/schemas/LockUnavailable"
+                    Draining: "#/components/schemas/Draining"
+                    OutOfMemory: "#/components/schemas/OutOfMemory"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: Complete
+      x-core: true
+      x-capability: extract
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - PublicationInProgress
+        - SizeLimitExceeded
+        - ConflictedLegacyAnswer
+        - CommandDigestMismatch
+        - FormVersionNotRenderable
+        - DraftLeaseHeld
+        - AtCapacity
+        - EnoughReviewers
+        - StepLocked
+        - StageCompleted
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - Busy
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
+        - OutOfMemory
+  /v1/projects/{project}/forms/{form}/publications:
+    post:
+      operationId: publishForm
+      tags:
+        - Forms
+      summary: Publish the form's draft
+      description: |-
+        The draft becomes the form's next version, which never changes. `baseVersion` is the `version` of the form that the
+        publisher looked at. A stage must bind the form. `sharedQuestions` lists the answers it shares with other forms.
+
+        A later publication also returns `operationId`. Saves are `Fenced` until the commands in flight have ended; the operation
+        then applies `policy` to each study. Meanwhile reviewers keep saving, and new reviewers get `PublicationInProgress`.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Form"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PublishFormRequest"
+            example:
+              baseVersion: 2
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PublicationReceipt"
+              example:
+                commandId: 5e4d3c2b-1a09-4f8e-9d7c-6b5a49382716
+                stamp: "117203451199488003"
+                formId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                formVersionId: 6f1e0d2c-3b4a-8958-9766-554433221100
+                formVersion: 1
+                version: 3
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: Another user or tab changed the data that this request was based on. The change was not applied. Keep the user's input. Load the current state, show both and let the user choose. Then send the new base with a new
+              `Idempotency-Key`. Never substitute the base automatically: that overwrites unseen work.
+            - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
+            - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
+            - `Fenced`: The form or stage is being changed. Wait `Retry-After` seconds and send the same request with the same key.
+            - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
+            - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+            - `PublicationInProgress`: A new version of this form is being published. Wait `Retry-After` seconds and send the same request with the same key.
+            - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
+            - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
+            - `StageCompleted`: This stage is closed. What was typed is kept. Show `detail`. The change needs a change request.
+            - `PreviewDigestChanged`: Nothing was published. Preview again and confirm the new impact, or publish without a preview.
+            - `ValidationFailed`: Some values are invalid; nothing was saved. Mark each invalid field. `question` and `path` locate it in the form. `pointer` locates it in the request body, and is
+              empty for a missing or previously saved answer. Branch on `code` and show `message`.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/PublicationInProgress"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/StageCompleted"
+                  - $ref: "#/components/schemas/PreviewDigestChanged"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+                    PreviewDigestChanged: "#/components/schemas/PreviewDigestChanged"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+              examples:
+                StaleBase:
+                  $ref: "#/components/examples/StaleBase"
+                RetryableConflict:
+                  $ref: "#/components/examples/RetryableConflict"
+                Locked:
+                  $ref: "#/components/examples/Locked"
+                Fenced:
+                  $ref: "#/components/examples/Fenced"
+                OutcomeUnknown:
+                  $ref: "#/components/examples/OutcomeUnknown"
+                Refused:
+                  $ref: "#/components/examples/Refused"
+                PublicationInProgress:
+                  $ref: "#/components/examples/PublicationInProgress"
+                SizeLimitExceeded:
+                  $ref: "#/components/examples/SizeLimitExceeded"
+                CommandDigestMismatch:
+                  $ref: "#/components/examples/CommandDigestMismatch"
+                StageCompleted:
+                  $ref: "#/components/examples/StageCompleted"
+                PreviewDigestChanged:
+                  $ref: "#/components/examples/PreviewDigestChanged"
+                ValidationFailed:
+                  $ref: "#/components/examples/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: PublishForm
+      x-core: true
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - PublicationInProgress
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - StageCompleted
+        - PreviewDigestChanged
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/stages/{stage}/complete:
+    post:
+      operationId: completeStage
+      tags:
+        - Stages
+      summary: Complete a stage
+      description: |-
+        The stage is `Completing`, and its commands are `Fenced`, while the operation looks for unfinished work. If it finds
+        none, the stage becomes `Completed`. Otherwise the stage is `Active` again, and the operation ends with the refusal
+        `NotReady` and `result.blockers`.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/Prefer"
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CompleteStageRequest"
+            example:
+              dryRun: false
+      responses:
+        "200":
+          description: "The finished operation, if the client sent `Prefer: wait`."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: import
+                status: running
+                phase: applying
+                progress:
+                  done: 1000
+                  total: 1200
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: true
+                source: Embase, 2026-03-01
+                counts:
+                  rows: 1200
+                  added: 990
+                  matched: 8
+                  refused: 2
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "202":
+          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Retry-After:
+              $ref: "#/components/headers/AskAgain"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: stageCompletion
+                status: running
+                phase: draining
+                progress:
+                  done: 0
+                  total: 0
+                requestedBy: 1b4e28ba-2fa1-41d2-883f-0016d3cca427
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: false
+                source: null
+                counts:
+                  rows: 0
+                  added: 0
+                  matched: 0
+                  refused: 0
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
+            - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
+            - `Fenced`: The form or stage is being changed. Wait `Retry-After` seconds and send the same request with the same key.
+            - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
+            - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+            - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
+            - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
+            - `StageCompleted`: This stage is closed. What was typed is kept. Show `detail`. The change needs a change request.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/StageCompleted"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    StageCompleted: "#/components/schemas/StageCompleted"
+              examples:
+                RetryableConflict:
+                  $ref: "#/components/examples/RetryableConflict"
+                Locked:
+                  $ref: "#/components/examples/Locked"
+                Fenced:
+                  $ref: "#/components/examples/Fenced"
+                OutcomeUnknown:
+                  $ref: "#/components/examples/OutcomeUnknown"
+                Refused:
+                  $ref: "#/components/examples/Refused"
+                SizeLimitExceeded:
+                  $ref: "#/components/examples/SizeLimitExceeded"
+                CommandDigestMismatch:
+                  $ref: "#/components/examples/CommandDigestMismatch"
+                StageCompleted:
+                  $ref: "#/components/examples/StageCompleted"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: CompleteStage
+      x-core: true
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - StageCompleted
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
   /v1/projects:
     post:
       operationId: createProject
@@ -5398,142 +7365,6 @@ paths:
         - StoreUnavailable
         - StoreCorrupt
         - OutOfMemory
-  /v1/projects/{project}/forms/{form}/publications:
-    post:
-      operationId: publishForm
-      tags:
-        - Forms
-      summary: Publish the form's draft
-      description: |-
-        The draft becomes the form's next version, which never changes. `baseVersion` is the `version` of the form that the
-        publisher looked at. A stage must bind the form. `sharedQuestions` lists the answers it shares with other forms.
-
-        A later publication also returns `operationId`. Saves are `Fenced` until the commands in flight have ended; the operation
-        then applies `policy` to each study. Meanwhile reviewers keep saving, and new reviewers get `PublicationInProgress`.
-
-        Needs the role `admin`. The body has at most 1 MiB.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Form"
-        - $ref: "#/components/parameters/IdempotencyKey"
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/PublishFormRequest"
-            example:
-              baseVersion: 2
-      responses:
-        "200":
-          description: The receipt of the committed command.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            Idempotency-Replayed:
-              $ref: "#/components/headers/IdempotencyReplayed"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/PublicationReceipt"
-              example:
-                commandId: 5e4d3c2b-1a09-4f8e-9d7c-6b5a49382716
-                stamp: "117203451199488003"
-                formId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
-                formVersionId: 6f1e0d2c-3b4a-8958-9766-554433221100
-                formVersion: 1
-                version: 3
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `PublicationInProgress`: A publication is running.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-            - `PreviewDigestChanged`: The impact has changed.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/PreviewDigestChanged"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    PreviewDigestChanged: "#/components/schemas/PreviewDigestChanged"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToWrite"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: PublishForm
-      x-capability: administer
-      x-max-bytes: 1048576
-      x-outcomes:
-        - StaleBase
-        - RetryableConflict
-        - Locked
-        - Fenced
-        - OutcomeUnknown
-        - Refused
-        - PublicationInProgress
-        - SizeLimitExceeded
-        - CommandDigestMismatch
-        - StageCompleted
-        - PreviewDigestChanged
-        - ValidationFailed
-        - Malformed
-        - NotFound
-        - StoreUnavailable
-        - StoreFull
-        - StoreCorrupt
-        - ClockDrift
-        - OutOfMemory
   /v1/projects/{project}/forms/{form}/versions/{version}:
     get:
       operationId: getFormVersion
@@ -7734,189 +9565,6 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
-  /v1/projects/{project}/stages/{stage}/complete:
-    post:
-      operationId: completeStage
-      tags:
-        - Stages
-      summary: Complete a stage
-      description: |-
-        The stage is `Completing`, and its commands are `Fenced`, while the operation looks for unfinished work. If it finds
-        none, the stage becomes `Completed`. Otherwise the stage is `Active` again, and the operation ends with the refusal
-        `NotReady` and `result.blockers`.
-
-        Needs the role `admin`. The body has at most 1 MiB.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Stage"
-        - $ref: "#/components/parameters/IdempotencyKey"
-        - $ref: "#/components/parameters/Prefer"
-      requestBody:
-        required: false
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/CompleteStageRequest"
-            example:
-              dryRun: true
-      responses:
-        "200":
-          description: "The finished operation, if the client sent `Prefer: wait`."
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            Idempotency-Replayed:
-              $ref: "#/components/headers/IdempotencyReplayed"
-            Location:
-              $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OperationView"
-              example:
-                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
-                kind: import
-                status: running
-                phase: applying
-                progress:
-                  done: 1000
-                  total: 1200
-                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
-                requestedAt: 2026-03-01T09:40:00.000Z
-                finishedAt: null
-                dryRun: false
-                skipRefused: true
-                source: Embase, 2026-03-01
-                counts:
-                  rows: 1200
-                  added: 990
-                  matched: 8
-                  refused: 2
-                  removed: 0
-                  stayed: 0
-                undoes: null
-                undoneBy: null
-                refusal: null
-        "202":
-          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            Idempotency-Replayed:
-              $ref: "#/components/headers/IdempotencyReplayed"
-            Location:
-              $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
-            Retry-After:
-              $ref: "#/components/headers/AskAgain"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OperationView"
-              example:
-                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
-                kind: stageCompletion
-                status: running
-                phase: draining
-                progress:
-                  done: 0
-                  total: 0
-                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
-                requestedAt: 2026-03-01T09:40:00.000Z
-                finishedAt: null
-                dryRun: false
-                skipRefused: false
-                source: null
-                counts:
-                  rows: 0
-                  added: 0
-                  matched: 0
-                  refused: 0
-                  removed: 0
-                  stayed: 0
-                undoes: null
-                undoneBy: null
-                refusal: null
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToWrite"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: CompleteStage
-      x-capability: administer
-      x-max-bytes: 1048576
-      x-outcomes:
-        - RetryableConflict
-        - Locked
-        - Fenced
-        - OutcomeUnknown
-        - Refused
-        - SizeLimitExceeded
-        - CommandDigestMismatch
-        - StageCompleted
-        - Malformed
-        - NotFound
-        - StoreUnavailable
-        - StoreFull
-        - StoreCorrupt
-        - ClockDrift
-        - OutOfMemory
   /v1/projects/{project}/stages/{stage}/reopen:
     post:
       operationId: reopenStage
@@ -8652,6 +10300,12 @@ paths:
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is
+                  `application/vnd.openxmlformats-officedocument.spreadsheetml.sheet`.
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -8800,6 +10454,11 @@ paths:
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is `application/x-research-info-systems`.
             application/x-research-info-systems:
               schema:
                 type: string
@@ -13050,6 +14709,11 @@ paths:
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
           content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is `application/x-research-info-systems`.
             application/x-research-info-systems:
               schema:
                 type: string
@@ -15930,433 +17594,6 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
-  /v1/projects/{project}/studies/{study}/forms/{form}/session/save:
-    post:
-      operationId: save
-      tags:
-        - Sessions
-      summary: Save answers
-      description: |-
-        Creates a version of the caller's session by applying changes to `baseVersion`. Send only changed answers.
-        `baseVersion` is null for the first Save, and then the `versionId` of the previous receipt.
-
-        Save allows missing and out-of-range answers, and refuses malformed ones. It makes a completed session incomplete; the
-        completed version stays in the history. Withdrawing an instance or split option also withdraws its child answers.
-
-        | Refusal | Cause | Action |
-        |---|---|---|
-        | `StaleBase`, base `session` | another tab saved | read the session, show both, save from the new base |
-        | `StaleBase`, base `answers` | the author changed a shared answer in another form | show both values, save with the current `baseRevision`; equal values never conflict |
-        | `StaleBase`, base `draft` | the stored draft differs from the declared one | read the session and compare |
-        | `EnoughReviewers`, `AtCapacity` | no reviewer slot is free | keep the draft, offer another study |
-        | `Locked`, `Fenced`, `RetryableConflict` | other work is in progress | wait, retry with the same key |
-        | `StageCompleted` | the stage is closed | keep the draft; it needs a change request |
-        | `ValidationFailed` | see `errors` | mark the fields |
-
-        Needs the role `reviewer`. The body has at most 1 MiB.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Study"
-        - $ref: "#/components/parameters/Form"
-        - $ref: "#/components/parameters/IdempotencyKey"
-        - $ref: "#/components/parameters/LockToken"
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/SaveRequest"
-            example:
-              stage: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
-              formVersion: 1
-              baseVersion: null
-              draft: null
-              answers:
-                - question: randomised
-                  value: true
-                  baseRevision: null
-      responses:
-        "200":
-          description: The receipt of the committed command.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            Idempotency-Replayed:
-              $ref: "#/components/headers/IdempotencyReplayed"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SessionReceipt"
-              example:
-                commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
-                stamp: "117203451199488006"
-                sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8
-                versionId: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
-                versionSeq: 1
-                state: savedIncomplete
-                formVersion: 1
-                studyVersion: 2
-                draftEtag: 1
-                answerCount: 1
-                answers:
-                  - question: randomised
-                    revision: c3d4e5f6-0718-892a-b3c4-d5e6f708192a
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `PublicationInProgress`: A publication is running.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `FormVersionNotRenderable`: This form version cannot be shown.
-            - `DraftLeaseHeld`: Being edited in another tab.
-            - `AtCapacity`: No reviewer slot is free.
-            - `EnoughReviewers`: Enough reviewers.
-            - `StepLocked`: Not open yet.
-            - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: The content is not valid.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/FormVersionNotRenderable"
-                  - $ref: "#/components/schemas/DraftLeaseHeld"
-                  - $ref: "#/components/schemas/AtCapacity"
-                  - $ref: "#/components/schemas/EnoughReviewers"
-                  - $ref: "#/components/schemas/StepLocked"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
-                    DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
-                    AtCapacity: "#/components/schemas/AtCapacity"
-                    EnoughReviewers: "#/components/schemas/EnoughReviewers"
-                    StepLocked: "#/components/schemas/StepLocked"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: Save
-      x-capability: extract
-      x-max-bytes: 1048576
-      x-outcomes:
-        - StaleBase
-        - RetryableConflict
-        - Locked
-        - Fenced
-        - OutcomeUnknown
-        - Refused
-        - PublicationInProgress
-        - SizeLimitExceeded
-        - CommandDigestMismatch
-        - FormVersionNotRenderable
-        - DraftLeaseHeld
-        - AtCapacity
-        - EnoughReviewers
-        - StepLocked
-        - StageCompleted
-        - ValidationFailed
-        - Malformed
-        - NotFound
-        - Busy
-        - StoreUnavailable
-        - StoreFull
-        - StoreCorrupt
-        - ClockDrift
-        - LockNotHeld
-        - LockUnavailable
-        - OutOfMemory
-  /v1/projects/{project}/studies/{study}/forms/{form}/session/complete:
-    post:
-      operationId: complete
-      tags:
-        - Sessions
-      summary: Complete your session
-      description: |-
-        Saves and validates the whole session: required answers, ranges, options and conditions, for each instance and
-        selected option. All errors are returned together, each with its question, path, rule, and expected and actual values.
-        Refusals are the same as for Save.
-
-        Needs the role `reviewer`. The body has at most 1 MiB.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Study"
-        - $ref: "#/components/parameters/Form"
-        - $ref: "#/components/parameters/IdempotencyKey"
-        - $ref: "#/components/parameters/LockToken"
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/SaveRequest"
-            example:
-              stage: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
-              formVersion: 1
-              baseVersion: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
-              draft: null
-              answers:
-                - question: blinding
-                  value: double
-                  notes: Methods, p. 3
-                  baseRevision: null
-      responses:
-        "200":
-          description: The receipt of the committed command.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            Idempotency-Replayed:
-              $ref: "#/components/headers/IdempotencyReplayed"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SessionReceipt"
-              example:
-                commandId: 5f607182-93a4-45b6-87d8-e9f001122334
-                stamp: "117203451199488007"
-                sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8
-                versionId: d4e5f607-1829-8a3b-84d5-e6f708192a3b
-                versionSeq: 2
-                state: completed
-                formVersion: 1
-                studyVersion: 3
-                draftEtag: 2
-                answerCount: 2
-                answers:
-                  - question: blinding
-                    revision: e5f60718-293a-8b4c-95e6-f708192a3b4c
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `PublicationInProgress`: A publication is running.
-            - `SizeLimitExceeded`: Too large.
-            - `ConflictedLegacyAnswer`: A migrated answer has two values.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `FormVersionNotRenderable`: This form version cannot be shown.
-            - `DraftLeaseHeld`: Being edited in another tab.
-            - `AtCapacity`: No reviewer slot is free.
-            - `EnoughReviewers`: Enough reviewers.
-            - `StepLocked`: Not open yet.
-            - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: The content is not valid.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/ConflictedLegacyAnswer"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/FormVersionNotRenderable"
-                  - $ref: "#/components/schemas/DraftLeaseHeld"
-                  - $ref: "#/components/schemas/AtCapacity"
-                  - $ref: "#/components/schemas/EnoughReviewers"
-                  - $ref: "#/components/schemas/StepLocked"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    ConflictedLegacyAnswer: "#/components/schemas/ConflictedLegacyAnswer"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
-                    DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
-                    AtCapacity: "#/components/schemas/AtCapacity"
-                    EnoughReviewers: "#/components/schemas/EnoughReviewers"
-                    StepLocked: "#/components/schemas/StepLocked"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: Complete
-      x-capability: extract
-      x-max-bytes: 1048576
-      x-outcomes:
-        - StaleBase
-        - RetryableConflict
-        - Locked
-        - Fenced
-        - OutcomeUnknown
-        - Refused
-        - PublicationInProgress
-        - SizeLimitExceeded
-        - ConflictedLegacyAnswer
-        - CommandDigestMismatch
-        - FormVersionNotRenderable
-        - DraftLeaseHeld
-        - AtCapacity
-        - EnoughReviewers
-        - StepLocked
-        - StageCompleted
-        - ValidationFailed
-        - Malformed
-        - NotFound
-        - Busy
-        - StoreUnavailable
-        - StoreFull
-        - StoreCorrupt
-        - ClockDrift
-        - LockNotHeld
-        - LockUnavailable
-        - OutOfMemory
   /v1/projects/{project}/studies/{study}/forms/{form}/session/fix:
     post:
       operationId: fix
@@ -17447,108 +18684,6 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
-  /v1/projects/{project}/studies/{study}/forms/{form}/session:
-    get:
-      operationId: getSession
-      tags:
-        - Sessions
-      summary: Read your session
-      description: |-
-        Returns all answers. One that the author has since changed in another form is `outdated`, with the new value in
-        `current`; Fix accepts that value. If `current` is absent the answer was withdrawn: withdraw it here too, or save it
-        again. Returns 404 if the caller has no session.
-
-        Any role in the project may do this.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Study"
-        - $ref: "#/components/parameters/Form"
-        - $ref: "#/components/parameters/IfNoneMatch"
-      responses:
-        "200":
-          description: The resource.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            ETag:
-              $ref: "#/components/headers/ETag"
-            Read-Consistency:
-              $ref: "#/components/headers/ReadConsistency"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SessionView"
-              example:
-                sessionId: a1b2c3d4-e5f6-8708-9192-a3b4c5d6e7f8
-                studyId: d1c2b3a4-9586-8776-a594-b3c2d1e0f011
-                formId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
-                reviewerId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
-                versionId: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
-                versionSeq: 1
-                state: savedIncomplete
-                formVersion: 1
-                stamp: "117203451199488006"
-                exposureClass: independent
-                draftEtag: 1
-                answers:
-                  - question: randomised
-                    value: true
-                    revision: c3d4e5f6-0718-892a-b3c4-d5e6f708192a
-                    outdated: true
-                    current:
-                      revision: 0718293a-4b5c-8d6e-97f8-091a2b3c4d5e
-                      value: false
-                      notes: Methods, p. 4
-        "304":
-          $ref: "#/components/responses/NotModified"
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToRead"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: GetSession
-      x-capability: read
-      x-outcomes:
-        - RetryableConflict
-        - Refused
-        - Malformed
-        - NotFound
-        - StoreUnavailable
-        - StoreCorrupt
-        - OutOfMemory
   /v1/projects/{project}/studies/{study}/forms/{form}/session/versions:
     get:
       operationId: listSessionVersions
@@ -17870,17 +19005,12 @@ paths:
                 state: savedIncomplete
                 formVersion: 1
                 stamp: "117203451199488006"
-                exposureClass: independent
+                exposureClass: unknown
                 draftEtag: 1
                 answers:
                   - question: randomised
                     value: true
                     revision: c3d4e5f6-0718-892a-b3c4-d5e6f708192a
-                    outdated: true
-                    current:
-                      revision: 0718293a-4b5c-8d6e-97f8-091a2b3c4d5e
-                      value: false
-                      notes: Methods, p. 4
         "304":
           $ref: "#/components/responses/NotModified"
         "400":
@@ -19719,474 +20849,6 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
-  /v1/projects/{project}/stages/{stage}/next:
-    post:
-      operationId: nextStudy
-      tags:
-        - Claims
-      summary: Claim the next study
-      description: |-
-        Claims a study that needs the caller, in random or priority order. A claim the caller already holds is returned first.
-        When there is none, `study` is null and `reason` says why.
-        To load studies before they are shown, send `ahead` and `except`, then ClaimStudy when one is shown.
-
-        Needs the role `reviewer`. The body has at most 1 MiB.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Stage"
-        - $ref: "#/components/parameters/IdempotencyKey"
-      requestBody:
-        required: false
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/NextRequest"
-            example:
-              pageId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a
-      responses:
-        "200":
-          description: The receipt of the committed command.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            Idempotency-Replayed:
-              $ref: "#/components/headers/IdempotencyReplayed"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/NextReceipt"
-              example:
-                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
-                stamp: "117203451199488004"
-                study: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f
-                claim:
-                  studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f
-                  stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
-                  kind: profileSlot
-                  scopeId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
-                  reviewerId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427
-                  pages: 1
-                  claimedAt: 2026-03-01T09:00:00.000Z
-                  leaseMs: 7200000
-                  leaseExpiresAt: 2026-03-01T11:00:00.000Z
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToWrite"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: NextStudy
-      x-capability: extract
-      x-max-bytes: 1048576
-      x-outcomes:
-        - RetryableConflict
-        - OutcomeUnknown
-        - Refused
-        - SizeLimitExceeded
-        - CommandDigestMismatch
-        - Malformed
-        - NotFound
-        - StoreUnavailable
-        - StoreFull
-        - StoreCorrupt
-        - ClockDrift
-        - OutOfMemory
-  /v1/projects/{project}/stages/{stage}/studies/{study}/claim:
-    post:
-      operationId: claimStudy
-      tags:
-        - Claims
-      summary: Claim a particular study
-      description: |-
-        Takes a slot, or adds a page to the caller's claim. The first Save or decision replaces the claim.
-
-        Needs the role `reviewer`. The body has at most 1 MiB.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Stage"
-        - $ref: "#/components/parameters/Study"
-        - $ref: "#/components/parameters/IdempotencyKey"
-      requestBody:
-        required: false
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/ClaimRequest"
-            example:
-              pageId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a
-      responses:
-        "200":
-          description: The receipt of the committed command.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            Idempotency-Replayed:
-              $ref: "#/components/headers/IdempotencyReplayed"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/ClaimReceipt"
-              example:
-                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
-                stamp: "117203451199488004"
-                claim:
-                  studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f
-                  stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
-                  kind: profileSlot
-                  scopeId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
-                  reviewerId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427
-                  pages: 1
-                  claimedAt: 2026-03-01T09:00:00.000Z
-                  leaseMs: 7200000
-                  leaseExpiresAt: 2026-03-01T11:00:00.000Z
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `PublicationInProgress`: A publication is running.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `AtCapacity`: No reviewer slot is free.
-            - `EnoughReviewers`: Enough reviewers.
-            - `StepLocked`: Not open yet.
-            - `StageCompleted`: The stage is completed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/AtCapacity"
-                  - $ref: "#/components/schemas/EnoughReviewers"
-                  - $ref: "#/components/schemas/StepLocked"
-                  - $ref: "#/components/schemas/StageCompleted"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    AtCapacity: "#/components/schemas/AtCapacity"
-                    EnoughReviewers: "#/components/schemas/EnoughReviewers"
-                    StepLocked: "#/components/schemas/StepLocked"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToWrite"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: ClaimStudy
-      x-capability: extract
-      x-max-bytes: 1048576
-      x-outcomes:
-        - RetryableConflict
-        - Locked
-        - Fenced
-        - OutcomeUnknown
-        - Refused
-        - PublicationInProgress
-        - SizeLimitExceeded
-        - CommandDigestMismatch
-        - AtCapacity
-        - EnoughReviewers
-        - StepLocked
-        - StageCompleted
-        - Malformed
-        - NotFound
-        - Busy
-        - StoreUnavailable
-        - StoreFull
-        - StoreCorrupt
-        - ClockDrift
-        - OutOfMemory
-  /v1/projects/{project}/stages/{stage}/studies/{study}/claim/heartbeat:
-    post:
-      operationId: renewClaim
-      tags:
-        - Claims
-      summary: Send a claim's heartbeat
-      description: |-
-        Extends the lease once a quarter of it has passed. `claim` is null when the claim has ended.
-
-        Needs the role `reviewer`. The body has at most 1 MiB.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Stage"
-        - $ref: "#/components/parameters/Study"
-      requestBody:
-        required: false
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/ClaimRequest"
-            example:
-              pageId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a
-      responses:
-        "200":
-          description: The receipt of the committed command.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/ClaimReceipt"
-              example:
-                stamp: "117203451199488004"
-                claim:
-                  studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f
-                  stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
-                  kind: profileSlot
-                  scopeId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
-                  reviewerId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427
-                  pages: 1
-                  claimedAt: 2026-03-01T09:00:00.000Z
-                  leaseMs: 7200000
-                  leaseExpiresAt: 2026-03-01T11:00:00.000Z
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToWrite"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: RenewClaim
-      x-capability: extract
-      x-max-bytes: 1048576
-      x-outcomes:
-        - RetryableConflict
-        - Locked
-        - OutcomeUnknown
-        - Refused
-        - SizeLimitExceeded
-        - Malformed
-        - NotFound
-        - Busy
-        - StoreUnavailable
-        - StoreFull
-        - StoreCorrupt
-        - ClockDrift
-        - OutOfMemory
-  /v1/projects/{project}/stages/{stage}/studies/{study}/claim/leave:
-    post:
-      operationId: leaveClaim
-      tags:
-        - Claims
-      summary: Leave a study
-      description: |-
-        Removes a page from the claim. The last page releases it, unless a recently written draft keeps it.
-
-        Needs the role `reviewer`. The body has at most 1 MiB.
-      parameters:
-        - $ref: "#/components/parameters/Project"
-        - $ref: "#/components/parameters/Stage"
-        - $ref: "#/components/parameters/Study"
-        - $ref: "#/components/parameters/IdempotencyKey"
-      requestBody:
-        required: false
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/LeaveClaimRequest"
-            example:
-              pageId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a
-      responses:
-        "200":
-          description: The receipt of the committed command.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Cache-Control:
-              $ref: "#/components/headers/CacheControl"
-            Idempotency-Replayed:
-              $ref: "#/components/headers/IdempotencyReplayed"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/ClaimReceipt"
-              example:
-                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
-                stamp: "117203451199488004"
-                claim: null
-        "400":
-          $ref: "#/components/responses/Malformed"
-        "401":
-          $ref: "#/components/responses/Unauthenticated"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-        "413":
-          $ref: "#/components/responses/BodyTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "429":
-          $ref: "#/components/responses/Busy"
-        "503":
-          $ref: "#/components/responses/UnavailableToWrite"
-        default:
-          $ref: "#/components/responses/Transport"
-      x-command: LeaveClaim
-      x-capability: extract
-      x-max-bytes: 1048576
-      x-outcomes:
-        - RetryableConflict
-        - Locked
-        - OutcomeUnknown
-        - Refused
-        - SizeLimitExceeded
-        - CommandDigestMismatch
-        - Malformed
-        - NotFound
-        - Busy
-        - StoreUnavailable
-        - StoreFull
-        - StoreCorrupt
-        - ClockDrift
-        - OutOfMemory
   /v1/projects/{project}/stages/{stage}/studies/{study}/skip:
     post:
       operationId: skipStudy
@@ -20316,7 +20978,7 @@ paths:
             schema:
               $ref: "#/components/schemas/ReleaseClaimRequest"
             example:
-              reviewerId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427
+              reviewerId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
       responses:
         "200":
           description: The receipt of the committed command.
@@ -20435,14 +21097,14 @@ paths:
                 $ref: "#/components/schemas/ClaimedStudyPage"
               example:
                 items:
-                  - studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f
+                  - studyId: d1c2b3a4-9586-8776-a594-b3c2d1e0f011
                     title: Aspirin after stroke
                     claims:
-                      - studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f
+                      - studyId: d1c2b3a4-9586-8776-a594-b3c2d1e0f011
                         stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
-                        kind: profileSlot
-                        scopeId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
-                        reviewerId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427
+                        kind: formSlot
+                        scopeId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13
+                        reviewerId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
                         pages: 1
                         claimedAt: 2026-03-01T09:00:00.000Z
                         leaseMs: 7200000
@@ -20531,7 +21193,7 @@ paths:
                 $ref: "#/components/schemas/WorkPage"
               example:
                 items:
-                  - studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f
+                  - studyId: d1c2b3a4-9586-8776-a594-b3c2d1e0f011
                     title: Aspirin after stroke
                     formId: 6b8d0fa2-4c6e-8a13-b579-bdf13579bdf1
                     stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
@@ -20631,7 +21293,7 @@ paths:
                 stamp: "117203451199488004"
                 planVersion: 1
                 studies:
-                  - 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f
+                  - d1c2b3a4-9586-8776-a594-b3c2d1e0f011
                 more: false
         "400":
           $ref: "#/components/responses/Malformed"
@@ -20750,8 +21412,8 @@ paths:
                 items:
                   - kind: batchOpened
                     studies:
-                      - 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f
-                    actorId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427
+                      - d1c2b3a4-9586-8776-a594-b3c2d1e0f011
+                    actorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
                     at: 2026-03-01T09:00:00.000Z
                 next: null
                 planVersion: 1
@@ -27347,6 +28009,11 @@ paths:
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
           content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is `image/svg+xml`.
             image/svg+xml:
               schema:
                 type: string
@@ -31670,6 +32337,11 @@ paths:
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is `application/x-ndjson`.
             application/x-ndjson:
               schema:
                 $ref: "#/components/schemas/ExportRecord"
@@ -32130,6 +32802,12 @@ paths:
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is
+                  `application/vnd.openxmlformats-officedocument.spreadsheetml.sheet`.
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -32266,6 +32944,12 @@ paths:
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is
+                  `application/vnd.openxmlformats-officedocument.spreadsheetml.sheet`.
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -32485,6 +33169,12 @@ paths:
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is
+                  `application/vnd.openxmlformats-officedocument.spreadsheetml.sheet`.
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -32590,6 +33280,11 @@ paths:
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is `application/x-research-info-systems`.
             application/x-research-info-systems:
               schema:
                 type: string
@@ -33359,6 +34054,11 @@ paths:
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is `application/zip`.
             application/zip:
               schema:
                 type: string
@@ -33828,6 +34528,12 @@ paths:
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is
+                  `application/vnd.openxmlformats-officedocument.spreadsheetml.sheet`.
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -34362,6 +35068,11 @@ paths:
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is `image/svg+xml`.
             image/svg+xml:
               schema:
                 type: string
@@ -34461,6 +35172,11 @@ paths:
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is `image/svg+xml`.
             image/svg+xml:
               schema:
                 type: string
@@ -34901,6 +35617,12 @@ paths:
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is
+                  `application/vnd.openxmlformats-officedocument.spreadsheetml.sheet`.
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -35018,6 +35740,11 @@ paths:
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is `application/x-research-info-systems`.
             application/x-research-info-systems:
               schema:
                 type: string
@@ -35264,6 +35991,12 @@ paths:
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is
+                  `application/vnd.openxmlformats-officedocument.spreadsheetml.sheet`.
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -35489,6 +36222,12 @@ paths:
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is
+                  `application/vnd.openxmlformats-officedocument.spreadsheetml.sheet`.
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -35589,6 +36328,12 @@ paths:
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is
+                  `application/vnd.openxmlformats-officedocument.spreadsheetml.sheet`.
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -35689,6 +36434,12 @@ paths:
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is
+                  `application/vnd.openxmlformats-officedocument.spreadsheetml.sheet`.
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -35789,6 +36540,12 @@ paths:
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is
+                  `application/vnd.openxmlformats-officedocument.spreadsheetml.sheet`.
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -36142,6 +36899,12 @@ paths:
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is
+                  `application/vnd.openxmlformats-officedocument.spreadsheetml.sheet`.
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -36261,6 +37024,11 @@ paths:
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is `application/zip`.
             application/zip:
               schema:
                 type: string
@@ -36619,6 +37387,11 @@ paths:
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is `image/svg+xml`.
             image/svg+xml:
               schema:
                 type: string
@@ -36718,6 +37491,11 @@ paths:
             As-Of:
               $ref: "#/components/headers/AsOf"
           content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is `image/svg+xml`.
             image/svg+xml:
               schema:
                 type: string
@@ -37118,6 +37896,11 @@ paths:
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
           content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is `application/x-ndjson`.
             application/x-ndjson:
               schema:
                 $ref: "#/components/schemas/VerificationLine"
@@ -39784,7 +40567,7 @@ components:
         - type: urn:evidenced:problem:at-capacity
           title: No reviewer slot is free
           status: 409
-          detail: All reviewer slots on this study are taken.
+          detail: Other reviewers hold all slots on this study.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: AtCapacity
           retryable: false
@@ -53460,11 +54243,12 @@ components:
         - type: urn:evidenced:problem:stage-completed
           title: The stage is completed
           status: 409
-          detail: This stage is completed. Its work changes only by a change request, or after it is reopened.
+          detail: This stage is completed. Its work changes only by a change request, or after it is reopened. Your draft is kept.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: StageCompleted
           retryable: false
           commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+          copyId: 60718293-a4b5-86c7-98e9-f00112233445
     StagePage:
       type: object
       description: One page of stages.
@@ -55910,10 +56694,10 @@ components:
             - pointer: ""
               code: required
               message: This question must be answered.
-              question: blinding
+              question: randomised
               path: []
               rule: required
-              expected: null
+              expected: boolean
               found: null
     Verdict:
       type: string
@@ -56511,7 +57295,6 @@ components:
       required: true
       schema:
         type: string
-        format: uuid
       description: A client-generated UUID of any version except 8. Use a new one per command and the same one for retries.
       example: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
     IfMatch:
@@ -56989,6 +57772,239 @@ components:
       description: What is wrong with the token.
       schema:
         type: string
+  examples:
+    AtCapacity:
+      summary: AtCapacity
+      value:
+        type: urn:evidenced:problem:at-capacity
+        title: No reviewer slot is free
+        status: 409
+        detail: Other reviewers hold all slots on this study.
+        instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+        outcome: AtCapacity
+        retryable: false
+        commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    CommandDigestMismatch:
+      summary: CommandDigestMismatch
+      value:
+        type: urn:evidenced:problem:command-digest-mismatch
+        title: The Idempotency-Key was used before
+        status: 409
+        detail: This Idempotency-Key was already used for another request. Send this one with a new key.
+        instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+        outcome: CommandDigestMismatch
+        retryable: false
+        commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    ConflictedLegacyAnswer:
+      summary: ConflictedLegacyAnswer
+      value:
+        type: urn:evidenced:problem:conflicted-legacy-answer
+        title: A migrated answer has two values
+        status: 409
+        detail: A migrated answer has two values; choose one first.
+        instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+        outcome: ConflictedLegacyAnswer
+        retryable: false
+        commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    DraftLeaseHeld:
+      summary: DraftLeaseHeld
+      value:
+        type: urn:evidenced:problem:draft-lease-held
+        title: Being edited in another tab
+        status: 409
+        detail: This draft is being edited in another tab. What you typed is kept.
+        instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+        outcome: DraftLeaseHeld
+        retryable: false
+        commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+        copyId: 0f1e2d3c-4b5a-8697-8879-6a5b4c3d2e1f
+        etag: 7
+        writeSeq: 6
+        leaseGeneration: 1
+        holder: 5b8e6c1a-9d3f-4c27-8e41-0a6d2f7b9c13
+        leaseExpiresAt: 2026-03-01T10:01:30.000Z
+    EnoughReviewers:
+      summary: EnoughReviewers
+      value:
+        type: urn:evidenced:problem:enough-reviewers
+        title: Enough reviewers
+        status: 409
+        detail: This study now has enough reviewers.
+        instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+        outcome: EnoughReviewers
+        retryable: false
+        commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    Fenced:
+      summary: Fenced
+      value:
+        type: urn:evidenced:problem:fenced
+        title: A definition is changing
+        status: 409
+        detail: A definition this depends on is being changed right now. Please try again shortly.
+        instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+        outcome: Fenced
+        retryable: true
+        commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    FormVersionNotRenderable:
+      summary: FormVersionNotRenderable
+      value:
+        type: urn:evidenced:problem:form-version-not-renderable
+        title: This form version cannot be shown
+        status: 409
+        detail: This form version has questions that this version of the service does not support.
+        instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+        outcome: FormVersionNotRenderable
+        retryable: false
+        commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    LockNotHeld:
+      summary: LockNotHeld
+      value:
+        type: urn:evidenced:problem:lock-not-held
+        title: The lock is not held
+        status: 409
+        detail: This token does not hold the study's lock.
+        instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+        outcome: LockNotHeld
+        retryable: false
+        commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+        cause: expired
+    Locked:
+      summary: Locked
+      value:
+        type: urn:evidenced:problem:locked
+        title: The study is being updated in bulk
+        status: 409
+        detail: This study is held by a bulk update. Please try again in a few minutes.
+        instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+        outcome: Locked
+        retryable: true
+        commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+        since: 2026-03-01T11:58:00.000Z
+    OutcomeUnknown:
+      summary: OutcomeUnknown
+      value:
+        type: urn:evidenced:problem:outcome-unknown
+        title: The result is not known yet
+        status: 409
+        detail: It is not known yet whether this took effect. Retry with the same Idempotency-Key to find out.
+        instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+        outcome: OutcomeUnknown
+        retryable: true
+        commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    PreviewDigestChanged:
+      summary: PreviewDigestChanged
+      value:
+        type: urn:evidenced:problem:preview-digest-changed
+        title: The impact has changed
+        status: 409
+        detail: The publication would affect other work than the preview showed. Preview it again.
+        instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+        outcome: PreviewDigestChanged
+        retryable: false
+        commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    PublicationInProgress:
+      summary: PublicationInProgress
+      value:
+        type: urn:evidenced:problem:publication-in-progress
+        title: A publication is running
+        status: 409
+        detail: A new version is being published. Please try again shortly.
+        instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+        outcome: PublicationInProgress
+        retryable: true
+        commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    Refused:
+      summary: Refused
+      value:
+        type: urn:evidenced:problem:refused
+        title: Not allowed
+        status: 409
+        detail: Your roles in this project do not allow this.
+        instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+        outcome: Refused
+        reason: permission
+        retryable: false
+        commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    RetryableConflict:
+      summary: RetryableConflict
+      value:
+        type: urn:evidenced:problem:retryable-conflict
+        title: Busy
+        status: 409
+        detail: Another change came at the same time. Nothing was changed; please try again.
+        instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+        outcome: RetryableConflict
+        retryable: true
+        commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    SizeLimitExceeded:
+      summary: SizeLimitExceeded
+      value:
+        type: urn:evidenced:problem:size-limit-exceeded
+        title: Too large
+        status: 409
+        detail: The request exceeds a size limit.
+        instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+        outcome: SizeLimitExceeded
+        retryable: false
+        commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    StageCompleted:
+      summary: StageCompleted
+      value:
+        type: urn:evidenced:problem:stage-completed
+        title: The stage is completed
+        status: 409
+        detail: This stage is completed. Its work changes only by a change request, or after it is reopened. Your draft is kept.
+        instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+        outcome: StageCompleted
+        retryable: false
+        commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+        copyId: 60718293-a4b5-86c7-98e9-f00112233445
+    StaleBase:
+      summary: StaleBase
+      value:
+        type: urn:evidenced:problem:stale-base
+        title: The base version has changed
+        status: 409
+        detail: The data has changed since you loaded it. Load it again and repeat the change.
+        instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+        outcome: StaleBase
+        retryable: false
+        commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+        base: session
+        declared: b2c3d4e5-f607-8819-a2b3-c4d5e6f70819
+        current: d4e5f607-1829-8a3b-84d5-e6f708192a3b
+    StepLocked:
+      summary: StepLocked
+      value:
+        type: urn:evidenced:problem:step-locked
+        title: Not open yet
+        status: 409
+        detail: This study has not passed the step this one depends on.
+        instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+        outcome: StepLocked
+        retryable: false
+        commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    ValidationFailed:
+      summary: ValidationFailed
+      value:
+        type: urn:evidenced:problem:validation-failed
+        title: The content is not valid
+        status: 409
+        detail: "Nothing was saved: see `errors` for details."
+        instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+        outcome: ValidationFailed
+        retryable: false
+        commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+        errorCount: 1
+        errors:
+          - pointer: ""
+            code: required
+            message: This question must be answered.
+            question: randomised
+            path: []
+            rule: required
+            expected: boolean
+            found: null
   securitySchemes:
     token:
       type: http

@@ -8,6 +8,17 @@ description: |
   Reviewers extract data from studies into forms; administrators set up the project, its forms, stages and studies.
   No reviewer's work is ever lost, doubled or silently overwritten if clients follow the rules below.
 
+  ## The core
+
+  | Step | Operations |
+  |---|---|
+  | An administrator publishes a form | [publishForm](#publishForm) |
+  | A reviewer claims a study | [nextStudy](#nextStudy) or [claimStudy](#claimStudy), then [renewClaim](#renewClaim) and [leaveClaim](#leaveClaim) |
+  | They save answers, and finish | [save](#save), [getSession](#getSession), [complete](#complete) |
+  | The administrator closes the stage | [completeStage](#completeStage) |
+
+  Their examples follow one study. Each command's 409 response lists its outcomes and how to recover from them.
+
   ## Basics
 
   - Every request needs `Authorization: Bearer <token>`.
@@ -33,6 +44,12 @@ description: |
   A refused change is not applied. A refused Save or autosave may still store its content as a conflict copy (`copyId`).
   Each outcome has a page: its `type`
   `urn:evidenced:problem:stale-base` is explained at `/problems/stale-base`.
+
+  ## Generating a client
+
+  Use `GET /v1/openapi.json`, which needs no token. Its response enums and outcomes are open, so the client accepts values from
+  later versions. `openapi.yaml` and `openapi-3.0.json` have exactly this version's values, for type checking. Downloads such as XLSX are also described as
+  `application/octet-stream`, so that a generated client returns their bytes.
 
   ## Conventions
 
@@ -80,6 +97,9 @@ description: |
   - A **series** is an unordered list of points, one per `time`.
 
   An answer below an instance may come in the same request as the instance itself, in any order.
+
+# Listed first. tests/http/description.test.ts checks their examples against the daemon.
+core: [NextStudy, ClaimStudy, RenewClaim, LeaveClaim, Save, GetSession, Complete, PublishForm, CompleteStage]
 
 tags:
   Projects: Projects, members and roles.
@@ -521,6 +541,7 @@ outcomes:
     required: [copyId, current, etag]
     example: {copyId: 0f1e2d3c-4b5a-8697-8879-6a5b4c3d2e1f, current: d4e5f607-1829-8a3b-84d5-e6f708192a3b, etag: 9, writeSeq: 6, leaseGeneration: 1, holder: 5b8e6c1a-9d3f-4c27-8e41-0a6d2f7b9c13, leaseExpiresAt: "2026-03-01T10:01:30.000Z"}
   AtCapacity:
+    detail: Other reviewers hold all slots on this study.
     members:
       copyId: {type: string, format: uuid, description: "The conflict copy that holds the answers of a Save, unless the draft does."}
     means: All reviewer slots on this study are taken. One may become free.
@@ -548,6 +569,8 @@ outcomes:
     means: This stage is closed. What was typed is kept.
     when: The command's stage is Completed, or one that shares the form and has the study in its pool.
     do: Show `detail`. The change needs a change request.
+    detail: This stage is completed. Its work changes only by a change request, or after it is reopened. Your draft is kept.
+    example: {copyId: 60718293-a4b5-86c7-98e9-f00112233445}
   StaleProjection:
     means: The study is being re-evaluated under newer definitions.
     when: The study's summary was computed under outdated definitions.
@@ -570,7 +593,7 @@ outcomes:
     required: [errorCount, errors]
     example:
       errorCount: 1
-      errors: [{pointer: "", code: required, message: This question must be answered., question: blinding, path: [], rule: required, expected: null, found: null}]
+      errors: [{pointer: "", code: required, message: This question must be answered., question: randomised, path: [], rule: required, expected: boolean, found: null}]
   Malformed:
     means: The client has a bug.
     when: |

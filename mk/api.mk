@@ -17,7 +17,7 @@ $(NPM_PACKAGES): package.json package-lock.json
 
 DESCRIBE     := $(O)/tools/describe
 API_MADE      = $(BUILD)/api
-API_FILES     = openapi.yaml openapi-3.0.json problems
+API_FILES     = openapi.yaml openapi-3.0.json openapi.json problems
 REDOCLY       = REDOCLY_TELEMETRY=off REDOCLY_SUPPRESS_UPDATE_NOTICE=true node_modules/.bin/redocly
 
 .PHONY: api lint-api
@@ -28,7 +28,12 @@ $(DESCRIBE): $(O)/tools/describe.o $(LIB)
 
 -include $(DESCRIBE).d
 
-## make api             write api/openapi.yaml, its 3.0 copy and api/problems; fails if they were out of date
+# ccache does not see the included file, nor link-time optimisation the symbols that are defined in assembly.
+$(O)/src/api/description.o: api/openapi.json
+$(O)/src/api/description.o: private ALL_CFLAGS += -fno-lto
+$(O)/src/api/description.o: private CCACHE = env CCACHE_DISABLE=1
+
+## make api             write api/openapi.yaml, its JSON copies and api/problems; fails if they were out of date
 api: $(DESCRIBE) $(NPM_PACKAGES)
 	@rm -rf $(API_MADE) && mkdir -p $(API_MADE)
 	@$(DESCRIBE) >$(API_MADE)/tables.json
@@ -37,7 +42,7 @@ api: $(DESCRIBE) $(NPM_PACKAGES)
 
 # lint-api: check the description with redocly
 lint-api: $(NPM_PACKAGES)
-	@$(REDOCLY) lint --config api/redocly.yaml api/openapi.yaml api/openapi-3.0.json
+	@$(REDOCLY) lint --config api/redocly.yaml api/openapi.yaml api/openapi-3.0.json api/openapi.json
 
 # The front end's client: api/client made a package, and its tests: by itself, against the real daemon, and in a browser.
 # Types come from api/openapi.yaml.

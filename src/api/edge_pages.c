@@ -1,6 +1,8 @@
 /*
- * The pages that are no command: probes and problem pages for everybody, metrics and the version at the admin door.
+ * The pages that are no command: probes, the API description and problem pages for everybody, metrics and the version
+ * at the admin door.
  */
+#include "description.h"
 #include "edge_private.h"
 
 #include "evidenced/api/problem.h"
@@ -55,6 +57,10 @@ static struct evd_edge_reply *version_page(struct evd_edge_request *request) {
     return text_page(request, "application/json", body);
 }
 
+static struct evd_edge_reply *description_page(struct evd_edge_request *request) {
+    return text_page(request, "application/json", (struct evd_text){evd_description_bytes, evd_description_size_bytes});
+}
+
 static struct evd_edge_reply *problem_page(struct evd_edge_request *request, enum evd_outcome_code code) {
     struct evd_buffer body;
     evd_buffer_init(&body, &request->exchange->arena, PAGE_BYTES);
@@ -75,6 +81,7 @@ static const struct {
     {EVD_TEXT_INIT("/livez"), "/livez", live_page, false},
     {EVD_TEXT_INIT("/readyz"), "/readyz", ready_page, false},
     {EVD_TEXT_INIT("/startupz"), "/startupz", startup_page, false},
+    {EVD_TEXT_INIT("/v1/openapi.json"), "/v1/openapi.json", description_page, false},
     {EVD_TEXT_INIT("/metrics"), "/metrics", metrics_page, true},
     {EVD_TEXT_INIT("/version"), "/version", version_page, true},
 };

@@ -10,21 +10,21 @@ operations:
       When there is none, `study` is null and `reason` says why.
       To load studies before they are shown, send `ahead` and `except`, then ClaimStudy when one is shown.
     request: {pageId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a}
-    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", study: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f, claim: {studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f, stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, kind: profileSlot, scopeId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, reviewerId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427, pages: 1, claimedAt: "2026-03-01T09:00:00.000Z", leaseMs: 7200000, leaseExpiresAt: "2026-03-01T11:00:00.000Z"}}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", study: d1c2b3a4-9586-8776-a594-b3c2d1e0f011, claim: {studyId: d1c2b3a4-9586-8776-a594-b3c2d1e0f011, stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, kind: formSlot, scopeId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13, reviewerId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, pages: 1, claimedAt: "2026-03-01T09:00:00.000Z", leaseMs: 7200000, leaseExpiresAt: "2026-03-01T11:00:00.000Z"}}
   ClaimStudy:
     tag: Claims
     summary: Claim a particular study
     description: |
       Takes a slot, or adds a page to the caller's claim. The first Save or decision replaces the claim.
     request: {pageId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a}
-    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", claim: {studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f, stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, kind: profileSlot, scopeId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, reviewerId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427, pages: 1, claimedAt: "2026-03-01T09:00:00.000Z", leaseMs: 7200000, leaseExpiresAt: "2026-03-01T11:00:00.000Z"}}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", claim: {studyId: d1c2b3a4-9586-8776-a594-b3c2d1e0f011, stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, kind: formSlot, scopeId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13, reviewerId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, pages: 1, claimedAt: "2026-03-01T09:00:00.000Z", leaseMs: 7200000, leaseExpiresAt: "2026-03-01T11:00:00.000Z"}}
   RenewClaim:
     tag: Claims
     summary: Send a claim's heartbeat
     description: |
       Extends the lease once a quarter of it has passed. `claim` is null when the claim has ended.
     request: {pageId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a}
-    response: {stamp: "117203451199488004", claim: {studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f, stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, kind: profileSlot, scopeId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, reviewerId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427, pages: 1, claimedAt: "2026-03-01T09:00:00.000Z", leaseMs: 7200000, leaseExpiresAt: "2026-03-01T11:00:00.000Z"}}
+    response: {stamp: "117203451199488004", claim: {studyId: d1c2b3a4-9586-8776-a594-b3c2d1e0f011, stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, kind: formSlot, scopeId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13, reviewerId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, pages: 1, claimedAt: "2026-03-01T09:00:00.000Z", leaseMs: 7200000, leaseExpiresAt: "2026-03-01T11:00:00.000Z"}}
   LeaveClaim:
     tag: Claims
     summary: Leave a study
@@ -44,14 +44,14 @@ operations:
     summary: Release another reviewer's claim
     description: |
       Frees the slot and records that in the pool ledger. The reviewer's draft is kept.
-    request: {reviewerId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427}
+    request: {reviewerId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b}
     response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", claim: null}
   ListClaims:
     tag: Claims
     summary: List a stage's claims
     description: |
       Who holds which study, and until when.
-    response: {items: [{studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f, title: Aspirin after stroke, claims: [{studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f, stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, kind: profileSlot, scopeId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, reviewerId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427, pages: 1, claimedAt: "2026-03-01T09:00:00.000Z", leaseMs: 7200000, leaseExpiresAt: "2026-03-01T11:00:00.000Z"}]}], next: null}
+    response: {items: [{studyId: d1c2b3a4-9586-8776-a594-b3c2d1e0f011, title: Aspirin after stroke, claims: [{studyId: d1c2b3a4-9586-8776-a594-b3c2d1e0f011, stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, kind: formSlot, scopeId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13, reviewerId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, pages: 1, claimedAt: "2026-03-01T09:00:00.000Z", leaseMs: 7200000, leaseExpiresAt: "2026-03-01T11:00:00.000Z"}]}], next: null}
   ListWork:
     tag: Claims
     summary: List my work
@@ -59,7 +59,7 @@ operations:
       The caller's claims, and their sessions that are unfinished, have a draft or need updating. Work on a study that has
       left the stage, or on a form that no stage uses, is not listed.
       A page examines at most 500 sessions, so it can be short and still have a `next`.
-    response: {items: [{studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f, title: Aspirin after stroke, formId: 6b8d0fa2-4c6e-8a13-b579-bdf13579bdf1, stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, state: draft, hasDraft: true, needsUpdating: false}], next: null, claims: []}
+    response: {items: [{studyId: d1c2b3a4-9586-8776-a594-b3c2d1e0f011, title: Aspirin after stroke, formId: 6b8d0fa2-4c6e-8a13-b579-bdf13579bdf1, stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, state: draft, hasDraft: true, needsUpdating: false}], next: null, claims: []}
   OpenBatch:
     tag: Claims
     summary: Open a batch, or grant studies to a reviewer
@@ -67,7 +67,7 @@ operations:
       From its first batch or grant on, a stage admits new reviewers only to studies that were opened or granted to them.
       `all` ends that until the next batch.
     request: {planVersion: 0, count: 1}
-    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", planVersion: 1, studies: [5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f], more: false}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", planVersion: 1, studies: [d1c2b3a4-9586-8776-a594-b3c2d1e0f011], more: false}
   GetPoolHistory:
     tag: Claims
     summary: Read when and why a study entered or left the pool
@@ -78,7 +78,7 @@ operations:
     summary: Read the pool ledger
     description: |
       Batches, grants and released claims, newest first.
-    response: {items: [{kind: batchOpened, studies: [5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f], actorId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427, at: "2026-03-01T09:00:00.000Z"}], next: null, planVersion: 1}
+    response: {items: [{kind: batchOpened, studies: [d1c2b3a4-9586-8776-a594-b3c2d1e0f011], actorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, at: "2026-03-01T09:00:00.000Z"}], next: null, planVersion: 1}
 
 members:
   presence: Who is on the study now. Left out when nobody is.

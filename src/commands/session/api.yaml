@@ -44,7 +44,7 @@ operations:
       versionSeq: 1
       state: savedIncomplete
       formVersion: 1
-      studyVersion: 2
+      studyVersion: 5
       draftEtag: 1
       answerCount: 1
       answers: [{question: randomised, revision: c3d4e5f6-0718-892a-b3c4-d5e6f708192a}]
@@ -69,7 +69,7 @@ operations:
       versionSeq: 2
       state: completed
       formVersion: 1
-      studyVersion: 3
+      studyVersion: 6
       draftEtag: 2
       answerCount: 2
       answers: [{question: blinding, revision: e5f60718-293a-8b4c-95e6-f708192a3b4c}]
@@ -199,9 +199,9 @@ operations:
       state: savedIncomplete
       formVersion: 1
       stamp: "117203451199488006"
-      exposureClass: independent
+      exposureClass: unknown
       draftEtag: 1
-      answers: [{question: randomised, value: true, revision: c3d4e5f6-0718-892a-b3c4-d5e6f708192a, outdated: true, current: {revision: 0718293a-4b5c-8d6e-97f8-091a2b3c4d5e, value: false, notes: "Methods, p. 4"}}]
+      answers: [{question: randomised, value: true, revision: c3d4e5f6-0718-892a-b3c4-d5e6f708192a}]
   ListSessionVersions:
     tag: Sessions
     summary: List your session's versions

@@ -39,8 +39,8 @@ operations:
       The stage is `Completing`, and its commands are `Fenced`, while the operation looks for unfinished work. If it finds
       none, the stage becomes `Completed`. Otherwise the stage is `Active` again, and the operation ends with the refusal
       `NotReady` and `result.blockers`.
-    request: {dryRun: true}
-    response: {id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, kind: stageCompletion, status: running, phase: draining, progress: {done: 0, total: 0}, requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, requestedAt: "2026-03-01T09:40:00.000Z", finishedAt: null, dryRun: false, skipRefused: false, source: null, counts: {rows: 0, added: 0, matched: 0, refused: 0, removed: 0, stayed: 0}, undoes: null, undoneBy: null, refusal: null}
+    request: {dryRun: false}
+    response: {id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, kind: stageCompletion, status: running, phase: draining, progress: {done: 0, total: 0}, requestedBy: 1b4e28ba-2fa1-41d2-883f-0016d3cca427, requestedAt: "2026-03-01T09:40:00.000Z", finishedAt: null, dryRun: false, skipRefused: false, source: null, counts: {rows: 0, added: 0, matched: 0, refused: 0, removed: 0, stayed: 0}, undoes: null, undoneBy: null, refusal: null}
   ReopenStage:
     tag: Stages
     summary: Reopen a completed stage
