@@ -1,5 +1,5 @@
 /* Dumping a project to a file, and loading one. */
-#include "evidenced/formats/dump.h"
+#include "evidenced/formats/dump_members.h"
 
 #include "ask.h"
 #include "file.h"
@@ -7,8 +7,6 @@
 #include "say.h"
 #include "target.h"
 #include "verify.h"
-
-#include "evidenced/domain/people/member.h"
 
 #include <errno.h>
 #include <unistd.h>

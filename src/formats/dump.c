@@ -203,14 +203,3 @@ enum evd_dump_fault evd_dump_block_read(struct evd_text bytes, struct evd_arena 
     if (fault == EVD_DUMP_SOUND) *ret_block = block;
     return fault;
 }
-
-size_t evd_dump_block_members(const struct evd_dump_block *block, struct evd_arena *arena,
-                              struct evd_membership ***ret_members) {
-    struct evd_membership **members = EVD_NEW_ARRAY(arena, struct evd_membership *, block->count);
-    size_t count = 0;
-    for (size_t i = 0; i < block->count; i++)
-        if (block->records[i].in == EVD_IN_MEMBERSHIP)
-            members[count++] = (struct evd_membership *)block->records[i].decoded;
-    *ret_members = members;
-    return count;
-}

@@ -123,6 +123,7 @@ test('an invitation gives no member a second identity, and a wrong link can be c
 
 for (const [how, arrive] of [
   ['worked', (screening: Screening, ben: Caller) => screening.next(ben)],
+  ['set a name', (_: Screening, ben: Caller) => setName(ben, 'Benjamin')],
   ['got a sign-in link', (_: Screening, ben: Caller) => operatorLink(server, { investigatorId: ben.id })],
 ] as const)
   test(`nobody is invited in place of a member who ${how} here under the old id`, async () => {
@@ -137,6 +138,7 @@ test('an account that was added beside its member is linked once it is removed, 
   await refused(link(review, ben.id, idle.id), /remove that one first/);
   await body(setRoles(review, idle.id));
   await body(link(review, ben.id, idle.id));
+  assert.equal((await rowOf(review, idle.id)).unlinked, undefined, 'it awaits no invitation');
   await refused(setRoles(review, idle.id, 'reviewer'), /signs in as member/);
   for (const work of [(twin: Caller) => screening.decide(twin, review.studies[1]!, 'include'), (twin: Caller) => twin.post(`${review.session(review.studies[1])}/save`, review.body({}))]) {
     const twin = await review.member('reviewer');
@@ -163,13 +165,13 @@ test('an account\'s first request may be a replay, an upload, an operation, a fe
   const imported = await body((await fresh()).finish(`${path}/imports`, { text: 'title\nImported\n', headers: { 'Content-Type': 'text/csv' } }));
   assert.equal(imported.status, 'succeeded');
   const token = await lock(await fresh(), `${path}/studies/${study}`);
-  await body(retitle(await fresh(), `${path}/studies/${study}`, token, 1, 'Corrected'));
+  await body(retitle(await fresh(), `${path}/studies/${study}`, token, 0, 'Corrected'));
   const watcher = await fresh(), byToken = await Stream.open(`${server.api}${path}/events`, watcher.token);
   const { ticket } = await body(watcher.ask('POST', `${path}/events/tickets`)), byTicket = await Stream.open(`${server.api}${path}/events?ticket=${ticket}`);
   const last = await builtIn();
   await body(link(review, admin.id, last.id));
   await Promise.all([byToken.ended, byTicket.ended]);
-  const personal = await body(last.post('/v1/me/tokens', { name: 'Script', projectId: review.project }));
+  const personal = await body(last.post('/v1/me/tokens', { name: 'Script', readOnly: true, expiresInDays: 1, projectId: review.project }));
   assert.equal((await body(last.ask('GET', path, { token: personal.token }))).memberId, admin.id);
   await body(last.post(`${path}/enrolment`, { enrolled: false }));
   await admin.refused('NotFound', 'DELETE', path);

@@ -65,10 +65,6 @@ enum evd_dump_fault evd_dump_block_read(struct evd_text bytes, struct evd_arena 
 /** The block's record with this key, or NULL. */
 const void *evd_dump_block_find(const struct evd_dump_block *block, evd_collection in, evd_uuid id);
 
-/** The block's decoded memberships, in an array in the arena. Returns their count. */
-size_t evd_dump_block_members(const struct evd_dump_block *block, struct evd_arena *arena,
-                              struct evd_membership ***ret_members);
-
 bool evd_dump_position_equal(const struct evd_dump_position *a, const struct evd_dump_position *b);
 
 #endif

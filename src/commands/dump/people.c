@@ -16,9 +16,9 @@ void evd_loaded_people_read(struct evd_loaded_people *people, struct evd_call *c
     }
     evd_reader_fetch(call);
     for (size_t i = 0; i < people->member_count; i++) {
-        const struct evd_person *known = people->stored[i].of_account;
-        bool is_operator = evd_uuid_equal(people->members[i]->investigator, call->caller);
-        if (is_operator || (known != NULL && !known->is_from_dump)) people->members[i]->is_unconfirmed = false;
+        struct evd_membership *member = people->members[i];
+        bool is_operator = evd_uuid_equal(member->investigator, call->caller);
+        member->is_unconfirmed &= !is_operator && evd_member_awaits_account(member, NULL, people->stored[i].of_account);
     }
 }
 

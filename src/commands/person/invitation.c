@@ -45,7 +45,8 @@ static struct evd_outcome create_refuse(struct evd_call *call) {
     const struct evd_membership *member = state->parties.member;
     if (!evd_uuid_is_nil(request->member) && member == NULL) return evd_outcome_of(EVD_NOT_FOUND);
     if (member != NULL &&
-        (member == call->membership || !evd_member_awaits_account(member, state->parties.member_account)))
+        (member == call->membership ||
+         !evd_member_awaits_account(member, state->parties.member_account, state->parties.member_person)))
         return evd_refused(EVD_REASON_ADMISSION,
                            EVD_TEXT("This member already has an account here. Only the operator can link another."));
     if (state->existing != NULL || evd_uuid_version(request->secret) != RANDOM_UUID_VERSION ||

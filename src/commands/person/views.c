@@ -30,6 +30,7 @@ void evd_invitation_parties_read(struct evd_invitation_parties *parties, struct 
     for (size_t i = 0; i < count; i++) {
         EVD_WANT(call, ACCOUNT, evd_member_account(parties[i].inviter), &parties[i].inviter_account);
         EVD_WANT(call, ACCOUNT, evd_member_account(parties[i].member), &parties[i].member_account);
+        EVD_WANT(call, PERSON, evd_member_account(parties[i].member), &parties[i].member_person);
     }
     evd_reader_fetch(call);
 }

@@ -70,6 +70,7 @@ void evd_member_linking_write(const struct evd_member_linking *link, struct evd_
         struct evd_membership *former = EVD_CHANGE(call, membership, link->former);
         assert(former->roles.count == 0); /* so it is in no list of projects */
         evd_member_link(former, evd_uuid_nil(), inviter, call->now_ms);
+        former->is_withdrawn = true; /* it has no work that counts */
         EVD_REPLACE_RECORD(call, membership, former);
     }
     if (!evd_uuid_equal(evd_member_account(member), link->account)) move_alias(link, call);

@@ -120,7 +120,8 @@ static void show_member(struct evd_call *call, const struct evd_record *record, 
                                      .person = membership->person,
                                      .linked_at = membership->linked_at,
                                      .linked_by = membership->linked_by};
-    view->is_unlinked = membership != call->membership && evd_member_awaits_account(membership, state->accounts[at]);
+    view->is_unlinked =
+        membership != call->membership && evd_member_awaits_account(membership, state->accounts[at], person);
     if (person == NULL) return;
     view->name = person->name;
     view->name_key = evd_person_name_key(person->name, evd_call_arena(call));

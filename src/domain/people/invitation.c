@@ -12,7 +12,7 @@ static bool may_invite(const struct evd_invitation_parties *parties, int64_t cre
 
 static bool is_member_free(const struct evd_invitation_parties *parties, int64_t created_ms) {
     return parties->member != NULL && parties->member->linked_at <= created_ms &&
-           evd_member_awaits_account(parties->member, parties->member_account);
+           evd_member_awaits_account(parties->member, parties->member_account, parties->member_person);
 }
 
 enum evd_invitation_state evd_invitation_state_of(const struct evd_invitation *invitation,

@@ -12,6 +12,7 @@
 struct evd_invitation_parties {
     const struct evd_membership *inviter, *member;
     const struct evd_account *inviter_account, *member_account;
+    const struct evd_person *member_person;
 };
 
 /**

@@ -14,8 +14,9 @@ evd_uuid evd_member_account(const struct evd_membership *member);
 /** The person record that has the name which came with the member's work. */
 evd_uuid evd_member_original_person(const struct evd_membership *member);
 
-/** Nobody is known to sign in as the member here. `account` is the record of evd_member_account, or NULL. */
-bool evd_member_awaits_account(const struct evd_membership *member, const struct evd_account *account);
+/** The member's work counts, and nobody is known to sign in as it here. The records are its account's, or NULL. */
+bool evd_member_awaits_account(const struct evd_membership *member, const struct evd_account *account,
+                               const struct evd_person *person);
 
 /** A nil account unlinks the member. `inviter` is nil for the operator. */
 void evd_member_link(struct evd_membership *member, evd_uuid account, evd_uuid inviter, int64_t now_ms);
@@ -44,21 +45,5 @@ void evd_person_remove_alias(struct evd_person *person, const struct evd_members
 
 /** The id that all installations of evidenced-local up to 0.4.0 have in common, and which so identifies nobody. */
 bool evd_account_is_shared(evd_uuid account);
-
-enum { EVD_LOAD_LINKS = EVD_LIMIT_QUERY_PARAMETERS - 4 };
-
-struct evd_member_load {
-    const struct evd_text *links; /* each OLD=NEW or OLD=none */
-    size_t link_count;
-    bool keeps_roles; /* of the members that `links` does not name, too */
-    int64_t now_ms;
-};
-
-/**
- * Changes a dump's members into those of the loaded project. Malformed for a link that is unreadable, repeated or of no
- * member. Refused if an account would have two members, or a shared id would get a role that no link asks for.
- */
-struct evd_outcome evd_members_load(struct evd_membership *const *members, size_t count,
-                                    const struct evd_member_load *load, struct evd_arena *arena);
 
 #endif

@@ -8,10 +8,10 @@ static const evd_uuid old_id = {{1}}, new_id = {{2}};
 START_TEST(a_link_replaces_the_members_own_account) {
     struct evd_membership member = {.investigator = old_id, .is_unconfirmed = true};
     const struct evd_membership *members[] = {&member};
-    ck_assert(evd_member_awaits_account(&member, NULL));
-    ck_assert(!evd_member_awaits_account(&member, &(struct evd_account){0}));
+    ck_assert(evd_member_awaits_account(&member, NULL, NULL));
+    ck_assert(!evd_member_awaits_account(&member, &(struct evd_account){0}, NULL));
     evd_member_link(&member, new_id, evd_uuid_nil(), 1);
-    ck_assert(!evd_member_awaits_account(&member, NULL));
+    ck_assert(!evd_member_awaits_account(&member, NULL, NULL));
     ck_assert_ptr_eq(evd_member_of_account(members, 1, new_id), &member);
     ck_assert_ptr_null(evd_member_of_account(members, 1, old_id));
     evd_member_link(&member, evd_uuid_nil(), evd_uuid_nil(), 2);
