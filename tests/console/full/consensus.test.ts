@@ -6,7 +6,7 @@ import { Daemon } from '../../http/support/daemon.js';
 import { taskPath } from '../../http/support/gold.js';
 import { Review } from '../../http/support/review.js';
 import { body } from '../../http/support/screening.js';
-import { click, launch, newProfile, sees, skip, visit } from '../browser.js';
+import { audit, click, launch, newProfile, sees, skip, visit } from '../browser.js';
 
 test('an administrator who extracted allows consensus, separates instances, publishes and retracts', { skip }, async t => {
   const daemon = await Daemon.start({ 'console-directory': 'web/dist' }), browser = await launch();
@@ -35,9 +35,17 @@ test('an administrator who extracted allows consensus, separates instances, publ
   await visit(page, 'Studies');
   await click(page, 'A trial');
   await sees(page, 'The final answers are up to date.');
+  await sees(page, 'Compare again');
+
+  const { versionId } = await body(ada.get(review.session()));
+  await body(ada.post(`${review.session()}/withdraw`, { stage: review.stage, baseVersion: versionId, draft: null }));
+  await page.reload();
+  await sees(page, 'Too few forms are completed to compare again');
+  assert.equal(await page.getByRole('link', { name: 'Compare again' }).count(), 0);
+  await audit(page, 'final-answers-without-forms');
   await page.getByText('Retract the final answers').click();
   await page.getByLabel('Reason').fill('Wrong paper');
   await click(page, 'Retract');
-  await page.getByText('The final answers are up to date.').waitFor({ state: 'detached' });
+  await page.getByText('The final answers are out of date').waitFor({ state: 'detached' });
   await ada.refused('NotFound', 'GET', `${taskPath(review)}/gold`);
 });

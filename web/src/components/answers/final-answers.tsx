@@ -4,7 +4,7 @@ import { nullIfMissing } from '../../api/project-api';
 import { useProject } from '../../api/context';
 import { Field, Form, textOf } from '../../ui/controls';
 import { ErrorNote, Note } from '../../ui/layout';
-import { useRead } from '../../api/query';
+import { useGet, useRead } from '../../api/query';
 
 const STATES: Record<Schemas['GoldState'], string> = {
   current: 'The final answers are up to date.',
@@ -19,6 +19,7 @@ export function FinalAnswers({ stage, study, form, isInStage }: Props) {
   const read = useRead(['gold', study, form], () =>
     api.get('/studies/{study}/forms/{form}/gold', { study, form }).catch(nullIfMissing),
   );
+  const progress = useGet('/studies/{study}', { study }).value?.forms.find(({ formId }) => formId === form);
   if (!read.value) return <ErrorNote error={read.error} />;
   const { goldId: baseGold, state = 'current' } = read.value;
 
@@ -32,7 +33,13 @@ export function FinalAnswers({ stage, study, form, isInStage }: Props) {
       {isInStage ? (
         <Note tone={state === 'current' ? 'good' : 'warn'}>
           <span class="grow">{STATES[state]}</span>
-          <a href={link('reconcile', stage, study)}>Compare again</a>
+          {progress?.ready === false && state !== 'current' ? (
+            <span>
+              Too few forms are completed to compare again. Have a reviewer complete one, or retract these answers.
+            </span>
+          ) : (
+            <a href={link('reconcile', stage, study)}>Compare again</a>
+          )}
         </Note>
       ) : (
         <Note tone="warn">The exports leave these answers out, because the study is not in this stage now.</Note>
