@@ -2,7 +2,7 @@
 import { Client } from '@evidenced/client';
 import { QueryClientProvider } from '@tanstack/preact-query';
 import { render } from 'preact';
-import { useErrorBoundary } from 'preact/hooks';
+import { useEffect, useErrorBoundary } from 'preact/hooks';
 import { Route, Router, Switch, useLocation, useRoute } from 'wouter-preact';
 import { AccountPage } from '../pages/account/account';
 import { loadMe } from '../components/account/user';
@@ -18,7 +18,7 @@ import { PasswordPrompt } from '../pages/sign-in/password-prompt';
 import { SignInPage } from '../pages/sign-in/sign-in-page';
 import { tabStore, workStore } from '../api/storage';
 import { TokensCard } from '../pages/account/tokens-card';
-import { useLoad, useWindowEvent } from '../ui/hooks';
+import { useLoad } from '../ui/hooks';
 import { ErrorNote, Loaded } from '../ui/layout';
 import { useFragmentPath, useFragmentSearch } from '../ui/location';
 import { queryClient } from '../api/query';
@@ -45,7 +45,12 @@ function App() {
     [path] = useLocation(),
     [, signInLink] = useRoute('/sign-in/:secret'),
     [crash] = useErrorBoundary();
-  useWindowEvent('hashchange', () => (crash || location.hash.includes('?token=')) && location.reload());
+  // Not useWindowEvent: a new path renders this component, which would replace the listener before its turn.
+  useEffect(() => {
+    const reload = () => (crash || location.hash.includes('?token=')) && location.reload();
+    addEventListener('hashchange', reload);
+    return () => removeEventListener('hashchange', reload);
+  }, [crash]);
   if (signInLink && (session.error || session.value !== undefined))
     return <LinkPage secret={signInLink.secret} signedInAs={session.value?.me} />;
   if (session.error || session.value === null) return <SignInPage error={session.error} />;
