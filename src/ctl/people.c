@@ -191,6 +191,12 @@ static enum evd_ctl_exit invite(struct evd_ctl *ctl) {
                *server = evd_ctl_value(ctl, EVD_CTL_OPTION_SERVER);
     const char *project = evd_ctl_canonical_id(ctl, evd_ctl_value(ctl, EVD_CTL_OPTION_PROJECT));
     struct evd_text origin = evd_text_from(server == NULL ? "" : server);
+    const char *member = evd_ctl_value(ctl, EVD_CTL_OPTION_MEMBER);
+    evd_uuid id;
+    if (member != NULL &&
+        (!evd_uuid_parse(evd_text_from(member), &id) || evd_ctl_value_at(ctl, EVD_CTL_OPTION_MEMBER, 1) != NULL))
+        return evd_ctl_misuse(ctl, "--member must be one id from `evidencectl member list`");
+    if (member != NULL) member = evd_ctl_canonical_id(ctl, member);
     char secret[EVD_UUID_TEXT_BYTES + 1];
     evd_uuid_format(evd_uuid_random(evd_random_system()), secret);
     if (origin.size_bytes > 0 && origin.bytes[origin.size_bytes - 1] == '/') origin.size_bytes--;
@@ -201,7 +207,7 @@ static enum evd_ctl_exit invite(struct evd_ctl *ctl) {
     json_t *roles = json_array();
     for (size_t i = 0; i < ctl->operand_count; i++)
         json_array_append_new(roles, json_string(ctl->operands[i]));
-    json_t *body = json_pack("{s:s, s:o}", "secret", secret, "roles", roles);
+    json_t *body = json_pack("{s:s, s:o, s:s*}", "secret", secret, "roles", roles, "memberId", member);
     if (hours != NULL)
         json_object_set_new(body, "expiresInHours",
                             json_integer((json_int_t)evd_ctl_number(ctl, EVD_CTL_OPTION_EXPIRES_IN, 0)));
@@ -213,9 +219,10 @@ const struct evd_ctl_verb evd_ctl_verb_invitation_create = {
     .operands = "ROLE...",
     .least = 1,
     .most = 5,
-    IN_PROJECT(EVD_CTL_ASKING | EVD_CTL_TAKES(EXPIRES_IN)),
+    IN_PROJECT(EVD_CTL_ASKING | EVD_CTL_TAKES(EXPIRES_IN) | EVD_CTL_TAKES(MEMBER)),
     .summary = "Print a single-use link that adds a person to the project.",
-    .details = "The link cannot be shown again. Over the control socket it lacks the service's public address.",
+    .details = "The link cannot be shown again. Over the control socket it lacks the service's public address. With "
+               "--member ID, its user continues the work of that unlinked member.",
     .example = "evidencectl invitation create reviewer",
     .run = invite,
 };
