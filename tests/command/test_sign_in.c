@@ -80,7 +80,7 @@ static struct asked *prepare(const struct browser *browser, const struct evd_com
     return asked;
 }
 
-/* `budget` is the exact number of store calls of a success. */
+/* `budget` is the exact number of store calls of a success, as calls_watched counts them. */
 static enum evd_outcome_code run(struct browser *browser, const struct evd_command *command, unsigned budget,
                                  const char *body) {
     for (int64_t at = 1;; at++) {
@@ -122,14 +122,14 @@ static struct body secret_of(const char *url) {
 }
 
 static struct body link_by(struct browser *browser) {
-    ck_assert_int_eq(browser->is_operator ? run(browser, &evd_command_create_operator_link, 5, "{}")
-                                          : run(browser, &evd_command_create_device_link, 4, NULL),
+    ck_assert_int_eq(browser->is_operator ? run(browser, &evd_command_create_operator_link, 4, "{}")
+                                          : run(browser, &evd_command_create_device_link, 3, NULL),
                      EVD_OK);
     return secret_of(text_of(&last, "url"));
 }
 
 static enum evd_outcome_code fetch_token(struct browser *browser, bool renews) {
-    enum evd_outcome_code code = run(browser, &evd_command_create_token, renews ? 4 : 3, NULL);
+    enum evd_outcome_code code = run(browser, &evd_command_create_token, renews ? 3 : 2, NULL);
     if (code != EVD_OK) return code;
     ck_assert(evd_uuid_parse(evd_text_from(text_of(&last, "investigatorId")), &browser->id));
     ck_assert(evd_uuid_parse(evd_text_from(text_of(&last, "sessionId")), &browser->session));
@@ -138,7 +138,7 @@ static enum evd_outcome_code fetch_token(struct browser *browser, bool renews) {
 
 static struct browser signed_in(struct body link) {
     struct browser browser = {0};
-    ck_assert_int_eq(run(&browser, &evd_command_sign_in, 4, link.text), EVD_OK);
+    ck_assert_int_eq(run(&browser, &evd_command_sign_in, 3, link.text), EVD_OK);
     ck_assert_int_eq(fetch_token(&browser, false), EVD_OK);
     return browser;
 }
@@ -164,7 +164,7 @@ static void end(void) {
 static void expires_after(struct body link, int64_t minutes) {
     struct browser browser = {0};
     evd_test_clock_advance(&house.clock, minutes * MINUTE_MS - 1);
-    ck_assert_int_eq(run(&browser, &evd_command_preview_sign_in_link, 3, link.text), EVD_OK);
+    ck_assert_int_eq(run(&browser, &evd_command_preview_sign_in_link, 2, link.text), EVD_OK);
     evd_test_clock_advance(&house.clock, 1);
     ck_assert_int_eq(run(&browser, &evd_command_sign_in, 0, link.text), EVD_REFUSED);
 }
@@ -193,13 +193,13 @@ END_TEST
 START_TEST(a_recovery_link_lasts_a_day_and_sign_out_ends_sessions) {
     struct browser ada = begin();
     ids.investigator = ada.id;
-    ck_assert_int_eq(run(&control, &evd_command_set_server_admin, 4, "{\"granted\":true}"), EVD_OK);
-    ck_assert_int_eq(run(&ada, &evd_command_get_server, 3, NULL), EVD_OK);
-    ck_assert_int_eq(run(&ada, &evd_command_list_people, 4, NULL), EVD_OK);
-    ck_assert_int_eq(run(&ada, &evd_command_set_creator, 4, "{\"granted\":false}"), EVD_OK);
-    ck_assert_int_eq(run(&control, &evd_command_create_recovery_link, 4, NULL), EVD_OK);
+    ck_assert_int_eq(run(&control, &evd_command_set_server_admin, 3, "{\"granted\":true}"), EVD_OK);
+    ck_assert_int_eq(run(&ada, &evd_command_get_server, 2, NULL), EVD_OK);
+    ck_assert_int_eq(run(&ada, &evd_command_list_people, 3, NULL), EVD_OK);
+    ck_assert_int_eq(run(&ada, &evd_command_set_creator, 3, "{\"granted\":false}"), EVD_OK);
+    ck_assert_int_eq(run(&control, &evd_command_create_recovery_link, 3, NULL), EVD_OK);
     expires_after(secret_of(text_of(&last, "url")), 1440);
-    ck_assert_int_eq(run(&ada, &evd_command_sign_out_person, 4, NULL), EVD_OK);
+    ck_assert_int_eq(run(&ada, &evd_command_sign_out_person, 3, NULL), EVD_OK);
     ck_assert_int_eq(fetch_token(&ada, false), EVD_UNAUTHENTICATED);
     end();
 }
@@ -219,13 +219,13 @@ static enum evd_outcome_code create_mail_link(void) {
 START_TEST(a_disabled_person_is_mailed_no_link) {
     struct browser ada = begin();
     ids.investigator = ada.id;
-    ck_assert_int_eq(run(&ada, &evd_command_set_sign_in_address, 5, "{\"address\":\"ada@example.org\"}"), EVD_OK);
+    ck_assert_int_eq(run(&ada, &evd_command_set_sign_in_address, 4, "{\"address\":\"ada@example.org\"}"), EVD_OK);
     struct body link = secret_of(mailed.url);
-    ck_assert_int_eq(run(&ada, &evd_command_confirm_sign_in_address, 7, link.text), EVD_OK);
-    ck_assert_int_eq(run(&control, &evd_command_set_disabled, 6, "{\"disabled\":true}"), EVD_OK);
-    ck_assert_int_eq(run(&control, &evd_command_list_external_people, 3, NULL), EVD_OK);
+    ck_assert_int_eq(run(&ada, &evd_command_confirm_sign_in_address, 6, link.text), EVD_OK);
+    ck_assert_int_eq(run(&control, &evd_command_set_disabled, 5, "{\"disabled\":true}"), EVD_OK);
+    ck_assert_int_eq(run(&control, &evd_command_list_external_people, 2, NULL), EVD_OK);
     ck_assert_int_eq(create_mail_link(), EVD_NOT_FOUND);
-    ck_assert_int_eq(run(&control, &evd_command_set_disabled, 5, "{\"disabled\":false}"), EVD_OK);
+    ck_assert_int_eq(run(&control, &evd_command_set_disabled, 4, "{\"disabled\":false}"), EVD_OK);
     ck_assert_int_eq(create_mail_link(), EVD_OK);
     end();
 }
@@ -243,17 +243,17 @@ START_TEST(a_personal_token_expires_and_frees_its_name) {
     evd_uuid_format(house.project, project);
     (void)snprintf(request, sizeof request,
                    "{\"name\":\"R\",\"projectId\":\"%s\",\"readOnly\":true,\"expiresInDays\":2}", project);
-    ck_assert_int_eq(run(&ada, &evd_command_create_personal_token, 5, request), EVD_OK);
+    ck_assert_int_eq(run(&ada, &evd_command_create_personal_token, 4, request), EVD_OK);
     script.personal_token = evd_secret_digest(evd_text_from(text_of(&last, "token")), EVD_TEXT(""));
     evd_test_clock_advance(&house.clock, 2 * DAY_MS - MINUTE_MS);
-    ck_assert_int_eq(run(&script, &evd_command_get_me, 2, NULL), EVD_OK);
+    ck_assert_int_eq(run(&script, &evd_command_get_me, 1, NULL), EVD_OK);
     evd_test_clock_advance(&house.clock, MINUTE_MS);
     ck_assert_int_eq(run(&script, &evd_command_get_me, 0, NULL), EVD_UNAUTHENTICATED);
-    ck_assert_int_eq(run(&ada, &evd_command_get_access, 3, NULL), EVD_OK);
+    ck_assert_int_eq(run(&ada, &evd_command_get_access, 2, NULL), EVD_OK);
     ck_assert_uint_eq(json_array_size(json_object_get(last.body, "tokens")), 0);
-    ck_assert_int_eq(run(&ada, &evd_command_create_personal_token, 5, request), EVD_OK);
+    ck_assert_int_eq(run(&ada, &evd_command_create_personal_token, 4, request), EVD_OK);
     ck_assert(evd_uuid_parse(evd_text_from(text_of(&last, "id")), &ids.token));
-    ck_assert_int_eq(run(&ada, &evd_command_revoke_personal_token, 4, NULL), EVD_OK);
+    ck_assert_int_eq(run(&ada, &evd_command_revoke_personal_token, 3, NULL), EVD_OK);
     end();
 }
 END_TEST
@@ -265,8 +265,8 @@ START_TEST(the_21st_session_replaces_the_least_recently_used) {
     for (int i = 0; i < 19; i++)
         ids.session = signed_in(link_by(&ada)).session;
     ck_assert_int_eq(fetch_token(&idle, false), EVD_UNAUTHENTICATED);
-    ck_assert_int_eq(run(&ada, &evd_command_end_browser_session, 4, NULL), EVD_OK);
-    ck_assert_int_eq(run(&ada, &evd_command_get_account, 3, NULL), EVD_OK);
+    ck_assert_int_eq(run(&ada, &evd_command_end_browser_session, 3, NULL), EVD_OK);
+    ck_assert_int_eq(run(&ada, &evd_command_get_account, 2, NULL), EVD_OK);
     ck_assert_uint_eq(json_array_size(json_object_get(last.body, "sessions")), 19);
     end();
 }
@@ -276,15 +276,15 @@ START_TEST(revoking_does_not_lift_the_limit_on_confirmation_mail_but_time_does) 
     static const char address[] = "{\"address\":\"ada@example.org\"}";
     struct browser ada = begin();
     for (int i = 0; i < 3; i++)
-        ck_assert_int_eq(run(&ada, &evd_command_set_sign_in_address, 5, address), EVD_OK);
-    ck_assert_int_eq(run(&ada, &evd_command_revoke_sign_in_links, 4, NULL), EVD_OK);
+        ck_assert_int_eq(run(&ada, &evd_command_set_sign_in_address, 4, address), EVD_OK);
+    ck_assert_int_eq(run(&ada, &evd_command_revoke_sign_in_links, 3, NULL), EVD_OK);
     ck_assert_int_eq(run(&ada, &evd_command_set_sign_in_address, 0, address), EVD_REFUSED);
     evd_test_clock_advance(&house.clock, 30 * MINUTE_MS);
-    ck_assert_int_eq(run(&ada, &evd_command_set_sign_in_address, 5, address), EVD_OK);
+    ck_assert_int_eq(run(&ada, &evd_command_set_sign_in_address, 4, address), EVD_OK);
     struct body link = secret_of(mailed.url);
-    ck_assert_int_eq(run(&ada, &evd_command_confirm_sign_in_address, 7, link.text), EVD_OK);
+    ck_assert_int_eq(run(&ada, &evd_command_confirm_sign_in_address, 6, link.text), EVD_OK);
     ck_assert_int_eq(run(&ada, &evd_command_request_mail_link, 0, address), EVD_OK); /* it looks nobody up */
-    ck_assert_int_eq(run(&ada, &evd_command_remove_sign_in_address, 7, NULL), EVD_OK);
+    ck_assert_int_eq(run(&ada, &evd_command_remove_sign_in_address, 6, NULL), EVD_OK);
     end();
 }
 END_TEST
@@ -293,17 +293,17 @@ END_TEST
 
 START_TEST(a_recovery_link_replaces_a_password_once_and_within_an_hour) {
     struct browser ada = begin();
-    ck_assert_int_eq(run(&ada, &evd_command_set_password, 10, "{" CREDENTIALS "}"), EVD_OK);
-    ada = signed_in(link_by(&control));
     ck_assert_int_eq(run(&ada, &evd_command_set_password, 9, "{" CREDENTIALS "}"), EVD_OK);
+    ada = signed_in(link_by(&control));
+    ck_assert_int_eq(run(&ada, &evd_command_set_password, 8, "{" CREDENTIALS "}"), EVD_OK);
     ck_assert(json_is_true(json_object_get(last.body, "needsCurrentPassword")));
     ada = signed_in(link_by(&control));
     evd_test_clock_advance(&house.clock, 60 * MINUTE_MS);
     ck_assert_int_eq(run(&ada, &evd_command_set_password, 0, "{" CREDENTIALS "}"), EVD_REFUSED);
     ck_assert_int_eq(
-        run(&ada, &evd_command_set_password, 13, "{" CREDENTIALS ",\"currentPassword\":\"a few unrelated words\"}"),
+        run(&ada, &evd_command_set_password, 12, "{" CREDENTIALS ",\"currentPassword\":\"a few unrelated words\"}"),
         EVD_OK);
-    ck_assert_int_eq(run(&ada, &evd_command_sign_in_with_password, 13, "{" CREDENTIALS "}"), EVD_OK);
+    ck_assert_int_eq(run(&ada, &evd_command_sign_in_with_password, 12, "{" CREDENTIALS "}"), EVD_OK);
     end();
 }
 END_TEST

@@ -44,6 +44,7 @@ test('every way in stops at once, the name stays, and only the password returns'
   await refused(asOperator(daemon, 'POST', `/v1/server/people/${bob.id}/recovery-links`), /Enable them first/);
   const member = (await body(ada.ask('GET', `${project}/members`))).items.find((one: { investigatorId: string }) => one.investigatorId === bob.id);
   assert.deepEqual([member.name, member.roles], ['Bob', ['admin']]);
+  await refused(signUp(new Browser(other), secret), /revoked/);
 
   person(daemon, 'enable', bob.id);
   await assertRevoked();

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { after, before, test, type TestContext } from 'node:test';
 import { Browser, operatorLink, ORIGIN } from './support/browser.js';
+import { asOperator } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { metric } from './support/locks.js';
 import { Review } from './support/review.js';
@@ -62,6 +63,9 @@ test('mail goes to the address in the token, and user text stays in the body', a
   assert.equal(await metric([daemon], 'evidenced_mail_attempts_total{result="sent"}'), 1);
   await body(prefer({}, false));
   assert.deepEqual(await body(ada.get('/v1/me/mail')), { available: true, enabled: false, address: null });
+  await body(prefer({ email: 'ada@example.org' }));
+  for (const disabled of [true, false]) await body(asOperator(daemon, 'POST', `/v1/server/people/${ada.id}/disabled`, { disabled }));
+  assert.equal((await body(ada.get('/v1/me/mail'))).enabled, false);
   await body(prefer({ email: 'ada@example.org' }));
   await body(ada.ask('DELETE', `/v1/people/${ada.id}`));
   assert.equal((await body(ada.get('/v1/me/mail'))).address, null);
