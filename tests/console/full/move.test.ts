@@ -45,6 +45,7 @@ test('after a move, everybody continues their own work and nobody votes twice', 
   const bensLink = await ada.getByLabel('Send it to Ben only').inputValue(), inProject = ['--project', review.project, '--control', server.control];
   const cysLink = server.api + ctl(['invitation', 'create', 'reviewer', '--member', oldCy.id, ...inProject]).trim();
   await ada.getByLabel('never worked on this review').check();
+  await ada.getByLabel('Invitation link').waitFor({ state: 'detached' });
   await audit(ada, 'move-team');
 
   const dee = await named(new Caller(server), 'Dee');

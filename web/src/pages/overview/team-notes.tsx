@@ -18,13 +18,14 @@ export function TeamNotes({ steps }: { steps: Step[] }) {
   const lacksReconciler = awaitsSettling && reviewers > 2 && members.filter(maySettle).length === 1;
   const needsOthers = steps.some(({ stageId, waiting }) => stageId && waiting.some(({ forOthers }) => forOthers > 0));
   const isNew = steps.every(({ stageId, done }) => !stageId || done === 0);
-  const unlinked = unlinkedNames(members);
+  // A member without roles may have left for good, and is not missed once the team can work.
+  const missesMembers = members.some(({ unlinked, roles }) => unlinked && (roles.length > 0 || reviewers < 2));
   return (
     <>
-      {unlinked && needsOthers && (
+      {missesMembers && needsOthers && (
         <Note>
           <p>
-            {unlinked} cannot open this project since its move. <a href={link('team')}>Invite them to continue</a>.
+            No account is linked to {unlinkedNames(members)}. <a href={link('team')}>Invite them to continue</a>.
           </p>
         </Note>
       )}

@@ -41,6 +41,7 @@ export function InviteCard() {
   function choose(id: string) {
     setInvitee(id);
     setRoles(undefined);
+    setLink(undefined);
   }
   async function invite() {
     setLink(undefined);

@@ -125,8 +125,8 @@ export function TeamPage() {
       ))}
       {unlinked && (
         <Note>
-          This project was moved here, and no account is linked to {unlinked} yet. Invite them by name below, even if
-          they have an account on this server. They then continue their own work.
+          No account is linked to {unlinked} yet. Invite them by name below, even if they have an account on this
+          server. They then continue their own work.
         </Note>
       )}
       <PartnerNote />
