@@ -58,6 +58,11 @@ static struct contents stored(void) {
 static void open_review(void) {
     house_open(&house, 0);
     house_furnish(&house, 1, 2);
+    for (unsigned who = 0; who < 10; who++) { /* a load marks the members that the server does not know */
+        struct reply named =
+            ask_ok(&house, &evd_command_set_name, (struct evd_ids){0}, person(who), evd_uuid_nil(), "{\"name\":\"N\"}");
+        reply_done(&named);
+    }
     free(review_studies(&house, 300));
     operations_finish(&house);
 }

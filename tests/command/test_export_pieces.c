@@ -297,8 +297,9 @@ static void expect_calls(const char *answers, const char *expected) {
     evd_store_observe(house.store, note, NULL);
     struct streamed streamed = export(&evd_command_export_answers_csv, PAGE);
     evd_store_observe(house.store, NULL, NULL);
-    static const char cut[] = "get membership 1\nget analysisHead 1\nscan study 1\nscan deletedDefinition 0\n"
-                              "scan form 2\nscan profile 0\nscan stage 3\nget service 1\nswap service 1\n";
+    static const char cut[] =
+        "get membership 1\nget analysisHead 1\nget account 1\nscan study 1\nscan deletedDefinition 0\n"
+        "scan form 2\nscan profile 0\nscan stage 3\nget service 1\nswap service 1\n";
     ck_assert_msg(strncmp(seen.calls, cut, strlen(cut)) == 0, "%s", seen.calls);
     ck_assert_str_eq(seen.calls + strlen(cut), expected);
     streamed_done(&streamed);
@@ -307,10 +308,10 @@ static void expect_calls(const char *answers, const char *expected) {
 }
 
 START_TEST(the_store_calls_of_a_page_are_these_however_many_answers_there_are) {
-    expect_calls("[{'question':'design','value':'rct'}]", "get membership 1\n"
+    expect_calls("[{'question':'design','value':'rct'}]", "get membership 1\nget account 1\n"
                                                           "get form 1\n"
                                                           "get formVersion 1\n"
-                                                          "get membership 1\n"
+                                                          "get membership 1\nget account 1\n"
                                                           "scan formSession 5\n"
                                                           "get study 5\n"
                                                           "get formSessionVersion 5\n"
@@ -321,10 +322,10 @@ START_TEST(the_store_calls_of_a_page_are_these_however_many_answers_there_are) {
                                                           "get revisionPack 5\n");
     expect_calls("[{'question':'design','value':'rct'},{'question':'n','value':1},{'question':'dose','value':'1'},"
                  "{'question':'quote','value':'q'}]",
-                 "get membership 1\n"
+                 "get membership 1\nget account 1\n"
                  "get form 1\n"
                  "get formVersion 1\n"
-                 "get membership 1\n"
+                 "get membership 1\nget account 1\n"
                  "scan formSession 5\n"
                  "get study 5\n"
                  "get formSessionVersion 5\n"

@@ -143,7 +143,7 @@ void behind_lose(struct house *house, evd_collection in, evd_uuid id) {
         BEHIND_REPLACE(house, revision_pack, packed.pack);
     } else {
         struct evd_txn *txn = begin(house, &arena);
-        struct evd_key at = {.project = house->project, .id = id, .in = in};
+        struct evd_key at = {.project = evd_collection_project(in, house->project), .id = id, .in = in};
         put(txn, (struct evd_write){.kind = EVD_DELETE, .key = at, .before = image_of(txn, at)});
     }
     evd_arena_done(&arena);

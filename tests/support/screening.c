@@ -237,11 +237,11 @@ struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const str
     step(&run, &evd_command_find_receipt, 2, 1, NULL);
     step(&run, &evd_command_set_name, 2, 2, json_of("{'name':'Ada'}"));
     run.ids.investigator = imports_id(step(&run, &evd_command_get_me, 2, 1, NULL), "id");
-    step(&run, &evd_command_erase_person, 2, 4, NULL);
+    step(&run, &evd_command_erase_person, 2, 3, NULL);
     step(&run, &evd_command_create_invitation, 0, 5, json_of("{'secret':" SOME_ID ",'roles':['reviewer']}"));
     run.ids.invitation = imports_id(&run.last, "id");
     step(&run, &evd_command_preview_join, 2, 5, json_of("{'secret':" SOME_ID "}"));
-    step(&run, &evd_command_accept_invitation, 2, 9, json_of("{'secret':" SOME_ID "}"));
+    step(&run, &evd_command_accept_invitation, 2, 10, json_of("{'secret':" SOME_ID "}"));
     step(&run, &evd_command_list_invitations, 0, 3, NULL);
     step(&run, &evd_command_revoke_invitation, 0, 5, NULL);
     step(&run, &evd_command_search_studies, 2, 1, NULL); /* with a query: test_search.c */

@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
 import { archive } from '../support/archive.js';
+import { Caller } from '../support/caller.js';
 import { Chain } from '../support/chain.js';
 import { deleteProject, dump, load } from '../support/dump.js';
 import { assertHolds, pdf, upload } from '../support/full_texts.js';
+import { linked } from '../support/members.js';
 import { body } from '../support/screening.js';
 import { testUpgrade, upgrade } from '../support/upgrade.js';
 
@@ -20,4 +22,17 @@ testUpgrade('a project is dumped and loaded, and its review.zip keeps its files 
   assert.deepEqual((await archive(review, ...flags)).manifest, manifest);
   await assertHolds(review, study, report);
   await chain.extract(chain.ben, study, 'complete');
+});
+
+testUpgrade('accounts are linked in an old project, and while loading an old dump', { from: ['0.4.0'] }, async ({ daemon }) => {
+  const chain = await Chain.ready(daemon, 1), { review, ada } = chain;
+  await chain.include(review.studies[0]!);
+  await chain.extract(ada, review.studies[0]!, 'complete');
+  const file = dump(review), account = new Caller(daemon);
+  await upgrade(daemon);
+  const session = await body(ada.get(review.session()));
+  assert.deepEqual(await body((await linked(review, ada)).get(review.session())), session);
+  deleteProject(review);
+  load(daemon, file, 0, '--member', `${ada.id}=${account.id}`);
+  assert.deepEqual(await body(account.get(review.session())), session);
 });
