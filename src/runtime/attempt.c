@@ -94,7 +94,7 @@ static void replay(struct evd_call *call, const struct evd_command_ledger *ledge
 void evd_attempt_admit(struct evd_call *call) {
     struct evd_reads *reads = call->reads;
     reads->admitted = true;
-    evd_attempt_admit_personal_token(call);
+    evd_attempt_admit_token(call);
     call->membership = reads->membership;
     bool belongs = needs_no_membership(call->command) ||
                    (acts_as_operator(call) ? reads->project != NULL : evd_member_admit(call));

@@ -129,8 +129,8 @@ void evd_long_read_check(struct evd_call *call);
 /** After the first fetch: who is no member, and what was done before, ends the attempt here. */
 void evd_attempt_admit(struct evd_call *call);
 
-/** Ends the attempt if the caller's personal token is no longer valid, or does not cover the call. */
-void evd_attempt_admit_personal_token(struct evd_call *call);
+/** Ends the attempt if the account is disabled, or its token is no longer valid or does not cover the call. */
+void evd_attempt_admit_token(struct evd_call *call);
 
 /** End the attempt with this outcome. */
 _Noreturn void evd_attempt_settle(struct evd_call *call, struct evd_outcome outcome);

@@ -43,7 +43,7 @@ static _Noreturn void reject(struct evd_call *call, struct evd_text detail) {
     evd_attempt_settle(call, (struct evd_outcome){.code = EVD_UNAUTHENTICATED, .detail = detail});
 }
 
-void evd_attempt_admit_personal_token(struct evd_call *call) {
+void evd_attempt_admit_token(struct evd_call *call) {
     const struct evd_account *account = call->reads->account;
     if (evd_account_is_disabled(account)) reject(call, EVD_TEXT(EVD_ACCOUNT_DISABLED_TEXT));
     if (!evd_uuid_is_nil(call->sign_in.session) && !is_administrative(call->command) &&
