@@ -91,6 +91,7 @@ static int open_file(const char *path, struct content *content) {
 /* After a failure the next request tries again. */
 static bool complete(struct content *content) {
     if (content->digest[0] != '\0') return true;
+    if (content->file == NULL && content->bytes == NULL) return false;
     if (content->file != NULL) {
         if (content->bytes == NULL) content->bytes = malloc(content->size_bytes + 1);
         if (content->bytes == NULL ||
@@ -115,7 +116,8 @@ static int open_files(struct evd_console *console, const char *directory, char *
     for (int i = 0; i < SETTINGS; i++) {
         (void)snprintf(path, sizeof path, "%s%s/%s", program, directory, assets[i].file);
         int error = open_file(path, &console->storage.items[i]);
-        if (error == 0) continue;
+        bool is_optional = i == REFERENCE || i == REFERENCE_SCRIPT; /* an operator's own console may lack them */
+        if (error == 0 || (error == ENOENT && is_optional)) continue;
         (void)snprintf(ret_error, error_bytes, "The console's file %s cannot be read: %s.", path, strerror(error));
         return error;
     }

@@ -5,6 +5,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { writeConsole } from '../http/support/compression.js';
 import { Daemon } from '../http/support/daemon.js';
 
 const installed = { 'console-directory': 'web/dist' };
@@ -31,6 +32,15 @@ test('the API reference is sandboxed, may open no connection and ships with its 
   assert.match(policy, /^sandbox allow-scripts; default-src 'none'; script-src 'self';/);
   assert.doesNotMatch(policy, /connect-src/);
   assert.equal(readFileSync('web/dist/LICENSES', 'utf8').match(/^==> rapidoc\//gm)?.length, 2);
+});
+
+test('a console without the API reference is still served', async t => {
+  const directory = mkdtempSync(join(tmpdir(), 'evidenced-console-'));
+  t.after(() => rmSync(directory, { recursive: true }));
+  const daemon = await Daemon.start({ 'console-directory': writeConsole(join(directory, 'console')) });
+  t.after(() => daemon.done());
+  assert.equal((await fetch(`${daemon.api}/app/`)).status, 200);
+  assert.equal((await fetch(`${daemon.api}/app/reference.html`)).status, 404);
 });
 
 test('the daemon runs with the console off or not installed', async t => {
