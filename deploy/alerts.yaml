@@ -64,6 +64,37 @@ groups:
           summary: "{{ $value }} projects of {{ $labels.job }} failed the integrity check"
           description: The log's integrity-checked events name them. Run evidencectl verify on each.
 
+      - alert: EvidencedFilesDamaged
+        expr: evidenced_store_damaged_files > 0
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $value }} files in the store of {{ $labels.instance }} are damaged or missing"
+          description: The Server page and evidencectl verify name them. Keep the older backups.
+
+      - alert: EvidencedBackupFailed
+        expr: evidenced_backup_last_failure_timestamp_seconds > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: The latest backup of {{ $labels.instance }} failed
+          description: The Server page and the log's backup-ended event give the cause.
+
+      - alert: EvidencedBackupOld
+        # Silent until the first backup: MongoDB and disk snapshots make none.
+        expr: time() - (evidenced_backup_last_success_timestamp_seconds != 0) > 48 * 3600
+        labels: { severity: warning }
+        annotations:
+          summary: The last good backup of {{ $labels.instance }} is over two days old
+          description: Check evidenced-backup.timer, or whatever else starts the backups.
+
+      - alert: EvidencedPurgeOverdue
+        expr: evidenced_store_purge_oldest_seconds > 3600
+        labels: { severity: warning }
+        annotations:
+          summary: Erased data is still on the disk of {{ $labels.instance }}
+          description: evidencectl store purge names the cause.
+
       - alert: EvidencedReadOnly
         expr: max by (namespace, job) (evidenced_integrity_projects{state="read_only"}) > 0
         for: 15m

@@ -11,6 +11,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/mman.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 enum { DONE = 0, FAILED = 1, MISUSED = 2 };
@@ -104,6 +105,7 @@ static int act(const struct evd_config *config, const struct evd_config_input *i
     case EVD_ACTION_VERSION: evd_buffer_print(&text, "evidenced %s\n", EVD_VERSION); return show(&text);
     case EVD_ACTION_CHECK: evd_config_print(config, &text); return show(&text);
     case EVD_ACTION_RESTORE: return restore(config);
+    case EVD_ACTION_CHECK_BACKUP: return tell(error, evd_daemon_check_backup(config, stdout, error));
     case EVD_ACTION_RECORD_RESTORE: return tell(error, evd_daemon_record_restore(config, input, error));
     case EVD_ACTION_MOVE_STORE: return tell(error, evd_daemon_move_store(config, input, stdout, error));
     case EVD_ACTION_BUILD_INDEXES: return build_indexes(config, input);
@@ -122,6 +124,7 @@ static void unlink_counters(void) {
 }
 
 int main(int argc, char *argv[]) {
+    (void)umask(077); /* RocksDB and SQLite create their files, and backups, by the umask */
     unlink_counters();
     struct evd_arena arena;
     struct evd_config_errors errors = {.count = 0};

@@ -1,36 +1,28 @@
-/* The daemon's side of effects/host.h. The time of the last backup is the modification time of an empty file. */
+/* The daemon's side of effects/host.h. */
 #include "edge_private.h"
 
 #include "evidenced/auth/personal_token.h"
+#include "evidenced/metrics/backups.h"
+#include "evidenced/store/backup.h"
 
 #include <assert.h>
-#include <fcntl.h>
-#include <limits.h>
-#include <sys/stat.h>
 #include <sys/statvfs.h>
-#include <unistd.h>
-
-static bool marker_path(const struct evd_edge *edge, char ret_path[PATH_MAX]) {
-    const char *data = edge->options.temporary_directory;
-    return data != NULL && snprintf(ret_path, PATH_MAX, "%s/last-backup", data) < PATH_MAX;
-}
-
-bool evd_edge_record_backup(const struct evd_edge *edge) {
-    char path[PATH_MAX];
-    if (!marker_path(edge, path)) return edge->options.temporary_directory == NULL;
-    int file = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0600); /* truncating sets the time */
-    return file >= 0 && close(file) == 0;
-}
 
 static struct evd_host_status read_status(const void *self) {
     struct evd_edge *edge = ((const struct evd_edge_request *)self)->edge;
     struct evd_host_status status = {.is_embedded = atomic_load(&edge->store) != NULL};
-    char path[PATH_MAX];
+    const char *data = edge->options.temporary_directory;
     struct statvfs disk;
-    struct stat marker;
-    if (!status.is_embedded || !marker_path(edge, path)) return status;
-    if (stat(path, &marker) == 0) status.last_backup_ms = (int64_t)marker.st_mtime * 1000;
-    if (statvfs(edge->options.temporary_directory, &disk) != 0) return status;
+    struct evd_damage damage;
+    if (!status.is_embedded || data == NULL) return status;
+    const struct evd_backup_history history = evd_backup_history_read(data);
+    evd_store_damage(atomic_load(&edge->store), &damage);
+    status.last_backup_ms = history.succeeded_ms;
+    status.backup_failed_ms = history.failed_ms;
+    status.damaged_files = (int64_t)damage.file_count;
+    (void)snprintf(status.backup_failure, sizeof status.backup_failure, "%s", history.failure);
+    (void)snprintf(status.damage, sizeof status.damage, "%s", damage.message);
+    if (statvfs(data, &disk) != 0) return status;
     status.disk_bytes = (int64_t)disk.f_blocks * (int64_t)disk.f_frsize;
     status.free_bytes = (int64_t)disk.f_bavail * (int64_t)disk.f_frsize;
     return status;

@@ -7,8 +7,9 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/base/clock.h"
 #include "evidenced/base/log.h"
+#include "evidenced/metrics/backups.h"
 #include "evidenced/records/json.h"
-#include "evidenced/store/store.h"
+#include "evidenced/store/backup.h"
 
 #include <errno.h>
 #include <sys/stat.h>
@@ -59,6 +60,8 @@ struct backup {
     struct evd_backup_request *asked;
     struct evd_edge_reply *reply;
     int64_t duration_ms;
+    struct evd_damage damage;
+    char failure[EVD_BACKUP_FAILURE_BYTES]; /* empty: the backup is whole */
 };
 
 static struct evd_edge_reply *refuse_place(struct evd_edge_request *request, struct evd_text detail) {
@@ -81,10 +84,14 @@ static struct evd_edge_reply *refuse_directory(struct evd_edge_request *request,
         return refuse_place(request, EVD_TEXT("The directory must be an absolute path."));
     if (lstat(directory.bytes, &there) == 0)
         return refuse_place(request, EVD_TEXT("The directory already exists; a backup needs a new directory."));
-    if (errno != ENOENT) return refuse_place(request, evd_text_from(strerrordesc_np(errno)));
-    if (access(parent_of(&request->exchange->arena, directory), W_OK | X_OK) == 0) return NULL;
-    return refuse_place(request, EVD_TEXT("The directory cannot be created: its parent does not exist, or the "
-                                          "service may not write to it."));
+    struct evd_text cause =
+        EVD_TEXT("The directory cannot be created: its parent does not exist, or the service may not write to it.");
+    if (errno != ENOENT)
+        cause = evd_text_from(strerrordesc_np(errno));
+    else if (access(parent_of(&request->exchange->arena, directory), W_OK | X_OK) == 0)
+        return NULL;
+    (void)evd_backup_history_record(request->edge->options.temporary_directory, cause); /* its disk may be gone */
+    return refuse_place(request, cause);
 }
 
 static struct evd_edge_reply *refuse_fault(struct evd_edge_request *request, const struct evd_json_fault *fault) {
@@ -112,7 +119,10 @@ static void read_request(void *self) {
 
 static void make_receipt(void *self) {
     struct backup *backup = self;
-    struct evd_backup_receipt receipt = {.directory = backup->asked->directory, .duration_ms = backup->duration_ms};
+    struct evd_backup_receipt receipt = {.directory = backup->asked->directory,
+                                         .duration_ms = backup->duration_ms,
+                                         .damaged_files = (int64_t)backup->damage.file_count};
+    if (receipt.damaged_files > 0) receipt.damage = evd_text_from(backup->damage.message);
     struct evd_buffer body;
     evd_buffer_init(&body, &backup->request->exchange->arena, 256);
     evd_json_write(&evd_type_backup_receipt, &receipt, &body);
@@ -124,11 +134,12 @@ static void make_receipt(void *self) {
 
 static void make_failure(void *self) {
     struct backup *backup = self;
-    backup->reply = evd_edge_problem_of(backup->request, backup->request->outcome);
+    backup->reply = evd_edge_refuse(backup->request, backup->request->outcome, evd_text_from(backup->failure));
 }
 
 static enum evd_outcome_code outcome_of(enum evd_store_status status) {
     if (status == EVD_STORE_OK) return EVD_OK;
+    if (status == EVD_STORE_CORRUPT) return EVD_STORE_IS_CORRUPT;
     return status == EVD_STORE_FULL ? EVD_STORE_IS_FULL : EVD_STORE_IS_UNAVAILABLE;
 }
 
@@ -139,6 +150,7 @@ static void log_backup(const struct backup *backup, enum evd_log_level level, co
         EVD_LOG_FIELD_TEXT("status", evd_text_from(status_name)),
         EVD_LOG_FIELD_I64("duration_ms", backup->duration_ms),
         EVD_LOG_FIELD_TEXT("directory", backup->asked->directory),
+        EVD_LOG_FIELD_TEXT("detail", evd_text_from(backup->failure)),
     };
     evd_log_event(backup->request->edge->options.log, level, event, fields, sizeof fields / sizeof *fields);
 }
@@ -147,12 +159,18 @@ static void make_backup(struct backup *backup) {
     struct evd_edge *edge = backup->request->edge;
     int64_t begun_ms = evd_clock_monotonic_ms(edge->options.clock);
     log_backup(backup, EVD_LOG_INFO, "backup-begun", "ok");
-    struct evd_store_result made = evd_store_backup(atomic_load(&edge->store), backup->asked->directory.bytes);
+    struct evd_store_result made =
+        evd_store_back_up(atomic_load(&edge->store), backup->asked->directory.bytes, &backup->damage);
     backup->duration_ms = evd_clock_monotonic_ms(edge->options.clock) - begun_ms;
     backup->request->outcome = outcome_of(made.status);
-    if (made.status == EVD_STORE_OK && !evd_edge_record_backup(edge))
+    if (made.status != EVD_STORE_OK)
+        (void)snprintf(backup->failure, sizeof backup->failure, "No backup was made. %s.", backup->damage.message);
+    else if (backup->damage.file_count > 0)
+        (void)snprintf(backup->failure, sizeof backup->failure, "The backup lacks %zu of the full texts: %s.",
+                       backup->damage.file_count, backup->damage.message);
+    if (!evd_backup_history_record(edge->options.temporary_directory, evd_text_from(backup->failure)))
         log_backup(backup, EVD_LOG_WARN, "backup-time-not-recorded", "ok");
-    log_backup(backup, made.status == EVD_STORE_OK ? EVD_LOG_INFO : EVD_LOG_ERROR, "backup-ended",
+    log_backup(backup, backup->failure[0] == '\0' ? EVD_LOG_INFO : EVD_LOG_ERROR, "backup-ended",
                evd_store_status_name(made.status));
 }
 

@@ -256,9 +256,6 @@ struct evd_edge_reply *evd_edge_download_reply(struct evd_edge_request *request)
 /** The daemon's services for a command that `uses_sign_in`, in the request's arena. */
 const struct evd_host *evd_edge_host(struct evd_edge_request *request);
 
-/** Records that a backup has just succeeded. False if that could not be written. */
-bool evd_edge_record_backup(const struct evd_edge *edge);
-
 /** True if an event stream is requested with a ticket. */
 bool evd_edge_take_ticket(struct evd_edge_request *request);
 

@@ -33,6 +33,7 @@ static const struct {
     bool takes_value;
 } actions[] = {{"--check-config", EVD_ACTION_CHECK, false},
                {"--restore", EVD_ACTION_RESTORE, true},
+               {"--check-backup", EVD_ACTION_CHECK_BACKUP, true},
                {"--record-restore", EVD_ACTION_RECORD_RESTORE, false},
                {"--move-store", EVD_ACTION_MOVE_STORE, false},
                {"--build-indexes", EVD_ACTION_BUILD_INDEXES, false},

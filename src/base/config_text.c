@@ -160,6 +160,7 @@ static const struct {
     {NULL, "--config", "PATH", "Configuration file. Also EVIDENCED_CONFIG. Default: none."},
     {"Other modes", "--check-config", "", "Validate the configuration, print each value and its source, exit."},
     {NULL, "--restore", "PATH", "Restore the backup in the directory PATH into the data directory, exit."},
+    {NULL, "--check-backup", "PATH", "Check the backup in PATH, exit; with status 6 if it is damaged."},
     {NULL, "--record-restore", "", "Record that the store was restored with other tools, exit."},
     {NULL, "--move-store", "", "Move the embedded store of the data directory to the MongoDB of --store, exit."},
     {NULL, "--build-indexes", "",

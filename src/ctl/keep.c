@@ -5,10 +5,9 @@
 #include "target.h"
 
 #include <errno.h>
-#include <limits.h>
 #include <unistd.h>
 
-enum { BACKUP_SILENCE_SECONDS = 3600, PATH_BYTES = 4096 };
+enum { BACKUP_SILENCE_SECONDS = 12 * 3600, PATH_BYTES = 4096 };
 
 /* The daemon's working directory is another: it is told the whole path. The directory itself need not be there. */
 static const char *absolute(struct evd_ctl *ctl, const char *path) {
@@ -18,17 +17,6 @@ static const char *absolute(struct evd_ctl *ctl, const char *path) {
         evd_text_print(&ctl->arena, "%s%s%s", here == NULL ? "" : here, here == NULL ? "" : "/", path).bytes;
     free(here);
     return whole;
-}
-
-static bool lacks_files(const char *backup) {
-    char path[PATH_MAX], line[PATH_MAX];
-    bool lacks = false;
-    FILE *inventory = snprintf(path, sizeof path, "%s/INVENTORY", backup) < PATH_MAX ? fopen(path, "re") : NULL;
-    if (inventory == NULL) return false;
-    while (!lacks && fgets(line, sizeof line, inventory) != NULL)
-        lacks = evd_text_starts_with(evd_text_from(line), EVD_TEXT("lost "));
-    (void)fclose(inventory);
-    return lacks;
 }
 
 static enum evd_ctl_exit backup(struct evd_ctl *ctl) {
@@ -44,11 +32,11 @@ static enum evd_ctl_exit backup(struct evd_ctl *ctl) {
     enum evd_ctl_exit status = evd_ctl_send(ctl, &call, json_pack("{s:s}", "directory", directory), &answer);
     if (status != EVD_CTL_DONE) return status;
     if (!evd_ctl_print_json(ctl, &answer)) evd_ctl_show_object(ctl, answer.json, NULL);
+    bool lacks_files = json_object_get(answer.json, "damagedFiles") != NULL;
     evd_ctl_answer_done(&answer);
-    if (lacks_files(directory))
-        evd_ctl_complain(
-            ctl,
-            "This backup lacks full texts that the store has lost. Keep older backups, and run: evidencectl verify");
+    if (lacks_files)
+        evd_ctl_complain(ctl, "This backup lacks full texts that are damaged or unreadable. Keep older backups, and "
+                              "run: evidencectl verify");
     return EVD_CTL_DONE;
 }
 
@@ -59,7 +47,7 @@ const struct evd_ctl_verb evd_ctl_verb_backup = {
     .least = 1,
     .most = 1,
     .takes = EVD_CTL_READING, /* the service knows no key for it */
-    .summary = "Back up the running embedded store into a new directory.",
+    .summary = "Back up the running embedded store into a new directory, and check the copy.",
     .details = "DIRECTORY must not exist. The daemon creates it on its own host, using hard links if it is on the same "
                "file system.",
     .example = "evidencectl backup /backup/evidenced-$(date +%F)",
@@ -111,6 +99,25 @@ const struct evd_ctl_verb evd_ctl_verb_restore = {
                "allows writes.",
     .example = "evidencectl restore /backup/evidenced-2026-03-01 --data ./data",
     .run = restore,
+};
+
+static enum evd_ctl_exit store_check(struct evd_ctl *ctl) {
+    const char *const arguments[] = {"evidenced", "--check-backup", ctl->operands[0], NULL};
+    return become_daemon(ctl, arguments);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_store_check = {
+    .name = "store check",
+    .operands = "BACKUP",
+    .operand = EVD_CTL_OPERAND_DIRECTORY,
+    .least = 1,
+    .most = 1,
+    .summary = "Check that a backup, or a copy of one, would restore whole.",
+    .details =
+        "Runs evidenced --check-backup BACKUP, which needs no daemon and writes nothing. It names damaged files, "
+        "and then exits with status 6.",
+    .example = "evidencectl store check /mnt/offsite/evidenced-2026-03-01",
+    .run = store_check,
 };
 
 static enum evd_ctl_exit indexes_build(struct evd_ctl *ctl) {

@@ -232,9 +232,11 @@ static void open_runtime(struct evd_daemon *daemon) {
                                           .fleet = daemon->fleet,
                                           .server = daemon->servers[EVD_DOOR_API],
                                           .log = daemon->log};
-    evd_figures_watch(daemon->figures, &sources);
-    if (evd_config_store(daemon->config) == EVD_CONFIG_STORE_EMBEDDED)
+    if (evd_config_store(daemon->config) == EVD_CONFIG_STORE_EMBEDDED) {
+        sources.data_directory = options.data_directory;
         evd_edge_offer_backups(daemon->edge, daemon->store);
+    }
+    evd_figures_watch(daemon->figures, &sources);
     evd_edge_start(daemon->edge, daemon->runtime);
 }
 

@@ -22,7 +22,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { PATH_BYTES = 4096 };
+enum { PATH_BYTES = 4096, EXIT_DAMAGED = 6 };
 
 static int failed(char *ret_error, const char *what, const char *why) {
     (void)snprintf(ret_error, EVD_DAEMON_ERROR_BYTES, "%.300s: %.440s", what, why);
@@ -109,6 +109,52 @@ static bool record_in_mongodb(struct evd_store *store, struct evd_restore *resto
     return recorded;
 }
 
+int evd_daemon_check_backup(const struct evd_config *config, FILE *out, char ret_error[EVD_DAEMON_ERROR_BYTES]) {
+    const char *backup = evd_config_restore_from(config).bytes;
+    struct evd_backup_report report = {.listing = out};
+    enum evd_store_status status = evd_embedded_check_backup(backup, evd_catalogue_stored(), &report);
+    if (status == EVD_STORE_CORRUPT) {
+        (void)fprintf(out, "%s\nThe backup is incomplete or damaged. Copy it again, or use another.\n", report.failure);
+        return EXIT_DAMAGED;
+    }
+    if (status != EVD_STORE_OK) return failed(ret_error, backup, report.failure);
+    if (report.full_texts.file_count > 0)
+        (void)fprintf(out, "Damaged full texts: %zu. The rest can be restored.\n", report.full_texts.file_count);
+    if (!report.has_inventory)
+        (void)fputs(
+            "INVENTORY is missing. The database can be read, but may be truncated. Backups have one since 0.4.0.\n",
+            out);
+    if (report.full_texts.file_count > 0 || !report.has_inventory) return EXIT_DAMAGED;
+    (void)fputs("The backup is whole.\n", out);
+    return 0;
+}
+
+/* A copy without an inventory is salvaged. Damaged full texts are only a warning: all backups on a disk share their
+ * bytes. */
+static bool may_restore(const char *backup, char message[EVD_EMBEDDED_ERROR_BYTES]) {
+    struct evd_backup_report report = {0};
+    enum evd_store_status status = evd_embedded_check_backup(backup, evd_catalogue_stored(), &report);
+    const char *found = status == EVD_STORE_OK ? report.full_texts.message : report.failure;
+    message[0] = '\0';
+    if (status == EVD_STORE_UNAVAILABLE)
+        (void)snprintf(message, EVD_EMBEDDED_ERROR_BYTES, "%s.", found);
+    else if (!report.has_inventory)
+        (void)snprintf(message, EVD_EMBEDDED_ERROR_BYTES,
+                       "This copy has no INVENTORY, so it was not checked for truncated files%s%s.",
+                       found[0] == '\0' ? "" : ". Found: ", found);
+    else if (status != EVD_STORE_OK)
+        (void)snprintf(message, EVD_EMBEDDED_ERROR_BYTES,
+                       "The backup is incomplete or damaged: %s. Copy it again, or use another. To salvage what is "
+                       "left, delete its INVENTORY.",
+                       found);
+    else if (report.full_texts.file_count > 0)
+        (void)snprintf(
+            message, EVD_EMBEDDED_ERROR_BYTES,
+            "Damaged full texts in the backup: %zu, the first: %s. `evidencectl verify` names them; upload them again.",
+            report.full_texts.file_count, found);
+    return status == EVD_STORE_OK || (status == EVD_STORE_CORRUPT && !report.has_inventory);
+}
+
 /* It gets its name when it is whole: a daemon that starts after a crash must not take half of it. */
 static int restore(const struct evd_config *config, const char *data, const char *from, char *ret_error) {
     char said[EVD_EMBEDDED_ERROR_BYTES] = "", checked[EVD_EMBEDDED_ERROR_BYTES], target[PATH_BYTES], parts[PATH_BYTES];
@@ -119,7 +165,7 @@ static int restore(const struct evd_config *config, const char *data, const char
     (void)snprintf(parts, sizeof parts, "%s/store.restoring", data);
     if (lstat(target, &there) == 0)
         return failed(ret_error, target, "there is a store already; restore into an empty directory");
-    if (!evd_embedded_check_backup(from, checked)) return failed(ret_error, from, checked);
+    if (!may_restore(from, checked)) return failed(ret_error, from, checked);
     if (!evd_embedded_restore(&options, from, said)) return failed(ret_error, from, said);
     struct evd_restore restored = restore_of(config, said[0] == '\0' ? EVD_RESTORE_BACKUP : EVD_RESTORE_DAMAGED_LOG);
     if (!record_in_embedded(parts, &restored, ret_error)) return 1;

@@ -5,14 +5,18 @@
 #include "evidenced/base/log.h"
 #include "evidenced/fleet/fleet.h"
 #include "evidenced/http/server.h"
+#include "evidenced/metrics/backups.h"
 #include "evidenced/metrics/integrity.h"
 #include "evidenced/metrics/metrics.h"
 #include "evidenced/metrics/ranking.h"
 #include "evidenced/operation/driver.h"
 #include "evidenced/runtime/runtime.h"
+#include "evidenced/store/backup.h"
+#include "evidenced/store/purge.h"
 #include "evidenced/store/store.h"
 #include "lock_metrics.h"
 
+#include <math.h>
 #include <stdatomic.h>
 #include <unistd.h>
 
@@ -37,6 +41,12 @@
     X(CLOCK_SKEW, "evidenced_clock_skew_seconds", "This host's clock minus MongoDB's; 0 on the embedded store.")       \
     X(STORE_OPEN, "evidenced_store_open", "1 if the store accepts commits.")                                           \
     X(STORE_FREE, "evidenced_store_free_bytes", "Bytes free on the store's disk.")                                     \
+    X(STORE_DAMAGED, "evidenced_store_damaged_files",                                                                  \
+      "Damaged or missing files of the embedded store, until repaired.")                                               \
+    X(BACKUP_SUCCESS, "evidenced_backup_last_success_timestamp_seconds", "When the last good backup ended, or 0.")     \
+    X(BACKUP_FAILURE, "evidenced_backup_last_failure_timestamp_seconds", "When a later backup last failed, or 0.")     \
+    X(PURGE_PENDING, "evidenced_store_purge_pending", "Erasures whose bytes may still be on disk; NaN on MongoDB.")    \
+    X(PURGE_OLDEST, "evidenced_store_purge_oldest_seconds", "Age of the oldest erasure that is not purged yet.")       \
     X(INDEX_BYTES, "evidenced_index_bytes", "Size of the study index's files, measured once a minute.")                \
     X(MEMORY, "process_resident_memory_bytes", "Resident memory.")                                                     \
     X(START, "process_start_time_seconds", "Process start time in seconds since the Unix epoch.")
@@ -90,6 +100,7 @@ struct evd_figures {
     atomic_bool ready;
     _Atomic(struct evd_runtime *) runtime;
     _Atomic(struct evd_store *) store;
+    _Atomic(const char *) data_directory;
     _Atomic(struct evd_driver *) driver;
     _Atomic(struct evd_fleet *) fleet;
     _Atomic(struct evd_http_server *) server;
@@ -147,6 +158,19 @@ static double read_store(struct evd_store *store, enum source source) {
     return (double)(source == SOURCE_UNKNOWN ? now.unknown : now.recoveries);
 }
 
+static double read_damage(struct evd_store *store) {
+    struct evd_damage damage = {0};
+    if (store != NULL) evd_store_damage(store, &damage);
+    return (double)damage.file_count;
+}
+
+static double read_purge(struct evd_store *store, enum source source) {
+    if (store == NULL) return 0;
+    const struct evd_purge_state state = evd_store_purge_state(store);
+    if (state.status == EVD_PURGE_UNSUPPORTED) return (double)NAN;
+    return source == SOURCE_PURGE_PENDING ? (double)state.pending : (double)state.oldest_age_ms / 1e3;
+}
+
 static double read_driver(struct evd_driver *driver, enum source source) {
     struct evd_driver_figures now;
     if (driver == NULL) return 0;
@@ -201,6 +225,11 @@ static double read_source(const struct evd_figures *figures, enum source source)
     case SOURCE_MESSAGES:
     case SOURCE_CLOCK_SKEW:
     case SOURCE_WAITED: return read_store(atomic_load(&figures->store), source);
+    case SOURCE_STORE_DAMAGED: return read_damage(atomic_load(&figures->store));
+    case SOURCE_BACKUP_SUCCESS: return (double)evd_backup_history_read(figures->data_directory).succeeded_ms / 1e3;
+    case SOURCE_BACKUP_FAILURE: return (double)evd_backup_history_read(figures->data_directory).failed_ms / 1e3;
+    case SOURCE_PURGE_PENDING:
+    case SOURCE_PURGE_OLDEST: return read_purge(atomic_load(&figures->store), source);
     case SOURCE_OPERATIONS:
     case SOURCE_OPERATIONS_STALLED:
     case SOURCE_OPERATIONS_STUCK:
@@ -324,6 +353,7 @@ void evd_figures_free(struct evd_figures *figures) {
 void evd_figures_watch(struct evd_figures *figures, const struct evd_figures_sources *sources) {
     atomic_store(&figures->runtime, sources->runtime);
     atomic_store(&figures->store, sources->store);
+    atomic_store(&figures->data_directory, sources->data_directory);
     atomic_store(&figures->driver, sources->driver);
     atomic_store(&figures->fleet, sources->fleet);
     atomic_store(&figures->server, sources->server);

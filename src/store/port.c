@@ -192,9 +192,16 @@ bool evd_store_has_room(struct evd_store *store, uint64_t size_bytes) {
     return store->adapter->has_room == NULL || store->adapter->has_room(store, size_bytes);
 }
 
-struct evd_store_result evd_store_backup(struct evd_store *store, const char *directory) {
+struct evd_store_result evd_store_back_up(struct evd_store *store, const char *directory, struct evd_damage *damage) {
+    struct evd_damage ignored = {0};
+    if (damage != NULL) *damage = ignored;
     if (store->adapter->backup == NULL) return (struct evd_store_result){.status = EVD_STORE_UNAVAILABLE};
-    return store->adapter->backup(store, directory);
+    return store->adapter->backup(store, directory, damage != NULL ? damage : &ignored);
+}
+
+void evd_store_damage(struct evd_store *store, struct evd_damage *ret_damage) {
+    *ret_damage = (struct evd_damage){0};
+    if (store->adapter->damage != NULL) store->adapter->damage(store, ret_damage);
 }
 
 void evd_store_observe(struct evd_store *store, evd_store_observer *observer, void *self) {

@@ -16,7 +16,8 @@ bool evd_verify_indexes_read(struct evd_call *call, struct evd_verification *ver
     struct evd_index_audit *audit = evd_arena_copy(evd_call_arena(call), &verification->audit, sizeof *audit);
     call->state = audit;
     evd_reader_audit_indexes(call, audit);
-    verification->audit.complete = audit->complete && audit->mismatch_count == 0 && verification->sum.findings == 0;
+    verification->audit.complete =
+        audit->complete && audit->mismatch_count == 0 && audit->damage[0] == '\0' && verification->sum.findings == 0;
     return !verification->audit.complete;
 }
 
@@ -29,6 +30,9 @@ bool evd_verify_indexes_report(struct evd_call *call, struct evd_verification *v
         evd_verify_note(call, EVD_CHECK_INDEX, mismatch->index->on, mismatch->id, expected,
                         evd_text_from(mismatch->missing ? "a missing entry" : "a stale entry"));
     }
+    if (audit->damage[0] != '\0')
+        evd_verify_note(call, EVD_CHECK_FILE, EVD_IN_PROJECT, call->ids.project,
+                        EVD_TEXT("intact files on the store's disk"), evd_text_from(audit->damage));
     verification->audit = *audit;
     return !audit->complete;
 }

@@ -1,14 +1,14 @@
 // What the embedded store keeps on its disk: full texts as files, backups, and the reserve.
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statfsSync, statSync, truncateSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statfsSync, statSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { until } from './locks/cluster.js';
 import { Browser, operatorLink, ORIGIN } from './support/browser.js';
 import { Daemon } from './support/daemon.js';
 import { assertHolds, download, flipBit, pdf, sha256, upload } from './support/full_texts.js';
-import { checked, ctl, dataOf, evidencectl, restore } from './support/integrity.js';
+import { checked, ctl, dataOf, evidencectl, largestTable, restore } from './support/integrity.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
 import { onMongoDB, stop, verified } from './support/upgrade.js';
@@ -176,6 +176,71 @@ test('a backup of a store that has lost a file says so, and does not displace th
   if (!await setReserve(daemon, free => 1.3 * free)) return context.skip('the disk is too large');
   assert.notEqual(nightly(daemon).status, 0);
   assert.deepEqual(backups(), [good, lacking]);
+});
+
+/** Whether a good backup and a later failure are recorded, and the number of damaged files. */
+async function health(daemon: Daemon) {
+  const text = await (await fetch(`${daemon.admin}/metrics`)).text();
+  const value = (name: string) => Number(new RegExp(`^evidenced_${name} (.*)`, 'm').exec(text)![1]);
+  return [value('backup_last_success_timestamp_seconds') > 0, value('backup_last_failure_timestamp_seconds') > 0, value('store_damaged_files')];
+}
+
+test('a flipped bit in a table fails verify and the backup, and no older backup is deleted', embedded, async context => {
+  const { daemon, review, data } = await start(context), backups = () => readdirSync(`${data}/backups`);
+  await review.addStudies(Array.from({ length: 50 }, (_, n) => ({ title: `Trial ${n}` })));
+  assert.equal(nightly(daemon).status, 0);
+  for (let day = 10; day < 30; day++) cpSync(`${data}/backups/${backups()[0]}`, `${data}/backups/2020-01-${day}T030000.000Z`, { recursive: true });
+  await verified(review);
+  const before = backups(), table = largestTable(`${data}/store`);
+  flipBit(`${data}/store/${table}`, 10);
+  assert.match(ctl(['verify', '--project', review.project, '--control', daemon.control], 6), new RegExp(` in ${table}`));
+  assert.match(nightly(daemon).stderr, new RegExp(`No backup was made.* in ${table}`));
+  assert.deepEqual([backups(), await health(daemon)], [before, [true, true, 1]]);
+
+  await stop(daemon);
+  restore(daemon, `backups/${before[0]}`);
+  await daemon.restart();
+  assert.equal(nightly(daemon).status, 0);
+  assert.deepEqual(await health(daemon), [true, false, 0]);
+});
+
+test('a changed or unreadable full text is named, the rest is saved, and the damage is open until it is repaired', embedded, async context => {
+  const { daemon, review, study, data } = await start(context), [changed, unreadable, deleted] = [pdf(), pdf(), pdf()];
+  for (const bytes of [changed, unreadable]) await body(upload(review, review.admin, study, bytes));
+  const { id } = await body(upload(review, review.admin, study, deleted)), path = pathOf(review, unreadable);
+  renameSync(path, `${data}/aside`);
+  symlinkSync(path, path); // unlike a mode, a loop stops root too
+  const cause = new RegExp(`${nameOf(review, unreadable)} cannot be read: Too many levels`);
+  assert.match(backUp(daemon, `${data}/first`), cause);
+  assert.match((await review.admin.get(`${review.path}/verification`)).text, cause);
+  flipBit(pathOf(review, changed), 20);
+  rmSync(pathOf(review, deleted));
+  backUp(daemon, `${data}/second`);
+  const listed = ctl(['store', 'check', `${data}/second`], 6);
+  for (const bytes of [changed, unreadable, deleted]) assert.ok(listed.includes(nameOf(review, bytes)), listed);
+  await stop(daemon);
+  await daemon.restart();
+  assert.deepEqual(await health(daemon), [false, true, 3]);
+
+  await body(upload(review, review.admin, study, changed));
+  await body(review.admin.ask('DELETE', `${review.path}/files/${id}`));
+  await until('the deletion', async () => (await health(daemon))[2] === 1);
+  renameSync(`${data}/aside`, path);
+  await verified(review);
+  assert.deepEqual(await health(daemon), [false, true, 0]);
+  backUp(daemon, `${data}/third`);
+  assert.deepEqual(await health(daemon), [true, false, 0]);
+});
+
+test('a check writes nothing, and does not guess at a newer inventory', embedded, async context => {
+  const { daemon, data } = await start(context), copy = `${data}/backup`;
+  backUp(daemon, copy);
+  const times = () => ['.', ...readdirSync(copy)].map(name => statSync(`${copy}/${name}`).mtimeMs), before = times();
+  assert.equal(ctl(['store', 'check', copy]), 'The backup is whole.\n');
+  assert.deepEqual(times(), before);
+  writeFileSync(`${copy}/INVENTORY`, readFileSync(`${copy}/INVENTORY`, 'utf8').replace(/^version 2/, 'version 3'));
+  assert.match(ctl(['store', 'check', copy], 1), /newer version/);
+  assert.match(ctl(['store', 'check', `${data}/nowhere`], 1), /No such file/);
 });
 
 test('on MongoDB the nightly backup says that it does nothing', { skip: !onMongoDB }, async context => {

@@ -34,7 +34,7 @@ START_TEST(a_backup_opens_and_is_equal_and_apart) {
         ck_assert_int_eq(WRITE(inserting(thing_key(i), expected[i])), EVD_STORE_OK);
     }
     (void)snprintf(backup, sizeof backup, "%s.copy", directory);
-    ck_assert_int_eq(evd_store_backup(store, backup).status, EVD_STORE_OK);
+    ck_assert_int_eq(evd_store_back_up(store, backup, NULL).status, EVD_STORE_OK);
     struct stat made;
     ck_assert_int_eq(stat(backup, &made), 0);
     ck_assert_uint_eq(made.st_mode & 0777U, 0700);
@@ -49,8 +49,8 @@ START_TEST(a_backup_opens_and_is_equal_and_apart) {
     evd_store_close(store);
     store = original;
     ck_assert_uint_eq(latest(thing_key(RECORDS + 1)).size_bytes, 0);
-    ck_assert_int_eq(evd_store_backup(store, backup).status, EVD_STORE_UNAVAILABLE); /* it exists */
-    ck_assert_int_eq(evd_store_backup(store, "/proc/evidenced").status, EVD_STORE_UNAVAILABLE);
+    ck_assert_int_eq(evd_store_back_up(store, backup, NULL).status, EVD_STORE_UNAVAILABLE); /* it exists */
+    ck_assert_int_eq(evd_store_back_up(store, "/proc/evidenced", NULL).status, EVD_STORE_UNAVAILABLE);
     ck_assert_int_eq(WRITE(inserting(thing_key(RECORDS + 2), IMAGE(.rank = 5))), EVD_STORE_OK);
     suite_close();
 }
@@ -89,7 +89,7 @@ START_TEST(a_backup_under_load_has_all_that_was_acknowledged_and_no_half_commit)
             (void)sched_yield();
         before[round] = atomic_load(&acknowledged);
         (void)snprintf(backup, sizeof backup, "%s.%d", directory, round);
-        ck_assert_int_eq(evd_store_backup(store, backup).status, EVD_STORE_OK);
+        ck_assert_int_eq(evd_store_back_up(store, backup, NULL).status, EVD_STORE_OK);
     }
     atomic_store(&stop, true);
     ck_assert_int_eq(pthread_join(writer, NULL), 0);

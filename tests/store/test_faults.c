@@ -104,7 +104,7 @@ START_TEST(while_the_disk_is_broken_the_gate_is_closed_and_the_fate_unknown) {
     ck_assert_int_eq(evd_txn_open(store, EVD_READ_LATEST, INT64_MIN, &arena, &late).status, EVD_STORE_UNAVAILABLE);
     ck_assert_ptr_null(late);
     ck_assert_int_eq(evd_store_swap(store, &other, evd_store_fixture_in(SHORT_MS)).status, EVD_STORE_UNAVAILABLE);
-    ck_assert_int_eq(evd_store_backup(store, evd_test_directory()).status, EVD_STORE_UNAVAILABLE);
+    ck_assert_int_eq(evd_store_back_up(store, evd_test_directory(), NULL).status, EVD_STORE_UNAVAILABLE);
     ck_assert(!figures().open);
     ck_assert_uint_eq(figures().unknown, 1);
     ck_assert_uint_eq(figures().recoveries, 0);

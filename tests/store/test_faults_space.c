@@ -25,7 +25,7 @@ START_TEST(a_full_disk_is_full_until_space_returns) {
     ck_assert_int_eq(evd_store_swap(store, &write, INT64_MAX).status, EVD_STORE_FULL);
     char backup[PATH_MAX];
     (void)snprintf(backup, sizeof backup, "%s/backup", evd_test_directory());
-    ck_assert_int_eq(evd_store_backup(store, backup).status, EVD_STORE_FULL);
+    ck_assert_int_eq(evd_store_back_up(store, backup, NULL).status, EVD_STORE_FULL);
     ck_assert_int_ne(access(backup, F_OK), 0);
     ck_assert_uint_ne(latest(thing_key(1)).size_bytes, 0);
     ck_assert_uint_eq(ranks_found(), 1);

@@ -191,8 +191,9 @@ static struct evd_store_result scripted_probe(struct evd_store *store, int64_t d
     return evd_store_probe(script_of(store)->inner, deadline_ms);
 }
 
-static struct evd_store_result scripted_backup(struct evd_store *store, const char *directory) {
-    return evd_store_backup(script_of(store)->inner, directory);
+static struct evd_store_result scripted_backup(struct evd_store *store, const char *directory,
+                                               struct evd_damage *damage) {
+    return evd_store_back_up(script_of(store)->inner, directory, damage);
 }
 
 static void scripted_figures(struct evd_store *store, struct evd_store_figures *ret_figures) {

@@ -486,7 +486,8 @@ static struct evd_store_result on_probe(struct evd_store *base, int64_t deadline
     return decide(of(base), SIMULATED_OPEN) == SIMULATED_AS_IT_IS ? fine : status(EVD_STORE_UNAVAILABLE);
 }
 
-static struct evd_store_result on_backup(struct evd_store *base, const char *directory) {
+static struct evd_store_result on_backup(struct evd_store *base, const char *directory, struct evd_damage *damage) {
+    (void)damage;
     (void)base;
     (void)directory;
     return status(EVD_STORE_UNAVAILABLE);

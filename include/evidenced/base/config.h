@@ -37,6 +37,7 @@ enum evd_config_action {
     EVD_ACTION_VERSION,           /* --version */
     EVD_ACTION_CHECK,             /* --check-config */
     EVD_ACTION_RESTORE,           /* --restore BACKUP */
+    EVD_ACTION_CHECK_BACKUP,      /* --check-backup BACKUP */
     EVD_ACTION_RECORD_RESTORE,    /* --record-restore */
     EVD_ACTION_MOVE_STORE,        /* --move-store */
     EVD_ACTION_BUILD_INDEXES,     /* --build-indexes */
@@ -85,7 +86,7 @@ const struct evd_config *evd_config_read(const struct evd_config_input *input, s
 
 enum evd_config_action evd_config_action(const struct evd_config *config);
 
-/** The directory of the backup, with EVD_ACTION_RESTORE; else empty. NUL behind it. */
+/** The directory of the backup, with EVD_ACTION_RESTORE or EVD_ACTION_CHECK_BACKUP; else empty. NUL behind it. */
 struct evd_text evd_config_restore_from(const struct evd_config *config);
 
 /** A text, file, address or choice as it was given, NUL behind it. `control` is never empty: its default depends on

@@ -38,6 +38,9 @@ int evd_daemon_run(const struct evd_config *config, const struct evd_config_inpu
  */
 int evd_daemon_restore(const struct evd_config *config, char ret_error[EVD_DAEMON_ERROR_BYTES]);
 
+/** Checks a backup, and lists its damage on `out`. Returns 0; 6 if it is damaged; or 1 if it cannot be checked. */
+int evd_daemon_check_backup(const struct evd_config *config, FILE *out, char ret_error[EVD_DAEMON_ERROR_BYTES]);
+
 /** Records a restore made with other tools in every project. Returns 0 or 1, with a message in ret_error. */
 int evd_daemon_record_restore(const struct evd_config *config, const struct evd_config_input *input,
                               char ret_error[EVD_DAEMON_ERROR_BYTES]);

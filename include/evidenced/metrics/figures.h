@@ -33,6 +33,7 @@ struct evd_figures_sources {
     struct evd_fleet *fleet;
     struct evd_http_server *server; /* the API's */
     struct evd_log *log;
+    const char *data_directory; /* of the embedded store, else NULL */
 };
 
 #define EVD_FIGURES_EDGE SIZE_MAX /* the command's number when there is none */

@@ -23,7 +23,9 @@ struct evd_store_adapter {
     void (*txn_close)(struct evd_txn *);
     struct evd_store_result (*swap)(struct evd_store *, const struct evd_write *, int64_t deadline_ms);
     struct evd_store_result (*probe)(struct evd_store *, int64_t deadline_ms);
-    struct evd_store_result (*backup)(struct evd_store *, const char *directory); /* NULL: others copy it */
+    /* NULL: others copy and check its files. The port zeroes the damage. */
+    struct evd_store_result (*backup)(struct evd_store *, const char *directory, struct evd_damage *);
+    void (*damage)(struct evd_store *, struct evd_damage *);
     void (*figures)(struct evd_store *, struct evd_store_figures *);
     void (*complaint)(struct evd_store *, char ret_complaint[EVD_STORE_COMPLAINT_BYTES]); /* NULL: it never says */
     void (*close)(struct evd_store *);

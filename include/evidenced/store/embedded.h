@@ -12,7 +12,10 @@
 #ifndef EVIDENCED_STORE_EMBEDDED_H
 #define EVIDENCED_STORE_EMBEDDED_H
 
+#include "evidenced/store/backup.h"
 #include "evidenced/store/store.h"
+
+#include <stdio.h>
 
 struct evd_clock;
 
@@ -49,11 +52,20 @@ enum { EVD_EMBEDDED_FORMAT = 6, EVD_EMBEDDED_OLDEST_FORMAT = 2, EVD_EMBEDDED_ERR
 struct evd_store *evd_embedded_open(const struct evd_embedded_options *options,
                                     char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
 
+struct evd_backup_report {
+    FILE *listing;      /* set by the caller: gets a line for each damaged full text; may be NULL */
+    bool has_inventory; /* without one, a truncated copy can pass */
+    struct evd_damage full_texts;
+    char failure[EVD_DAMAGE_MESSAGE_BYTES];
+};
+
 /**
- * Compares a backup with its list of files. False, and a sentence: it must not be restored. On true, ret_message is
- * empty or a warning: there is no list, or full texts have changed bytes.
+ * Reads all of a backup from the disk, as was done when it was made, and fills in a zeroed report. Writes nothing.
+ * OK: it can be restored, except for `full_texts`. CORRUPT: it is incomplete, or its database is damaged. UNAVAILABLE:
+ * it cannot be checked. `failure` explains both.
  */
-bool evd_embedded_check_backup(const char *backup, char ret_message[EVD_EMBEDDED_ERROR_BYTES]);
+enum evd_store_status evd_embedded_check_backup(const char *backup, const struct evd_catalogue *catalogue,
+                                                struct evd_backup_report *report);
 
 /**
  * Make a store in options->directory of a backup, or of a store that nobody has open, and open it once to prove it.

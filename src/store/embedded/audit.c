@@ -8,7 +8,7 @@
  * An iterator over records sorts their whole hash memtable. So one iterator lists the keys for many pages, and the
  * pages read those records by key. A record that is written after the listing passed its key is not checked.
  */
-#include "internal.h"
+#include "check.h"
 
 #include "evidenced/base/sha256.h"
 
@@ -235,6 +235,10 @@ struct evd_store_result evd_embedded_audit_indexes(struct evd_txn *txn, evd_uuid
     if (session->store == NULL || evd_gate_is_poisoned(&session->store->gate))
         return evd_store_status_result(EVD_STORE_UNAVAILABLE);
     evd_session_refresh(session);
+    if (!audit->has_read_disk) {
+        enum evd_store_status status = evd_scrub_project(session, project, audit);
+        if (status != EVD_STORE_OK || audit->complete || !audit->has_read_disk) return evd_store_status_result(status);
+    }
     if (audit->pass == 0) check_records(&page);
     if (audit->pass > 0) check_indexes(&page);
     if (audit->pass > page.catalogue->index_count) end_round(audit);

@@ -2,7 +2,7 @@
  * Backup: RocksDB's checkpoint, the full texts and an inventory, with hard links where the file system has them.
  * And a copy of a store that is not open: opening it would change it, and a damaged one loses what it cannot read.
  */
-#include "files.h"
+#include "check.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -24,12 +24,17 @@ static int lock_of(int directory) {
     return -1;
 }
 
-static bool send_all(int from, int to) {
+static bool send_all(int from, int to, bool is_content) {
     enum { PIECE_BYTES = 1 << 30 };
     ssize_t sent;
     while ((sent = sendfile(to, from, NULL, PIECE_BYTES)) > 0) {
     }
-    return sent == 0 && fsync(to) == 0;
+    return (sent == 0 || (is_content && errno == EIO)) && fsync(to) == 0;
+}
+
+/* A full text that cannot be read must not cost the rest. The check names it, if a study has it. */
+static bool is_unreadable(int error) {
+    return error == ENOENT || error == EACCES || error == EPERM || error == EIO || error == ELOOP;
 }
 
 static bool copy_file(int from, int to, const char *name, bool is_content) {
@@ -38,10 +43,11 @@ static bool copy_file(int from, int to, const char *name, bool is_content) {
     bool is_immutable = is_content || (end != NULL && strcmp(end, ".sst") == 0);
     if (is_immutable && linkat(from, name, to, name, AT_SYMLINK_FOLLOW) == 0) return true;
     int source = openat(from, name, O_RDONLY | O_CLOEXEC);
-    if (source < 0 && errno == ENOENT && is_content) return true; /* unused, and collected meanwhile */
+    if (source < 0 && is_content && is_unreadable(errno)) return true;
     bool is_file = source >= 0 && fstat(source, &is) == 0 && S_ISREG(is.st_mode);
     int target = is_file ? openat(to, name, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600) : -1;
-    bool copied = is_file ? target >= 0 && send_all(source, target) : source >= 0; /* others are none of ours */
+    bool copied =
+        is_file ? target >= 0 && send_all(source, target, is_content) : source >= 0; /* others are none of ours */
     int error = errno;
     if (source >= 0) (void)close(source);
     if (target >= 0) (void)close(target);
@@ -105,31 +111,83 @@ bool evd_embedded_copy(const char *from, const char *to, char ret_error[EVD_EMBE
     return copied;
 }
 
+enum { PURGE_WAIT_MS = 10000 };
+
+struct backup {
+    struct evd_embedded *store;
+    struct evd_disk_check check; /* of the copy */
+    struct evd_inventory inventory;
+    struct evd_damage *full_texts;
+    uint64_t sequence; /* that the copy must reach; 0: unknown */
+};
+
+static bool fail_write(struct backup *backup) {
+    return evd_disk_check_fail(&backup->check, evd_write_error_status(errno), "The directory cannot be written: %s",
+                               strerrordesc_np(errno));
+}
+
 /* Without a flush, RocksDB copies the write-ahead logs and writes nothing to the store's disk. */
-static enum evd_store_status write_checkpoint(rocksdb_t *database, const char *directory, bool flushes) {
-    enum evd_store_status status = EVD_STORE_OK;
+static bool write_checkpoint(struct backup *backup, bool flushes) {
+    struct evd_disk_check *check = &backup->check;
+    const struct evd_database *live = &backup->store->database;
+    rocksdb_t *database = live->base;
     char *error = NULL;
+    uint64_t version = evd_database_version(live), sequence = rocksdb_get_latest_sequence_number(database);
+    bool needs_log = evd_database_total(live, "rocksdb.num-entries-active-mem-table") > 0;
     rocksdb_checkpoint_t *checkpoint = rocksdb_checkpoint_object_create(database, &error);
-    if (error == NULL) rocksdb_checkpoint_create(checkpoint, directory, flushes ? 0 : UINT64_MAX, &error);
+    if (error == NULL) rocksdb_checkpoint_create(checkpoint, check->directory, flushes ? 0 : UINT64_MAX, &error);
     if (checkpoint != NULL) rocksdb_checkpoint_object_destroy(checkpoint);
-    if (error != NULL) status = strstr(error, "No space") == NULL ? EVD_STORE_UNAVAILABLE : EVD_STORE_FULL;
+    /* Only a log is sure to have the latest number: a flush drops an entry together with its deletion. */
+    if (!flushes && needs_log && version == evd_database_version(live)) backup->sequence = sequence;
+    /* It holds the signing key, and RocksDB creates it by the umask. */
+    if (error == NULL) return chmod(check->directory, 0700) == 0 || fail_write(backup);
+    if (strstr(error, "Corruption") != NULL)
+        (void)evd_disk_check_fail(check, EVD_STORE_CORRUPT, "%s (while copying the store's OPTIONS and .log files)",
+                                  error);
+    else
+        (void)evd_disk_check_fail(check, strstr(error, "No space") == NULL ? EVD_STORE_UNAVAILABLE : EVD_STORE_FULL,
+                                  "%s", error);
     rocksdb_free(error);
-    return status;
+    return false;
 }
 
 /* The session's snapshot is older than the checkpoint, so no file that the checkpoint needs is collected meanwhile. */
-static enum evd_store_status write_backup(struct evd_embedded *store, const char *directory, bool flushes) {
-    char ignored[EVD_EMBEDDED_ERROR_BYTES];
+static bool write_copy(struct backup *backup, bool flushes) {
+    char error[EVD_EMBEDDED_ERROR_BYTES];
     struct evd_session session;
-    if (!evd_session_begin(&session, store, EVD_READ_LONG, INT64_MIN)) return EVD_STORE_UNAVAILABLE;
-    enum evd_store_status status = write_checkpoint(store->database.base, directory, flushes);
-    /* It holds the signing key, and RocksDB creates it by the umask. */
-    if (status == EVD_STORE_OK &&
-        !(chmod(directory, 0700) == 0 && copy_contents(store->directory, directory, ignored) &&
-          evd_inventory_write(&session, directory) && evd_directory_sync(directory)))
-        status = evd_write_error_status(errno);
+    if (!evd_session_begin(&session, backup->store, EVD_READ_LONG, INT64_MIN))
+        return evd_disk_check_fail(&backup->check, EVD_STORE_UNAVAILABLE,
+                                   "The store is recovering from a failed write");
+    evd_damage_review(backup->store, evd_uuid_nil());
+    if (write_checkpoint(backup, flushes) && !copy_contents(backup->store->directory, backup->check.directory, error))
+        (void)evd_disk_check_fail(&backup->check, evd_write_error_status(errno), "%.*s", (int)strlen(error) - 1, error);
     evd_session_end(&session);
-    return status;
+    return backup->check.status == EVD_STORE_OK;
+}
+
+/* The original shows the cause, and whether the store or only the copy is damaged. */
+static void list_content(void *self, const char *name, int64_t size_bytes, const char *damage) {
+    struct backup *backup = self;
+    struct evd_disk_check original = {.directory = backup->store->directory, .yields_to = backup->store};
+    evd_inventory_add_content(&backup->inventory, name, size_bytes, damage == NULL);
+    if (damage == NULL || evd_disk_check_file(&original, name, size_bytes, evd_content_digest(name)))
+        evd_damage_clear(backup->store, name);
+    if (original.status == EVD_STORE_CORRUPT) evd_damage_record(backup->store, name, original.message);
+    if (damage != NULL)
+        evd_damage_add(backup->full_texts, original.status == EVD_STORE_CORRUPT ? original.message : damage);
+}
+
+/* Outside the gate, because it takes long. The digests come first, so they are those of bytes that pass the check. */
+static bool check_copy(struct backup *backup) {
+    if (evd_inventory_open(&backup->inventory, &backup->check)) {
+        const struct evd_copy copy = {.layout = backup->store->base.catalogue->files,
+                                      .least_sequence = backup->sequence,
+                                      .table_bytes = backup->inventory.table_bytes,
+                                      .visit = list_content,
+                                      .self = backup};
+        (void)evd_copy_check(&backup->check, &copy);
+    }
+    return evd_inventory_close(&backup->inventory, &backup->check);
 }
 
 static bool is_on_other_disk(const char *path, const char *other) {
@@ -137,24 +195,40 @@ static bool is_on_other_disk(const char *path, const char *other) {
     return stat(path, &first) == 0 && stat(other, &second) == 0 && first.st_dev != second.st_dev;
 }
 
-/* The backup gets its name when it is whole. */
-struct evd_store_result evd_embedded_backup(struct evd_store *base, const char *directory) {
-    struct evd_embedded *store = (struct evd_embedded *)base;
-    char partial[PATH_MAX], copy[PATH_MAX], ignored[EVD_EMBEDDED_ERROR_BYTES];
+/* The backup gets its name when it has passed its check. */
+static bool write_backup(struct backup *backup, const char *directory) {
+    struct evd_embedded *store = backup->store;
+    struct evd_disk_check *check = &backup->check;
+    char copy[PATH_MAX], ignored[EVD_EMBEDDED_ERROR_BYTES];
     struct stat there;
+    const char *partial = check->directory, *parent = dirname(memcpy(copy, partial, strlen(partial) + 1));
+    bool is_full = evd_space_look(&store->space) < store->space.floor_bytes;
+    if (is_full && !is_on_other_disk(store->directory, parent))
+        return evd_disk_check_fail(check, EVD_STORE_FULL, "The disk has less free space than free-mib");
+    if (lstat(directory, &there) == 0 || !evd_directory_discard(partial, ignored))
+        return evd_disk_check_fail(check, EVD_STORE_UNAVAILABLE, "The directory or its .tmp already exists");
+    evd_store_purge(&store->base, PURGE_WAIT_MS); /* so that the copy lacks what was just erased */
+    if (write_copy(backup, !is_full) && check_copy(backup) &&
+        ((evd_directory_sync(partial) && rename(partial, directory) == 0 && evd_directory_sync(parent)) ||
+         fail_write(backup)))
+        return true;
+    (void)evd_directory_discard(partial, ignored);
+    return false;
+}
+
+struct evd_store_result evd_embedded_backup(struct evd_store *base, const char *directory, struct evd_damage *damage) {
+    struct evd_embedded *store = (struct evd_embedded *)base;
+    char partial[PATH_MAX] = "", in_store[EVD_DAMAGE_MESSAGE_BYTES];
+    struct backup backup = {.store = store, .check = {.directory = partial, .yields_to = store}, .full_texts = damage};
     size_t length = strlen(directory);
     while (length > 1 && directory[length - 1] == '/')
         length--;
-    if (snprintf(partial, sizeof partial, "%.*s.tmp", (int)length, directory) >= PATH_MAX)
-        return evd_store_status_result(EVD_STORE_UNAVAILABLE);
-    const char *parent = dirname(memcpy(copy, partial, strlen(partial) + 1));
-    bool is_full = evd_space_look(&store->space) < store->space.floor_bytes;
-    if (is_full && !is_on_other_disk(store->directory, parent)) return evd_store_status_result(EVD_STORE_FULL);
-    if (lstat(directory, &there) == 0 || !evd_directory_discard(partial, ignored))
-        return evd_store_status_result(EVD_STORE_UNAVAILABLE);
-    enum evd_store_status status = write_backup(store, partial, !is_full);
-    if (status == EVD_STORE_OK && (rename(partial, directory) != 0 || !evd_directory_sync(parent)))
-        status = evd_write_error_status(errno);
-    if (status != EVD_STORE_OK) (void)evd_directory_discard(partial, ignored);
-    return evd_store_status_result(status);
+    bool is_made = snprintf(partial, sizeof partial, "%.*s.tmp", (int)length, directory) < PATH_MAX
+                       ? write_backup(&backup, directory)
+                       : evd_disk_check_fail(&backup.check, EVD_STORE_UNAVAILABLE, "The path is too long");
+    /* A damaged copy may be the fault of its own disk, and a good one says nothing of the store's CURRENT. */
+    bool is_store_intact = evd_scrub_database(store, backup.check.status == EVD_STORE_CORRUPT, in_store);
+    if (is_made) return evd_store_status_result(EVD_STORE_OK);
+    memcpy(damage->message, is_store_intact ? backup.check.message : in_store, sizeof damage->message);
+    return evd_store_status_result(is_store_intact ? backup.check.status : EVD_STORE_CORRUPT);
 }

@@ -45,5 +45,6 @@ bool evd_files_collect(struct evd_embedded *store) {
                                                   collect_file(store, latest, dirfd(stream), name));
     rocksdb_readoptions_destroy(latest);
     (void)closedir(stream);
+    evd_damage_review(store, evd_uuid_nil());
     return is_complete;
 }

@@ -32,12 +32,11 @@ static enum evd_store_status visit_contents(rocksdb_iterator_t *at, evd_collecti
     return evd_read_error_result(error).status;
 }
 
-enum evd_store_status evd_contents_each(const struct evd_embedded *store, const rocksdb_readoptions_t *options,
-                                        evd_content_visitor *visit, void *self) {
-    const struct evd_file_layout *layout = store->base.catalogue->files;
+enum evd_store_status evd_contents_each(const struct evd_database *database, const struct evd_file_layout *layout,
+                                        const rocksdb_readoptions_t *options, evd_content_visitor *visit, void *self) {
     if (layout == NULL) return EVD_STORE_OK;
     rocksdb_iterator_t *at =
-        rocksdb_create_iterator_cf(store->database.base, options, store->database.families[EVD_FAMILY_RECORDS]);
+        rocksdb_create_iterator_cf(database->base, options, database->families[EVD_FAMILY_RECORDS]);
     enum evd_store_status status = visit_contents(at, layout->contents, visit, self);
     rocksdb_iter_destroy(at);
     return status;

@@ -434,6 +434,27 @@ bool evd_database_open_family(struct evd_database *database, const struct evd_da
     return false;
 }
 
+char *evd_database_open_read_only(struct evd_database *database, const struct evd_database_options *options,
+                                  const char *directory) {
+    const rocksdb_options_t *of_families[] = {options->all, options->records, options->index, options->chunks};
+    char *error = NULL;
+    database->base = rocksdb_open_for_read_only_column_families(
+        options->all, directory, has_chunks(options, directory) ? EVD_FAMILY_COUNT : EVD_FAMILY_CHUNKS, family_names,
+        of_families, database->families, 0, &error);
+    return error;
+}
+
+uint64_t evd_database_format(const struct evd_database *database, char **error) {
+    size_t size_bytes = 0;
+    uint64_t format = 0;
+    rocksdb_readoptions_t *options = evd_read_options_new();
+    char *value = rocksdb_get(database->base, options, format_key, sizeof format_key - 1, &size_bytes, error);
+    rocksdb_readoptions_destroy(options);
+    bool is_known = value != NULL && evd_text_to_u64((struct evd_text){value, size_bytes}, &format);
+    rocksdb_free(value);
+    return is_known ? format : 0;
+}
+
 /* A log is given up when every family has written out something newer; and files are only looked at when some are
  * deleted, which closing does. */
 bool evd_database_forget_logs(struct evd_database *database, const struct evd_database_options *options,

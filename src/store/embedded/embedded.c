@@ -115,6 +115,7 @@ static const struct evd_store_adapter embedded_adapter = {
     .has_room = embedded_has_room,
     .backup = evd_embedded_backup,
     .figures = embedded_figures,
+    .damage = evd_embedded_damage,
     .complaint = embedded_complaint,
     .close = embedded_close,
 };

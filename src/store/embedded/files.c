@@ -1,5 +1,5 @@
 /* Writes the bytes of chunks to their files, and reads them back. */
-#include "files.h"
+#include "check.h"
 
 #include "evidenced/base/arena.h"
 #include "evidenced/base/limits.h"
@@ -84,6 +84,7 @@ enum evd_store_status evd_file_writer_finish(struct evd_file_writer *writer) {
                     evd_directory_sync(writer->store->directory);
     enum evd_store_status status = is_synced ? EVD_STORE_OK : evd_write_error_status(errno);
     (void)close(writer->file);
+    if (is_synced) evd_damage_clear(writer->store, writer->path); /* a repair reads on, and finds what is left */
     writer->path[0] = '\0';
     return status;
 }
@@ -140,6 +141,13 @@ static enum evd_store_status read_checked(const char *path, int64_t offset, cons
     return evd_sha256_equal(&digest, &reference->digest) ? EVD_STORE_OK : EVD_STORE_CORRUPT;
 }
 
+static void record_damage(const struct evd_embedded *store, const char *path) {
+    char message[EVD_DAMAGE_MESSAGE_BYTES];
+    (void)snprintf(message, sizeof message, "%.150s %s", path + strlen(store->directory) + 1,
+                   access(path, F_OK) == 0 ? "has changed or missing bytes" : "is missing");
+    evd_damage_record(store, path, message);
+}
+
 enum evd_store_status evd_file_chunk_load(const struct evd_embedded *store, const struct evd_key *key,
                                           struct evd_arena *arena, struct evd_image *image) {
     char path[PATH_MAX];
@@ -154,6 +162,7 @@ enum evd_store_status evd_file_chunk_load(const struct evd_embedded *store, cons
     uint8_t *loaded = evd_arena_alloc(arena, (size_t)image->size_bytes + size_bytes); /* may jump: no file is open */
     enum evd_store_status status = read_checked(path, chunk.offset, &reference, loaded + bytes_position(&chunk));
     if (status == EVD_STORE_UNAVAILABLE) return status;
+    if (status == EVD_STORE_CORRUPT) record_damage(store, path);
     *image = copy_around(&chunk, BSON_SUBTYPE_BINARY, status == EVD_STORE_OK ? size_bytes : 0, loaded);
     return EVD_STORE_OK;
 }

@@ -58,9 +58,9 @@ int64_t evd_file_content_size(const struct evd_embedded *store, const rocksdb_re
 
 typedef enum evd_store_status evd_content_visitor(void *self, const struct evd_key *key, struct evd_image content);
 
-/** Visits each content record of the store, until a visit fails. Call inside the gate. */
-enum evd_store_status evd_contents_each(const struct evd_embedded *store, const rocksdb_readoptions_t *options,
-                                        evd_content_visitor *visit, void *self);
+/** Visits each content record, until a visit fails. `layout`: NULL if there are no files. */
+enum evd_store_status evd_contents_each(const struct evd_database *database, const struct evd_file_layout *layout,
+                                        const rocksdb_readoptions_t *options, evd_content_visitor *visit, void *self);
 
 /** Deletes the files that have no content record. False: some may be left, so call again. Call inside the gate. */
 bool evd_files_collect(struct evd_embedded *store);
@@ -69,7 +69,7 @@ bool evd_files_collect(struct evd_embedded *store);
 bool evd_files_migrate(struct evd_embedded *store, const struct evd_embedded_options *options,
                        char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
 
-/** Lists the files of a new backup. `session` began before its checkpoint. False, with errno set: it failed. */
-bool evd_inventory_write(const struct evd_session *session, const char *directory);
+/** Clears the damage of deleted full texts, and of those of `project` that are intact. Call inside the gate. */
+void evd_damage_review(const struct evd_embedded *store, evd_uuid project);
 
 #endif

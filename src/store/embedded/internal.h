@@ -21,7 +21,7 @@
  *   reclaim.c    the thread that collects files, and compacts what was deleted
  *   tombstones.c notices scans that tombstones slow down
  *   backup.c     a copy of an open store, or of a closed one
- *   inventory.c  the list of a backup's files, and its check
+ *   check.c      reads copies and the open store from the disk (read check.h first)
  *   directory.c  paths, syncing and deleting directories
  *   restore.c    a store made of such a copy, damaged ones too
  */
@@ -116,6 +116,11 @@ bool evd_database_open(struct evd_database *database, const struct evd_database_
  * family. False as for open. */
 bool evd_database_open_family(struct evd_database *database, const struct evd_database_options *options,
                               const char *directory, enum evd_family family, char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
+/** Opens all families and changes nothing. Returns NULL, or RocksDB's error message for rocksdb_free. */
+char *evd_database_open_read_only(struct evd_database *database, const struct evd_database_options *options,
+                                  const char *directory);
+/** 0: it has none, or *error is set as RocksDB does. */
+uint64_t evd_database_format(const struct evd_database *database, char **error);
 /** Creates the family of chunks, to salvage a store of format 4. False as for open. */
 bool evd_database_add_chunks(struct evd_database *database, const struct evd_database_options *options,
                              const char *directory, char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
@@ -355,6 +360,7 @@ struct evd_store_result evd_embedded_scan(struct evd_txn *txn, const struct evd_
 struct evd_store_result evd_embedded_commit(struct evd_txn *txn, const struct evd_write *writes, size_t count);
 struct evd_store_result evd_embedded_commit_again(struct evd_txn *txn, int64_t deadline_ms);
 struct evd_store_result evd_embedded_swap(struct evd_store *store, const struct evd_write *write, int64_t deadline_ms);
-struct evd_store_result evd_embedded_backup(struct evd_store *store, const char *directory);
+struct evd_store_result evd_embedded_backup(struct evd_store *store, const char *directory, struct evd_damage *damage);
+void evd_embedded_damage(struct evd_store *store, struct evd_damage *damage);
 
 #endif

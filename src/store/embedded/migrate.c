@@ -113,7 +113,8 @@ bool evd_files_migrate(struct evd_embedded *store, const struct evd_embedded_opt
                                   .read = evd_read_options_new(),
                                   .batch = rocksdb_writebatch_create(),
                                   .writer.store = store};
-    enum evd_store_status status = evd_contents_each(store, migration.read, move_and_report, &migration);
+    enum evd_store_status status =
+        evd_contents_each(database, store->base.catalogue->files, migration.read, move_and_report, &migration);
     rocksdb_writebatch_destroy(migration.batch);
     rocksdb_readoptions_destroy(migration.read);
     if (status != EVD_STORE_OK)

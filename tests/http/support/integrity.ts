@@ -1,7 +1,7 @@
 // What the tests of restores and store moves share.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { renameSync } from 'node:fs';
+import { readdirSync, renameSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { until } from '../locks/cluster.js';
 import type { Schemas } from './caller.js';
@@ -25,6 +25,12 @@ export function restore(daemon: Daemon, backup: string): string {
   const data = dataOf(daemon);
   renameSync(`${data}/store`, `${data}/before`);
   return ctl(['restore', `${data}/${backup}`, '--data', data]);
+}
+
+/** The name of the largest table of a store or a backup. It holds records. */
+export function largestTable(directory: string): string {
+  const size = (name: string) => statSync(`${directory}/${name}`).size;
+  return readdirSync(directory).filter(name => name.endsWith('.sst')).sort((a, b) => size(b) - size(a))[0]!;
 }
 
 export async function checked(review: Review): Promise<Schemas['IntegrityView']> {

@@ -6,6 +6,7 @@
 
 #include "evidenced/daemon/daemon.h"
 #include "evidenced/runtime/watermark.h"
+#include "evidenced/store/backup.h"
 #include "evidenced/store/embedded.h"
 
 #include <stdlib.h>
@@ -49,7 +50,7 @@ bool step_restore_backup(struct chain *chain, struct target at) {
         return true;
     }
     const char *backup = evd_text_print(&chain->arena, "%s/backup", evd_test_directory()).bytes;
-    ck_assert_int_eq(evd_store_backup(chain->house.store, backup).status, EVD_STORE_OK);
+    ck_assert_int_eq(evd_store_back_up(chain->house.store, backup, NULL).status, EVD_STORE_OK);
     open_new_data(chain, backup);
     return true;
 }

@@ -237,7 +237,8 @@ static unsigned begun;
 static bool may_end;
 static enum evd_store_status becomes;
 
-static struct evd_store_result slow_backup(struct evd_store *store, const char *directory) {
+static struct evd_store_result slow_backup(struct evd_store *store, const char *directory, struct evd_damage *damage) {
+    (void)damage;
     (void)store;
     (void)directory;
     (void)pthread_mutex_lock(&mutex);

@@ -192,7 +192,8 @@ static const struct {
     {{"--restore", "/backup", "--check-config"},
      {NULL},
      NULL,
-     {"--check-config: expected one of --check-config, --restore, --record-restore, --move-store, --build-indexes, "
+     {"--check-config: expected one of --check-config, --restore, --check-backup, --record-restore, --move-store, "
+      "--build-indexes, "
       "--list-crash-points, --list-canaries, once"}},
     {{NULL},
      {"EVIDENCED_WORKERS=no", "EVIDENCED_LISTEM=x"},
