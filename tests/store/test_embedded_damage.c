@@ -131,11 +131,11 @@ static size_t open_damage_count(void) {
     return damage.file_count;
 }
 
-static void flip(const char *path, off_t offset) {
+static void flip(const char *path, off_t offset, long bit) {
     uint8_t byte = 0;
     int file = open(path, O_RDWR | O_CLOEXEC);
     ck_assert_int_ge(pread(file, &byte, 1, offset), 0); /* an empty file gains a byte */
-    byte ^= (uint8_t)(1U << (offset % 8));
+    byte ^= (uint8_t)(1U << bit);
     ck_assert_int_eq(pwrite(file, &byte, 1, offset), 1);
     (void)close(file);
 }
@@ -160,7 +160,7 @@ static const char *harm_file(const char *parent, const char *pattern, enum harm 
     if (harm == REMOVE)
         ck_assert_int_eq(unlink(path), 0);
     else if (harm == FLIP || status.st_size == 0)
-        flip(path, offset);
+        flip(path, offset, nrand48(seed) % 8);
     else
         ck_assert_int_eq(truncate(path, offset), 0);
     return path + strlen(parent) + 1;
@@ -260,10 +260,10 @@ START_TEST(a_flip_behind_the_cache_is_found_and_stays_open_until_it_is_repaired)
     prepare();
     fill_store();
     const char *path = choose_file(live, "*.sst");
-    flip(path, 10);
+    flip(path, 10, 0);
     ck_assert_uint_eq(count_lost_records(), 0);
     expect_named(audited_damage(), strrchr(path, '/') + 1);
-    flip(path, 10);
+    flip(path, 10, 0);
     evd_store_close(store);
     open_store(live);
     ck_assert_uint_eq(open_damage_count(), 1);
@@ -291,13 +291,29 @@ START_TEST(damage_is_found_in_the_first_block_of_each_table_of_a_level) {
     ck_assert_int_eq(glob(path_of(backup, "*.sst"), 0, NULL, &tables), 0);
     for (size_t i = 0; i < tables.gl_pathc; i++) {
         const char *name = story = strrchr(tables.gl_pathv[i], '/') + 1;
-        flip(path_of(live, name), 10);
+        flip(path_of(live, name), 10, 0);
         expect_named(audited_damage(), name);
         ck_assert_int_eq(evd_store_back_up(store, new_path(), &damage).status, EVD_STORE_CORRUPT);
         expect_named(damage.message, name);
-        flip(path_of(live, name), 10);
+        flip(path_of(live, name), 10, 0);
     }
     globfree(&tables);
+    suite_close();
+}
+END_TEST
+
+START_TEST(a_table_with_a_bad_footer_is_named) {
+    static const off_t from_end[] = {53, 52, 10, 1}; /* checksum type, a handle, format version, magic number */
+    struct stat status;
+    prepare();
+    fill_store();
+    const char *path = story = choose_file(live, "*.sst");
+    ck_assert_int_eq(stat(path, &status), 0);
+    for (size_t i = 0; i < sizeof from_end / sizeof *from_end; i++) {
+        flip(path, status.st_size - from_end[i], 4);
+        expect_named(audited_damage(), strrchr(path, '/') + 1);
+        flip(path, status.st_size - from_end[i], 4);
+    }
     suite_close();
 }
 END_TEST
@@ -335,4 +351,5 @@ END_TEST
 EVD_TEST_MAIN("store: damage", a_backup_of_a_damaged_store_restores_whole_or_names_the_file,
               the_check_of_a_damaged_backup_names_the_file, a_damaged_log_is_named_where_a_backup_needs_it,
               a_flip_behind_the_cache_is_found_and_stays_open_until_it_is_repaired,
-              damage_is_found_in_the_first_block_of_each_table_of_a_level, compactions_are_not_taken_for_damage)
+              damage_is_found_in_the_first_block_of_each_table_of_a_level, a_table_with_a_bad_footer_is_named,
+              compactions_are_not_taken_for_damage)

@@ -7,6 +7,8 @@
 #include "evidenced/base/limits.h"
 
 #include <assert.h>
+#include <fcntl.h>
+#include <unistd.h>
 
 enum { OPEN_FILES = 26, READ_AHEAD_BYTES = 256 << 10 };
 
@@ -33,11 +35,37 @@ static char *open_database(struct evd_tables *tables, const char *directory, boo
     return evd_database_open_read_only(&tables->database, &tables->options, directory);
 }
 
+/* A table ends with 53 bytes: its checksum type (1), two block handles (40), its format version (4) and a magic number.
+ */
+static bool footer_has(int directory, const char *name, bool is_version, unsigned long value) {
+    uint32_t field_le = 0;
+    int file = openat(directory, name, O_RDONLY | O_CLOEXEC);
+    if (file < 0) return false;
+    bool is_read = lseek(file, is_version ? -12 : -53, SEEK_END) >= 0 && read(file, &field_le, is_version ? 4 : 1) > 0;
+    (void)close(file);
+    return is_read && BSON_UINT32_FROM_LE(field_le) == value;
+}
+
+/* For a bad value in a table's footer, RocksDB gives the value but not the table. */
+static bool fail_table(struct evd_disk_check *check, const char *error) {
+    const char *field = strstr(error, "Corrupt or unsupported "), *value = field == NULL ? NULL : strchr(field, ':');
+    (void)evd_disk_check_fail_database(check, error);
+    DIR *stream = value == NULL ? NULL : opendir(check->directory);
+    if (stream == NULL) return false;
+    for (const char *name; (name = evd_next_name(stream)) != NULL;)
+        if (strstr(name, ".sst") != NULL &&
+            footer_has(dirfd(stream), name, strstr(field, "format_version") != NULL, strtoul(value + 1, NULL, 10)))
+            (void)evd_disk_check_fail(check, EVD_STORE_CORRUPT, "%s has a damaged footer, or is from a newer RocksDB",
+                                      name);
+    (void)closedir(stream);
+    return false;
+}
+
 static bool has_known_format(const struct evd_tables *tables, struct evd_disk_check *check) {
     char *error = NULL;
     uint64_t format = evd_database_format(&tables->database, &error);
     if (error != NULL)
-        (void)evd_disk_check_fail_database(check, error);
+        (void)fail_table(check, error);
     else if (format > EVD_EMBEDDED_FORMAT)
         (void)evd_disk_check_fail(check, EVD_STORE_UNAVAILABLE, "A newer version wrote this store (format %ju)",
                                   (uintmax_t)format);
@@ -50,7 +78,7 @@ bool evd_tables_open(struct evd_tables *tables, struct evd_disk_check *check, co
     options_init(&tables->options, logs);
     rocksdb_free(open_database(tables, check->directory, true)); /* not every file system has them */
     char *error = tables->database.base == NULL ? open_database(tables, check->directory, false) : NULL;
-    bool is_open = error == NULL ? has_known_format(tables, check) : evd_disk_check_fail_database(check, error);
+    bool is_open = error == NULL ? has_known_format(tables, check) : fail_table(check, error);
     if (error != NULL && strstr(check->message, ".sst") == NULL &&
         strstr(error, "WAL") == NULL) /* it may name no file */
         (void)evd_disk_check_fail(check, check->status, "CURRENT or its MANIFEST cannot be read: %s", error);
@@ -135,7 +163,7 @@ bool evd_tables_read(const struct evd_tables *tables, struct evd_disk_check *che
         seek_table_starts(tables, at, &start, range.prefix, bound_bytes, &error);
     rocksdb_iter_destroy(at);
     rocksdb_readoptions_destroy(options);
-    bool is_read = error == NULL || evd_disk_check_fail_database(check, error);
+    bool is_read = error == NULL || fail_table(check, error);
     rocksdb_free(error);
     return is_read;
 }
