@@ -102,7 +102,10 @@ static void fill_store(void) {
     settle_tables(((struct evd_embedded *)store)->database.base);
     make_writes();
     ck_assert_int_eq(commit(begin(), writes, WRITES - 2), EVD_STORE_OK);
-    ck_assert(evd_database_flush(&((struct evd_embedded *)store)->database, sentence));
+    struct evd_database *database = &((struct evd_embedded *)store)->database;
+    ck_assert(evd_database_flush(database, sentence));
+    while (evd_database_total(database, "rocksdb.num-running-flushes") > 0) /* it deletes the old files last */
+        (void)sched_yield();
     for (size_t i = WRITES - 2; i < WRITES; i++)
         ck_assert_int_eq(commit(begin(), &writes[i], 1), EVD_STORE_OK);
     ck_assert_uint_eq(count_lost_records(), 0);
@@ -318,6 +321,18 @@ START_TEST(a_table_with_a_bad_footer_is_named) {
 }
 END_TEST
 
+START_TEST(verification_replaces_a_damaged_log) {
+    prepare();
+    fill_store();
+    const struct evd_database *database = &((struct evd_embedded *)store)->database;
+    ck_assert_uint_gt(evd_database_total(database, "rocksdb.num-entries-active-mem-table"), 0);
+    flip(choose_file(live, "*.log"), 10, 0);
+    ck_assert_str_eq(audited_damage(), "");
+    ck_assert_uint_eq(evd_database_total(database, "rocksdb.num-entries-active-mem-table"), 0);
+    suite_close();
+}
+END_TEST
+
 static atomic_bool stops;
 
 static void *compact_repeatedly(void *self) {
@@ -352,4 +367,4 @@ EVD_TEST_MAIN("store: damage", a_backup_of_a_damaged_store_restores_whole_or_nam
               the_check_of_a_damaged_backup_names_the_file, a_damaged_log_is_named_where_a_backup_needs_it,
               a_flip_behind_the_cache_is_found_and_stays_open_until_it_is_repaired,
               damage_is_found_in_the_first_block_of_each_table_of_a_level, a_table_with_a_bad_footer_is_named,
-              compactions_are_not_taken_for_damage)
+              verification_replaces_a_damaged_log, compactions_are_not_taken_for_damage)

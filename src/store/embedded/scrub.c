@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { PAGE_BYTES = 16 << 20 };
+enum { PAGE_BYTES = 16 << 20, CHECKED_LOG_BYTES = 8 << 20 };
 
 /* A project's ranges: its records and each index, and the same outside projects. The whole families follow them,
  * of which every project needs the first. */
@@ -104,12 +104,29 @@ static void evict_contents(const struct evd_session *session, struct evd_disk_ch
     (void)closedir(stream);
 }
 
-/* The memtables have all that the logs should have, so a flush repairs a log. One that is being written can look
- * damaged, which costs only that flush. */
+static off_t log_bytes(const char *directory) {
+    struct stat status;
+    off_t total = 0;
+    DIR *stream = opendir(directory);
+    if (stream == NULL) return 0;
+    for (const char *name; (name = evd_next_name(stream)) != NULL;)
+        if (evd_is_log(name) && fstatat(dirfd(stream), name, &status, 0) == 0) total += status.st_size;
+    (void)closedir(stream);
+    return total;
+}
+
+/* The memtables have all that the logs should have, so a flush replaces a damaged log. Long logs are replaced unread,
+ * because every project's check would read them again. */
 static void repair_logs(struct evd_embedded *store) {
-    char ignored[EVD_EMBEDDED_ERROR_BYTES];
-    if (!evd_logs_are_sound(store->directory, ignored) && evd_space_admits(&store->space, 0))
-        (void)evd_database_flush(&store->database, ignored);
+    char ignored[EVD_EMBEDDED_ERROR_BYTES], *error = NULL;
+    bool is_long = log_bytes(store->directory) > CHECKED_LOG_BYTES;
+    if ((!is_long && evd_logs_are_sound(store->directory, ignored)) || !evd_space_admits(&store->space, 0)) return;
+    rocksdb_flushoptions_t *options = rocksdb_flushoptions_create();
+    rocksdb_flushoptions_set_wait(options, !is_long);
+    for (enum evd_family family = 0; family < EVD_FAMILY_CHUNKS && error == NULL; family++)
+        rocksdb_flush_cf(store->database.base, options, store->database.families[family], &error);
+    rocksdb_flushoptions_destroy(options);
+    rocksdb_free(error); /* the next commit reports a failing disk */
 }
 
 /* While damage is on record, the project's ranges are followed by the whole store's, to learn whether it is repaired.
