@@ -94,7 +94,7 @@ test('people are listed in pages, lose the right to create projects, and are sig
   const first = await body(ada.ask('GET', '/v1/server/people?limit=1')), second = await body(ada.ask('GET', `/v1/server/people?limit=1&cursor=${first.next}`));
   assert.deepEqual([first.items[0].id, second.items[0].id, second.next], [...[ada.id, bob.id].sort(), null]);
   assert.match(control('person', 'list'), new RegExp(`${bob.id} +\\w+ +\\w+ +1 +1`));
-  for (const path of ['/v1/server', '/v1/server/people'])
+  for (const path of ['/v1/server', '/v1/server/people', '/v1/server/external-people'])
     assert.equal((await new Caller(daemon).ask('GET', path, { token: ada.token, headers: { 'If-None-Match': '*' } })).status, 304);
   control('person', 'revoke', bob.id, 'creator');
   await body(bob.fetchToken());

@@ -1,10 +1,15 @@
 // The server page and personal tokens.
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
+import { readdirSync, rmSync } from 'node:fs';
 import { test } from 'node:test';
 import { Caller } from '../../http/support/caller.js';
 import { Daemon } from '../../http/support/daemon.js';
-import { ctl } from '../../http/support/integrity.js';
+import { upload } from '../../http/support/full_texts.js';
+import { ctl, dataOf } from '../../http/support/integrity.js';
+import { Review } from '../../http/support/review.js';
+import { body } from '../../http/support/screening.js';
+import { onMongoDB } from '../../http/support/upgrade.js';
 import { audit, click, faults, launch, MARKUP, newProfile, sees, skip } from '../browser.js';
 
 test('a colleague uses a token, is signed out, returns by a recovery link and is disabled', { skip }, async t => {
@@ -70,5 +75,28 @@ test('a colleague uses a token, is signed out, returns by a recovery link and is
   await click(external, 'Enable');
   await sees(external, 'From an identity provider');
   await audit(ada, 'server-disabled');
+  assert.deepEqual(faults, []);
+});
+
+test('a failed backup and a lost full text are shown beside the last good backup', { skip: skip || onMongoDB }, async t => {
+  const daemon = await Daemon.start({ 'console-directory': 'web/dist', 'sign-in-url': 'loopback' }), browser = await launch();
+  t.after(() => browser.close().then(() => daemon.done()));
+  const control = ['--control', daemon.control], data = dataOf(daemon), review = await Review.ready(daemon);
+  const ada = await newProfile(browser), owner = JSON.parse(ctl(['sign-in-link', '--json', ...control]));
+  ctl(['person', 'grant', owner.investigatorId, 'administrator', ...control]);
+  await body(upload(review, review.admin, review.studies[0]!, 'x'.repeat(1 << 20), 'name=paper.txt'));
+  ctl(['backup', `${data}/good`, ...control]);
+  await ada.goto(owner.url);
+  await click(ada, 'Sign in');
+  await click(ada, 'Server');
+  await sees(ada, 'Last good backup');
+  assert.equal(await ada.getByText(/failed|damaged/).count(), 0);
+
+  const [lost] = readdirSync(`${data}/store/files`);
+  rmSync(`${data}/store/files/${lost}`);
+  ctl(['backup', `${data}/bad`, ...control]);
+  await ada.reload();
+  for (const text of ['Last good backup', /The backup of .* failed/, '1 stored file is damaged or missing', lost!]) await sees(ada, text);
+  await audit(ada, 'server-damage');
   assert.deepEqual(faults, []);
 });
