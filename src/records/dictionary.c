@@ -1,6 +1,7 @@
 #include "evidenced/records/dictionary.h"
 
 #include "evidenced/records/keys.h"
+#include "records/erasure.h"
 
 #define EVD_NAMES(s)                  static const char *const names_of_##s[] = {NULL,
 #define EVD_NAME(s, enumerator, text) text,
@@ -57,6 +58,7 @@ const struct evd_catalogue *evd_catalogue_stored(void) {
                                                    .indexes = indexes,
                                                    .index_count = EVD_INDEX_COUNT,
                                                    .files = &files,
+                                                   .erases = evd_write_erases,
                                                    .is_retired = evd_collection_is_retired};
     return &catalogue;
 }

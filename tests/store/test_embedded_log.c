@@ -243,12 +243,24 @@ static bool has_chunk(unsigned number) {
     return image.size_bytes > 0;
 }
 
+/* Format 4 had one manifest for each run. */
+static void open_with_one_manifest(void) {
+    open_here();
+    struct evd_embedded *embedded = (struct evd_embedded *)store;
+    evd_reclaim_close(embedded);
+    evd_database_close(&embedded->database);
+    rocksdb_options_set_max_manifest_file_size(embedded->options.all, EVD_MIB);
+    ck_assert(evd_database_open(&embedded->database, &embedded->options, directory, false, sentence));
+    embedded->reclaim.closing = false;
+    ck_assert(evd_reclaim_open(embedded));
+}
+
 /* Three chunks: before the damage, behind it, and in a later log. */
 START_TEST(a_restore_keeps_every_chunk_that_can_be_read) {
     for (enum evd_family family = EVD_FAMILY_RECORDS; family < EVD_FAMILY_COUNT; family++) {
         char restored[PATH_BYTES];
         prepare();
-        open_here();
+        open_with_one_manifest();
         find_log();
         put_chunk(0);
         off_t damage = size_of_log() + 100;

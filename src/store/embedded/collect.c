@@ -1,6 +1,6 @@
 /* Deletes the files that have no content record: those of deleted contents, and what a failed commit or a crash left.
  */
-#include "files.h"
+#include "reclaim.h"
 
 #include "evidenced/base/reaper.h"
 
@@ -9,11 +9,15 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-/* A download, a dump or a backup that began before a deletion may still need the file. */
-static bool has_older_snapshot(const struct evd_embedded *store) {
+bool evd_has_snapshot_before(const struct evd_embedded *store, uint64_t sequence) {
     uint64_t oldest = 0;
     if (rocksdb_property_int(store->database.base, "rocksdb.oldest-snapshot-sequence", &oldest) != 0) return true;
-    return oldest != 0 && oldest < store->reclaim.deletion_sequence;
+    return oldest != 0 && oldest < sequence;
+}
+
+/* A download, a dump or a backup that began before a deletion may still need the file. */
+static bool has_older_snapshot(const struct evd_embedded *store) {
+    return evd_has_snapshot_before(store, store->reclaim.deletion_sequence);
 }
 
 /* False: try again later. */

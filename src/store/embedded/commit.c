@@ -5,7 +5,7 @@
  * write the same record. Those to drop are taken from the document as the snapshot holds it; so an
  * entry is put once and dropped once, in turn, which is what the cheaper single deletion asks for.
  */
-#include "files.h"
+#include "reclaim.h"
 
 #include "evidenced/base/crash.h"
 #include "evidenced/base/sha256.h"
@@ -200,10 +200,13 @@ static struct evd_store_result records_commit(struct evd_session *session, const
     evd_entries_done(&staging.after);
     if (result.status == EVD_STORE_OK && evd_gate_is_poisoned(&store->gate))
         result = evd_store_status_result(EVD_STORE_UNAVAILABLE);
-    if (result.status == EVD_STORE_OK && staging.staged->count > 0) result = staged_commit(&staging, ret_pending);
+    if (result.status == EVD_STORE_OK && staging.staged->count > 0) {
+        unsigned garbage = evd_garbage_stage(store, writes, count, staging.batch);
+        result = staged_commit(&staging, ret_pending);
+        evd_reclaim_notify(&store->reclaim, garbage); /* a commit of unknown fate may have landed too */
+    }
     rocksdb_writebatch_destroy(staging.batch);
     free(staging.staged);
-    if (result.status == EVD_STORE_OK) evd_reclaim_account(store, writes, count);
     if (result.status == EVD_STORE_CONFLICT) (void)atomic_fetch_add(&store->conflicts, 1);
     return result;
 }

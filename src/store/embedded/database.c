@@ -88,6 +88,10 @@ void evd_database_options_init(struct evd_database_options *options, uint64_t wr
     rocksdb_options_set_keep_log_file_num(options->all, LOG_FILES);
     rocksdb_options_set_max_log_file_size(options->all, 4 * EVD_MIB);
     rocksdb_options_set_info_log_level(options->all, WARNINGS);
+    /* A new manifest for every flush and compaction. One that grows keeps erased names, in the keys of old tables. */
+    rocksdb_options_set_max_manifest_file_size(options->all, 1);
+    /* Otherwise a log that recovery read nothing from stays for six hours, and a purge waits for it. */
+    rocksdb_options_set_delete_obsolete_files_period_micros(options->all, 0);
     options->records = options_new(buffer_bytes, options->records_table);
     /* Commands read records only by key. A hash memtable saves a third of a Save's CPU time over the skip list. */
     rocksdb_options_set_prefix_extractor(options->records, rocksdb_slicetransform_create_noop());

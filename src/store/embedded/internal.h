@@ -18,7 +18,7 @@
  *   files.c      the bytes of full texts, outside RocksDB (read files.h first)
  *   collect.c    deletes the files that no record names
  *   migrate.c    moves the full texts of format 4 into files
- *   reclaim.c    the thread that collects files, and compacts what was deleted
+ *   reclaim.c    the thread that collects files, and compacts what was deleted (read reclaim.h first)
  *   tombstones.c notices scans that tombstones slow down
  *   backup.c     a copy of an open store, or of a closed one
  *   check.c      reads copies and the open store from the disk (read check.h first)
@@ -116,6 +116,10 @@ bool evd_database_open(struct evd_database *database, const struct evd_database_
  * family. False as for open. */
 bool evd_database_open_family(struct evd_database *database, const struct evd_database_options *options,
                               const char *directory, enum evd_family family, char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
+/** The same for a copy, also if its metadata was flushed past the damage. Uses the neighbour `directory`.logs. */
+bool evd_database_salvage_family(struct evd_database *database, const struct evd_database_options *options,
+                                 const char *directory, enum evd_family family,
+                                 char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
 /** Opens all families and changes nothing. Returns NULL, or RocksDB's error message for rocksdb_free. */
 char *evd_database_open_read_only(struct evd_database *database, const struct evd_database_options *options,
                                   const char *directory);
@@ -152,6 +156,12 @@ bool evd_logs_are_sound(const char *directory, char ret_error[EVD_EMBEDDED_ERROR
 
 /** Does the newest non-empty write-ahead log end in an incomplete record? */
 bool evd_newest_log_is_torn(const char *directory);
+
+/* A log that is damaged or torn, and the end of the last complete record before that. Number 0: there is none. */
+struct evd_wal_break {
+    uint64_t number, complete_bytes;
+};
+struct evd_wal_break evd_oldest_log_break(const char *directory);
 
 /* A commit whose fate RocksDB did not tell. One of its writes is the witness: it shows after reopening whether the
  * commit, which is all or nothing, landed. Counted references: its caller's and the gate's. Guarded by the gate. */
@@ -233,22 +243,19 @@ bool evd_space_has_room(struct evd_space *space, uint64_t size_bytes);
 /** Enough for RocksDB to open and to write out what it recovers? */
 bool evd_space_suffices_to_open(struct evd_space *space);
 
-enum { EVD_RECLAIM_RANGES = 64 };
-
 struct evd_reclaim {
     pthread_t thread;
     pthread_mutex_t mutex;
     pthread_cond_t changed;
     atomic_bool closing;
-    bool has_new_garbage, has_unused_files;
-    _Atomic uint64_t deletion_sequence; /* RocksDB's, after the latest deletion of a content */
-    struct evd_garbage {
-        evd_uuid project;
-        uint8_t in;
-        uint64_t size_bytes; /* of large records that were deleted since the range was last compacted */
-    } ranges[EVD_RECLAIM_RANGES];
-    uint8_t index_prefix[EVD_INDEX_KEY_BYTES]; /* of entries among which scans meet many tombstones */
-    size_t index_prefix_bytes;                 /* 0: none */
+    atomic_bool has_unused_files, is_hurried, is_backfilled;
+    _Atomic uint64_t deletion_sequence;         /* RocksDB's, after the latest deletion of a content */
+    atomic_uint due_kinds;                      /* of markers that the thread has yet to read */
+    _Atomic int64_t compact_at_ms, purge_at_ms; /* the earliest times, on the host's monotonic clock */
+    _Atomic enum evd_purge_status purge_status; /* applies while erasures are pending */
+    _Atomic uint64_t needed_bytes;              /* free space for the purge's latest step */
+    uint8_t index_prefix[EVD_INDEX_KEY_BYTES];  /* of entries among which scans meet many tombstones */
+    size_t index_prefix_bytes;                  /* 0: none */
 };
 
 struct evd_embedded {
@@ -276,8 +283,8 @@ void *evd_recovery_run(void *embedded);
 bool evd_reclaim_open(struct evd_embedded *store);
 /** Cancels a running compaction and joins the thread. The recovery thread must not be running. */
 void evd_reclaim_close(struct evd_embedded *store);
-/** Counts what these committed writes deleted. */
-void evd_reclaim_account(struct evd_embedded *store, const struct evd_write *writes, size_t count);
+void evd_embedded_purge(struct evd_store *base, int64_t wait_ms);
+struct evd_purge_state evd_embedded_purge_state(struct evd_store *base);
 /** Has the thread collect unused files, once no snapshot is older than `sequence`. */
 void evd_reclaim_files(struct evd_reclaim *reclaim, uint64_t sequence);
 

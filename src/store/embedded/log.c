@@ -156,3 +156,21 @@ bool evd_newest_log_is_torn(const char *directory) {
     bool torn = false;
     return check_all(directory, &torn, ignored) && torn;
 }
+
+struct evd_wal_break evd_oldest_log_break(const char *directory) {
+    char ignored[EVD_EMBEDDED_ERROR_BYTES];
+    struct evd_wal_break oldest = {0};
+    struct check *check = calloc(1, sizeof *check);
+    DIR *stream = check == NULL ? NULL : opendir(directory);
+    if (stream != NULL) table_make(check);
+    for (const char *name; stream != NULL && (name = evd_next_name(stream)) != NULL;) {
+        uint64_t number = strtoull(name, NULL, 10);
+        if (!evd_is_log(name) || (oldest.number != 0 && number > oldest.number)) continue;
+        check->complete_bytes = 0;
+        if (!check_one(check, dirfd(stream), directory, name, ignored) || check->complete_bytes < check->read_bytes)
+            oldest = (struct evd_wal_break){.number = number, .complete_bytes = check->complete_bytes};
+    }
+    if (stream != NULL) (void)closedir(stream);
+    free(check);
+    return oldest;
+}

@@ -1,60 +1,59 @@
 /*
- * Returns the disk space of deleted batches of imports and of retired collections. RocksDB does so only when other
- * writes cause a compaction, and a quiet store has none.
+ * The thread that removes deleted data (see reclaim.h). While anything is due, it runs once a second.
  *
- * Commits count the deleted bytes per project and collection. Once deletions pause, a thread compacts each range of
- * which enough is garbage, so the bytes rewritten stay proportional to the bytes freed. The counts are in memory: what
- * a restart forgets is left to RocksDB. The thread also compacts the index ranges that tombstones.c names, and collects
- * unused files. `mutex` guards the fields of evd_reclaim and is never held while RocksDB is used.
+ * Deleted batches of imports and retired collections are compacted once deletions pause, and only where enough of the
+ * range is garbage, so the bytes rewritten stay proportional to the bytes freed. The thread also compacts the index
+ * ranges that tombstones.c names, and collects unused files. `mutex` is never held while RocksDB is used.
  */
-#include "files.h"
+#include "reclaim.h"
 
+#include "evidenced/base/clock.h"
+#include "evidenced/base/condition.h"
 #include "evidenced/base/limits.h"
 
 #include <assert.h>
-#include <errno.h>
 
-enum { LARGE_RECORD_BYTES = 128 * EVD_KIB, REWRITTEN_PER_FREED = 10, QUIET_SECONDS = 1 };
+enum {
+    REWRITTEN_PER_FREED = 10,
+    ROUND_MS = 1000,
+    POLL_MS = 50,
+    REST_PER_WORK = 9, /* anybody can erase their name, again and again */
+    LONGEST_REST_MS = 55000,
+    RETRY_MS = 900000, /* a compaction that meets a damaged table makes the store reopen */
+};
 
 static const uint64_t least_garbage_bytes = EVD_MIB;
-/* RocksDB's max_compaction_bytes: it deletes the inputs of one such step before it starts the next. */
-static const uint64_t compaction_step_bytes = 1600 * EVD_MIB;
 
-/* The entry of the key's range. A new range replaces the entry with the fewest bytes. */
-static struct evd_garbage *garbage_of(struct evd_reclaim *reclaim, const struct evd_key *key) {
-    struct evd_garbage *smallest = reclaim->ranges;
-    for (struct evd_garbage *range = reclaim->ranges; range < reclaim->ranges + EVD_RECLAIM_RANGES; range++) {
-        if (range->in == key->in && evd_uuid_equal(range->project, key->project)) return range;
-        if (range->size_bytes < smallest->size_bytes) smallest = range;
-    }
-    *smallest = (struct evd_garbage){.project = key->project, .in = key->in};
-    return smallest;
+static int64_t now_ms(void) {
+    return evd_clock_monotonic_ms(evd_clock_system());
 }
 
-void evd_reclaim_account(struct evd_embedded *store, const struct evd_write *writes, size_t count) {
-    const struct evd_file_layout *layout = store->base.catalogue->files;
-    struct evd_reclaim *reclaim = &store->reclaim;
-    for (size_t i = 0; i < count; i++) {
-        if (writes[i].kind != EVD_DELETE) continue;
-        bool is_retired =
-            store->base.catalogue->is_retired != NULL && store->base.catalogue->is_retired(writes[i].key.in);
-        if (writes[i].before.size_bytes < LARGE_RECORD_BYTES && !is_retired) continue;
-        if (layout != NULL && writes[i].key.in == layout->chunks) continue; /* its bytes are in a file */
-        (void)pthread_mutex_lock(&reclaim->mutex);
-        garbage_of(reclaim, &writes[i].key)->size_bytes += writes[i].before.size_bytes;
-        if (!reclaim->has_new_garbage) (void)pthread_cond_signal(&reclaim->changed);
-        reclaim->has_new_garbage = true;
-        (void)pthread_mutex_unlock(&reclaim->mutex);
-    }
+static void wake(struct evd_reclaim *reclaim) {
+    (void)pthread_mutex_lock(&reclaim->mutex);
+    (void)pthread_cond_broadcast(&reclaim->changed);
+    (void)pthread_mutex_unlock(&reclaim->mutex);
+}
+
+static void pause_briefly(struct evd_reclaim *reclaim) {
+    (void)pthread_mutex_lock(&reclaim->mutex);
+    evd_condition_wait(&reclaim->changed, &reclaim->mutex, POLL_MS);
+    (void)pthread_mutex_unlock(&reclaim->mutex);
+}
+
+void evd_reclaim_notify(struct evd_reclaim *reclaim, unsigned kinds) {
+    if (kinds & EVD_GARBAGE_BULKY) reclaim->compact_at_ms = now_ms() + ROUND_MS;
+    if (kinds != 0 && atomic_fetch_or(&reclaim->due_kinds, kinds) == 0) wake(reclaim);
+}
+
+static bool take_due(struct evd_reclaim *reclaim, unsigned kind) {
+    return (atomic_fetch_and(&reclaim->due_kinds, ~kind) & kind) != 0;
 }
 
 void evd_reclaim_files(struct evd_reclaim *reclaim, uint64_t sequence) {
     (void)pthread_mutex_lock(&reclaim->mutex);
     if (sequence > reclaim->deletion_sequence) reclaim->deletion_sequence = sequence;
-    if (!reclaim->has_new_garbage) (void)pthread_cond_signal(&reclaim->changed);
-    if (!reclaim->has_unused_files) reclaim->has_new_garbage = true; /* later ones do not prolong the pause */
-    reclaim->has_unused_files = true;
     (void)pthread_mutex_unlock(&reclaim->mutex);
+    if (!atomic_exchange(&reclaim->has_unused_files, true)) wake(reclaim);
 }
 
 void evd_reclaim_index_range(struct evd_reclaim *reclaim, const uint8_t *prefix, size_t prefix_bytes) {
@@ -62,40 +61,51 @@ void evd_reclaim_index_range(struct evd_reclaim *reclaim, const uint8_t *prefix,
     (void)pthread_mutex_lock(&reclaim->mutex);
     memcpy(reclaim->index_prefix, prefix, prefix_bytes);
     reclaim->index_prefix_bytes = prefix_bytes;
-    (void)pthread_cond_signal(&reclaim->changed);
+    (void)pthread_cond_broadcast(&reclaim->changed);
     (void)pthread_mutex_unlock(&reclaim->mutex);
 }
 
-/* Waits for an index range, or for deletions and then a pause in them. False: the store is closing. */
-static bool await_garbage(struct evd_reclaim *reclaim) {
+static bool is_urgent(const struct evd_reclaim *reclaim) {
+    return reclaim->closing || reclaim->is_hurried || reclaim->index_prefix_bytes > 0;
+}
+
+/* False: the store is closing. */
+static bool await_round(struct evd_reclaim *reclaim) {
     (void)pthread_mutex_lock(&reclaim->mutex);
-    while (!reclaim->has_new_garbage && reclaim->index_prefix_bytes == 0 && !reclaim->closing)
+    while (!is_urgent(reclaim) && reclaim->due_kinds == 0 && !reclaim->has_unused_files)
         (void)pthread_cond_wait(&reclaim->changed, &reclaim->mutex);
-    while (reclaim->has_new_garbage && !reclaim->closing) {
-        struct timespec until;
-        (void)clock_gettime(CLOCK_MONOTONIC, &until);
-        until.tv_sec += QUIET_SECONDS;
-        reclaim->has_new_garbage = false;
-        while (!reclaim->closing)
-            if (pthread_cond_timedwait(&reclaim->changed, &reclaim->mutex, &until) == ETIMEDOUT) break;
-    }
-    bool is_open = !reclaim->closing;
+    for (int64_t until_ms = now_ms() + ROUND_MS, left_ms = ROUND_MS; !is_urgent(reclaim) && left_ms > 0;
+         left_ms = until_ms - now_ms())
+        evd_condition_wait(&reclaim->changed, &reclaim->mutex, left_ms);
     (void)pthread_mutex_unlock(&reclaim->mutex);
-    return is_open;
+    return !reclaim->closing;
 }
 
-static bool should_compact(struct evd_embedded *store, rocksdb_column_family_handle_t *family, const char *first,
-                           const char *last, uint64_t garbage_bytes) {
+struct evd_record_range evd_record_range_of(evd_uuid project, evd_collection first, evd_collection last) {
+    struct evd_record_range range;
+    struct evd_key key = {.project = project, .in = first};
+    evd_record_key_encode(&key, (uint8_t *)range.first);
+    key.in = last;
+    memset(key.id.bytes, UINT8_MAX, sizeof key.id.bytes);
+    evd_record_key_encode(&key, (uint8_t *)range.last);
+    return range;
+}
+
+uint64_t evd_record_range_size(const struct evd_embedded *store, const struct evd_record_range *range) {
     const size_t key_bytes = EVD_RECORD_KEY_BYTES;
-    uint64_t range_bytes = 0;
+    const char *first = range->first, *last = range->last;
+    uint64_t size_bytes = 0;
     char *error = NULL;
-    rocksdb_approximate_sizes_cf(store->database.base, family, 1, &first, &key_bytes, &last, &key_bytes, &range_bytes,
-                                 &error);
-    bool is_worth_it = error == NULL && range_bytes / REWRITTEN_PER_FREED <= garbage_bytes;
+    rocksdb_approximate_sizes_cf(store->database.base, store->database.families[EVD_FAMILY_RECORDS], 1, &first,
+                                 &key_bytes, &last, &key_bytes, &size_bytes, &error);
     rocksdb_free(error);
-    uint64_t live_bytes = range_bytes > garbage_bytes ? range_bytes - garbage_bytes : 0;
-    uint64_t needed_bytes = live_bytes < compaction_step_bytes ? live_bytes : compaction_step_bytes;
-    return is_worth_it && evd_space_look(&store->space) >= store->space.floor_bytes + needed_bytes;
+    return size_bytes;
+}
+
+uint64_t evd_compaction_space(uint64_t live_bytes) {
+    /* RocksDB's max_compaction_bytes: it deletes the inputs of one such step before it starts the next. */
+    static const uint64_t step_bytes = 1600 * EVD_MIB;
+    return live_bytes < step_bytes ? live_bytes : step_bytes;
 }
 
 static void compact_range(struct evd_embedded *store, rocksdb_column_family_handle_t *family, const char *first,
@@ -106,33 +116,35 @@ static void compact_range(struct evd_embedded *store, rocksdb_column_family_hand
     rocksdb_compactoptions_destroy(options);
 }
 
-/* Call inside the gate. False: the garbage stays. */
-static bool compact(struct evd_embedded *store, const struct evd_garbage *range) {
-    struct evd_key key = {.project = range->project, .in = range->in};
-    char first[EVD_RECORD_KEY_BYTES], last[EVD_RECORD_KEY_BYTES], ignored[EVD_EMBEDDED_ERROR_BYTES];
-    evd_record_key_encode(&key, (uint8_t *)first);
-    memset(key.id.bytes, UINT8_MAX, sizeof key.id.bytes);
-    evd_record_key_encode(&key, (uint8_t *)last);
-    rocksdb_column_family_handle_t *family = store->database.families[EVD_FAMILY_RECORDS];
-    if (!should_compact(store, family, first, last, range->size_bytes)) return false;
+/* Compacts the key's collection in its project. False: the garbage stays. */
+static bool compact(struct evd_embedded *store, const struct evd_key *key, uint64_t garbage_bytes) {
+    char ignored[EVD_EMBEDDED_ERROR_BYTES];
+    if (garbage_bytes < least_garbage_bytes || evd_gate_is_poisoned(&store->gate)) return false;
+    const struct evd_record_range range = evd_record_range_of(key->project, key->in, key->in);
+    uint64_t range_bytes = evd_record_range_size(store, &range);
+    uint64_t needed_bytes = evd_compaction_space(range_bytes > garbage_bytes ? range_bytes - garbage_bytes : 0);
+    if (range_bytes / REWRITTEN_PER_FREED > garbage_bytes) return false;
+    if (evd_space_look(&store->space) < store->space.floor_bytes + needed_bytes) return false;
     /* The write-ahead log holds the bytes until every family is flushed. The next commit reports a failing disk. */
     if (!evd_database_flush(&store->database, ignored)) return false;
-    compact_range(store, family, first, last, sizeof first);
-    return true;
+    compact_range(store, store->database.families[EVD_FAMILY_RECORDS], range.first, range.last, sizeof range.first);
+    return !store->reclaim.closing;
 }
 
-static void reclaim_range(struct evd_embedded *store, struct evd_garbage *entry) {
-    (void)pthread_mutex_lock(&store->reclaim.mutex);
-    const struct evd_garbage range = *entry;
-    (void)pthread_mutex_unlock(&store->reclaim.mutex);
-    if (range.size_bytes < least_garbage_bytes || !evd_gate_enter(&store->gate, INT64_MAX)) return;
-    bool is_freed = compact(store, &range);
-    evd_gate_leave(&store->gate);
-    (void)pthread_mutex_lock(&store->reclaim.mutex);
-    /* Commits may have added to the entry meanwhile, or replaced it. */
-    if (is_freed && entry->in == range.in && evd_uuid_equal(entry->project, range.project))
-        entry->size_bytes = entry->size_bytes > range.size_bytes ? entry->size_bytes - range.size_bytes : 0;
-    (void)pthread_mutex_unlock(&store->reclaim.mutex);
+static void reclaim_space(struct evd_embedded *store) {
+    struct evd_garbage *markers = NULL;
+    size_t count = 0;
+    if (now_ms() < store->reclaim.compact_at_ms || !take_due(&store->reclaim, EVD_GARBAGE_BULKY)) return;
+    if (!evd_garbage_list(store, EVD_GARBAGE_BULKY, &markers, &count)) return;
+    for (size_t first = 0, end = 0; first < count && !store->reclaim.closing; first = end) {
+        const struct evd_key *key = &markers[first].key;
+        uint64_t garbage_bytes = 0;
+        while (end < count && markers[end].key.in == key->in && evd_uuid_equal(markers[end].key.project, key->project))
+            garbage_bytes += (uint64_t)markers[end++].value;
+        if (compact(store, key, garbage_bytes))
+            (void)evd_garbage_forget(store, EVD_GARBAGE_BULKY, markers + first, end - first);
+    }
+    free(markers);
 }
 
 static void reclaim_index_range(struct evd_embedded *store) {
@@ -142,32 +154,81 @@ static void reclaim_index_range(struct evd_embedded *store) {
     memcpy(first, store->reclaim.index_prefix, key_bytes);
     store->reclaim.index_prefix_bytes = 0;
     (void)pthread_mutex_unlock(&store->reclaim.mutex);
-    if (key_bytes == 0 || !evd_space_admits(&store->space, 0) || !evd_gate_enter(&store->gate, INT64_MAX)) return;
+    if (key_bytes == 0 || !evd_space_admits(&store->space, 0)) return;
     memcpy(end, first, key_bytes);
     evd_key_successor(end, key_bytes);
     compact_range(store, store->database.families[EVD_FAMILY_INDEX], (const char *)first, (const char *)end, key_bytes);
-    evd_gate_leave(&store->gate);
 }
 
-static void reclaim_files(struct evd_embedded *store) {
-    (void)pthread_mutex_lock(&store->reclaim.mutex);
-    bool is_due = store->reclaim.has_unused_files;
-    store->reclaim.has_unused_files = false;
-    (void)pthread_mutex_unlock(&store->reclaim.mutex);
-    if (!is_due || !evd_gate_enter(&store->gate, INT64_MAX)) return;
-    if (!evd_files_collect(store)) evd_reclaim_files(&store->reclaim, 0);
-    evd_gate_leave(&store->gate);
+bool evd_reclaim_await_readers(struct evd_embedded *store) {
+    store->reclaim.purge_status = EVD_PURGE_AWAITS_READERS;
+    reclaim_index_range(store); /* scans must not stay slow for as long as a backup takes */
+    pause_briefly(&store->reclaim);
+    return !store->reclaim.closing && !evd_gate_is_poisoned(&store->gate);
+}
+
+static void reclaim_erased(struct evd_embedded *store) {
+    struct evd_reclaim *reclaim = &store->reclaim;
+    int64_t begun_ms = now_ms();
+    if (!atomic_exchange(&reclaim->is_hurried, false) && begun_ms < reclaim->purge_at_ms) return;
+    if (!take_due(reclaim, EVD_GARBAGE_ERASED)) return;
+    reclaim->purge_status = EVD_PURGE_RUNNING;
+    enum evd_purge_status status = evd_purge_run(store);
+    int64_t rest_ms = (now_ms() - begun_ms) * REST_PER_WORK;
+    if (rest_ms > LONGEST_REST_MS || status == EVD_PURGE_AWAITS_SPACE) rest_ms = LONGEST_REST_MS;
+    reclaim->purge_at_ms = now_ms() + (status == EVD_PURGE_FAILED ? RETRY_MS : rest_ms);
+    if (status != EVD_PURGE_DONE) evd_reclaim_notify(reclaim, EVD_GARBAGE_ERASED);
+    reclaim->purge_status = status == EVD_PURGE_DONE ? EVD_PURGE_RUNNING : status;
 }
 
 static void *reclaim_run(void *embedded) {
     struct evd_embedded *store = embedded;
-    while (await_garbage(&store->reclaim)) {
-        reclaim_files(store);
+    while (await_round(&store->reclaim)) {
+        if (!evd_gate_enter(&store->gate, INT64_MAX)) continue;
+        if (atomic_exchange(&store->reclaim.has_unused_files, false) && !evd_files_collect(store))
+            store->reclaim.has_unused_files = true;
         reclaim_index_range(store);
-        for (size_t i = 0; i < EVD_RECLAIM_RANGES; i++)
-            reclaim_range(store, &store->reclaim.ranges[i]);
+        reclaim_erased(store);
+        reclaim_space(store);
+        evd_gate_leave(&store->gate);
     }
     return NULL;
+}
+
+/* Only the absence of markers means that the work is done. */
+struct evd_purge_state evd_embedded_purge_state(struct evd_store *base) {
+    struct evd_embedded *store = (struct evd_embedded *)base;
+    struct evd_purge_state state = {.status = EVD_PURGE_FAILED};
+    struct evd_garbage *markers = NULL;
+    size_t count = 0;
+    bool is_backfilled = store->reclaim.is_backfilled;
+    if (!evd_gate_enter(&store->gate, INT64_MIN)) return state;
+    if (evd_garbage_list(store, EVD_GARBAGE_ERASED, &markers, &count))
+        state.status = count == 0 && is_backfilled ? EVD_PURGE_DONE : store->reclaim.purge_status;
+    evd_gate_leave(&store->gate);
+    state.pending = count;
+    if (state.status == EVD_PURGE_AWAITS_SPACE) state.needed_bytes = store->reclaim.needed_bytes;
+    for (size_t i = 0; i < count; i++) {
+        int64_t age_ms = evd_clock_wall_ms(store->clock) - markers[i].value;
+        if (age_ms > state.oldest_age_ms) state.oldest_age_ms = age_ms;
+    }
+    free(markers);
+    return state;
+}
+
+void evd_embedded_purge(struct evd_store *base, int64_t wait_ms) {
+    struct evd_embedded *store = (struct evd_embedded *)base;
+    int64_t until_ms = now_ms() + wait_ms;
+    if (evd_gate_is_poisoned(&store->gate) || evd_embedded_purge_state(base).status == EVD_PURGE_DONE) return;
+    store->reclaim.purge_status = EVD_PURGE_RUNNING;
+    store->reclaim.is_hurried = true;
+    wake(&store->reclaim);
+    while (now_ms() < until_ms) {
+        enum evd_purge_status status = evd_embedded_purge_state(base).status;
+        bool has_ended = status != EVD_PURGE_RUNNING && status != EVD_PURGE_AWAITS_READERS;
+        if (has_ended && !evd_gate_is_poisoned(&store->gate)) break;
+        pause_briefly(&store->reclaim);
+    }
 }
 
 static void reclaim_done(struct evd_reclaim *reclaim) {
@@ -177,12 +238,15 @@ static void reclaim_done(struct evd_reclaim *reclaim) {
 
 bool evd_reclaim_open(struct evd_embedded *store) {
     struct evd_reclaim *reclaim = &store->reclaim;
-    pthread_condattr_t monotonic;
-    if (pthread_condattr_init(&monotonic) != 0 || pthread_condattr_setclock(&monotonic, CLOCK_MONOTONIC) != 0) abort();
-    if (pthread_mutex_init(&reclaim->mutex, NULL) != 0 || pthread_cond_init(&reclaim->changed, &monotonic) != 0)
-        abort();
-    (void)pthread_condattr_destroy(&monotonic);
-    if (store->base.catalogue->files != NULL) evd_reclaim_files(reclaim, 0); /* the last run may have left some */
+    if (pthread_mutex_init(&reclaim->mutex, NULL) != 0) abort();
+    evd_condition_init(&reclaim->changed);
+    if (evd_gate_enter(&store->gate, INT64_MIN)) {
+        reclaim->is_backfilled = evd_garbage_backfill(store); /* the thread tries again */
+        evd_gate_leave(&store->gate);
+    }
+    reclaim->purge_status = EVD_PURGE_RUNNING;
+    reclaim->due_kinds = EVD_GARBAGE_BULKY | EVD_GARBAGE_ERASED; /* the last run may have left some */
+    reclaim->has_unused_files = store->base.catalogue->files != NULL;
     if (pthread_create(&reclaim->thread, NULL, reclaim_run, store) == 0) return true;
     reclaim_done(reclaim);
     return false;
@@ -193,7 +257,7 @@ void evd_reclaim_close(struct evd_embedded *store) {
     (void)pthread_mutex_lock(&reclaim->mutex);
     assert(!reclaim->closing);
     reclaim->closing = true;
-    (void)pthread_cond_signal(&reclaim->changed);
+    (void)pthread_cond_broadcast(&reclaim->changed);
     (void)pthread_mutex_unlock(&reclaim->mutex);
     if (store->database.base != NULL) rocksdb_disable_manual_compaction(store->database.base);
     (void)pthread_join(reclaim->thread, NULL);

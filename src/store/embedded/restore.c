@@ -83,7 +83,7 @@ static bool add_records(struct rewriting *rewriting, enum evd_family family, roc
 
 static bool copy_family(struct rewriting *rewriting, enum evd_family family, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
     struct evd_database from;
-    if (!evd_database_open_family(&from, &rewriting->options, rewriting->from, family, ret_error)) return false;
+    if (!evd_database_salvage_family(&from, &rewriting->options, rewriting->from, family, ret_error)) return false;
     bool is_copied = family != EVD_FAMILY_CHUNKS || from.families[family] == NULL ||
                      evd_database_add_chunks(&rewriting->to, &rewriting->options, rewriting->from, ret_error);
     if (is_copied && from.families[family] != NULL) {

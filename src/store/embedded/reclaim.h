@@ -1,0 +1,61 @@
+/*
+ * Removing deleted data from the disk. RocksDB does so only when other writes cause a compaction, and a quiet store has
+ * none. So a commit that leaves garbage also writes a marker, in the same batch. A thread compacts what the markers
+ * name and deletes them last, so a crash only repeats its work.
+ *
+ *   garbage.c   the markers
+ *   reclaim.c   the thread, and compaction for space
+ *   purge.c     compaction of erased data, and the check that no old file is left
+ *
+ * Call the functions that take the store inside the gate.
+ */
+#ifndef EVIDENCED_STORE_EMBEDDED_RECLAIM_H
+#define EVIDENCED_STORE_EMBEDDED_RECLAIM_H
+
+#include "files.h"
+
+/* Bits. The values are part of stored keys. */
+enum evd_garbage_kind { EVD_GARBAGE_BULKY = 1, EVD_GARBAGE_ERASED = 2 };
+
+struct evd_garbage {
+    struct evd_key key; /* BULKY: a deleted record. ERASED: `project` is the deleted one, or nil */
+    int64_t value;      /* BULKY: the bytes deleted from that collection. ERASED: the wall time */
+    uint64_t sequence;  /* tells a record's markers apart */
+};
+
+/** Adds the markers for these writes to their batch. Returns their kinds. */
+unsigned evd_garbage_stage(const struct evd_embedded *store, const struct evd_write *writes, size_t count,
+                           rocksdb_writebatch_t *batch);
+/** Marks what was erased before the store had markers, unless that is done. False: it failed. */
+bool evd_garbage_backfill(struct evd_embedded *store);
+/** The markers of one kind in key order; the caller frees them. False: they cannot be read. */
+bool evd_garbage_list(const struct evd_embedded *store, enum evd_garbage_kind kind, struct evd_garbage **ret_markers,
+                      size_t *ret_count);
+/** Deletes markers. False: the write failed, and the store recovers. */
+bool evd_garbage_forget(struct evd_embedded *store, enum evd_garbage_kind kind, const struct evd_garbage *markers,
+                        size_t count);
+/** Writes a marker again, which advances the sequence number and gives a flush work. False as above. */
+bool evd_garbage_touch(struct evd_embedded *store, enum evd_garbage_kind kind, const struct evd_garbage *marker);
+
+/** Wakes the thread for new markers of these kinds, if any. */
+void evd_reclaim_notify(struct evd_reclaim *reclaim, unsigned kinds);
+/** A short wait of the thread within a purge. False: the store is closing or must recover. */
+bool evd_reclaim_await_readers(struct evd_embedded *store);
+
+/* Record keys, both inclusive. */
+struct evd_record_range {
+    char first[EVD_RECORD_KEY_BYTES], last[EVD_RECORD_KEY_BYTES];
+};
+struct evd_record_range evd_record_range_of(evd_uuid project, evd_collection first, evd_collection last);
+/** An estimate of its bytes in tables. */
+uint64_t evd_record_range_size(const struct evd_embedded *store, const struct evd_record_range *range);
+
+/** The temporary space that a compaction of so many live bytes takes. */
+uint64_t evd_compaction_space(uint64_t live_bytes);
+
+bool evd_has_snapshot_before(const struct evd_embedded *store, uint64_t sequence);
+
+/** Purges what is marked as erased. Returns DONE, AWAITS_SPACE or FAILED. */
+enum evd_purge_status evd_purge_run(struct evd_embedded *store);
+
+#endif
