@@ -90,12 +90,14 @@ export function Form({ submit, onSubmit, onInput, inline, danger, children }: Fo
   );
 }
 
-type DownloadProps = Children & Pick<ButtonProps, 'kind'> & { name: string; load: () => Promise<Blob> };
+/** `load` gives null if the user declined. */
+type DownloadProps = Children & Pick<ButtonProps, 'kind'> & { name: string; load: () => Promise<Blob | null> };
 
 export function Download({ name, load, kind, children }: DownloadProps) {
   const [isUnsealed, setUnsealed] = useState(false);
   async function save() {
     const file = await load();
+    if (!file) return;
     setUnsealed(unsealedFiles.has(file));
     const href = URL.createObjectURL(file);
     Object.assign(document.createElement('a'), { href, download: name }).click();

@@ -18,7 +18,12 @@ export type ManuscriptScope = { api: Files; previous?: string };
 export type FormScope = ProjectScope & { form: string };
 
 /** The button shows `label`, or else the extension of `name`. */
-export type DownloadFile<Scope> = { name: string; label?: string; load: (scope: Scope) => Promise<Blob> };
+export type DownloadFile<Scope> = {
+  name: string;
+  label?: string;
+  hasOthersAnswers?: boolean;
+  load: (scope: Scope) => Promise<Blob>;
+};
 export type DownloadRow<Scope> = { title: string; about: string; files: DownloadFile<Scope>[] };
 
 export const extensionOf = (name: string): string => name.replace(/^.*\./, '');
@@ -73,10 +78,15 @@ export const PROJECT_DOWNLOADS: DownloadRow<ProjectScope>[] = [
     about:
       'Studies, decisions and answers in one archive, without work on removed studies. Only the second has the PDFs.',
     files: [
-      { name: 'review.zip', load: ({ api, names }) => api.file('/exports/review.zip', {}, { names }) },
+      {
+        name: 'review.zip',
+        hasOthersAnswers: true,
+        load: ({ api, names }) => api.file('/exports/review.zip', {}, { names }),
+      },
       {
         name: 'review.zip',
         label: 'ZIP with PDFs',
+        hasOthersAnswers: true,
         load: ({ api, names }) => api.file('/exports/review.zip', {}, { names, files: true }),
       },
     ],
@@ -124,6 +134,7 @@ export const PROJECT_DOWNLOADS: DownloadRow<ProjectScope>[] = [
 function tables(table: 'answers' | 'series', gold: boolean): DownloadFile<FormScope>[] {
   return (['xlsx', 'csv'] as const).map((type) => ({
     name: `${table}.${type}`,
+    hasOthersAnswers: !gold,
     load: ({ api, form, names, readable }) =>
       api.file(`/forms/{form}/exports/${table}.${type}`, { form }, { gold, names, readable }),
   }));
@@ -133,6 +144,7 @@ function quotes(gold: boolean): DownloadFile<FormScope> {
   return {
     name: `${gold ? 'final-' : ''}quotes.csv`,
     label: gold ? 'Final' : 'Reviewers’',
+    hasOthersAnswers: !gold,
     load: ({ api, form, names }) => api.file('/forms/{form}/exports/quotes.csv', { form }, { gold, names }),
   };
 }

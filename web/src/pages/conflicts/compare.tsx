@@ -2,6 +2,7 @@
 import { Reconciliation, type Schemas } from '@evidenced/client';
 import { problemOf, type ProjectApi } from '../../api/project-api';
 import { useProject } from '../../api/context';
+import { OthersAnswers } from '../../components/answers/others-answers';
 import { DiscardButton } from '../../components/answers/discard-button';
 import { FormToolbar } from '../../components/answers/form-toolbar';
 import { draftsClosed, holdDraft } from '../../components/answers/hold-draft';
@@ -210,9 +211,11 @@ export function ComparePage({ stage, study }: { stage: Schemas['StageView']; stu
     <Page {...heading}>
       <Loaded from={page}>
         {(opened) => (
-          <BesideSource study={opened.record}>
-            <Editor stage={stage.id} opened={opened} reopen={page.reload} />
-          </BesideSource>
+          <OthersAnswers {...opened.ids}>
+            <BesideSource study={opened.record}>
+              <Editor stage={stage.id} opened={opened} reopen={page.reload} />
+            </BesideSource>
+          </OthersAnswers>
         )}
       </Loaded>
     </Page>

@@ -1,6 +1,8 @@
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { Choice, Download } from '../../ui/controls';
+import { askToConfirm } from '../../ui/dialog';
+import { hasStudiesToExtract } from '../../components/answers/still-to-extract';
 import { Card, Loaded, Page } from '../../ui/layout';
 import { useQueryState } from '../../ui/location';
 import { useRead, useAll } from '../../api/query';
@@ -22,7 +24,15 @@ import { PaperCard } from './paper-card';
 import { hasJudgements } from '../../rules/measures';
 import { resultDownloads } from './results-downloads';
 
-function Downloads<Scope>({ rows, scope, formName }: { rows: DownloadRow<Scope>[]; scope: Scope; formName?: string }) {
+const UNBLINDS =
+  'This file may show others’ answers for studies that you have yet to extract. If you read them first, yours will not be independent.';
+
+type DownloadsProps<Scope> = { rows: DownloadRow<Scope>[]; scope: Scope; form?: string; formName?: string };
+
+function Downloads<Scope>({ rows, scope, form, formName }: DownloadsProps<Scope>) {
+  const project = useProject();
+  const declines = async () =>
+    (await hasStudiesToExtract(project, form)) && !(await askToConfirm(UNBLINDS, 'Download anyway'));
   return (
     <ul class="list">
       {rows.map(({ title, about, files }) => (
@@ -31,8 +41,11 @@ function Downloads<Scope>({ rows, scope, formName }: { rows: DownloadRow<Scope>[
             <strong>{title}</strong>
             <p class="muted">{about}</p>
           </div>
-          {files.map(({ name, label, load }) => (
-            <Download name={savedName([formName, title, label], name)} load={() => load(scope)}>
+          {files.map(({ name, label, hasOthersAnswers, load }) => (
+            <Download
+              name={savedName([formName, title, label], name)}
+              load={async () => (hasOthersAnswers && (await declines()) ? null : load(scope))}
+            >
               {label ?? extensionOf(name).toUpperCase()}
             </Download>
           ))}
@@ -51,7 +64,12 @@ function FormExports({ scope, name, version }: { scope: FormScope; name: string;
     <Loaded from={published}>
       {(questions) => (
         <>
-          <Downloads rows={[...FORM_DOWNLOADS, ...resultDownloads(questions)]} scope={scope} formName={name} />
+          <Downloads
+            rows={[...FORM_DOWNLOADS, ...resultDownloads(questions)]}
+            scope={scope}
+            form={form}
+            formName={name}
+          />
           {isCurrent && hasJudgements(questions) && <BiasFigures form={form} />}
         </>
       )}

@@ -1,6 +1,7 @@
 import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
+import { OthersAnswers } from '../../components/answers/others-answers';
 import { Button, Field } from '../../ui/controls';
 import { dateTime, words } from '../../rules/format';
 import { useAction } from '../../ui/hooks';
@@ -23,14 +24,20 @@ export function ChangeRequestItem({ stage, request }: Props) {
   const [comment, setComment] = useState('');
   const change = details.value?.change;
   const changesVote = Boolean(change?.decide ?? change?.withdrawVote ?? change?.completeAndDecide);
+  const changesAnswers = Boolean(change?.save ?? change?.complete ?? change?.completeAndDecide);
+  const summary = change && <ChangeSummary stage={stage} session={details.value?.sessionId} change={change} />;
   const decide = (verdict: 'approve' | 'reject') =>
     api.post(`/change-requests/{change}/${verdict}`, ids, { comment: comment.trim() || undefined });
   return (
     <>
       <div class="grow stack tight">
         {request.studyId && <StudyLink study={request.studyId} />}
-        {details.value && (
-          <ChangeSummary stage={stage} session={details.value.sessionId} change={details.value.change} />
+        {changesAnswers ? (
+          <OthersAnswers study={request.studyId!} form={stage.formId!}>
+            {summary}
+          </OthersAnswers>
+        ) : (
+          summary
         )}
         <p class="lines">“{request.reason}”</p>
         <small>

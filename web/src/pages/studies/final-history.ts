@@ -1,6 +1,8 @@
 // The versions of a study's final answers, each with what it changed.
 import type { Schemas } from '@evidenced/client';
-import { nullIfMissing, type ProjectApi } from '../../api/project-api';
+import type { Project } from '../../api/context';
+import { nullIfMissing } from '../../api/project-api';
+import { isStillToExtract } from '../../components/answers/still-to-extract';
 import type { Stage } from '../../components/study/filters';
 import { changesBetween } from '../../rules/answer-changes';
 import { FormTree } from '../../rules/tree';
@@ -18,7 +20,8 @@ function describe({ tree, consensus, retractionReason }: Version, earlier?: Form
   };
 }
 
-export async function readFinalHistory(api: ProjectApi, study: string, stage: Stage): Promise<Entry[]> {
+export async function readFinalHistory(project: Project, study: string, stage: Stage): Promise<Entry[]> {
+  const { api } = project;
   const form = stage.formId!;
   const read = (goldId?: string) =>
     api.get('/studies/{study}/forms/{form}/gold', { study, form }, { goldId, orRetraction: true }).catch(nullIfMissing);
@@ -29,8 +32,14 @@ export async function readFinalHistory(api: ProjectApi, study: string, stage: St
       : new FormTree(await api.questions(form, gold.formVersion), gold.answers);
     versions.push({ ...gold, tree });
   }
+  const hidesValues = versions.length > 1 && (await isStillToExtract(project, study, form));
   return versions.map((version, index) => {
     const entry = describe(version, versions.slice(index + 1).find(({ tree }) => tree)?.tree);
-    return { ...entry, text: `${stage.name}: ${entry.text}`, at: version.publishedAt, actor: version.publishedBy };
+    return {
+      ...(hidesValues ? {} : entry),
+      text: `${stage.name}: ${entry.text}`,
+      at: version.publishedAt,
+      actor: version.publishedBy,
+    };
   });
 }

@@ -96,7 +96,8 @@ async function readBulkUpdates(api: ProjectApi, study: string): Promise<Entry[]>
 
 export const newestFirst = (entries: Entry[]): Entry[] => entries.sort((a, b) => b.at.localeCompare(a.at));
 
-export async function readHistory({ api, stages, hasRole }: Project, study: Study): Promise<Entry[]> {
+export async function readHistory(project: Project, study: Study): Promise<Entry[]> {
+  const { api, stages, hasRole } = project;
   // The votes of a removed or merged study cannot be read.
   const screened = stages.filter(
     (stage, at) =>
@@ -109,7 +110,7 @@ export async function readHistory({ api, stages, hasRole }: Project, study: Stud
     hasRole('admin') ? readEvents(api, study.id) : [],
     readExtractions(api, study.id, stages),
     readBulkUpdates(api, study.id),
-    ...extracted.map((stage) => readFinalHistory(api, study.id, stage).catch(noneIfHidden)),
+    ...extracted.map((stage) => readFinalHistory(project, study.id, stage).catch(noneIfHidden)),
     ...screened.map((stage) => (screeningIn(study, stage)?.outcome ? readVotes : readOwnVote)(api, study.id, stage)),
   ]);
   return parts.flat();
