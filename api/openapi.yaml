@@ -30801,6 +30801,154 @@ paths:
         - StoreUnavailable
         - StoreCorrupt
         - OutOfMemory
+  /v1/operator/purge:
+    post:
+      operationId: startPurge
+      tags:
+        - Projects
+      summary: Purge erased data from the disk now
+      description: |-
+        For the operator at the control socket; 404 for anyone else. Starts removing erased people and deleted projects from the
+        data directory, which otherwise begins within a minute, or retries after a failure. Follow it with `GET`.
+      parameters: []
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PurgeView"
+              example:
+                status: running
+                pending: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: StartPurge
+      x-capability: nothing
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+    get:
+      operationId: getPurge
+      tags:
+        - Projects
+      summary: Read whether erased data is still on the disk
+      description: For the operator at the control socket; 404 for anyone else.
+      parameters:
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PurgeView"
+              example:
+                status: done
+                pending: 0
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetPurge
+      x-capability: nothing
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
   /v1/projects/{project}/dump-requests:
     post:
       operationId: requestProjectDump
@@ -51158,6 +51306,29 @@ components:
           format: uuid
           description: Identifies a preview. A publication that carries it is refused if the previewed impact has changed.
       additionalProperties: false
+    PurgeView:
+      type: object
+      description: The removal of erased people and deleted projects from the data directory.
+      required:
+        - status
+        - pending
+      properties:
+        status:
+          type: string
+          maxLength: 20
+          x-max-bytes: 20
+          description: "`done`, `running`, `awaitsReaders` (a backup or long read uses the old files), `awaitsSpace`, `failed` (a
+            file cannot be read or written) or `unsupported` (MongoDB owns the files)."
+        pending:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Erasures that are not purged yet. On MongoDB, only the deletions that are still running.
+        neededBytes:
+          type: integer
+          format: int64
+          minimum: 0
+          description: With `awaitsSpace`, the free disk space that the purge needs.
     PutDraftRequest:
       type: object
       description: A full autosave.

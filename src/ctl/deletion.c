@@ -2,7 +2,9 @@
 #include "definition.h"
 #include "interrupt.h"
 
-enum { POLL_MS = 200 };
+#include "evidenced/base/limits.h"
+
+enum { POLL_MS = 200, SILENT_POLLS = 10 };
 
 static enum evd_ctl_exit stage_delete(struct evd_ctl *ctl) {
     return evd_ctl_follow(ctl, EVD_CTL_PATH_DELETE_STAGE, evd_ctl_operand_id(ctl), NULL);
@@ -63,6 +65,55 @@ const struct evd_ctl_verb evd_ctl_verb_project_delete = {
     .details = "Waits until every record is erased. Backups keep the project. To be able to undo this, run `project "
                "dump` first.",
     .run = project_delete,
+};
+
+/* Purging. */
+
+static enum evd_ctl_exit report_purge(struct evd_ctl *ctl, const struct evd_ctl_answer *response) {
+    const char *status = evd_ctl_member(response->json, "status");
+    uintmax_t needed_bytes = (uintmax_t)json_integer_value(json_object_get(response->json, "neededBytes"));
+    bool is_printed = evd_ctl_print_json(ctl, response);
+    if (strcmp(status, "unsupported") == 0)
+        return EVD_CTL_FAIL(ctl, "Not purged: MongoDB keeps erased data in its files, journal and oplog until it "
+                                 "overwrites them. Only this daemon's study index was cleaned.");
+    if (strcmp(status, "awaitsSpace") == 0)
+        return EVD_CTL_FAIL(ctl, "Not purged: it needs %ju MiB of free disk space, and then continues by itself.",
+                            needed_bytes / EVD_MIB + 1);
+    if (strcmp(status, "done") != 0)
+        return EVD_CTL_FAIL(
+            ctl,
+            "Not purged: a file of the store cannot be read or written. Check the disk, and run `evidencectl verify`.");
+    if (!is_printed)
+        evd_ctl_print_line("Erased people and deleted projects are purged. Earlier backups and dumps still hold them.");
+    return EVD_CTL_DONE;
+}
+
+static enum evd_ctl_exit store_purge(struct evd_ctl *ctl) {
+    struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_START_PURGE, NULL, NULL);
+    for (unsigned waits = 0;; call = evd_ctl_call_of(ctl, EVD_CTL_PATH_PURGE, NULL, NULL)) {
+        struct evd_ctl_answer response;
+        enum evd_ctl_exit status = evd_ctl_ask(ctl, &call, &response);
+        if (status != EVD_CTL_DONE) return status;
+        bool awaits_readers = strcmp(evd_ctl_member(response.json, "status"), "awaitsReaders") == 0;
+        bool has_ended = !awaits_readers && strcmp(evd_ctl_member(response.json, "status"), "running") != 0;
+        if (has_ended) status = report_purge(ctl, &response);
+        evd_ctl_answer_done(&response);
+        if (has_ended) return status;
+        if (awaits_readers && ++waits == SILENT_POLLS)
+            evd_ctl_complain(ctl, "Waiting for a backup or a long read to end.");
+        if (!evd_ctl_pause_ms(POLL_MS))
+            return EVD_CTL_FAIL(ctl, "Interrupted. The purge continues; repeat this command to wait for it.");
+    }
+}
+
+const struct evd_ctl_verb evd_ctl_verb_store_purge = {
+    .name = "store purge",
+    .operands = "",
+    .takes = EVD_CTL_READING,
+    .summary = "Remove erased people and deleted projects from the disk now.",
+    .details = "For the operator. The daemon otherwise begins this within a minute. Waits until the embedded store and "
+               "the study index hold none of their bytes. Fails on MongoDB, which owns its files.",
+    .run = store_purge,
 };
 
 /* A former member's work. */

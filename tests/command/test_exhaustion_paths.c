@@ -358,6 +358,16 @@ static void analyse(void) {
     view(&evd_command_export_analysis_metafor, ids, house.admin);
 }
 
+static void expect_running_deletion(const struct evd_command *purge) {
+    struct asked *asked = asked_new(&house, purge, (struct evd_ids){0}, house.admin, evd_uuid_nil(), NULL);
+    asked_call(asked)->is_operator = true;
+    asked_go(asked);
+    struct reply reply = asked_end(asked);
+    ck_assert_int_eq(reply.code, EVD_OK);
+    ck_assert_int_eq(json_integer_value(json_object_get(reply.body, "pending")), 1);
+    reply_done(&reply);
+}
+
 static void delete (void) {
     evd_uuid project = create(&evd_command_create_project, evd_uuid_nil(), 900001, "{\"name\":\"P\"}");
     struct evd_ids ids = {.project = project}, stage = ids, profile = ids, form = ids;
@@ -377,6 +387,8 @@ static void delete (void) {
     struct streamed dump = dumping_dump(&house, project);
     ask_for(&evd_command_delete_project, ids, house.admin, 900009, NULL);
     view(&evd_command_get_project_deletion, ids, house.admin);
+    expect_running_deletion(&evd_command_start_purge);
+    expect_running_deletion(&evd_command_get_purge);
     operations_finish(&house);
     dumping_load(&house, project, &dump);
     streamed_done(&dump);

@@ -32,8 +32,26 @@ operations:
     summary: Read the progress of a project's deletion
     description: For the administrator who requested it, and for the operator. It stays available after the deletion.
     response: {projectId: 3f0c31f1-94c5-8d5e-9b8f-5a0b9a6e7c11, status: succeeded, requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, requestedAt: "2026-03-01T09:30:00.000Z", finishedAt: "2026-03-01T09:30:04.000Z", erased: 31208}
+  StartPurge:
+    tag: Projects
+    summary: Purge erased data from the disk now
+    description: |
+      For the operator at the control socket; 404 for anyone else. Starts removing erased people and deleted projects from the
+      data directory, which otherwise begins within a minute, or retries after a failure. Follow it with `GET`.
+    response: {status: running, pending: 1}
+  GetPurge:
+    tag: Projects
+    summary: Read whether erased data is still on the disk
+    description: For the operator at the control socket; 404 for anyone else.
+    response: {status: done, pending: 0}
 
 types:
+  purge_view:
+    description: The removal of erased people and deleted projects from the data directory.
+    members:
+      status: "`done`, `running`, `awaitsReaders` (a backup or long read uses the old files), `awaitsSpace`, `failed` (a file cannot be read or written) or `unsupported` (MongoDB owns the files)."
+      pending: Erasures that are not purged yet. On MongoDB, only the deletions that are still running.
+      neededBytes: With `awaitsSpace`, the free disk space that the purge needs.
   project_deletion_view:
     description: The deletion of a project.
     members: {projectId: The deleted project., requestedBy: Who deleted it., requestedAt: When it disappeared., finishedAt: When its last record was erased; null until then., status: "`running` or `succeeded`.", erased: Records erased so far.}
