@@ -195,6 +195,7 @@ START_TEST(a_damaged_table_fails_the_purge) {
     ck_assert_uint_ge(find_secret("*.sst", true), 2);
     evd_txn_close(reader);
     expect_failure_and_a_working_store();
+    ck_assert_uint_eq(figures().recoveries, 0); /* no compaction met the damage */
     suite_close();
 }
 END_TEST

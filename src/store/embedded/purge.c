@@ -36,6 +36,7 @@ static bool has_space(struct evd_embedded *store, uint64_t table_bytes) {
 static enum evd_purge_status rewrite(struct evd_embedded *store, enum evd_family family,
                                      const struct evd_record_range *range, uint64_t live_bytes) {
     if (!has_space(store, live_bytes)) return EVD_PURGE_AWAITS_SPACE;
+    if (!evd_may_compact(store, family)) return EVD_PURGE_FAILED;
     uint64_t errors = property(store, EVD_FAMILY_META, "rocksdb.background-errors");
     rocksdb_compactoptions_t *options = rocksdb_compactoptions_create();
     rocksdb_compactoptions_set_exclusive_manual_compaction(options, 0);

@@ -7,6 +7,7 @@
  */
 #include "reclaim.h"
 
+#include "check.h"
 #include "evidenced/base/clock.h"
 #include "evidenced/base/condition.h"
 #include "evidenced/base/limits.h"
@@ -108,6 +109,31 @@ uint64_t evd_compaction_space(uint64_t live_bytes) {
     return live_bytes < step_bytes ? live_bytes : step_bytes;
 }
 
+/* Before 8.5, a compaction can miss the error in a table's first block, and drop keys (RocksDB's change 11782). A seek
+ * reports it. A key of another family only costs a seek. */
+bool evd_may_compact(const struct evd_embedded *store, enum evd_family family) {
+    bool is_intact = !evd_damage_is_recorded(store, EVD_DATABASE_DAMAGE);
+    const rocksdb_livefiles_t *tables = rocksdb_livefiles(store->database.base);
+    rocksdb_readoptions_t *options = evd_read_options_new();
+    rocksdb_readoptions_set_fill_cache(options, 0);
+    rocksdb_readoptions_set_max_skippable_internal_keys(options, 1); /* tombstones end a seek as "incomplete" */
+    rocksdb_iterator_t *at =
+        rocksdb_create_iterator_cf(store->database.base, options, store->database.families[family]);
+    for (int i = 0; is_intact && i < rocksdb_livefiles_count(tables); i++) {
+        char *error = NULL;
+        size_t key_bytes = 0;
+        const char *key = rocksdb_livefiles_smallestkey(tables, i, &key_bytes);
+        rocksdb_iter_seek(at, key, key_bytes);
+        rocksdb_iter_get_error(at, &error);
+        is_intact = error == NULL || strstr(error, "Result incomplete") == error;
+        rocksdb_free(error);
+    }
+    rocksdb_iter_destroy(at);
+    rocksdb_readoptions_destroy(options);
+    rocksdb_livefiles_destroy(tables);
+    return is_intact;
+}
+
 static void compact_range(struct evd_embedded *store, rocksdb_column_family_handle_t *family, const char *first,
                           const char *last, size_t key_bytes) {
     rocksdb_compactoptions_t *options = rocksdb_compactoptions_create();
@@ -126,7 +152,7 @@ static bool compact(struct evd_embedded *store, const struct evd_key *key, uint6
     if (range_bytes / REWRITTEN_PER_FREED > garbage_bytes) return false;
     if (evd_space_look(&store->space) < store->space.floor_bytes + needed_bytes) return false;
     /* The write-ahead log holds the bytes until every family is flushed. The next commit reports a failing disk. */
-    if (!evd_database_flush(&store->database, ignored)) return false;
+    if (!evd_database_flush(&store->database, ignored) || !evd_may_compact(store, EVD_FAMILY_RECORDS)) return false;
     compact_range(store, store->database.families[EVD_FAMILY_RECORDS], range.first, range.last, sizeof range.first);
     return !store->reclaim.closing;
 }
@@ -154,7 +180,7 @@ static void reclaim_index_range(struct evd_embedded *store) {
     memcpy(first, store->reclaim.index_prefix, key_bytes);
     store->reclaim.index_prefix_bytes = 0;
     (void)pthread_mutex_unlock(&store->reclaim.mutex);
-    if (key_bytes == 0 || !evd_space_admits(&store->space, 0)) return;
+    if (key_bytes == 0 || !evd_space_admits(&store->space, 0) || !evd_may_compact(store, EVD_FAMILY_INDEX)) return;
     memcpy(end, first, key_bytes);
     evd_key_successor(end, key_bytes);
     compact_range(store, store->database.families[EVD_FAMILY_INDEX], (const char *)first, (const char *)end, key_bytes);

@@ -53,6 +53,9 @@ uint64_t evd_record_range_size(const struct evd_embedded *store, const struct ev
 /** The temporary space that a compaction of so many live bytes takes. */
 uint64_t evd_compaction_space(uint64_t live_bytes);
 
+/** False: a table is damaged, and a compaction could make that worse. */
+bool evd_may_compact(const struct evd_embedded *store, enum evd_family family);
+
 bool evd_has_snapshot_before(const struct evd_embedded *store, uint64_t sequence);
 
 /** Purges what is marked as erased. Returns DONE, AWAITS_SPACE or FAILED. */
