@@ -86,12 +86,14 @@ static size_t count_lost_records(void) {
     return count;
 }
 
-/* Opening leaves small tables in the first family. No compaction may replace the one that a test has chosen. */
-static void settle_tables(rocksdb_t *database) {
+/* No compaction may replace the one that a test has chosen. */
+static void settle_tables(const struct evd_database *database) {
     char *error = NULL;
-    rocksdb_set_options(database, 1, (const char *[]){"disable_auto_compactions"}, (const char *[]){"true"}, &error);
+    for (enum evd_family family = 0; family < EVD_FAMILY_CHUNKS; family++)
+        rocksdb_set_options_cf(database->base, database->families[family], 1,
+                               (const char *[]){"disable_auto_compactions"}, (const char *[]){"true"}, &error);
     ck_assert_ptr_null(error);
-    rocksdb_compact_range(database, NULL, 0, NULL, 0);
+    rocksdb_compact_range(database->base, NULL, 0, NULL, 0);
 }
 
 /* Most records are in tables and in the cache, and the last two in the log. */
@@ -99,7 +101,7 @@ static void fill_store(void) {
     live = new_path();
     backup = new_path();
     open_store(live);
-    settle_tables(((struct evd_embedded *)store)->database.base);
+    settle_tables(&((struct evd_embedded *)store)->database);
     make_writes();
     ck_assert_int_eq(commit(begin(), writes, WRITES - 2), EVD_STORE_OK);
     struct evd_database *database = &((struct evd_embedded *)store)->database;

@@ -126,19 +126,22 @@ static bool fail_write(struct backup *backup) {
                                strerrordesc_np(errno));
 }
 
+static uint64_t count_unflushed(const struct evd_database *database) {
+    return evd_database_total(database, "rocksdb.num-entries-active-mem-table");
+}
+
 /* Without a flush, RocksDB copies the write-ahead logs and writes nothing to the store's disk. */
 static bool write_checkpoint(struct backup *backup, bool flushes) {
     struct evd_disk_check *check = &backup->check;
     const struct evd_database *live = &backup->store->database;
     rocksdb_t *database = live->base;
     char *error = NULL;
-    uint64_t version = evd_database_version(live), sequence = rocksdb_get_latest_sequence_number(database);
-    bool needs_log = evd_database_total(live, "rocksdb.num-entries-active-mem-table") > 0;
+    uint64_t sequence = rocksdb_get_latest_sequence_number(database), unflushed = count_unflushed(live);
     rocksdb_checkpoint_t *checkpoint = rocksdb_checkpoint_object_create(database, &error);
     if (error == NULL) rocksdb_checkpoint_create(checkpoint, check->directory, flushes ? 0 : UINT64_MAX, &error);
     if (checkpoint != NULL) rocksdb_checkpoint_object_destroy(checkpoint);
     /* Only a log is sure to have the latest number: a flush drops an entry together with its deletion. */
-    if (!flushes && needs_log && version == evd_database_version(live)) backup->sequence = sequence;
+    if (!flushes && unflushed > 0 && count_unflushed(live) >= unflushed) backup->sequence = sequence;
     /* It holds the signing key, and RocksDB creates it by the umask. */
     if (error == NULL) return chmod(check->directory, 0700) == 0 || fail_write(backup);
     if (strstr(error, "Corruption") != NULL)
