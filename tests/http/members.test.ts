@@ -26,7 +26,7 @@ before(async () => {
   server = await Daemon.start({ 'sign-in-url': ORIGIN, 'token-jwks': `${directory}/jwks.json`, ...singleNode });
   server.token = (subject, scope) => laptop.token(subject, scope);
 });
-after(() => server.done().then(() => laptop.done()));
+after(() => laptop.done().then(() => server.done()));
 
 const withIdentity = (daemon: Daemon, { id, token }: { id: string; token: string }) => Object.assign(new Caller(daemon), { id, token });
 const builtIn = async () => withIdentity(server, await Browser.signedIn(server, await operatorLink(server, { newAccount: true })));

@@ -43,17 +43,19 @@ static struct evd_outcome create_refuse(struct evd_call *call) {
     const struct evd_invitation_request *request = call->request;
     const struct creation *state = call->state;
     const struct evd_membership *member = state->parties.member;
+    if (state->existing != NULL || evd_uuid_version(request->secret) != RANDOM_UUID_VERSION ||
+        evd_uuid_equal(request->secret, call->command_id)) /* command ids are logged */
+        return evd_invalid(call, "/secret", EVD_ERROR_WEAK_SECRET);
+    if (request->roles.count == 0) return evd_invalid(call, "/roles", EVD_ERROR_ROLE_MISSING);
+    struct evd_outcome outcome = evd_roles_refuse(call, request->roles);
+    if (outcome.code != EVD_OK) return outcome;
     if (!evd_uuid_is_nil(request->member) && member == NULL) return evd_outcome_of(EVD_NOT_FOUND);
     if (member != NULL &&
         (member == call->membership ||
          !evd_member_awaits_account(member, state->parties.member_account, state->parties.member_person)))
         return evd_refused(EVD_REASON_ADMISSION,
                            EVD_TEXT("This member already has an account here. Only the operator can link another."));
-    if (state->existing != NULL || evd_uuid_version(request->secret) != RANDOM_UUID_VERSION ||
-        evd_uuid_equal(request->secret, call->command_id)) /* command ids are logged */
-        return evd_invalid(call, "/secret", EVD_ERROR_WEAK_SECRET);
-    if (request->roles.count == 0) return evd_invalid(call, "/roles", EVD_ERROR_ROLE_MISSING);
-    return evd_roles_refuse(call, request->roles);
+    return evd_ok();
 }
 
 static void create_derive(struct evd_call *call) {
