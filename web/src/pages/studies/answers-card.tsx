@@ -37,10 +37,10 @@ export function AnswersCard({ stage, study }: { stage: Stage; study: Study }) {
       title={`Final answers: ${stage.name}`}
       actions={<a href={link('queries', stage.id, study.id)}>Raise a query</a>}
     >
+      {hasRole('admin', 'reconciler') && (
+        <FinalAnswers stage={stage.id} study={study.id} form={form} isInStage={isIn(study, stage)} />
+      )}
       <OthersAnswers study={study.id} form={form}>
-        {hasRole('admin', 'reconciler') && (
-          <FinalAnswers stage={stage.id} study={study.id} form={form} isInStage={isIn(study, stage)} />
-        )}
         <FinalForm tree={value.tree} />
         <QuotedAnswers tree={value.tree} />
         <ul class="list">
