@@ -83,7 +83,7 @@ static bool await_round(struct evd_reclaim *reclaim) {
 }
 
 struct evd_record_range evd_record_range_of(evd_uuid project, evd_collection first, evd_collection last) {
-    struct evd_record_range range;
+    struct evd_record_range range = {0};
     struct evd_key key = {.project = project, .in = first};
     evd_record_key_encode(&key, (uint8_t *)range.first);
     key.in = last;
