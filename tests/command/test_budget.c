@@ -66,6 +66,16 @@ static void pin_view(const struct evd_command *command, struct evd_ids ids, evd_
     reply_done(&reply);
 }
 
+static void pin_purge(const struct evd_command *command) {
+    struct asked *asked = asked_new(&house, command, (struct evd_ids){0}, house.admin, evd_uuid_nil(), NULL);
+    asked_call(asked)->is_operator = true;
+    calls_watch(&house);
+    asked_go(asked);
+    struct reply reply = asked_end(asked);
+    reply_done(&reply);
+    compare(command, "scan projectDeletion 1\n");
+}
+
 static void pin_projects(void) {
     static const struct evd_ids none;
     char body[200], member[EVD_UUID_TEXT_BYTES + 1];
@@ -652,6 +662,8 @@ static void pin_deletions(void) {
         "insert projectDeletion 1\ndelete project 1\ndelete membership 10\ndelete knownProject 1\ndelete ownProject "
         "9\n");
     pin_view(&evd_command_get_project_deletion, ids, house.admin, "get projectDeletion 1\n");
+    pin_purge(&evd_command_start_purge);
+    pin_purge(&evd_command_get_purge);
 }
 
 START_TEST(the_store_calls_of_every_command_are_these) {
