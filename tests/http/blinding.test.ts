@@ -33,6 +33,7 @@ async function world(roles: Schemas['Role'][], colleague: (typeof colleagues)[nu
   await body(screening.decide(other, study, colleague === 'excludes' ? 'exclude' : 'include'));
   if (colleague === 'excludes') await body(other.post(`${path}/studies/${study}/tags`, { name: 'Remark' }));
   const saved = colleague === 'includes and completes' ? await body(other.post(`${review.session()}/complete`, review.body({ randomised: false }))) : {};
+  await until('the stored totals', async () => (await body(viewer.get(`${path}/overview`))).complete);
   const { publishedVersionId } = await body(admin.get(`${path}/profiles/${screening.profile}`));
   const ids: Record<string, string> = { project: review.project, study, form: form.id, stage: screening.stage, profile: screening.profile,
     session: saved.sessionId, version: saved.versionId, 'forms/version': formVersionId, 'profiles/version': publishedVersionId };
