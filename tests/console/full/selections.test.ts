@@ -28,6 +28,26 @@ for (const [kind, minus, plusMinus] of [['control characters', '\u0003', '\u0004
     await sees(page, 'Filled in: Mean -12.1, SD 3.4.');
   });
 
+const LINE = '<span style="display: inline-block; width: 8px; margin-right: 1px; border-top: 1px solid; vertical-align: 4px"></span>';
+const SCAN = `<canvas width=600 height=60 style="position: absolute; width: 300px"></canvas>
+  <pre style="margin: 0; font: 16px/24px monospace; color: #00000001">Pain  12.1 (SD 3.4)</pre><script>
+  const context = document.querySelector('canvas').getContext('2d');
+  Object.assign(context, { font: '32px monospace', filter: 'blur(0.7px)' }).fillText('Pain -12.1 (SD 3.4)', 0, 34);</script>`;
+
+for (const [kind, html] of Object.entries({
+  'drawn as a line': `<p>Pain ${LINE}12.1 (SD 3.4)`,
+  'drawn in sideways text': `<p style="width: 200px; margin-top: 100px; rotate: -90deg">Pain ${LINE}12.1 (SD 3.4)`,
+  "missing from a scan's text": SCAN,
+})) story(`a minus that is ${kind} is asked about`, async () => {
+  const { page, enter } = await beside(html);
+  await enter('2.1', '3.4)', 'Which sign is printed at the box in “□12.1”?');
+  await click(page, 'Nothing');
+  await sees(page, 'Filled in: Mean 12.1, SD 3.4.');
+  for (const reply of ['Ask again', '− (minus or dash)']) await click(page, reply);
+  await sees(page, 'Filled in: Mean -12.1, SD 3.4.');
+  await page.getByTitle('Page 1: −12.1').first().waitFor();
+});
+
 story('a refusal keeps its quote for the typed numbers, and a paste replaces the old quote', async () => {
   const { page, mean, select, enter, copyTo } = await beside('<p>It was 8.5 (7.5 to 9.5).<p>Later it was 4.6 (SD 3.9).');
   const quotes = () => page.getByRole('img', { name: 'Has a quote' }).evaluateAll(marks => marks.map(mark => mark.getAttribute('title')));
