@@ -16643,7 +16643,8 @@ paths:
         - name: pick
           in: query
           description: "`ROW=STUDY` chooses one of a doubtful row's `candidateIds`. With `importMissing`, `ROW=new` imports a row
-            that only resembles them. Up to 150, separated by commas."
+            that only resembles them. `ROW=skip` leaves a row out, such as a wrong one of `weakMatches`. Up to 150,
+            separated by commas."
           schema:
             type: array
             maxItems: 50

@@ -114,11 +114,28 @@ static enum evd_ctl_exit exit_of(struct evd_ctl *ctl, const json_t *operation, c
     return EVD_CTL_REFUSED;
 }
 
+static void show_weak_matches(struct evd_ctl *ctl, const json_t *summary) {
+    static const struct evd_ctl_column columns[] = {
+        {"ROW", "row"}, {"CITED AS", "citedAs"}, {"STUDY", "studyId"}, {"TITLE", "title"}};
+    const json_t *matches = json_object_get(summary, "weakMatches");
+    if (json_array_size(matches) == 0) return;
+    if (!evd_ctl_has(ctl, EVD_CTL_OPTION_JSON)) {
+        evd_ctl_print_line("");
+        evd_ctl_show_table(ctl, matches, columns, sizeof columns / sizeof *columns);
+    }
+    evd_ctl_complain(ctl,
+                     "Warning: check the rows that give only an author and year or a short title (%zu of %s listed). "
+                     "If one means another study, undo any load of this file, then add the row's title or DOI, or give "
+                     "--pick ROW=skip.",
+                     json_array_size(matches), evd_ctl_cell(ctl, summary, "weaklyMatched").bytes);
+}
+
 /* Closes the response. */
 static enum evd_ctl_exit report(struct evd_ctl *ctl, struct evd_ctl_answer *response, bool all_rows) {
     static const char *const hidden[] = {
-        "kind",    "skipRefused", "counts",         "result",           "requestedBy", "refusals",  "busyStudies",
-        "message", "deadline",    "lastAppliedRow", "firstRestoredRow", "reviewers",   "omissions", NULL};
+        "kind",        "skipRefused", "counts",   "result",         "requestedBy",      "refusals",
+        "busyStudies", "message",     "deadline", "lastAppliedRow", "firstRestoredRow", "reviewers",
+        "omissions",   "weakMatches", NULL};
     static const struct evd_ctl_column omissions[] = {
         {"NOT TAKEN", "what"}, {"COUNT", "count"}, {"FIRST ROW", "firstRow"}};
     json_t *summary = json_object_get(json_object_get(response->json, "result"), "bulkUpdate");
@@ -133,6 +150,7 @@ static enum evd_ctl_exit report(struct evd_ctl *ctl, struct evd_ctl_answer *resp
         if (!all_rows) show_lines(ctl, json_object_get(summary, "busyStudies"));
     }
     enum evd_ctl_exit status = all_rows ? show_rows(ctl, evd_ctl_member(response->json, "id")) : EVD_CTL_DONE;
+    show_weak_matches(ctl, summary);
     if (json_integer_value(json_object_get(summary, "overwrittenCorrections")) > 0)
         evd_ctl_complain(ctl, "Warning: the file overwrites values that were corrected after the import. If it was "
                               "exported before those corrections, it reverts them.");

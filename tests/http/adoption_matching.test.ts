@@ -88,6 +88,25 @@ test('the lead picks a candidate or a new study for each doubtful row', async ()
   await verified(review);
 });
 
+test('a row that may have found a namesake is listed, until the lead confirms it or leaves it out', async () => {
+  const { review, external, load, importMissing } = await setUp(), title = 'Walking after hip surgery in older adults';
+  await review.addStudies([{ title, authors: 'Wang, X', year: 2020 }, { title: 'Editorial', year: 2018 }]);
+  const [, walking, editorial] = review.studies;
+  const file = ['Covidence #,Study ID,Title,Reviewer Name,dose', '7,Wang 2020,,Ada,1', '7,Wang 2020,,Bén,2', ',,EDITORIAL,Ada,3', `,,${title},Ada,4`];
+  const { status, weakMatches } = await load(file, 'dryRun=true');
+  assert.deepEqual([status, weakMatches], ['succeeded', [...[2, 3].map(row => ({ row, citedAs: 'Wang 2020', studyId: walking, title })),
+    { row: 4, citedAs: 'EDITORIAL', studyId: editorial, title: 'Editorial' }]]);
+  const many = await load(['Author,Year,dose', ...Array(501).fill('Wang,2020,1')], 'dryRun=true');
+  assert.deepEqual([many.weaklyMatched, many.weakMatches!.at(-1)], [501, { row: 501, citedAs: 'Wang 2020', studyId: walking, title }]);
+  assert.equal(await importMissing(['Title,dose', 'Naps,1', 'Shifts,2'], 'pick=2=skip'), 1);
+  assert.equal((await load(file.slice(0, 2), 'pick=2=skip')).changed, 0);
+  const picked = await load(file, `pick=2=skip,3=skip,4=${editorial}`);
+  assert.deepEqual([picked.weakMatches, picked.omissions], [undefined, [{ what: 'Rows left out on request', count: 2, firstRow: 2 }]]);
+  const { incompleteSessions, conflictedSessions } = await external.adopt();
+  assert.deepEqual([incompleteSessions, conflictedSessions], [2, 0]);
+  await verified(review);
+});
+
 test('rows that add no study are no search results in PRISMA, however often the file is sent', async () => {
   const { review, external } = await setUp();
   await review.addStudies([{ title: 'Editorial', authors: 'Lund, A', year: 2018 }, { title: 'Editorial', authors: 'Moe, B', year: 2019 }]);

@@ -305,6 +305,19 @@ static void check_pick(const struct parser *parser, const struct evd_pick *pick,
         problem->message = EVD_TEXT("Nothing in this row tells it from these studies, so it cannot be a new one.");
 }
 
+static void report_weak_match(const struct parser *parser, const struct evd_study *cited) {
+    enum { CITED_BYTES = 100 };
+    struct evd_bulk_report *report = &parser->load->file.report;
+    struct evd_arena *arena = parser->call->arena;
+    if (report->weakly_matched++ == 0)
+        report->weak_matches.items = EVD_NEW_ARRAY(arena, struct evd_weak_match, EVD_LIMIT_PAGE);
+    if (report->weak_matches.count == EVD_LIMIT_PAGE) return;
+    report->weak_matches.items[report->weak_matches.count++] = (struct evd_weak_match){
+        .row = parser->row->row,
+        .cited_as = evd_text_copy(arena, evd_text_cut(evd_finder_describe_row(cited, parser->arena), CITED_BYTES)),
+        .study = parser->row->study};
+}
+
 static void find_study(const struct parser *parser) {
     static const struct evd_reference_row no_fields = {.result = EVD_REFERENCE_EMPTY};
     const struct evd_reference_row *record = read_reference(parser);
@@ -323,6 +336,7 @@ static void find_study(const struct parser *parser) {
     if (pick != NULL) check_pick(parser, pick, &found);
     if (found.is_certain) {
         row->study = found.studies[0];
+        if (found.is_weak) report_weak_match(parser, &study);
         return;
     }
     if (record->result != EVD_REFERENCE_READ && study.labels.count == 0 && study.authors.size_bytes == 0)
@@ -344,6 +358,11 @@ static bool read_row(struct evd_call *call, const struct evd_table_row *source, 
     const struct evd_reference_row *record = &load->references.row;
     size_t named = evd_load_column_find(load->columns, EVD_LOAD_REVIEWER, evd_uuid_nil());
     if (evd_load_ignores_reviewer(call, cell_at(&parser, named))) return false;
+    if (evd_picks_skip(load->picks, source->number)) {
+        report_omission(&parser, "Rows left out on request");
+        load->has_work = true;
+        return false;
+    }
     if (load->file.table == NULL && record->has_cut_notes)
         reject(&parser, SIZE_MAX, EVD_ERROR_FIELD_TOO_LONG)->message =
             evd_text_print(parser.arena, "The limits are %d bytes for a record's notes and %d for a mapped tag.",

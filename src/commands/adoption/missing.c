@@ -63,6 +63,10 @@ static void add_row(struct evd_call *call, struct evd_load *load, struct evd_imp
 }
 
 static void filter_row(struct evd_call *call, struct evd_load *load, struct evd_import_row *row) {
+    if (evd_picks_skip(load->picks, row->place)) {
+        skip_row(load, row, EVD_TEXT("It is left out on request."));
+        return;
+    }
     const struct evd_table_cell *cells = cells_of(load, row->place);
     struct evd_study study = evd_load_row_study(load, *row->given, cells, &call->parts.arenas[EVD_LOAD_FINDER_ARENA]);
     struct evd_found found = {.is_certain = true, .count = 1};

@@ -18,11 +18,17 @@ const struct evd_pick *evd_picks_find(struct evd_picks picks, int64_t row) {
     return NULL;
 }
 
+bool evd_picks_skip(struct evd_picks picks, int64_t row) {
+    const struct evd_pick *pick = evd_picks_find(picks, row);
+    return pick != NULL && pick->skips;
+}
+
 static bool add_pick(struct evd_picks *picks, struct evd_text text) {
     struct evd_pick pick = {.row = 0};
     if (!evd_text_to_i64(take_before(&text, '='), &pick.row) || pick.row < 1) return false;
-    if (!evd_text_equal(text, EVD_TEXT("new")) && (!evd_uuid_parse(text, &pick.study) || evd_uuid_is_nil(pick.study)))
-        return false;
+    pick.skips = evd_text_equal(text, EVD_TEXT("skip"));
+    bool names_study = !pick.skips && !evd_text_equal(text, EVD_TEXT("new"));
+    if (names_study && (!evd_uuid_parse(text, &pick.study) || evd_uuid_is_nil(pick.study))) return false;
     if (picks->count == MAX_PICKS || evd_picks_find(*picks, pick.row) != NULL) return false;
     picks->items[picks->count++] = pick;
     return true;
@@ -36,9 +42,9 @@ struct evd_outcome evd_picks_parse(struct evd_call *call, struct evd_picks *ret_
             if (!add_pick(&picks, take_before(&rest, ',')))
                 return (struct evd_outcome){
                     .code = EVD_MALFORMED,
-                    .detail = evd_text_print(call->arena,
-                                             "`pick` must be ROW=STUDY or ROW=new, once for each of at most %d rows.",
-                                             MAX_PICKS),
+                    .detail = evd_text_print(
+                        call->arena, "`pick` must be ROW=STUDY, ROW=new or ROW=skip, once for each of at most %d rows.",
+                        MAX_PICKS),
                     .members = EVD_TEXT("\"parameter\":\"pick\"")};
     *ret_picks = picks;
     return evd_ok();

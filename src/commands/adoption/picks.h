@@ -1,4 +1,4 @@
-/* The lead's choices for doubtful rows: pick=12=STUDY,15=new. */
+/* The lead's choices for doubtful rows: pick=12=STUDY,15=new,16=skip. */
 #ifndef EVIDENCED_SRC_COMMANDS_ADOPTION_PICKS_H
 #define EVIDENCED_SRC_COMMANDS_ADOPTION_PICKS_H
 
@@ -10,6 +10,7 @@ struct evd_picks {
     struct evd_pick {
         int64_t row;
         evd_uuid study; /* nil: a new one */
+        bool skips;     /* the row is left out */
     } * items;
     size_t count;
 };
@@ -19,5 +20,7 @@ struct evd_outcome evd_picks_parse(struct evd_call *call, struct evd_picks *ret_
 
 /** NULL when the row has none. */
 const struct evd_pick *evd_picks_find(struct evd_picks picks, int64_t row);
+
+bool evd_picks_skip(struct evd_picks picks, int64_t row);
 
 #endif

@@ -69,6 +69,6 @@ struct evd_found evd_load_find_study(struct evd_load *load, const struct evd_stu
             found = (struct evd_found){.is_certain = true, .count = 1, .studies = {pick->study}};
     if (found.is_certain &&
         evd_load_column_find(load->columns, EVD_LOAD_REVIEWER, evd_uuid_nil()) < load->columns.count)
-        evd_finder_add_match(&load->studies.finder, row, found.studies[0], scratch);
+        evd_finder_add_match(&load->studies.finder, row, &found, scratch);
     return found;
 }

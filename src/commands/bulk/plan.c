@@ -328,6 +328,14 @@ static bool has_only_labels(const struct evd_study_patch *patch) {
     return patch->external.count > 0 && patch->decisions.count == 0;
 }
 
+/* The upload that found the match kept no titles. */
+static void add_match_title(struct evd_bulk_report *report, int64_t row, const struct evd_study *study) {
+    enum { TITLE_BYTES = 200 };
+    for (size_t i = 0; study != NULL && i < report->weak_matches.count; i++)
+        if (report->weak_matches.items[i].row == row)
+            report->weak_matches.items[i].title = evd_text_cut(study->title, TITLE_BYTES);
+}
+
 static bool plan_rows(struct evd_call *call, struct evd_phase_step *step) {
     struct evd_bulk_state *state = step->state;
     struct evd_bulk_batch *batch = step->reads;
@@ -337,6 +345,7 @@ static bool plan_rows(struct evd_call *call, struct evd_phase_step *step) {
     evd_uuid_map_init(&folded, evd_call_arena(call), batch->count);
     for (size_t i = 0; i < batch->count; i++) {
         const struct evd_bulk_row *row = &batch->rows[i];
+        add_match_title(report, row->row, batch->studies[i]);
         if (has_only_labels(row->patch) && !evd_study_is_there(batch->studies[i])) {
             evd_bulk_report_omission(report,
                                      "Rows with only labels left out, because their study is missing or uncertain",

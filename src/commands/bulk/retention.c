@@ -55,7 +55,7 @@ static void purge_derive(struct evd_call *call) {
     if (purge->chunk != NULL) EVD_DELETE_RECORD(call, bulk_chunk, purge->chunk);
     if (operation->batch_count > 0) operation->batch_count--;
     report->expired = true;
-    report->refusals.count = report->busy_studies.count = 0;
+    report->refusals.count = report->busy_studies.count = report->weak_matches.count = 0;
     if (operation->batch_count == 0 && purge->change_count < evd_external_batch_limit(operation, EVD_BULK_BATCH))
         report->retained_until = 0;
     EVD_REPLACE_RECORD(call, operation, operation);

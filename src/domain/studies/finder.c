@@ -38,6 +38,7 @@ struct entry {
     evd_uuid study, merged_into;
     uint64_t values[VALUES]; /* hashes of the values as they were written; 0: none */
     bool is_row, is_removed;
+    bool is_weak;         /* a row that found its study weakly */
     bool has_year_letter; /* "Lund 2020b" is one of several */
 };
 
@@ -124,6 +125,13 @@ bool evd_finder_read_name(struct evd_study *study, struct evd_arena *scratch) {
     return false;
 }
 
+struct evd_text evd_finder_describe_row(const struct evd_study *row, struct evd_arena *arena) {
+    const struct evd_text name = label_of(row, EVD_LABEL_STUDY_NAME);
+    if (row->title.size_bytes > 0) return row->title;
+    if (name.size_bytes > 0 || row->year == 0) return name;
+    return evd_text_print(arena, EVD_TEXT_FMT " %lld", EVD_TEXT_ARG(row->authors), (long long)row->year);
+}
+
 static struct entry entry_of(const struct evd_study *given, struct evd_arena *scratch) {
     struct evd_study study = *given;
     struct evd_text name = evd_title_key(label_of(given, EVD_LABEL_STUDY_NAME), scratch);
@@ -205,12 +213,14 @@ void evd_finder_add_row(struct evd_finder *finder, const struct evd_study *row, 
     add_entry(finder, row, scratch)->is_row = true;
 }
 
-void evd_finder_add_match(struct evd_finder *finder, const struct evd_study *row, evd_uuid study,
+void evd_finder_add_match(struct evd_finder *finder, const struct evd_study *row, const struct evd_found *found,
                           struct evd_arena *scratch) {
     uint64_t number = number_hash(label_of(row, EVD_LABEL_COVIDENCE));
     if (number == 0 || evd_uuid_map_get(&finder->by_key, key_of(EXTERNAL_ID, number)) != NULL) return;
     struct entry *entry = new_entry(finder, row, scratch);
-    entry->study = study;
+    assert(found->is_certain);
+    entry->study = found->studies[0];
+    entry->is_weak = found->is_weak;
     entry->is_row = true;
     add_key(finder, EXTERNAL_ID, number, entry);
 }
@@ -314,11 +324,20 @@ static enum fit fit_of(const struct entry *row, const struct entry *study, enum 
     return verdict != EVD_DUPLICATE_NO || (has_own_id && !(pair.differ & EVD_FACTS_CITATION)) ? FIT_DOUBTFUL : FIT_NONE;
 }
 
+/* Whether a match by this key would hold for another "Wang 2020" or "Editorial" too. */
+static bool is_weak_match(const struct entry *row, const struct entry *study, enum value kind) {
+    if (kind < TITLE) return study->is_weak;
+    unsigned agree = evd_references_compare(&row->features, &study->features, known_facts(row, study, kind)).agree;
+    if (agree & (EVD_FACT_LONG_TITLE | EVD_FACT_PAGES | EVD_FACT_ABSTRACT)) return false;
+    bool has_own_title = agree & EVD_FACT_OWN_TITLE && !(agree & EVD_FACT_UNTITLED);
+    return !(has_own_title && agree & (EVD_FACT_FIRST_AUTHOR | EVD_FACT_NAME | EVD_FACT_SOURCE));
+}
+
 struct search {
     const struct evd_finder *finder;
     struct entry row;
     enum fit fit;
-    bool is_removed, is_incomplete;
+    bool is_removed, is_incomplete, is_weak;
     struct evd_found found;
 };
 
@@ -332,11 +351,12 @@ static const struct entry *primary_of(const struct evd_finder *finder, const str
 }
 
 /* Of equal fits, a removed study comes last. */
-static void consider(struct search *search, const struct entry *study, enum fit fit) {
+static void consider(struct search *search, const struct entry *study, enum fit fit, bool is_weak) {
     struct evd_found *found = &search->found;
     int order = fit != search->fit ? (int)fit - (int)search->fit : search->is_removed - study->is_removed;
     if (order < 0) return;
     if (order > 0) found->count = 0;
+    search->is_weak = is_weak && (order > 0 || search->is_weak);
     search->fit = fit;
     search->is_removed = study->is_removed;
     for (size_t i = 0; i < found->count; i++)
@@ -350,7 +370,9 @@ static void search_key(struct search *search, enum value kind, uint64_t hash) {
     if (kind == STEM && link != NULL && link->count > COMMON_STEM_TITLES) return;
     for (size_t i = 0; link != NULL && i < MAX_COMPARED; link = link->next, i++) {
         enum fit fit = fit_of(&search->row, link->entry, kind);
-        if (fit != FIT_NONE) consider(search, primary_of(search->finder, link->entry), fit);
+        if (fit == FIT_NONE) continue;
+        bool is_weak = fit > FIT_DOUBTFUL && is_weak_match(&search->row, link->entry, kind);
+        consider(search, primary_of(search->finder, link->entry), fit, is_weak);
     }
     search->is_incomplete |= link != NULL;
 }
@@ -369,5 +391,6 @@ struct evd_found evd_finder_find(const struct evd_finder *finder, const struct e
         search_key(&search, STEM, stem);
     search.found.is_certain = search.found.count == 1 && search.fit > FIT_DOUBTFUL && !search.is_incomplete;
     search.found.is_only_similar = search.fit == FIT_DOUBTFUL;
+    search.found.is_weak = search.found.is_certain && search.is_weak;
     return search.found;
 }

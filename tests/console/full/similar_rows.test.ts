@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { expectFlow, importCsv } from '../../http/support/flow.js';
 import { read } from '../../http/support/merging.js';
 import { Review } from '../../http/support/review.js';
@@ -38,6 +39,25 @@ story('the lead picks a study for one doubtful row, and adds another', async () 
   await click(page, 'Import 1 record and continue');
   await click(page, 'Load the work on 2 studies');
   await sees(page, 'Decisions from another tool');
+});
+
+story('the lead leaves out a row that has found a namesake', async () => {
+  const review = await Review.create(daemon), ada = await review.member('reviewer');
+  await review.addStudies([{ title: 'Walking after hip surgery', authors: 'Wang, X', year: 2020 }, { title: 'Sleep and shift work', authors: 'Moe, B', year: 2019 }]);
+  const { stage } = await Screening.add(review, { agreement: { mode: 'single' } }, { source: 'external' });
+  const page = await open(review.admin, `/projects/${review.project}/move-in/${stage}`);
+  await page.getByLabel('The work was done in').selectOption('A spreadsheet');
+  await attach(page, 'votes.csv', 'Study ID,Decision\nWang 2020,no\nMoe 2019,yes\n');
+  await page.getByLabel('Whose work is it?').selectOption(ada.id);
+  await click(page, 'Check the file');
+  await sees(page, 'Row 2: Wang 2020 → Walking after hip surgery');
+  await page.getByRole('group', { name: 'Row 2' }).getByLabel('This is another study').check();
+  await audit(page, 'weak-matches');
+  assert.equal(await page.getByRole('button', { name: 'Load the work' }).count(), 0);
+  await click(page, 'Check again without these rows');
+  await click(page, 'Load the work on 1 study');
+  await sees(page, 'undo this load');
+  await sees(page, 'Rows left out on request: 1');
 });
 
 story("a record that an import matched is split off on the study's page", async () => {

@@ -24,6 +24,7 @@ struct evd_finder {
 struct evd_found {
     bool is_certain;      /* then there is one study */
     bool is_only_similar; /* none of them matches, so the row may be a new study */
+    bool is_weak;         /* certain, but only by an author and year or a short title, which a namesake has too */
     size_t count;
     evd_uuid studies[EVD_FINDER_CANDIDATES]; /* a merged study is given as its primary */
 };
@@ -42,11 +43,14 @@ void evd_finder_add_external_id(struct evd_finder *finder, evd_uuid study, struc
 void evd_finder_add_row(struct evd_finder *finder, const struct evd_study *row, struct evd_arena *scratch);
 
 /** Let later rows with this row's Covidence number find the study that it found. Copies. */
-void evd_finder_add_match(struct evd_finder *finder, const struct evd_study *row, evd_uuid study,
+void evd_finder_add_match(struct evd_finder *finder, const struct evd_study *row, const struct evd_found *found,
                           struct evd_arena *scratch);
 
 /** Takes a missing author and year from the study's name, such as "Lund 2020b". True if a letter follows the year. */
 bool evd_finder_read_name(struct evd_study *study, struct evd_arena *scratch);
+
+/** The row's title, or else its name, or its authors and year. May borrow from the row. */
+struct evd_text evd_finder_describe_row(const struct evd_study *row, struct evd_arena *arena);
 
 /** The studies that fit the row's fields and labels best. Its identifiers are normalised. */
 struct evd_found evd_finder_find(const struct evd_finder *finder, const struct evd_study *row,

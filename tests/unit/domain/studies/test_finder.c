@@ -5,7 +5,7 @@
 #define TITLE    "Early walking after hip surgery in older adults"
 #define REWORDED "Older adults walking early following hip surgery"
 
-enum result { NEW, DOUBTFUL, FOUND };
+enum result { NEW, DOUBTFUL, WEAK, FOUND };
 
 /* title|Study ID|Covidence #|doi|volume|pages|journal */
 struct example {
@@ -35,8 +35,9 @@ static void expect(struct example example, bool is_in_project) {
     const struct evd_study known = study_of(example.known, &arena), row = study_of(example.row, &arena);
     (is_in_project ? evd_finder_add_study : evd_finder_add_row)(&finder, &known, &arena);
     const struct evd_found found = evd_finder_find(&finder, &row, &arena);
-    ck_assert_msg(found.count == (example.expected != NEW) && found.is_certain == (example.expected == FOUND), "%s",
-                  example.row);
+    ck_assert_msg(found.count == (example.expected != NEW) && found.is_certain == (example.expected >= WEAK) &&
+                      found.is_weak == (example.expected == WEAK),
+                  "%s", example.row);
     evd_arena_done(&arena);
 }
 
@@ -47,9 +48,9 @@ START_TEST(a_row_that_may_be_a_known_study_is_never_new) {
         {FOUND, TITLE "||#1012", "||1,012"},
         {FOUND, TITLE "||#1012", TITLE "||#DIV/0!"},
         {FOUND, TITLE "||||12", TITLE "||||１２"},
-        {FOUND, TITLE "|Kivelä 2020", "|Kivelae 2020"},
+        {WEAK, TITLE "|Kivelä 2020", "|Kivelae 2020"},
         {FOUND, TITLE "|Sørby 2020||10.1/a", TITLE "|Srby 2020||10.1/a"},
-        {FOUND, TITLE "|STRIDE Group; Lund 2020", "|STRIDE 2020"},
+        {WEAK, TITLE "|STRIDE Group; Lund 2020", "|STRIDE 2020"},
         {DOUBTFUL, TITLE, "Early walking after hip surgery in the older adult"},
         {DOUBTFUL, TITLE "||#1012", TITLE "||1.01E+03"},
         {DOUBTFUL, TITLE "|||10.1/a1", TITLE "|||10.1/a2"},
@@ -75,6 +76,26 @@ START_TEST(a_row_that_may_be_a_known_study_is_never_new) {
 }
 END_TEST
 
+START_TEST(a_match_is_weak_if_a_namesake_would_fit_too) {
+    static const struct example examples[] = {
+        {WEAK, TITLE "|Wang 2020", "|Wang 2020"},
+        {WEAK, TITLE "|Wang 2020b", "|Wang 2020b"},
+        {WEAK, TITLE "|Wang 2020", "|Wang 2020|7"},
+        {WEAK, "|Wang 2020||10.1/a", TITLE "|Wang 2020"},
+        {WEAK, "Editorial|Wang 2020", "Editorial"},
+        {WEAK, "Editorial|Wang 2020", "Editorial|Wang 2020"},
+        {WEAK, "Hip fracture|Wang 2020", "Hip fracture"},
+        {FOUND, "Hip fracture|Wang 2020", "Hip fracture|Wang 2020"},
+        {FOUND, "Editorial|||10.1/a", "Editorial|||10.1/a"},
+        {FOUND, TITLE "|Wang 2020|||12|211", "|Wang 2020|||12|211"},
+        {FOUND, TITLE "|Wang 2020|7", "|Wang 2020|7"},
+        {FOUND, TITLE "|Wang 2020", TITLE},
+    };
+    for (size_t i = 0; i < sizeof examples / sizeof *examples; i++)
+        expect(examples[i], true);
+}
+END_TEST
+
 START_TEST(a_retyped_title_does_not_add_the_study_of_an_earlier_row_again) {
     static const struct example examples[] = {
         {FOUND, TITLE "|Lund 2020|7", "The bed trial|Lund 2020|7.0"},
@@ -90,4 +111,5 @@ START_TEST(a_retyped_title_does_not_add_the_study_of_an_earlier_row_again) {
 END_TEST
 
 EVD_TEST_MAIN("domain: finder", a_row_that_may_be_a_known_study_is_never_new,
+              a_match_is_weak_if_a_namesake_would_fit_too,
               a_retyped_title_does_not_add_the_study_of_an_earlier_row_again)

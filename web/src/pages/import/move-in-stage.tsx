@@ -13,6 +13,7 @@ import { useReading } from './reading-options';
 import { NewStudies } from './new-studies';
 import { LoadProblem } from './load-problem';
 import { DoubtfulRows } from './doubtful-rows';
+import { WeakMatches } from './weak-matches';
 import { PicksContext, type Picks } from './picks';
 
 function LoadReport({ operation }: { operation: OperationView }) {
@@ -62,6 +63,7 @@ function LoadReport({ operation }: { operation: OperationView }) {
           <LoadProblem key={problem.row} problem={problem} />
         ))}
       <DoubtfulRows problems={refusals.filter(({ candidateIds }) => candidateIds?.length)} />
+      <WeakMatches operation={operation} />
       {refused > refusals.length && <small>Only the first {refusals.length} problems are listed.</small>}
     </>
   );
@@ -73,6 +75,10 @@ function applyLabel({ kind, counts, result }: OperationView): string | null {
   return changed ? `Load the work on ${count(changed, 'study', 'studies')}` : null;
 }
 
+/** Applying this preview would still load a row that the lead has just rejected. */
+const hasUncheckedSkip = ({ result }: OperationView, picks: Picks) =>
+  result?.bulkUpdate?.weakMatches?.some(({ row }) => picks[row] === 'skip');
+
 export function MoveInStagePage({ stage }: { stage: Schemas['StageView'] }) {
   const { api, link } = useProject();
   const columns = useReading();
@@ -80,10 +86,10 @@ export function MoveInStagePage({ stage }: { stage: Schemas['StageView'] }) {
   const { operations } = api.client;
   const [picks, setPicks] = useState<Picks>({});
   const picksField = useRef<HTMLInputElement>(null);
-  const pickCount = Object.keys(picks).length;
+  const pickCount = Object.values(picks).filter(Boolean).length;
   const picking = {
     picks,
-    pick: (row: number, study: string) => setPicks({ ...picks, [row]: study }),
+    pick: (row: number, study: string | undefined) => setPicks({ ...picks, [row]: study }),
     checkAgain: () => picksField.current!.form!.requestSubmit(),
   };
   function forgetPicks() {
@@ -112,7 +118,7 @@ export function MoveInStagePage({ stage }: { stage: Schemas['StageView'] }) {
           <Upload
             kind="bulkUpdate"
             send={send}
-            applyLabel={applyLabel}
+            applyLabel={(preview) => (hasUncheckedSkip(preview, picks) ? null : applyLabel(preview))}
             Report={LoadReport}
             undoQuestion="Undo the work that this file loaded? Studies that it added stay in PRISMA until you undo their import under Search results."
             onChanged={() => setChanges((n) => n + 1)}
