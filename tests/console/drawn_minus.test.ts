@@ -30,4 +30,5 @@ test('only a short stroke at mid height, just before a number, is a minus', () =
 test('only plain numbers without a stored dash are examined', () => {
   const isExamined = (text: string) => mayLackSign({ text, tokens: tokensOf(text) }, text.length - 1);
   assert.deepEqual(['−5', '1–5', '- 5', '\ufffd5', 'LD5', 'p < 5', '5', '(5', '–\t\t5'].filter(isExamined), ['5', '(5', '–\t\t5']);
+  assert.ok(!mayLackSign({ text: '\ufffd5', tokens: tokensOf('\ufffd5') }, 0), 'a minus that is stored as a digit');
 });

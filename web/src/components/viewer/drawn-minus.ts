@@ -1,6 +1,6 @@
 // A minus that only the page's pixels show: it is drawn as a line, or a scan's hidden text lacks it. Pure.
 import type { Rectangle } from '../../rules/passage';
-import type { Token } from '../../rules/printed/tokens';
+import { UNKNOWN, type Token } from '../../rules/printed/tokens';
 
 export type Pixels = Pick<ImageData, 'width' | 'height' | 'data'>;
 
@@ -23,6 +23,7 @@ export const stripAround = ([x, y, , size]: Rectangle): Rectangle => [
 
 /** Whether this offset is in a plain number, and no character before it would explain a stroke. */
 export const mayLackSign = ({ text, tokens }: { text: string; tokens: Token[] }, at: number): boolean =>
+  text[at] !== UNKNOWN &&
   tokens.some(({ kind, start, end }) => kind === 'number' && start <= at && at < end) &&
   !/[\p{Pd}−~∼→\ufffd]\s?$/u.test(text.slice(Math.max(at - 2, 0), at));
 
