@@ -237,7 +237,7 @@ function linesOutsideBoxes({ src }: HTMLImageElement): string[] {
 async function checkPrisma(page: Page) {
   await visit(page, 'PRISMA');
   await page.getByAltText('PRISMA flow diagram').evaluate((image: HTMLImageElement) => image.decode());
-  await look(page, 'prisma', 860);
+  await look(page, 'prisma', 950);
   assert.deepEqual(await page.getByAltText('PRISMA flow diagram').evaluate(linesOutsideBoxes), []);
   assert.equal(await page.getByText('not final').count(), 0);
   const lines = (await download(page, page, 'Download CSV')).split(/\r?\n/);
