@@ -98,6 +98,25 @@ test('a session of the duplicate is continued and reconciled on the primary', as
   await verified(review);
 });
 
+test('the draft of a former reviewer stops no merge, split or removal, and is there when they return', async () => {
+  const { review, a, b, ada, submit, refused } = await team();
+  const setRoles = (...roles: string[]) => body(review.admin.post(`${review.path}/members`, { investigatorId: ada.id, roles }));
+  await submit(ada, b, 2);
+  await new Tab(review, ada).put({ participants: 4 });
+  assert.match(await refused('StudyBusy', `${b}/merge`, { into: a }), /draft/);
+  for (const [duplicate, primary, roles, row] of [[b, a, [], 'Study 0: 2'], [a, b, ['observer'], 'Study 1: 2']] as const) {
+    await setRoles(...roles);
+    await merge(review, duplicate, primary);
+    assert.deepEqual(await exported(review), [row]);
+    await verified(review);
+    await split(review, duplicate);
+  }
+  for (const action of ['remove', 'restore']) await body(review.admin.post(`${review.path}/studies/${a}/${action}`, { reason: 'A mistake' }));
+  await setRoles('reviewer');
+  assert.equal((await body(ada.get(`${review.session(a)}/draft`))).content.answers[0].value, 4);
+  await verified(review);
+});
+
 test('votes combine, and splits in any order return them', async () => {
   const { review, a, b, c, ada, ben, refused } = await team(), screening = await Screening.add(review, { agreement: { mode: 'dual' } });
   for (const [person, study, vote] of [[ada, a, 'include'], [ada, b, 'exclude'], [ben, b, 'include'], [ben, c, 'exclude']] as const) await body(screening.decide(person, study, vote));

@@ -137,6 +137,14 @@ static struct evd_outcome busy(struct evd_call *call, const struct evd_study *st
         .detail = evd_text_print(evd_call_arena(call), "Study %s has %s %s.", study_text, cause, id_text)};
 }
 
+/* A former reviewer will never save their draft, so it is kept but not waited for. */
+static bool is_reviewer(struct evd_call *call, evd_uuid person) {
+    const struct evd_membership *membership;
+    EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, person), &membership);
+    evd_reader_fetch(call);
+    return evd_authority_has(membership, EVD_CAN_EXTRACT);
+}
+
 static struct evd_outcome refuse_busy(struct evd_call *call, const struct evd_merge *merge,
                                       const struct evd_study_update *update) {
     const struct evd_study *study = update->study;
@@ -151,7 +159,9 @@ static struct evd_outcome refuse_busy(struct evd_call *call, const struct evd_me
     for (size_t i = 0; i < merge->session_count; i++) {
         const struct evd_merge_session *session = &merge->sessions[i];
         if (evd_study_counts_session(study, session->head) && evd_draft_places(session->draft->content) > 0 &&
-            !evd_session_is_dormant(update->workflow, session->head->form, study, session->head->author, merge->arena))
+            !evd_session_is_dormant(update->workflow, session->head->form, study, session->head->author,
+                                    merge->arena) &&
+            is_reviewer(call, session->head->author))
             return busy(call, study, "an unsaved draft by reviewer", session->head->author);
     }
     for (size_t i = 0; i < summary->tasks.count; i++) {

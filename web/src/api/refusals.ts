@@ -63,8 +63,9 @@ const REFUSALS: Partial<Record<Code, { sentence?: string; remedies?: Remedy[] }>
     ],
   },
   StudyBusy: {
-    sentence: 'Somebody has this study open, has unsaved answers on it, or is comparing them.',
-    remedies: [manage('See who has studies open', 'stages')],
+    sentence:
+      'Somebody has this study open, has unsaved answers on it, or is comparing them. That may be you. Under Stages, “Check for completion” lists the open work and changes nothing.',
+    remedies: [manage('Go to the stages', 'stages')],
   },
   TaskHeld: { sentence: 'Somebody else is working on this.', remedies: [CONFLICTS] },
   ConflictedLegacyAnswer: { sentence: 'An answer from another tool has two values. Choose one first.' },
