@@ -118,6 +118,7 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await page.reload();
   await card(page, 'Submitted').getByText('The numbers as a table').click();
   await sees(page, 'Reports included (other methods)');
+  await page.getByRole('row', { name: 'Total studies included in meta-analysis Not entered' }).waitFor();
 
   await visit(page, 'Import');
   await click(page, 'Move in');

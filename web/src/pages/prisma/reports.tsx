@@ -14,6 +14,10 @@ import { ChainRepair } from '../../components/stages/chain-repair';
 /** The diagram's two columns use the same labels. */
 const stepOf = (key: string, label: string) => (key.startsWith('other_') ? `${label} (other methods)` : label);
 
+/** The numbers of the meta-analysis are entered, not counted, so their 0 does not mean that nothing was pooled. */
+const numberOf = (key: string, n: number) =>
+  n === 0 && ['total_studies_ma', 'total_reports_ma'].includes(key) ? 'Not entered' : n;
+
 export function PrismaPage() {
   const { api, hasRole } = useProject();
   const [{ previous, report }, change] = useQueryState();
@@ -67,7 +71,7 @@ export function PrismaPage() {
                 columns={['Step', 'Number', 'Of which']}
                 rows={flow.counts.map(({ key, label, n, parts }) => [
                   stepOf(key, label),
-                  n,
+                  numberOf(key, n),
                   parts?.map((part) => `${part.label}: ${part.n}`).join('; '),
                 ])}
               />
