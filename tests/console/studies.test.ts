@@ -110,6 +110,7 @@ test('the list keeps its filters and place for Back, and a study is managed from
   assert.match(request.url(), /asOf=2020-01-01/);
 
   await visit(page, 'PRISMA');
+  await page.getByRole('heading', { name: 'PRISMA', level: 1 }).waitFor();
   await page.getByLabel('As of an earlier day').fill('2999-01-01');
   await sees(page, 'That day has not ended yet');
   await page.getByLabel('Name of the report').fill('Submitted');
@@ -137,6 +138,6 @@ test('the list keeps its filters and place for Back, and a study is managed from
 
   const { stage } = await review.addForm();
   await visit(page, 'Studies');
-  await page.getByLabel('Stage').selectOption(stage);
+  await page.getByLabel(/^Stage/).selectOption(stage);
   assert.deepEqual(faults, []);
 });
