@@ -20,6 +20,15 @@ function armsIn(heading: string, arms: string[]): string[] {
   );
 }
 
+/** The arms that one of `headings` names in part, as “0–3 (n = 884)” does “0-3 goals”, if that part is in no other arm. */
+function armsShortenedIn(headings: string[], arms: string[]): string[] {
+  const found = headings
+    .map((heading) => wordsOf(heading.replace(/\bn ?[=\ufffd] ?\d[\d,]*/gi, '')))
+    .filter((words) => !/^ (?:n|no|all|total|mean|sd|se|dose|group)? $/.test(words))
+    .map((words) => arms.filter((arm) => wordsOf(arm).includes(words)));
+  return found.filter(({ length }) => length === 1).flat();
+}
+
 /** Whether the n in the column's heading is the sum of the other columns'. */
 function isTotal({ column, table = '' }: Headings): boolean {
   const sizesIn = (texts: string[]) =>
@@ -31,7 +40,8 @@ function isTotal({ column, table = '' }: Headings): boolean {
 /** Whether a table prints the result under another of the `arms` or their total, or has `arm` over other columns. */
 export function isOfAnotherArm(headings: Headings, arm: string, arms: string[]): boolean {
   const { row, table, otherColumns = [] } = headings;
-  const above = armsIn(ownHeadings(headings).reverse().join(' '), arms);
+  const inFull = armsIn(ownHeadings(headings).reverse().join(' '), arms);
+  const above = inFull.length > 0 ? inFull : armsShortenedIn(ownHeadings(headings), arms);
   const beside = armsIn(row, arms);
   if (!table || [...above, ...beside].includes(arm)) return false;
   // The outcome “Pain control” and the column “Difference from control” are not the arm “Control”.
@@ -52,8 +62,9 @@ export function orderOfArms(
   names: string[],
 ): { order: number[]; match: 'named' | 'assumed' | 'doubtful' } {
   const inOrder = results.map((_, index) => index);
+  const places = results.map((result) => paper.headingsAt(result));
   const headings = results.map((result, index) => {
-    const found = paper.headingsAt(result);
+    const found = places[index]!;
     const following = text.slice(result.end, results[index + 1]?.start);
     return wordsOf(
       found.table
@@ -62,7 +73,12 @@ export function orderOfArms(
     );
   });
   const arms = names.map(wordsOf);
-  const named = headings.map((heading) => inOrder.filter((row) => armsIn(heading, arms).includes(arms[row]!)));
+  const named = places.map((place, index) => {
+    const inFull = armsIn(headings[index]!, arms);
+    const found =
+      inFull.length > 0 || !place.table ? inFull : armsShortenedIn([place.row, ...ownHeadings(place)], arms);
+    return inOrder.filter((row) => found.includes(arms[row]!));
+  });
   const claimed = named.filter(({ length }) => length === 1).flat();
   const free = inOrder.filter((row) => !claimed.includes(row));
   const isClear = new Set(claimed).size === claimed.length;
@@ -70,7 +86,9 @@ export function orderOfArms(
   const differIn = (pattern: RegExp) => new Set(headings.map((heading) => pattern.exec(heading)?.[0])).size > 1;
   const isControl = (name: string) => / (?:placebo|controls?|sham|vehicle|usual) /.test(name);
   const controls = [arms, headings].map((names) => names.findIndex(isControl));
+  const unplaced = free.filter((row) => !controls.every((control) => control === row));
   if (
+    (unplaced.length > 1 && places[0]!.table && new Set(headings).size > 1) ||
     named.some((found, row) => found.length > 0 && !found.includes(row)) ||
     (controls[0] !== controls[1] && !controls.includes(-1)) ||
     new Set(arms).size < arms.length ||
