@@ -213,10 +213,6 @@ EVD_STORE_RESULT evd_store_probe(struct evd_store *store, int64_t deadline_ms);
 /** Would so many uploaded bytes leave ample space for other work? True where the store does not see its disk. */
 bool evd_store_has_room(struct evd_store *store, uint64_t size_bytes);
 
-/** A consistent, openable copy into `directory`, which must not exist; commits go on meanwhile. UNAVAILABLE: the
- * store is recovering, or the directory exists or cannot be made; what was begun is removed. */
-EVD_STORE_RESULT evd_store_backup(struct evd_store *store, const char *directory);
-
 /* What a call did, for budget tests and metrics: `get`, `scan`, `insert`, `replace`, `delete` or `swap`, and how many
  * records: keys asked for, documents found by a scan, writes handed over. */
 typedef void evd_store_observer(void *self, const char *call, evd_collection in, size_t records);
