@@ -91,7 +91,7 @@ static enum evd_ctl_exit conclude(struct evd_ctl *ctl, struct findings *findings
     }
     evd_ctl_complain(ctl, "The stored records are inconsistent; nothing was changed.");
     evd_ctl_add(ctl, "Keep the data directory as it is for analysis.");
-    evd_ctl_add(ctl, "Attach damaged files again. Only for other findings, restore a backup that verifies.");
+    evd_ctl_add(ctl, "Attach damaged full texts again. For other damage, restore a backup that verifies.");
     return EVD_CTL_FOUND;
 }
 

@@ -96,7 +96,7 @@ test('a failed backup and a lost full text are shown beside the last good backup
   rmSync(`${data}/store/files/${lost}`);
   ctl(['backup', `${data}/bad`, ...control]);
   await ada.reload();
-  for (const text of ['Last good backup', /The backup of .* failed/, '1 stored file is damaged or missing', lost!]) await sees(ada, text);
+  for (const text of ['Last good backup', 'may share the damage', /The backup of .* failed/, '1 stored file is damaged or missing', lost!]) await sees(ada, text);
   await audit(ada, 'server-damage');
   assert.deepEqual(faults, []);
 });

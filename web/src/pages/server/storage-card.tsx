@@ -30,7 +30,8 @@ export function StorageCard({ server }: { server: Schemas['ServerView'] }) {
             </p>
             <p>{damage}</p>
             <p>
-              The operator can run <code>evidencectl verify</code>. To repair a full text, attach it again.
+              The operator can run <code>evidencectl verify</code>. To repair a full text, attach it again. For any
+              other file, restore a backup that passes <code>evidencectl store check</code>.
             </p>
           </div>
         </Note>
@@ -45,8 +46,11 @@ export function StorageCard({ server }: { server: Schemas['ServerView'] }) {
           </div>
         </Note>
       )}
-      <Note tone={isOverdue || backupFailedAt ? 'warn' : 'good'}>
+      <Note tone={isOverdue || backupFailedAt || damagedFiles > 0 ? 'warn' : 'good'}>
         {lastBackupAt ? `Last good backup: ${dateTime(lastBackupAt)}.` : 'No good backup is recorded yet.'}
+        {lastBackupAt &&
+          damagedFiles > 0 &&
+          ' A backup on this disk may share the damage: check it, and keep your copies elsewhere.'}
       </Note>
       <small>This page does not know whether backups are copied to another machine.</small>
     </Card>
