@@ -175,7 +175,7 @@ static void accept_read(struct evd_call *call) {
     const struct evd_person *person;
     EVD_WANT(call, PERSON, call->caller, &person);
     if (!invitation_read(state, call, request->secret)) return;
-    invitee_read(state, call, person == NULL ? (struct evd_text){0} : person->name);
+    invitee_read(state, call, person == NULL ? EVD_TEXT("") : person->name);
 }
 
 static struct evd_outcome acceptance_refuse(const struct acceptance *state, struct evd_call *call,
