@@ -55,16 +55,17 @@ lint-eslint: $(NPM_PACKAGES)
 	@echo '  ESLINT'
 	@node_modules/.bin/eslint --config tools/lint/eslint.config.mjs --max-warnings 0 .
 
-PRETTIER = node_modules/.bin/prettier --log-level warn --config web/.prettierrc.json
+PRETTIER      = node_modules/.bin/prettier --log-level warn --config web/.prettierrc.json
+PRETTIER_SRCS = web examples/review $(filter-out $(strip $(LINT_EXEMPT)),$(shell find tests -name '*.ts' -o -name '*.tsx'))
 
 lint-prettier: $(NPM_PACKAGES)
 	@echo '  PRETTIER'
-	@$(PRETTIER) --check web examples/review || { echo 'run: make format-web' >&2; exit 1; }
+	@$(PRETTIER) --check $(PRETTIER_SRCS) || { echo 'run: make format-web' >&2; exit 1; }
 
-# format-web: format web/ in place; part of make format
+# format-web: format the console and the TypeScript tests in place; part of make format
 format: format-web
 format-web: $(NPM_PACKAGES)
-	@$(PRETTIER) --write web examples/review
+	@$(PRETTIER) --write $(PRETTIER_SRCS)
 
 # A script is a file whose first line names a shell.
 SCRIPTS = $(shell find .ci api bin debian deploy examples mk systemd tests tools -name node_modules -prune -o -type f -exec \

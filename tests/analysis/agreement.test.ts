@@ -12,7 +12,8 @@ async function agree(cases: string[], least: Record<string, number>): Promise<st
   const summary = disagreements.pop() ?? '';
   assert.deepEqual(disagreements, []);
   const covered = JSON.parse(summary) as Record<string, number | undefined>;
-  for (const [what, count] of Object.entries(least)) assert.ok((covered[what] ?? 0) >= count, `too few ${what}: ${summary}`);
+  for (const [what, count] of Object.entries(least))
+    assert.ok((covered[what] ?? 0) >= count, `too few ${what}: ${summary}`);
   return summary;
 }
 
@@ -25,9 +26,21 @@ describe('every model and statistic agrees with metafor to four decimals', { ski
     t.diagnostic(await agree(['bimodal'], { local_maxima: 1 }));
   });
 
-  for (const seeds of [['1', '500'], ['501', '1000']]) {
+  for (const seeds of [
+    ['1', '500'],
+    ['501', '1000'],
+  ]) {
     test(`on random sets ${seeds.join(' to ')}`, async (t) => {
-      const kinds = ['one_study', 'two_studies', 'zero_cells', 'zero_tau2', 'extreme_weights', 'combined', 'egger_tests', 'subgroup_tests'];
+      const kinds = [
+        'one_study',
+        'two_studies',
+        'zero_cells',
+        'zero_tau2',
+        'extreme_weights',
+        'combined',
+        'egger_tests',
+        'subgroup_tests',
+      ];
       t.diagnostic(await agree(seeds, { scripts: 500, ...Object.fromEntries(kinds.map((kind) => [kind, 25])) }));
     });
   }

@@ -6,6 +6,9 @@ import { skip } from './r.js';
 
 test('hints find most planted slips in metadat’s trials, and flag few untouched rows', { skip }, () => {
   const input = execFileSync('Rscript', ['tests/analysis/hint_sets.R', 'trials']);
-  const { status, stdout } = spawnSync(`${process.env['EVIDENCED_BIN']}/tests/analysis/hint_rates`, { input, encoding: 'utf8' });
+  const { status, stdout } = spawnSync(`${process.env['EVIDENCED_BIN']}/tests/analysis/hint_rates`, {
+    input,
+    encoding: 'utf8',
+  });
   assert.deepEqual([status, stdout.trim().split('\n').length], [0, 7], stdout);
 });

@@ -2,8 +2,11 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { parseRecords } from '../http/support/csv.js';
 
-export const skip = spawnSync('Rscript', ['-e', 'library(metafor)']).status !== 0 && 'needs R and metafor: sh deploy/bootstrap check-full';
-export const R = (code: string, input = '') => execFileSync('Rscript', ['-e', `suppressMessages(library(metafor)); ${code}`], { input, encoding: 'utf8' });
+export const skip =
+  spawnSync('Rscript', ['-e', 'library(metafor)']).status !== 0 &&
+  'needs R and metafor: sh deploy/bootstrap check-full';
+export const R = (code: string, input = '') =>
+  execFileSync('Rscript', ['-e', `suppressMessages(library(metafor)); ${code}`], { input, encoding: 'utf8' });
 export const dataSet = (name: string) => parseRecords(R(`write.csv(metadat::${name}, row.names = FALSE)`));
 /** `k estimate lower upper` of the model, where `d` is the exported file as it is. */
 export const pooled = (model: string, csv: string) =>

@@ -2,22 +2,33 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Client, IncompleteDownload, wholeBlob } from '#client';
 
-const CONTENT = 'id,title\n1,A trial\n', MARKED = `${CONTENT}\nevidenced-end 0000000000000019\n`;
+const CONTENT = 'id,title\n1,A trial\n',
+  MARKED = `${CONTENT}\nevidenced-end 0000000000000019\n`;
 
 /** Its responses arrive in chunks of this size, and always end as if complete. */
 function clientOf(text: string, chunkSize: number, init: ResponseInit): Client {
-  const body = () => new ReadableStream({
-    start(output) {
-      for (let at = 0; at < text.length; at += chunkSize) output.enqueue(new TextEncoder().encode(text.slice(at, at + chunkSize)));
-      output.close();
-    },
+  const body = () =>
+    new ReadableStream({
+      start(output) {
+        for (let at = 0; at < text.length; at += chunkSize)
+          output.enqueue(new TextEncoder().encode(text.slice(at, at + chunkSize)));
+        output.close();
+      },
+    });
+  return new Client({
+    person: 'ada',
+    channel: null,
+    baseUrl: 'http://service.test',
+    token: () => 'token',
+    fetch: () => Promise.resolve(new Response(body(), init)),
   });
-  return new Client({ person: 'ada', channel: null, baseUrl: 'http://service.test', token: () => 'token', fetch: () => Promise.resolve(new Response(body(), init)) });
 }
 
 async function exported(text: string, chunkSize: number): Promise<string> {
-  const result = await clientOf(text, chunkSize, { headers: { 'Preference-Applied': 'end-mark' } })
-    .exports.open('/v1/projects/{project}/exports/references.csv', { path: { project: 'p' } });
+  const result = await clientOf(text, chunkSize, { headers: { 'Preference-Applied': 'end-mark' } }).exports.open(
+    '/v1/projects/{project}/exports/references.csv',
+    { path: { project: 'p' } },
+  );
   assert.ok(result.outcome === 'Done');
   return (await wholeBlob(result.body)).text();
 }
@@ -32,6 +43,12 @@ test('an export loses its end mark however it is chunked, and fails wherever it 
 
 test('a range that is shorter than its Content-Range is not returned', async () => {
   const init = { status: 206, headers: { 'Content-Disposition': 'attachment', 'Content-Range': 'bytes 0-3/9' } };
-  for (const [text, outcome] of [['%PDF', 'Done'], ['%PD', 'Unanswered']] as const)
-    assert.equal((await clientOf(text, 2, init).files.get('p', 'f', { range: { start: 0, end: 4 }, patienceMs: -1 })).outcome, outcome);
+  for (const [text, outcome] of [
+    ['%PDF', 'Done'],
+    ['%PD', 'Unanswered'],
+  ] as const)
+    assert.equal(
+      (await clientOf(text, 2, init).files.get('p', 'f', { range: { start: 0, end: 4 }, patienceMs: -1 })).outcome,
+      outcome,
+    );
 });

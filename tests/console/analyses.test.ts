@@ -23,7 +23,10 @@ story('a plot takes two clicks and its source a third, and it follows a correcti
   const mark = page.locator('[data-page-number="2"] .pdf-marks.shown > div');
   await mark.waitFor();
   const { y } = await boxOf(mark);
-  assert.ok(y > (await page.locator('.pdf-pane').boundingBox())!.y && y < page.viewportSize()!.height, 'the passage is in view');
+  assert.ok(
+    y > (await page.locator('.pdf-pane').boundingBox())!.y && y < page.viewportSize()!.height,
+    'the passage is in view',
+  );
   assert.equal(await clicks(), 3);
 
   await click(question(page, 'Ibuprofen 400 mg: Mean'), 'Change');

@@ -4,11 +4,30 @@ import { test } from 'node:test';
 import { combined, unitChange, type Definition } from '../../web/src/pages/analyses/definition.js';
 import { effectText } from '../../web/src/pages/analyses/wording.js';
 
-const base: Definition = { name: 'Pain', formId: '', outcomes: ['Pain'], times: [''], measure: 'MD', unit: 'mm', better: 'lower' };
+const base: Definition = {
+  name: 'Pain',
+  formId: '',
+  outcomes: ['Pain'],
+  times: [''],
+  measure: 'MD',
+  unit: 'mm',
+  better: 'lower',
+};
 
 test('another unit drops the factors, and each scale keeps its direction', () => {
-  assert.deepEqual(unitChange({ ...base, scales: [{ unit: 'cm', factor: '10' }, { unit: 'KOOS', better: 'higher' }] }, 'koos'),
-    { unit: 'koos', better: 'higher', scales: [{ unit: 'mm', better: 'lower' }] });
+  assert.deepEqual(
+    unitChange(
+      {
+        ...base,
+        scales: [
+          { unit: 'cm', factor: '10' },
+          { unit: 'KOOS', better: 'higher' },
+        ],
+      },
+      'koos',
+    ),
+    { unit: 'koos', better: 'higher', scales: [{ unit: 'mm', better: 'lower' }] },
+  );
 });
 
 test('a factor is not combined with a colleague’s other unit', () => {

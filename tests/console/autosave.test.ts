@@ -14,7 +14,8 @@ const FATES = {
 /** The server responds with `fates`, and then with success. `sent` has the time and the value of each write. */
 function start(...fates: (keyof typeof FATES)[]) {
   let now = 0;
-  const alarms = new Set<{ at: number; run: () => void }>(), sent: [number, unknown][] = [];
+  const alarms = new Set<{ at: number; run: () => void }>(),
+    sent: [number, unknown][] = [];
   const after = (ms: number, run: () => void) => {
     const alarm = { at: now + ms, run };
     alarms.add(alarm);
@@ -25,7 +26,11 @@ function start(...fates: (keyof typeof FATES)[]) {
     return FATES[fates.shift() ?? 'success'];
   };
   const draft = new ResolutionDraft({
-    task: { autosave } as unknown as Reconciliation, stored: { answers: [] }, inputEtag: '', store: memoryStore(), name: 'task',
+    task: { autosave } as unknown as Reconciliation,
+    stored: { answers: [] },
+    inputEtag: '',
+    store: memoryStore(),
+    name: 'task',
     timers: { now: () => now, wall: () => now, after },
   });
   async function pass(ms: number) {
@@ -34,7 +39,12 @@ function start(...fates: (keyof typeof FATES)[]) {
       for (const alarm of [...alarms]) if (alarm.at <= now && alarms.delete(alarm)) alarm.run();
     }
   }
-  return { draft, sent, pass, type: (value: number) => draft.set({ answers: [{ question: 'n', value, baseRevision: null }] }) };
+  return {
+    draft,
+    sent,
+    pass,
+    type: (value: number) => draft.set({ answers: [{ question: 'n', value, baseRevision: null }] }),
+  };
 }
 
 test('typing without a pause is still sent every five seconds', async () => {
@@ -44,7 +54,16 @@ test('typing without a pause is still sent every five seconds', async () => {
     await pass(500);
   }
   await pass(10_000);
-  assert.deepEqual([sent, draft.state.status], [[[5000, 10], [6300, 12]], 'saved']);
+  assert.deepEqual(
+    [sent, draft.state.status],
+    [
+      [
+        [5000, 10],
+        [6300, 12],
+      ],
+      'saved',
+    ],
+  );
 });
 
 test('a lost write is repeated unchanged after a wait, and then the newer choices follow', async () => {
@@ -54,7 +73,17 @@ test('a lost write is repeated unchanged after a wait, and then the newer choice
   type(2);
   assert.equal(draft.state.status, 'offline');
   await pass(10_000);
-  assert.deepEqual([sent, draft.state.status], [[[800, 1], [5800, 1], [5800, 2]], 'saved']);
+  assert.deepEqual(
+    [sent, draft.state.status],
+    [
+      [
+        [800, 1],
+        [5800, 1],
+        [5800, 2],
+      ],
+      'saved',
+    ],
+  );
 });
 
 test('refused choices are sent again only after an edit, and nothing is sent after closing', async () => {
@@ -67,5 +96,14 @@ test('refused choices are sent again only after an edit, and nothing is sent aft
   type(3);
   draft.close();
   await pass(10_000);
-  assert.deepEqual([sent, draft.state.unsent], [[[800, 1], [10_800, 2]], 1]);
+  assert.deepEqual(
+    [sent, draft.state.unsent],
+    [
+      [
+        [800, 1],
+        [10_800, 2],
+      ],
+      1,
+    ],
+  );
 });

@@ -7,13 +7,21 @@ import { setTimeout } from 'node:timers/promises';
 import axe from 'axe-core';
 import { chromium, firefox, type Browser, type Locator, type Page } from 'playwright-core';
 
-const DESKTOP = { width: 1280, height: 760 }, PHONE = { width: 375, height: 720 };
-const onPath = (...names: string[]) => names.flatMap(name => process.env['PATH']!.split(delimiter).map(directory => join(directory, name))).find(existsSync);
+const DESKTOP = { width: 1280, height: 760 },
+  PHONE = { width: 375, height: 720 };
+const onPath = (...names: string[]) =>
+  names
+    .flatMap((name) => process.env['PATH']!.split(delimiter).map((directory) => join(directory, name)))
+    .find(existsSync);
 export const isFirefox = process.env['CONSOLE_BROWSER'] === 'firefox';
 /** The headless shell has the same engine, and takes half the time because it draws no window around each page. */
-const executablePath = isFirefox ? process.env['FIREFOX'] ?? onPath('firefox-esr', 'firefox') : process.env['CHROMIUM'] ?? onPath('chromium-headless-shell', 'chromium');
+const executablePath = isFirefox
+  ? (process.env['FIREFOX'] ?? onPath('firefox-esr', 'firefox'))
+  : (process.env['CHROMIUM'] ?? onPath('chromium-headless-shell', 'chromium'));
 
-export const skip = !executablePath && (isFirefox ? 'needs firefox: sh deploy/bootstrap check-full' : 'needs chromium: sh deploy/bootstrap check');
+export const skip =
+  !executablePath &&
+  (isFirefox ? 'needs firefox: sh deploy/bootstrap check-full' : 'needs chromium: sh deploy/bootstrap check');
 export const MARKUP = '<u>x</u>';
 /** Uncaught exceptions, policy violations, overflow and accessibility findings. */
 export const faults: string[] = [];
@@ -25,23 +33,31 @@ if (isFirefox) process.on('exit', () => rmSync(downloadsPath, { recursive: true,
 const firefoxUserPrefs = { 'browser.download.alwaysOpenPanel': false, 'browser.download.panel.shown': true };
 
 /** The channel drives an unpatched Firefox, over WebDriver BiDi. */
-export const launch = () => isFirefox
-  ? firefox.launch({ executablePath, timeout: 180_000, channel: 'moz-firefox', downloadsPath, firefoxUserPrefs })
-  : chromium.launch({ executablePath, timeout: 180_000, args: ['--disable-gpu', '--disable-sync'] });
+export const launch = () =>
+  isFirefox
+    ? firefox.launch({ executablePath, timeout: 180_000, channel: 'moz-firefox', downloadsPath, firefoxUserPrefs })
+    : chromium.launch({ executablePath, timeout: 180_000, args: ['--disable-gpu', '--disable-sync'] });
 
 /** Runs in the page. A test that reads the screen too early then fails on an idle machine too. */
 function delayRequests(mostMs: number): void {
-  const send = window.fetch, pause = () => new Promise(resolve => window.setTimeout(resolve, Math.random() * mostMs / 2));
-  window.fetch = (...request) => pause().then(() => send(...request)).finally(pause);
+  const send = window.fetch,
+    pause = () => new Promise((resolve) => window.setTimeout(resolve, (Math.random() * mostMs) / 2));
+  window.fetch = (...request) =>
+    pause()
+      .then(() => send(...request))
+      .finally(pause);
 }
 
 /** A tab in a browser profile of its own. */
 export async function newProfile(browser: Browser): Promise<Page> {
   const context = await browser.newContext({ viewport: DESKTOP });
   context.setDefaultTimeout(60_000);
-  context.on('weberror', failure => faults.push(String(failure.error().stack)));
-  context.on('console', message => /Content Security Policy|Trusted(HTML|Script)/.test(message.text()) && faults.push(message.text()));
-  context.on('dialog', dialog => dialog.accept());
+  context.on('weberror', (failure) => faults.push(String(failure.error().stack)));
+  context.on(
+    'console',
+    (message) => /Content Security Policy|Trusted(HTML|Script)/.test(message.text()) && faults.push(message.text()),
+  );
+  context.on('dialog', (dialog) => dialog.accept());
   const latencyMs = Number(process.env['CONSOLE_LATENCY_MS']);
   if (latencyMs) await context.addInitScript(delayRequests, latencyMs);
   return context.newPage();
@@ -55,41 +71,58 @@ export async function closeTab(page: Page): Promise<void> {
 
 /** Until the result is called, or the page is reloaded or closed. Chromium would then send the requests that a route was about to abort. */
 export async function failRequests(page: Page, urlPart: string): Promise<() => Promise<void>> {
-  const original = await page.evaluateHandle(part => {
+  const original = await page.evaluateHandle((part) => {
     const send = window.fetch;
-    window.fetch = (url, options) => String(url).includes(part) ? Promise.reject(new TypeError('Failed to fetch')) : send(url, options);
+    window.fetch = (url, options) =>
+      String(url).includes(part) ? Promise.reject(new TypeError('Failed to fetch')) : send(url, options);
     return send;
   }, urlPart);
-  return () => original.evaluate(send => void (window.fetch = send));
+  return () => original.evaluate((send) => void (window.fetch = send));
 }
 
-export const asksBeforeClosing = (page: Page) => page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })));
+export const asksBeforeClosing = (page: Page) =>
+  page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })));
 
 type Scope = Page | Locator;
 
 /** Agrees if the console asks for confirmation. */
 export async function click(scope: Scope, name: string): Promise<void> {
-  const control = scope.getByRole('button', { name, exact: true }).or(scope.getByRole('link', { name, exact: true })).first();
+  const control = scope
+    .getByRole('button', { name, exact: true })
+    .or(scope.getByRole('link', { name, exact: true }))
+    .first();
   await control.click();
   const agree = control.page().locator('[role=alertdialog][open] [value=agree]');
   // A click that leaves the console destroys the page that is being searched.
   if (await agree.count().catch(() => 0)) await agree.click();
 }
 
-const MENU_ENTRY_OF_TAB: Record<string, string> = { Included: 'Studies', 'Forms and criteria': 'Setup', Stages: 'Setup', Team: 'Setup', Settings: 'Setup' };
+const MENU_ENTRY_OF_TAB: Record<string, string> = {
+  Included: 'Studies',
+  'Forms and criteria': 'Setup',
+  Stages: 'Setup',
+  Team: 'Setup',
+  Settings: 'Setup',
+};
 
 export async function visit(page: Page, name: string): Promise<void> {
   const entry = MENU_ENTRY_OF_TAB[name];
-  await page.getByRole('navigation').getByRole('link', { name: entry ?? name }).click();
+  await page
+    .getByRole('navigation')
+    .getByRole('link', { name: entry ?? name })
+    .click();
   if (entry) await page.getByRole('group', { name: 'Related pages' }).getByRole('link', { name }).click();
 }
 
 export const sees = (scope: Scope, text: string | RegExp) => scope.getByText(text).first().waitFor();
-export const card = (page: Page, name: string) => page.locator('section', { has: page.getByRole('heading', { name, exact: true }) });
+export const card = (page: Page, name: string) =>
+  page.locator('section', { has: page.getByRole('heading', { name, exact: true }) });
 export const question = (page: Page, name: string) => page.getByRole('group', { name, exact: true });
 export const textbox = (page: Page, name: string) => page.getByRole('textbox', { name, exact: true });
 export const attach = (page: Page, name: string, text: string) =>
-  page.locator('input[type=file]').setInputFiles({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(text) });
+  page
+    .locator('input[type=file]')
+    .setInputFiles({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(text) });
 
 /** For an element that the viewer may replace while it draws a page. */
 export async function boxOf(element: Locator) {
@@ -104,7 +137,8 @@ export async function boxOf(element: Locator) {
 async function takeSavedFile(): Promise<string> {
   for (let polls = 0; polls < 600; polls++, await setTimeout(100)) {
     const [name, ...others] = readdirSync(downloadsPath);
-    const text = name && others.length === 0 && !name.endsWith('.part') && readFileSync(join(downloadsPath, name), 'utf8');
+    const text =
+      name && others.length === 0 && !name.endsWith('.part') && readFileSync(join(downloadsPath, name), 'utf8');
     if (!text) continue;
     rmSync(join(downloadsPath, name));
     return text;
@@ -123,14 +157,18 @@ export async function audit(page: Page, name: string): Promise<void> {
   await page.bringToFront();
   await page.locator('.loading, [aria-disabled=true]').first().waitFor({ state: 'detached' });
   assert.equal(await page.locator('u').count(), 0, `${name}: markup became an element`);
-  if (!await page.evaluate('"axe" in window')) await page.evaluate(axe.source);
-  const violations = await page.evaluate<axe.Result[]>('axe.run({ resultTypes: ["violations"], preload: false }).then(found => found.violations)');
+  if (!(await page.evaluate('"axe" in window'))) await page.evaluate(axe.source);
+  const violations = await page.evaluate<axe.Result[]>(
+    'axe.run({ resultTypes: ["violations"], preload: false }).then(found => found.violations)',
+  );
   faults.push(...violations.map(({ id, impact, nodes }) => `${name}: ${impact} ${id} at ${nodes[0]!.html}`));
   for (const size of [PHONE, DESKTOP]) {
     await page.setViewportSize(size);
-    if (await page.evaluate<number>('document.documentElement.scrollWidth') > size.width) faults.push(`${name}: wider than ${size.width} px`);
+    if ((await page.evaluate<number>('document.documentElement.scrollWidth')) > size.width)
+      faults.push(`${name}: wider than ${size.width} px`);
     const directory = process.env['SCREENSHOTS'];
-    if (directory) await page.screenshot({ path: join(directory, `${name}-${size.width}.png`), fullPage: true, caret: 'initial' });
+    if (directory)
+      await page.screenshot({ path: join(directory, `${name}-${size.width}.png`), fullPage: true, caret: 'initial' });
   }
 }
 
@@ -147,10 +185,14 @@ export async function picture(page: Page, name: string, height = 680, width = 11
 
 /** Presses the button. Its first POST to a matching address arrives, and the page is reloaded before it learns that. */
 export async function reloadDuring(page: Page, button: string, address: RegExp): Promise<void> {
-  await page.evaluate(pattern => {
+  await page.evaluate((pattern) => {
     const send = window.fetch;
-    window.fetch = (url, options) => send(url, options).then(response => options?.method === 'POST' && pattern.test(String(url))
-      ? new Promise<never>(() => document.body.classList.add('arrived')) : response);
+    window.fetch = (url, options) =>
+      send(url, options).then((response) =>
+        options?.method === 'POST' && pattern.test(String(url))
+          ? new Promise<never>(() => document.body.classList.add('arrived'))
+          : response,
+      );
   }, address);
   await click(page, button);
   await page.locator('.arrived').waitFor();

@@ -7,14 +7,30 @@ import { taskPath } from '../http/support/gold.js';
 import { DICHOTOMOUS } from '../http/support/released-templates.js';
 import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
-import { attach, audit, click, closeTab, failRequests, faults, launch, MARKUP, newProfile, question, sees, skip, textbox, visit } from './browser.js';
+import {
+  attach,
+  audit,
+  click,
+  closeTab,
+  failRequests,
+  faults,
+  launch,
+  MARKUP,
+  newProfile,
+  question,
+  sees,
+  skip,
+  textbox,
+  visit,
+} from './browser.js';
 
 let page: Page, review: Review, token: string;
 
 const select = (name: string, label: string) => page.getByRole('combobox', { name }).selectOption({ label });
 
 async function reopenTab() {
-  const closed = page, url = page.url();
+  const closed = page,
+    url = page.url();
   page = await page.context().newPage();
   await closeTab(closed);
   await page.goto(`${url}?token=${token}`);
@@ -60,8 +76,14 @@ async function build() {
   await sees(page, 'Version 1');
   review.form = page.url().split('/').at(-1)!;
   const { draft } = await body(review.admin.get(`${review.path}/forms/${review.form}`));
-  assert.deepEqual(draft.map(({ id }: any) => id), ['design', 'clusters', 'arms', 'results', 'arm', 'mean']);
-  assert.deepEqual([draft[1].parent, draft[3].section], [{ questionId: 'design', anyOf: ['cluster'] }, `Numbers ${MARKUP}`]);
+  assert.deepEqual(
+    draft.map(({ id }: any) => id),
+    ['design', 'clusters', 'arms', 'results', 'arm', 'mean'],
+  );
+  assert.deepEqual(
+    [draft[1].parent, draft[3].section],
+    [{ questionId: 'design', anyOf: ['cluster'] }, `Numbers ${MARKUP}`],
+  );
 }
 
 async function fillIn() {
@@ -112,7 +134,11 @@ async function reconcileThroughClosedTab() {
   await click(page, 'Finalise');
   await sees(page, 'No extractions are waiting');
   const { answers } = await body(review.admin.get(`${taskPath(review)}/gold`));
-  const values = (id: string) => answers.filter((answer: any) => answer.question === id).map((answer: any) => answer.value).sort();
+  const values = (id: string) =>
+    answers
+      .filter((answer: any) => answer.question === id)
+      .map((answer: any) => answer.value)
+      .sort();
   assert.deepEqual([values('design'), values('mean')], [['parallel'], ['1234', '72.5']]);
 }
 
@@ -121,22 +147,30 @@ async function tryTemplate() {
   await click(page, 'New form');
   await page.getByLabel('Name of the form').fill('Events');
   await page.getByLabel('A file').check();
-  await page.getByLabel('Form file').setInputFiles({ name: 'form.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(DICHOTOMOUS.definition)) });
+  await page.getByLabel('Form file').setInputFiles({
+    name: 'form.json',
+    mimeType: 'application/json',
+    buffer: Buffer.from(JSON.stringify(DICHOTOMOUS.definition)),
+  });
   await click(page, 'Create the form');
   await page.getByRole('button', { name: '5. Participants with the event' }).click();
   assert.equal(await page.getByLabel('This question measures').inputValue(), 'events');
   await textbox(page, 'Add an arm').fill('Aspirin');
   await textbox(page, 'Add an outcome').pressSequentially('Stroke\n');
   await textbox(page, 'Time point').pressSequentially('1 year\n12\n10');
-  await sees(question(page, 'Stroke, 1 year, Aspirin: Participants with the event'), 'more events (12) than participants (10)');
+  await sees(
+    question(page, 'Stroke, 1 year, Aspirin: Participants with the event'),
+    'more events (12) than participants (10)',
+  );
   await textbox(page, 'Add an arm').fill('Placebo');
   const boxes = await page.getByRole('table', { name: 'Stroke' }).getByRole('textbox').all();
-  assert.deepEqual(await Promise.all(boxes.map(box => box.inputValue())), ['1 year', '12', '10', '', '']);
+  assert.deepEqual(await Promise.all(boxes.map((box) => box.inputValue())), ['1 year', '12', '10', '', '']);
   await audit(page, 'template');
 }
 
-test('a lead builds a form, fills in its grid, maps an option and reconciles', { skip }, async t => {
-  const daemon = await Daemon.start({ 'console-directory': 'web/dist' }), browser = await launch();
+test('a lead builds a form, fills in its grid, maps an option and reconciles', { skip }, async (t) => {
+  const daemon = await Daemon.start({ 'console-directory': 'web/dist' }),
+    browser = await launch();
   t.after(() => Promise.all([browser.close(), daemon.done()]));
   review = await Review.create(daemon);
   await review.addStudies([{ title: 'A trial' }]);
@@ -144,6 +178,8 @@ test('a lead builds a form, fills in its grid, maps an option and reconciles', {
   page = await newProfile(browser);
   await page.goto(`${daemon.api}/app/#/projects/${review.project}/forms?token=${token}`);
   for (const step of [build, fillIn, mapAnOption, reconcileThroughClosedTab, tryTemplate])
-    await step().catch(async error => assert.fail([step.name, error.stack, ...faults, await page.locator('body').innerText()].join('\n')));
+    await step().catch(async (error) =>
+      assert.fail([step.name, error.stack, ...faults, await page.locator('body').innerText()].join('\n')),
+    );
   assert.deepEqual(faults, []);
 });

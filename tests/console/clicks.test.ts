@@ -11,14 +11,18 @@ import { audit, card, click, faults, launch, newProfile, sees, skip, textbox } f
 import { voteByKeys } from './keyboard.js';
 
 let daemon: Daemon, browser: Browser;
-before(async () => { if (!skip) [daemon, browser] = await Promise.all([Daemon.start({ 'console-directory': 'web/dist' }), launch()]); });
+before(async () => {
+  if (!skip) [daemon, browser] = await Promise.all([Daemon.start({ 'console-directory': 'web/dist' }), launch()]);
+});
 after(() => Promise.all([browser?.close(), daemon?.done()]));
 
 const shown = (page: Page) => page.locator('article h2').innerText();
 const button = (page: Page, name: string) => page.getByRole('button', { name }).first();
 
 async function begin(mode: 'single' | 'dual', titles = ['Trial 0', 'Trial 1', 'Trial 2', 'Trial 3']) {
-  const review = await Review.create(daemon), ada = await review.member('reviewer', 'admin'), page = await newProfile(browser);
+  const review = await Review.create(daemon),
+    ada = await review.member('reviewer', 'admin'),
+    page = await newProfile(browser);
   await review.addStudies(titles.map((title, index) => ({ title, year: index % 2 ? 2020 : undefined })));
   const screening = await Screening.add(review, { agreement: { mode }, criteria: 'Adults.' });
   const open = (path: string) => page.goto(`${daemon.api}/app/#/projects/${review.project}/${path}?token=${ada.token}`);
@@ -33,33 +37,43 @@ async function untilNext(page: Page, act: () => Promise<unknown>): Promise<strin
   return title;
 }
 
-test('a slow double click, a held Enter and a bouncing key each vote once, and a note survives a reload', { skip }, async () => {
-  const { ada, page, screening, open } = await begin('single');
-  await open(`next/${screening.stage}`);
-  const clicked = await untilNext(page, () => button(page, 'Exclude').click());
-  await page.mouse.down({ clickCount: 2 });
-  await page.mouse.up({ clickCount: 2 });
-  await button(page, 'Exclude').focus();
-  const held = await untilNext(page, () => page.keyboard.down('Enter'));
-  await page.keyboard.down('Enter');
-  await page.keyboard.up('Enter');
-  const bounced = await untilNext(page, () => page.evaluate(() => {
-    // An event is stamped when it is created, so a late timer does not change the gap.
-    const [press, bounce] = [0, 1].map(() => new KeyboardEvent('keydown', { key: 'e' }));
-    dispatchEvent(press!);
-    setTimeout(() => dispatchEvent(bounce!), 50);
-  }));
-  await textbox(page, 'Note').fill('Ask the authors');
-  await sees(page, 'You have screened 3,');
-  await page.reload();
-  assert.equal(await textbox(page, 'Note').inputValue(), 'Ask the authors');
-  const { items } = await body(ada.get(`${screening.path}/votes`));
-  assert.deepEqual(items.map(({ title }: any) => title).sort(), [clicked, held, bounced].sort());
-});
+test(
+  'a slow double click, a held Enter and a bouncing key each vote once, and a note survives a reload',
+  { skip },
+  async () => {
+    const { ada, page, screening, open } = await begin('single');
+    await open(`next/${screening.stage}`);
+    const clicked = await untilNext(page, () => button(page, 'Exclude').click());
+    await page.mouse.down({ clickCount: 2 });
+    await page.mouse.up({ clickCount: 2 });
+    await button(page, 'Exclude').focus();
+    const held = await untilNext(page, () => page.keyboard.down('Enter'));
+    await page.keyboard.down('Enter');
+    await page.keyboard.up('Enter');
+    const bounced = await untilNext(page, () =>
+      page.evaluate(() => {
+        // An event is stamped when it is created, so a late timer does not change the gap.
+        const [press, bounce] = [0, 1].map(() => new KeyboardEvent('keydown', { key: 'e' }));
+        dispatchEvent(press!);
+        setTimeout(() => dispatchEvent(bounce!), 50);
+      }),
+    );
+    await textbox(page, 'Note').fill('Ask the authors');
+    await sees(page, 'You have screened 3,');
+    await page.reload();
+    assert.equal(await textbox(page, 'Note').inputValue(), 'Ask the authors');
+    const { items } = await body(ada.get(`${screening.path}/votes`));
+    assert.deepEqual(items.map(({ title }: any) => title).sort(), [clicked, held, bounced].sort());
+  },
+);
 
 test('undo after "Cannot be retrieved" brings that study back and keeps the vote before it', { skip }, async () => {
   const { review, ada, page, screening, open } = await begin('single');
-  const fullTexts = await Screening.add(review, { agreement: { mode: 'single' } }, { requiresInclude: screening.profile });
+  const fullTexts = await Screening.add(
+    review,
+    { agreement: { mode: 'single' } },
+    { requiresInclude: screening.profile },
+  );
   for (const study of review.studies) await body(screening.decide(ada, study, 'include'));
   await open(`next/${fullTexts.stage}`);
   const voted = await untilNext(page, () => voteByKeys(page, 'i'));
@@ -67,8 +81,14 @@ test('undo after "Cannot be retrieved" brings that study back and keeps the vote
   await untilNext(page, () => voteByKeys(page, 'u'));
   assert.equal(await shown(page), lost);
   await button(page, 'Cannot be retrieved').waitFor();
-  assert.equal((await body(ada.get(`${review.path}/studies/${review.studies[Number(lost.at(-1))]}`))).retrieval, 'sought');
-  assert.deepEqual((await body(ada.get(`${fullTexts.path}/votes`))).items.map(({ title }: any) => title), [voted]);
+  assert.equal(
+    (await body(ada.get(`${review.path}/studies/${review.studies[Number(lost.at(-1))]}`))).retrieval,
+    'sought',
+  );
+  assert.deepEqual(
+    (await body(ada.get(`${fullTexts.path}/votes`))).items.map(({ title }: any) => title),
+    [voted],
+  );
 });
 
 test('settling a conflict opens the next', { skip }, async () => {
@@ -86,15 +106,28 @@ test('settling a conflict opens the next', { skip }, async () => {
 
 test('the duplicate queue works by keyboard, and an earlier merge can be split', { skip }, async () => {
   const { review, ada, page, open } = await begin('single', ['Rowing']);
-  await review.addStudies([{ ...paper(1), volume: '3' }, paper(1), ...[2, 3, 4].flatMap(n => [paper(n), { ...paper(n), year: 2019 }])]);
+  await review.addStudies([
+    { ...paper(1), volume: '3' },
+    paper(1),
+    ...[2, 3, 4].flatMap((n) => [paper(n), { ...paper(n), year: 2019 }]),
+  ]);
   await find(review);
   await body(ada.finish(`${review.path}/bulk-updates`, fileOf(`studyId,year\n${review.studies[1]},2001\n`)));
   await open('duplicates');
   await sees(page, '3 pairs left');
   await sees(page, '1 earlier merge to check');
   await audit(page, 'duplicate-queue');
-  const steps = [['b', '2 pairs left'], ['u', '3 pairs left'], ['r', 'Which is the main report'], ['2', '2 pairs left'], ['u', '3 pairs left'], ['n', '2 pairs left'], ['a', '1 pair left']] as const;
-  const pair = () => page.getByRole('link', { name: 'Open A' }).first().getAttribute('href'), first = await pair();
+  const steps = [
+    ['b', '2 pairs left'],
+    ['u', '3 pairs left'],
+    ['r', 'Which is the main report'],
+    ['2', '2 pairs left'],
+    ['u', '3 pairs left'],
+    ['n', '2 pairs left'],
+    ['a', '1 pair left'],
+  ] as const;
+  const pair = () => page.getByRole('link', { name: 'Open A' }).first().getAttribute('href'),
+    first = await pair();
   for (const [key, result] of steps) {
     await page.locator('.pair-actions button:not([aria-disabled])').first().waitFor();
     if (key === 'r' || key === 'n') assert.equal(await pair(), first, 'Undo shows its pair again');
@@ -106,31 +139,35 @@ test('the duplicate queue works by keyboard, and an earlier merge can be split',
   assert.equal((await body(ada.get(`${review.path}/studies`))).items.length, 8);
 });
 
-test('a double click dismisses one pair, which can be undone, and unpublished criteria survive a reload', { skip }, async () => {
-  const { review, ada, page, open } = await begin('single', ['Walking', 'Walking', 'Swimming', 'Swimming']);
-  const queued = async () => (await body(ada.get(`${review.path}/duplicates`))).items.length;
-  await open('duplicates');
-  await click(page, 'Find duplicates');
-  await sees(page, '2 pairs left');
-  await button(page, 'Not duplicates').dblclick({ delay: 100 });
-  await sees(card(page, 'Kept apart'), 'Check again');
-  await audit(page, 'kept-apart');
-  assert.equal(await queued(), 1);
-  await click(page, 'Undo');
-  await sees(page, 'No pair has been kept apart');
-  assert.equal(await queued(), 2);
+test(
+  'a double click dismisses one pair, which can be undone, and unpublished criteria survive a reload',
+  { skip },
+  async () => {
+    const { review, ada, page, open } = await begin('single', ['Walking', 'Walking', 'Swimming', 'Swimming']);
+    const queued = async () => (await body(ada.get(`${review.path}/duplicates`))).items.length;
+    await open('duplicates');
+    await click(page, 'Find duplicates');
+    await sees(page, '2 pairs left');
+    await button(page, 'Not duplicates').dblclick({ delay: 100 });
+    await sees(card(page, 'Kept apart'), 'Check again');
+    await audit(page, 'kept-apart');
+    assert.equal(await queued(), 1);
+    await click(page, 'Undo');
+    await sees(page, 'No pair has been kept apart');
+    assert.equal(await queued(), 2);
 
-  await click(page, 'Setup');
-  const criteria = page.getByLabel('Eligibility criteria');
-  await criteria.fill('Adults with asthma.');
-  await sees(page, 'not published yet');
-  await page.reload();
-  assert.equal(await criteria.inputValue(), 'Adults with asthma.');
-  await audit(page, 'unpublished-criteria');
-  await click(page, 'Discard my changes');
-  await page.getByText('not published yet').waitFor({ state: 'detached' });
-  assert.deepEqual([await criteria.inputValue(), faults], ['Adults.', []]);
-});
+    await click(page, 'Setup');
+    const criteria = page.getByLabel('Eligibility criteria');
+    await criteria.fill('Adults with asthma.');
+    await sees(page, 'not published yet');
+    await page.reload();
+    assert.equal(await criteria.inputValue(), 'Adults with asthma.');
+    await audit(page, 'unpublished-criteria');
+    await click(page, 'Discard my changes');
+    await page.getByText('not published yet').waitFor({ state: 'detached' });
+    assert.deepEqual([await criteria.inputValue(), faults], ['Adults.', []]);
+  },
+);
 
 test('a second click that begins on a busy button and ends after the response creates nothing', { skip }, async () => {
   const { review, page, open } = await begin('single');
@@ -140,12 +177,18 @@ test('a second click that begins on a busy button and ends after the response cr
   await page.getByLabel('Name of the form').fill('Harms');
   await page.getByLabel('Reviewers for each study').waitFor();
   // Holds the moment between the response and the next page.
-  await page.evaluate(`navigation.onnavigate = event => event.preventDefault(); submits = 0; addEventListener('submit', () => submits++)`);
-  await page.route(`**${review.path}/forms`, async route => {
-    await page.locator('dialog fieldset:disabled').first().waitFor();
-    await page.mouse.down({ clickCount: 2 });
-    await route.continue();
-  }, { times: 1 });
+  await page.evaluate(
+    `navigation.onnavigate = event => event.preventDefault(); submits = 0; addEventListener('submit', () => submits++)`,
+  );
+  await page.route(
+    `**${review.path}/forms`,
+    async (route) => {
+      await page.locator('dialog fieldset:disabled').first().waitFor();
+      await page.mouse.down({ clickCount: 2 });
+      await route.continue();
+    },
+    { times: 1 },
+  );
   const response = page.waitForResponse(`**${review.path}/forms`);
   await button(page, 'Create the form').hover();
   await page.mouse.down();

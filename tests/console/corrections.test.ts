@@ -30,14 +30,21 @@ async function typeOfflineAndLeave(page: Page, value: string) {
 /** Delays the requests about a form until the result is called. */
 async function holdRequests(page: Page): Promise<() => void> {
   let release!: () => void;
-  const released = new Promise<void>(resolve => { release = resolve; });
-  await page.route('**/studies/*/forms/**', route => released.then(() => route.continue()));
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route('**/studies/*/forms/**', (route) => released.then(() => route.continue()));
   return release;
 }
 
-for (const [route, noun] of [['extract', 'form'], ['reconcile', 'comparison']]) {
+for (const [route, noun] of [
+  ['extract', 'form'],
+  ['reconcile', 'comparison'],
+]) {
   story(`a correction that was left unsent in a ${noun} is announced until it is sent or discarded`, async () => {
-    const made = await Extraction.done(daemon, 1), { review } = made, person = noun === 'form' ? made.pair[0] : review.admin;
+    const made = await Extraction.done(daemon, 1),
+      { review } = made,
+      person = noun === 'form' ? made.pair[0] : review.admin;
     await approve(review);
     const page = await open(person, `/projects/${review.project}/${route}/${review.stage}/${review.studies[0]}`);
     await typeOfflineAndLeave(page, '44');
@@ -46,8 +53,12 @@ for (const [route, noun] of [['extract', 'form'], ['reconcile', 'comparison']]) 
     await audit(page, `unsent-${noun}`);
     await click(page, `Open the ${noun}`);
     await sees(page, 'Draft saved');
-    const stored = await body(person.get(`${made.task(0)}/${noun === 'form' ? 'session/draft' : 'task'}`)), editor = page.url();
-    assert.deepEqual([(stored.content ?? stored.draft).answers[0].value, await page.getByText(UNSENT).count()], [44, 0]);
+    const stored = await body(person.get(`${made.task(0)}/${noun === 'form' ? 'session/draft' : 'task'}`)),
+      editor = page.url();
+    assert.deepEqual(
+      [(stored.content ?? stored.draft).answers[0].value, await page.getByText(UNSENT).count()],
+      [44, 0],
+    );
 
     await typeOfflineAndLeave(page, '45');
     await click(page, 'Discard them');
@@ -58,7 +69,10 @@ for (const [route, noun] of [['extract', 'form'], ['reconcile', 'comparison']]) 
 
   story(`a ${noun} asks before a reload until its draft is discarded`, async () => {
     const { review, pair } = await Extraction.done(daemon, 1);
-    const page = await open(noun === 'form' ? pair[0] : review.admin, `/projects/${review.project}/${route}/${review.stage}/${review.studies[0]}`);
+    const page = await open(
+      noun === 'form' ? pair[0] : review.admin,
+      `/projects/${review.project}/${route}/${review.stage}/${review.studies[0]}`,
+    );
     await textbox(page, 'Participants').fill('44');
     await sees(page, 'Draft saved');
     const release = await holdRequests(page);
@@ -104,7 +118,8 @@ story('discarding a comparison brings back the final answers and clears the find
 });
 
 story('choices that a colleague’s Finalise set aside are a finding until they are discarded', async () => {
-  const made = await Extraction.done(daemon, 1), { review } = made;
+  const made = await Extraction.done(daemon, 1),
+    { review } = made;
   const page = await open(review.admin, `/projects/${review.project}/reconcile/${review.stage}/${review.studies[0]}`);
   await textbox(page, 'Participants').fill('44');
   const editor = page.url();
@@ -123,16 +138,27 @@ story('choices that a colleague’s Finalise set aside are a finding until they 
 });
 
 story('a finding, a query and a change request name the outcome and the arm', async () => {
-  const review = await Review.create(daemon), ben = await review.member('reviewer'), project = `/projects/${review.project}`;
+  const review = await Review.create(daemon),
+    ben = await review.member('reviewer'),
+    project = `/projects/${review.project}`;
   await review.addForm({ target: 1 }, OUTCOMES.definition.questions);
   await review.addStudies([{ title: 'Aspirin after stroke' }]);
-  const quotes = [{ sha256: 'a'.repeat(64), page: 1, text: '16 died' }], ids = `${review.stage}/${review.studies[0]}`;
-  const answers = flatten(outcomeTables([[{ outcome: 'Death', format: 'events' }, { events: 61, participants: 90 }, { events: 20, participants: 91 }]]))
-    .map(answer => answer.value === 61 ? { ...answer, quotes } : answer);
+  const quotes = [{ sha256: 'a'.repeat(64), page: 1, text: '16 died' }],
+    ids = `${review.stage}/${review.studies[0]}`;
+  const answers = flatten(
+    outcomeTables([
+      [
+        { outcome: 'Death', format: 'events' },
+        { events: 61, participants: 90 },
+        { events: 20, participants: 91 },
+      ],
+    ]),
+  ).map((answer) => (answer.value === 61 ? { ...answer, quotes } : answer));
   await body(ben.post(`${review.session()}/complete`, review.body({}, { answers })));
   await approve(review);
   await body(review.admin.finish(`${review.path}/stages/${review.stage}/complete`, { body: {} }));
-  const lead = await open(review.admin, `${project}/checks`), page = await open(ben, `${project}/queries/${ids}`);
+  const lead = await open(review.admin, `${project}/checks`),
+    page = await open(ben, `${project}/queries/${ids}`);
   await sees(lead, 'Events, Drug, Result, 1 year, Death: 61 is not in');
   await sees(page, 'Events (Death, 1 year, Drug): 61');
 
@@ -167,15 +193,23 @@ story('a stage that was completed in another tab can be reopened without a reloa
 
 for (const route of ['extract', 'reconcile']) {
   story(`a second tab gives the first time to save before it warns (${route})`, async () => {
-    const { review } = await Extraction.done(daemon, 2), ada = await review.member('reviewer', 'reconciler');
-    const first = await open(ada, `/projects/${review.project}/${route}/${review.stage}/${review.studies[0]}`), second = await first.context().newPage();
-    await second.goto(`${daemon.api}/app/#/projects/${review.project}/extract/${review.stage}/${review.studies[1]}?token=${ada.token}`);
+    const { review } = await Extraction.done(daemon, 2),
+      ada = await review.member('reviewer', 'reconciler');
+    const first = await open(ada, `/projects/${review.project}/${route}/${review.stage}/${review.studies[0]}`),
+      second = await first.context().newPage();
+    await second.goto(
+      `${daemon.api}/app/#/projects/${review.project}/extract/${review.stage}/${review.studies[1]}?token=${ada.token}`,
+    );
     for (const page of [first, second]) await textbox(page, 'Participants').waitFor();
     // Playwright's clock would stop the rendering too.
     const grace = await second.evaluateHandle(() => {
-      const now = Date.now(), schedule = window.setTimeout, held: (() => void)[] = [];
+      const now = Date.now(),
+        schedule = window.setTimeout,
+        held: (() => void)[] = [];
       Date.now = () => now;
-      Object.assign(window, { setTimeout: (run: () => void, ms: number) => ms === 2000 ? void held.push(run) : schedule(run, ms) });
+      Object.assign(window, {
+        setTimeout: (run: () => void, ms: number) => (ms === 2000 ? void held.push(run) : schedule(run, ms)),
+      });
       return held;
     });
     for (const page of [first, second]) {
@@ -185,13 +219,14 @@ for (const route of ['extract', 'reconcile']) {
     await leaveFor(second, 'Studies');
     await sees(second, UNSENT);
     assert.equal(await second.getByText(UNSENT).count(), 1);
-    await grace.evaluate(held => held.forEach(run => run()));
+    await grace.evaluate((held) => held.forEach((run) => run()));
     await second.getByText(UNSENT).nth(1).waitFor();
   });
 }
 
 story('no difference is left when the reviewers correct their answers to the final one', async () => {
-  const made = await Extraction.done(daemon, 1), { review } = made;
+  const made = await Extraction.done(daemon, 1),
+    { review } = made;
   const page = await open(review.admin, `/projects/${review.project}/reconcile/${review.stage}/${review.studies[0]}`);
   await textbox(page, 'Participants').fill('1198');
   await submit(page, 'Finalise');

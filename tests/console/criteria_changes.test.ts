@@ -3,7 +3,10 @@ import { test } from 'node:test';
 import { criteriaChanges } from '../../web/src/rules/criteria-changes.js';
 
 test('a reviewer is told of each change to the criteria that could change a vote', () => {
-  const exclusionReasons = [{ id: 'a', label: 'Animals' }, { id: 'b', label: 'Too short' }];
+  const exclusionReasons = [
+    { id: 'a', label: 'Animals' },
+    { id: 'b', label: 'Too short' },
+  ];
   const before = { criteria: 'Include:\nAdults\nExclude:', agreement: { mode: 'dual' as const }, exclusionReasons };
   const cases: [object, string[]][] = [
     [{ agreement: { mode: 'single' } }, []],

@@ -8,10 +8,18 @@ import { story } from './stories.js';
 import { cell, nameArms, submit } from './tables.js';
 
 story('a new project with every default gives a forest plot and a bias figure', async () => {
-  const { review, lead, ben, cleo, show } = await startedReview(), [abbott, baker] = review.studies as [string, string];
-  const deaths = (events: number, bias = {}) => outcomeTables([[{ outcome: 'Death', listed: 'other', format: 'events', ...ROB_LOW, ...bias },
-    { events, participants: 100 }, { events: 2 * events, participants: 100 }]]);
-  for (const person of [ben, cleo]) await complete(review, person, baker, deaths(20, { 'rob.missing': 'high', 'rob.overall': 'high' }));
+  const { review, lead, ben, cleo, show } = await startedReview(),
+    [abbott, baker] = review.studies as [string, string];
+  const deaths = (events: number, bias = {}) =>
+    outcomeTables([
+      [
+        { outcome: 'Death', listed: 'other', format: 'events', ...ROB_LOW, ...bias },
+        { events, participants: 100 },
+        { events: 2 * events, participants: 100 },
+      ],
+    ]);
+  for (const person of [ben, cleo])
+    await complete(review, person, baker, deaths(20, { 'rob.missing': 'high', 'rob.overall': 'high' }));
   await complete(review, cleo, abbott, deaths(10));
 
   const page = await show(ben, 'extract', review.stage, abbott);

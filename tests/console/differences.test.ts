@@ -5,41 +5,83 @@ import { Differences } from '../../web/src/pages/conflicts/differences.js';
 import { suggestPairs } from '../../web/src/pages/conflicts/resolution-pairs.js';
 
 const QUESTIONS: any[] = [
-  { id: 'outcome', label: 'Outcomes', kind: 'unit', measures: 'outcome' }, { id: 'time', label: 'Time', kind: 'text', unit: 'outcome', measures: 'time' },
+  { id: 'outcome', label: 'Outcomes', kind: 'unit', measures: 'outcome' },
+  { id: 'time', label: 'Time', kind: 'text', unit: 'outcome', measures: 'time' },
 ];
 
 /** What else is paired with the first two. An outcome is written as its reviewer, name and time point. */
 function alsoPaired(...outcomes: string[]): string[] {
-  const rows: any[] = outcomes.flatMap(element => {
-    const [candidate, outcome, time] = element.split(' '), path = [{ question: 'outcome', element }];
-    return Object.entries({ outcome, time }).map(([question, value]) => ({ question, path, values: [{ candidate, value }] }));
+  const rows: any[] = outcomes.flatMap((element) => {
+    const [candidate, outcome, time] = element.split(' '),
+      path = [{ question: 'outcome', element }];
+    return Object.entries({ outcome, time }).map(([question, value]) => ({
+      question,
+      path,
+      values: [{ candidate, value }],
+    }));
   });
   const instances = rows.filter(({ question }) => question === 'outcome');
-  return new Differences(QUESTIONS, rows, 2).pairsAtOtherTimes(instances[0], instances[1], instances.map(row => [row]))
-    .map(pair => pair.map(({ path }) => path![0]!.element).join(' = '));
+  return new Differences(QUESTIONS, rows, 2)
+    .pairsAtOtherTimes(
+      instances[0],
+      instances[1],
+      instances.map((row) => [row]),
+    )
+    .map((pair) => pair.map(({ path }) => path![0]!.element).join(' = '));
 }
 
 test('pairing two outcomes carries over to their other time points, where there is no doubt', () => {
-  assert.deepEqual(alsoPaired('A Pain 4', 'B VAS 4', 'A Pain 8', 'B VAS 8', 'B Sleep 8', 'A Pain 12', 'B VAS 16'), ['A Pain 8 = B VAS 8']);
+  assert.deepEqual(alsoPaired('A Pain 4', 'B VAS 4', 'A Pain 8', 'B VAS 8', 'B Sleep 8', 'A Pain 12', 'B VAS 16'), [
+    'A Pain 8 = B VAS 8',
+  ]);
   assert.deepEqual(alsoPaired('A Pain 4', 'B VAS 8', 'A Pain 8', 'B VAS 4'), []);
   assert.deepEqual(alsoPaired('A Pain 4', 'B VAS 4', 'A Pain 8', 'B VAS 8', 'B VAS 8 again'), []);
 });
 
 test('equal numbers of participants suggest that two arms are one, but not two outcomes', () => {
   function suggested(measures: string, ...counts: [number, number]): number {
-    const questions: any[] = [{ id: 'name', measures }, { id: 'events', measures: 'events' }, { id: 'n', measures: 'participants' }];
-    const rows: any[] = ['A', 'B'].flatMap((candidate, at) => Object.entries({ name: `By ${candidate}`, events: counts[at], n: 50 })
-      .map(([question, value]) => ({ question, path: [{ question: 'name', element: candidate }], values: [{ candidate, value }] })));
+    const questions: any[] = [
+      { id: 'name', measures },
+      { id: 'events', measures: 'events' },
+      { id: 'n', measures: 'participants' },
+    ];
+    const rows: any[] = ['A', 'B'].flatMap((candidate, at) =>
+      Object.entries({ name: `By ${candidate}`, events: counts[at], n: 50 }).map(([question, value]) => ({
+        question,
+        path: [{ question: 'name', element: candidate }],
+        values: [{ candidate, value }],
+      })),
+    );
     return suggestPairs(rows, questions).length;
   }
-  assert.deepEqual([suggested('arm', 3, 9), suggested('outcome', 3, 9), suggested('time', 3, 9), suggested('outcome', 3, 3)], [1, 0, 0, 1]);
+  assert.deepEqual(
+    [suggested('arm', 3, 9), suggested('outcome', 3, 9), suggested('time', 3, 9), suggested('outcome', 3, 3)],
+    [1, 0, 0, 1],
+  );
 });
 
 test('a suggested pair keeps the time point on the form’s list, whichever reviewer has it', () => {
-  const questions: any[] = [{ id: 'listed', options: [{ outcome: { times: ['6 weeks'] } }] }, { id: 'time', measures: 'time' }, { id: 'mean' }];
-  for (const times of [['6 wk', '6 weeks'], ['6 weeks', '6 wk']]) {
-    const rows: any[] = ['A', 'B'].flatMap((candidate, at) => Object.entries({ time: times[at], mean: 3 })
-      .map(([question, value]) => ({ question, path: [{ question: 'time', element: candidate }], values: [{ candidate, value }] })));
-    assert.deepEqual(suggestPairs(rows, questions).flat().map(({ values }) => values[0]!.value), ['6 wk', '6 weeks']);
+  const questions: any[] = [
+    { id: 'listed', options: [{ outcome: { times: ['6 weeks'] } }] },
+    { id: 'time', measures: 'time' },
+    { id: 'mean' },
+  ];
+  for (const times of [
+    ['6 wk', '6 weeks'],
+    ['6 weeks', '6 wk'],
+  ]) {
+    const rows: any[] = ['A', 'B'].flatMap((candidate, at) =>
+      Object.entries({ time: times[at], mean: 3 }).map(([question, value]) => ({
+        question,
+        path: [{ question: 'time', element: candidate }],
+        values: [{ candidate, value }],
+      })),
+    );
+    assert.deepEqual(
+      suggestPairs(rows, questions)
+        .flat()
+        .map(({ values }) => values[0]!.value),
+      ['6 wk', '6 weeks'],
+    );
   }
 });

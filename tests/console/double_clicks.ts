@@ -13,15 +13,20 @@ function expectDoubleClick(): void {
   const state = window as { presses?: number };
   if (state.presses === undefined) {
     const counted = Object.getOwnPropertyDescriptor(UIEvent.prototype, 'detail')!.get!;
-    Object.defineProperty(MouseEvent.prototype, 'detail', { get() { return counted.call(this) && (state.presses === 2 ? 2 : 1); } });
+    Object.defineProperty(MouseEvent.prototype, 'detail', {
+      get() {
+        return counted.call(this) && (state.presses === 2 ? 2 : 1);
+      },
+    });
     addEventListener('pointerdown', () => state.presses!++, true);
-    addEventListener('keydown', () => state.presses = Infinity, true);
+    addEventListener('keydown', () => (state.presses = Infinity), true);
   }
   state.presses = 0;
 }
 
 export async function doubleEveryClick(browser: Browser): Promise<void> {
-  const page = await browser.newPage(), locator = Object.getPrototypeOf(page.locator('body'));
+  const page = await browser.newPage(),
+    locator = Object.getPrototypeOf(page.locator('body'));
   const single = locator.click;
   locator.click = async function (this: Locator, options: object) {
     if (isFirefox && LOADS_DOCUMENT.includes(await this.innerText())) return single.call(this, options);

@@ -8,21 +8,36 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
-import { audit, boxOf, card, click, faults, launch, newProfile, picture, question, sees, skip, visit } from './browser.js';
+import {
+  audit,
+  boxOf,
+  card,
+  click,
+  faults,
+  launch,
+  newProfile,
+  picture,
+  question,
+  sees,
+  skip,
+  visit,
+} from './browser.js';
 import { voteByKeys } from './keyboard.js';
 
 /** Clicks twice, to sign in and to open the review. `use` gets the printed shell commands. */
 async function withExample(page: Page, directory: string, use: (commands: string) => Promise<void>) {
   const env = { ...process.env, PATH: `${process.env['EVIDENCED_BIN']}:${process.env['PATH']}` };
-  const child = spawn('bin/evidenced-local', [directory, '0'], { env, stdio: ['ignore', 'pipe', 'inherit'] }), exited = once(child, 'exit');
+  const child = spawn('bin/evidenced-local', [directory, '0'], { env, stdio: ['ignore', 'pipe', 'inherit'] }),
+    exited = once(child, 'exit');
   const lines: string[] = [];
   try {
-    for await (const line of createInterface(child.stdout)) if (lines.push(line) && line.startsWith('To be her colleague')) break;
-    await page.goto(lines.find(line => line.startsWith('http://127.0.0.1:')) ?? assert.fail('no link was printed'));
+    for await (const line of createInterface(child.stdout))
+      if (lines.push(line) && line.startsWith('To be her colleague')) break;
+    await page.goto(lines.find((line) => line.startsWith('http://127.0.0.1:')) ?? assert.fail('no link was printed'));
     await click(page, 'Sign in as Ada (fictional)');
     await click(page, 'Self-management for adults with asthma (fictional example)');
     assert.doesNotMatch(page.url(), /sign-in/);
-    await use(lines.filter(line => /^(export|curl) /.test(line)).join('\n'));
+    await use(lines.filter((line) => /^(export|curl) /.test(line)).join('\n'));
   } catch (error) {
     throw new Error(`${(error as Error).stack}\n${(await page.locator('body').innerText()).replace(/\s+/g, ' ')}`);
   } finally {
@@ -42,7 +57,7 @@ async function follow(page: Page, button: string) {
 async function fill(page: Page, cell: string, printed: string) {
   await question(page, cell).getByRole('textbox').click();
   const run = page.locator('.textLayer').getByText(printed, { exact: true });
-  await run.evaluate(text => text.scrollIntoView({ block: 'center' }));
+  await run.evaluate((text) => text.scrollIntoView({ block: 'center' }));
   await run.hover();
   const { x, y, width, height } = await boxOf(run);
   await page.mouse.move(x + 1, y + height / 2);
@@ -74,7 +89,10 @@ async function screen(page: Page) {
 
 async function extract(page: Page) {
   await follow(page, 'Finish your form');
-  for (const [row, mean, n, events] of [[TREATED, '1.24 (0.86)', '(n = 68)', '12/68'], [CONTROL, '1.58 (0.93)', '(n = 70)', '20/70']]) {
+  for (const [row, mean, n, events] of [
+    [TREATED, '1.24 (0.86)', '(n = 68)', '12/68'],
+    [CONTROL, '1.58 (0.93)', '(n = 70)', '20/70'],
+  ]) {
     await fill(page, `Asthma control, ${row}: Mean`, mean!);
     await fill(page, `Asthma control, ${row}: n`, n!);
     await fill(page, `Exacerbations, ${row}: Events`, events!);
@@ -103,11 +121,17 @@ async function correct(page: Page) {
   await sees(page, 'The checks found nothing to settle');
 }
 
-test('the example shows a passage after four clicks, and its overview leads to clean checks', { skip }, async t => {
-  const directory = mkdtempSync(join(tmpdir(), 'evidenced local ')), browser = await launch(), page = await newProfile(browser);
+test('the example shows a passage after four clicks, and its overview leads to clean checks', { skip }, async (t) => {
+  const directory = mkdtempSync(join(tmpdir(), 'evidenced local ')),
+    browser = await launch(),
+    page = await newProfile(browser);
   t.after(() => browser.close().then(() => rmSync(directory, { recursive: true })));
-  await withExample(page, directory, async commands => {
-    assert.equal(JSON.parse(execFileSync('sh', ['-c', commands], { encoding: 'utf8', env: { ...process.env, no_proxy: '*' } })).items.length, 2);
+  await withExample(page, directory, async (commands) => {
+    assert.equal(
+      JSON.parse(execFileSync('sh', ['-c', commands], { encoding: 'utf8', env: { ...process.env, no_proxy: '*' } }))
+        .items.length,
+      2,
+    );
     await sees(page, '5 findings to settle');
     await audit(page, 'example');
     await click(page, 'See the forest plot');

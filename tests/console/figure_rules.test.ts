@@ -12,7 +12,10 @@ test('the cases of the daemon give the same numbers', () => {
   for (const { name, figure, value, rounded } of JSON.parse(readFileSync('tests/fixtures/charts.json', 'utf8'))) {
     assert.equal(axisProblem(figure) === undefined, rounded !== undefined, name);
     if (!rounded) continue;
-    assert.ok(Math.abs(readMark(figure, figure.marks[0]) - value) < 1e-9 && gives(figure, figure.marks[0], rounded), name);
+    assert.ok(
+      Math.abs(readMark(figure, figure.marks[0]) - value) < 1e-9 && gives(figure, figure.marks[0], rounded),
+      name,
+    );
     assert.equal(roundedAt(figure, figure.marks[0]), rounded, name);
   }
 });
@@ -21,20 +24,38 @@ const at = (value: number, x = 3000) => ({ x, y: Math.round(6000 - 100 * value) 
 
 /** A calibrated reading of a flat form, whose questions measure what their ids say. */
 function started(kind: 'decimal' | 'series', ids: Question['measures'][], start = 0) {
-  const questions = ids.map(id => ({ id, label: id, kind, measures: id }) as Question), answers = new Map<string, Edit>();
+  const questions = ids.map((id) => ({ id, label: id, kind, measures: id }) as Question),
+    answers = new Map<string, Edit>();
   const form = {
     tree: new FormTree(questions, []),
     prepareUndo: (inverse: Edit[]) => (): void => form.apply(inverse),
     apply(edits: Edit[]) {
       for (const edit of edits) answers.set(edit.question, edit);
-      form.tree = new FormTree(questions, [...answers.values()].filter((edit): edit is Answer => edit.value !== undefined));
+      form.tree = new FormTree(
+        questions,
+        [...answers.values()].filter((edit): edit is Answer => edit.value !== undefined),
+      );
     },
   };
-  const reading = new FigureReading(form, 'a'), click = (...values: number[]) => values.forEach(value => reading.mark(1, at(value)));
+  const reading = new FigureReading(form, 'a'),
+    click = (...values: number[]) => values.forEach((value) => reading.mark(1, at(value)));
   click(0, 50);
   reading.values.splice(0, 2, '0', '50');
-  reading.startAt(() => kind === 'series' ? seriesTarget(form.tree, form.tree.roots[0]!) : rowTarget(form.tree, [{ key: '', label: '', nodes: form.tree.roots }], questions[start]!));
-  return { form, reading, click, shown: () => form.tree.inOrder().map(answer => form.tree.describe(answer)).join('|') };
+  reading.startAt(() =>
+    kind === 'series'
+      ? seriesTarget(form.tree, form.tree.roots[0]!)
+      : rowTarget(form.tree, [{ key: '', label: '', nodes: form.tree.roots }], questions[start]!),
+  );
+  return {
+    form,
+    reading,
+    click,
+    shown: () =>
+      form.tree
+        .inOrder()
+        .map((answer) => form.tree.describe(answer))
+        .join('|'),
+  };
 }
 
 test('a mark that gives no sensible number fills nothing', () => {
@@ -96,7 +117,10 @@ test('a series keeps one mark for each number, through moves, skips and undoing'
   reading.skip();
   click(30, 26);
   assert.equal(shown(), '0: 10.0 ± 2.0; 7: 21.0; 14: 30.0 ± 4.0');
-  assert.deepEqual(form.tree.answers[0]!.quotes!.map(({ figure }) => figure!.marks.length), [5]);
+  assert.deepEqual(
+    form.tree.answers[0]!.quotes!.map(({ figure }) => figure!.marks.length),
+    [5],
+  );
   while (reading.isInUse) reading.undo();
   assert.deepEqual(form.tree.answers, []);
   for (const text of ['', '0,5 1,5', '1, 1', 'day 1']) assert.equal(readTimes(text), undefined);
@@ -119,13 +143,38 @@ test('a corrected axis fills the same marks in again, unless a number was edited
 });
 
 test('the mean is offered only for intact readings of one place, within 1% of the axis', () => {
-  const ticks = [{ ...at(0), value: '0' }, { ...at(50), value: '50' }];
-  const read = (value: number, mark = at(value), page = 1) =>
-    ({ value: String(value), quotes: [{ sha256: 'a', page, text: 'x', figure: { ticks, logarithmic: false, marks: [mark] } }] });
-  assert.deepEqual(meanOfReadings([read(20), read(20.5)]), { value: '20.25', notes: null, quotes: [...read(20).quotes, ...read(20.5).quotes] });
-  for (const other of [read(20.51), read(20.1, at(30)), read(20.1, at(20.1, 7000)), read(20.1, at(20.1), 2), { value: '20.1' }])
+  const ticks = [
+    { ...at(0), value: '0' },
+    { ...at(50), value: '50' },
+  ];
+  const read = (value: number, mark = at(value), page = 1) => ({
+    value: String(value),
+    quotes: [{ sha256: 'a', page, text: 'x', figure: { ticks, logarithmic: false, marks: [mark] } }],
+  });
+  assert.deepEqual(meanOfReadings([read(20), read(20.5)]), {
+    value: '20.25',
+    notes: null,
+    quotes: [...read(20).quotes, ...read(20.5).quotes],
+  });
+  for (const other of [
+    read(20.51),
+    read(20.1, at(30)),
+    read(20.1, at(20.1, 7000)),
+    read(20.1, at(20.1), 2),
+    { value: '20.1' },
+  ])
     assert.equal(meanOfReadings([read(20), other]), undefined);
-  const mean = (...other: Parameters<typeof series>) => meanOfReadings([series('0 7', 10, 12, 20).answer, series(...other).answer])?.value;
-  assert.deepEqual(mean('0 7', 10.2, 12, 20), [{ time: '0', average: '10.1', error: '1.9' }, { time: '7', average: '20.0' }]);
-  for (const found of [mean('0 7', 10, 13, 20), mean('0 8', 10, 12, 20), mean('0 7', 10, 12, 20, 22), mean('0', 10, 12)]) assert.equal(found, undefined);
+  const mean = (...other: Parameters<typeof series>) =>
+    meanOfReadings([series('0 7', 10, 12, 20).answer, series(...other).answer])?.value;
+  assert.deepEqual(mean('0 7', 10.2, 12, 20), [
+    { time: '0', average: '10.1', error: '1.9' },
+    { time: '7', average: '20.0' },
+  ]);
+  for (const found of [
+    mean('0 7', 10, 13, 20),
+    mean('0 8', 10, 12, 20),
+    mean('0 7', 10, 12, 20, 22),
+    mean('0', 10, 12),
+  ])
+    assert.equal(found, undefined);
 });

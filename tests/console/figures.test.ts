@@ -8,9 +8,27 @@ import { open, story } from './stories.js';
 import { cell, countActions, listing, numbers, submit } from './tables.js';
 
 story('two bars with whiskers take 11 actions, and close readings are settled by their mean', async () => {
-  const chart: Chart = { ticks: [0, 50], bars: [[20, 24], [35, 41]] };
-  const { review, ada, ben, show, effects } = await chartTrial(listing({ Pain: { type: 'meanSd', unit: 'mm', direction: 'lower' } }), chart);
-  for (const [person, bars] of [[ada, chart.bars], [ben, [[20.3, 24.3], [35, 43]]]] as [typeof ada, number[][]][]) {
+  const chart: Chart = {
+    ticks: [0, 50],
+    bars: [
+      [20, 24],
+      [35, 41],
+    ],
+  };
+  const { review, ada, ben, show, effects } = await chartTrial(
+    listing({ Pain: { type: 'meanSd', unit: 'mm', direction: 'lower' } }),
+    chart,
+  );
+  for (const [person, bars] of [
+    [ada, chart.bars],
+    [
+      ben,
+      [
+        [20.3, 24.3],
+        [35, 43],
+      ],
+    ],
+  ] as [typeof ada, number[][]][]) {
     const page = await show(person, 'extract');
     await addTable(page, 'Pain');
     const actions = await countActions(page);
@@ -20,13 +38,18 @@ story('two bars with whiskers take 11 actions, and close readings are settled by
     await readBars(page, { ...chart, bars }, 'SE or SEM');
     await sees(panel(page), 'That was the last');
     assert.equal(await actions(), 11);
-    assertNear(await numbers(page, 'Pain'), bars.flatMap(([mean, end]) => [mean!, end! - mean!]), () => 0.25);
+    assertNear(
+      await numbers(page, 'Pain'),
+      bars.flatMap(([mean, end]) => [mean!, end! - mean!]),
+      () => 0.25,
+    );
     if (person === ada) await audit(page, 'figure-reading');
     for (const arm of ['Drug', 'Placebo']) await cell(page, `Pain, ${arm}: n`).fill('9');
     await submit(page, 'Complete');
   }
 
-  const page = await show(ada, 'reconcile'), apart = question(page, 'Pain, Placebo: SE');
+  const page = await show(ada, 'reconcile'),
+    apart = question(page, 'Pain, Placebo: SE');
   await click(apart, 'Marks on page 1');
   await sees(page.locator('.figure-marks .reader-1'), /: ±\d/);
   await sees(page.locator('.figure-marks'), /You: ±[56]/);
@@ -34,7 +57,8 @@ story('two bars with whiskers take 11 actions, and close readings are settled by
   await audit(page, 'figure-comparison');
   await apart.getByRole('button', { name: /^You/ }).click();
   // The reconciler's own marks, once withdrawn, leave the cells undecided and the other choices made.
-  const left = page.getByRole('button', { name: /differences? left/ }), before = await left.textContent();
+  const left = page.getByRole('button', { name: /differences? left/ }),
+    before = await left.textContent();
   await cell(page, 'Pain, Drug: Mean').click();
   await click(page, 'Read a figure');
   await calibrate(page, chart);

@@ -24,35 +24,66 @@ async function choose(page: Page, button: string, name: string, buffer: Buffer) 
 async function ink(page: Page, file: string): Promise<number[]> {
   const first = page.getByRole('region', { name: file }).locator('.page').first();
   await first.locator('.endOfContent').waitFor({ state: 'attached' });
-  return first.locator('canvas').first().evaluate((canvas: HTMLCanvasElement) => [0, 1].map(half => {
-    const { data } = canvas.getContext('2d')!.getImageData(half * canvas.width / 2, 0, canvas.width / 2, canvas.height);
-    return data.filter((value, at) => at % 4 === 0 && value < 128).length / (data.length / 4);
-  }));
+  return first
+    .locator('canvas')
+    .first()
+    .evaluate((canvas: HTMLCanvasElement) =>
+      [0, 1].map((half) => {
+        const { data } = canvas
+          .getContext('2d')!
+          .getImageData((half * canvas.width) / 2, 0, canvas.width / 2, canvas.height);
+        return data.filter((value, at) => at % 4 === 0 && value < 128).length / (data.length / 4);
+      }),
+    );
 }
 
 async function assertCovers(mark: Locator, text: Locator) {
   const [a, b] = [await boxOf(mark), await boxOf(text)];
-  for (const side of ['x', 'y', 'width', 'height'] as const) assert.ok(Math.abs(a[side] - b[side]) < 5, JSON.stringify([a, b]));
+  for (const side of ['x', 'y', 'width', 'height'] as const)
+    assert.ok(Math.abs(a[side] - b[side]) < 5, JSON.stringify([a, b]));
 }
 
 test('the first pages establish a study only when no other fits as well', () => {
-  const [own, twin, cited] = [{ id: 'own', title: TITLE }, { id: 'twin', title: TITLE }, { id: 'cited', title: 'An earlier trial of yoga for asthma' }];
-  const clues = cluesOf({ pages: [[
-    { text: 'The Journal of Examples\n', size: 30 }, { text: `${TITLE}\n`, size: 18 },
-    { text: `doi:10.1000/a-\n7 (10.1000/b). ${'Text. '.repeat(100)}${cited.title}`, size: 9 },
-  ]] });
-  assert.deepEqual([clues.dois, clues.titles], [['10.1000/a-', '10.1000/a-7', '10.1000/b'], ['The Journal of Examples', TITLE]]);
+  const [own, twin, cited] = [
+    { id: 'own', title: TITLE },
+    { id: 'twin', title: TITLE },
+    { id: 'cited', title: 'An earlier trial of yoga for asthma' },
+  ];
+  const clues = cluesOf({
+    pages: [
+      [
+        { text: 'The Journal of Examples\n', size: 30 },
+        { text: `${TITLE}\n`, size: 18 },
+        { text: `doi:10.1000/a-\n7 (10.1000/b). ${'Text. '.repeat(100)}${cited.title}`, size: 9 },
+      ],
+    ],
+  });
+  assert.deepEqual(
+    [clues.dois, clues.titles],
+    [
+      ['10.1000/a-', '10.1000/a-7', '10.1000/b'],
+      ['The Journal of Examples', TITLE],
+    ],
+  );
   for (const [byDoi, byTitle, expected] of [
-    [[own, cited], [own], own], [[own], [own, twin], own], [[own, cited], [], own], [[], [own, own], own],
-    [[cited], [], undefined], [[cited], [own], undefined], [[], [own, twin], undefined], [[own, twin], [own, twin], undefined],
-  ] as const) assert.equal(weigh(clues, [...byDoi], [...byTitle]).match, expected, JSON.stringify([byDoi, byTitle]));
+    [[own, cited], [own], own],
+    [[own], [own, twin], own],
+    [[own, cited], [], own],
+    [[], [own, own], own],
+    [[cited], [], undefined],
+    [[cited], [own], undefined],
+    [[], [own, twin], undefined],
+    [[own, twin], [own, twin], undefined],
+  ] as const)
+    assert.equal(weigh(clues, [...byDoi], [...byTitle]).match, expected, JSON.stringify([byDoi, byTitle]));
 });
 
 const folder = mkdtempSync(join(tmpdir(), 'evidenced-pdfs-'));
 after(() => rmSync(folder, { recursive: true }));
 
 story('full texts are attached and read', async () => {
-  const review = await Review.create(daemon), ada = await review.member('reviewer', 'admin');
+  const review = await Review.create(daemon),
+    ada = await review.member('reviewer', 'admin');
   await review.addStudies([
     { title: TITLE, doi: '10.1000/breath.2019.7', abstract: 'Adults were randomised. '.repeat(30) },
     { title: 'A scanned trial', pdfRelativePath: 'old/scan.pdf' },
@@ -62,9 +93,15 @@ story('full texts are attached and read', async () => {
   ]);
   const [trial, , , lost] = review.studies as [string, string, string, string];
   const abstracts = await Screening.add(review, { agreement: { mode: 'single' } });
-  const fullTexts = await Screening.add(review, { agreement: { mode: 'single' } }, { name: 'Full text', requiresInclude: abstracts.profile });
+  const fullTexts = await Screening.add(
+    review,
+    { agreement: { mode: 'single' } },
+    { name: 'Full text', requiresInclude: abstracts.profile },
+  );
   for (const study of review.studies) await body(abstracts.decide(ada, study, 'include'));
-  await body(ada.post(`${review.path}/highlights`, { include: ['random*'], exclude: ['mice were not studied'], baseVersion: 0 }));
+  await body(
+    ada.post(`${review.path}/highlights`, { include: ['random*'], exclude: ['mice were not studied'], baseVersion: 0 }),
+  );
   const { stage: extraction } = await review.addForm();
   const page = await open(ada, `/projects/${review.project}/screen/${fullTexts.stage}/${trial}`);
   const go = (path: string) => page.goto(`${daemon.api}/app/#/projects/${review.project}/${path}`);
@@ -73,13 +110,14 @@ story('full texts are attached and read', async () => {
   await sees(page.getByRole('alert'), /web page/);
   assert.equal(page.workers().length, 0, 'pdf.js is loaded on demand');
   await choose(page, 'Attach a PDF', 'text.pdf', pdf('text'));
-  assert.ok((await ink(page, 'text.pdf')).every(share => share > 0.001 && share < 0.1));
+  assert.ok((await ink(page, 'text.pdf')).every((share) => share > 0.001 && share < 0.1));
   assert.equal(page.workers().length, 1);
   const line = (text: string) => page.locator('.textLayer > span', { hasText: text });
   await assertCovers(page.locator('.pdf-marks .exclude'), line('Mice were'));
   await audit(page, 'viewer');
 
-  const search = page.getByRole('searchbox', { name: 'Search the PDF' }), selected = page.locator('.pdf-marks.selected > div');
+  const search = page.getByRole('searchbox', { name: 'Search the PDF' }),
+    selected = page.locator('.pdf-marks.selected > div');
   await search.fill('asthma');
   await sees(page, '1 of 3');
   await search.fill('哮喘');
@@ -102,10 +140,15 @@ story('full texts are attached and read', async () => {
   await sees(page, 'Was the study randomised?');
   await ink(page, 'text.pdf');
   await audit(page, 'viewer-extraction');
-  const show = (name: string) => page.getByLabel('File', { exact: true }).selectOption({ label: `${name} (supplement)` });
+  const show = (name: string) =>
+    page.getByLabel('File', { exact: true }).selectOption({ label: `${name} (supplement)` });
   for (const scan of ['jpeg2000.pdf', 'fax.pdf']) {
     await show(scan);
-    assert.deepEqual((await ink(page, scan)).map(share => Math.round(10 * share)), [10, 0], scan);
+    assert.deepEqual(
+      (await ink(page, scan)).map((share) => Math.round(10 * share)),
+      [10, 0],
+      scan,
+    );
   }
   await show('damaged.pdf');
   await sees(page, 'This PDF is damaged');
@@ -137,22 +180,40 @@ story('full texts are attached and read', async () => {
   await page.getByText('text.pdf', { exact: true }).first().waitFor({ state: 'detached' });
 
   mkdirSync(join(folder, 'old'));
-  const files = { 'download.pdf': 'text', 'old/scan.pdf': 'jpeg2000', 'Doe 31986264.pdf': 'fax', 'twin.pdf': 'encrypted', 'old/31986264.pdf': 'damaged', '.hidden': 'fax' };
+  const files = {
+    'download.pdf': 'text',
+    'old/scan.pdf': 'jpeg2000',
+    'Doe 31986264.pdf': 'fax',
+    'twin.pdf': 'encrypted',
+    'old/31986264.pdf': 'damaged',
+    '.hidden': 'fax',
+  };
   for (const [path, name] of Object.entries(files)) writeFileSync(join(folder, path), pdf(name));
   await go('full-texts');
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), click(page, 'Choose a folder')]);
   await chooser.setFiles(folder);
   await sees(page, '5 files: 3 ready to upload, 2 unreadable.');
-  assert.deepEqual(await card(page, 'Upload a folder').locator('.badge').allInnerTexts(),
-    ['Cannot be read', 'Cannot be read', 'Matched by its name', 'Matched by DOI and title', 'Matched by its path']);
+  assert.deepEqual(await card(page, 'Upload a folder').locator('.badge').allInnerTexts(), [
+    'Cannot be read',
+    'Cannot be read',
+    'Matched by its name',
+    'Matched by DOI and title',
+    'Matched by its path',
+  ]);
   await audit(page, 'folder');
-  await page.route(/name=scan/, route => route.fulfill({ status: 400 }), { times: 1 });
+  await page.route(/name=scan/, (route) => route.fulfill({ status: 400 }), { times: 1 });
   await click(page, 'Upload 3 files');
   await sees(page, '2 attached, 1 with a problem');
   await page.reload();
-  const { x, y } = (await page.getByText('Drop a folder').boundingBox())!, devTools = await page.context().newCDPSession(page);
+  const { x, y } = (await page.getByText('Drop a folder').boundingBox())!,
+    devTools = await page.context().newCDPSession(page);
   for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
-    await devTools.send('Input.dispatchDragEvent', { type, x: x + 5, y: y + 5, data: { items: [], files: [folder], dragOperationsMask: 1 } });
+    await devTools.send('Input.dispatchDragEvent', {
+      type,
+      x: x + 5,
+      y: y + 5,
+      data: { items: [], files: [folder], dragOperationsMask: 1 },
+    });
   await sees(page, '2 attached, 1 ready to upload');
   await click(page.getByRole('listitem').filter({ hasText: 'twin.pdf' }), 'Find a study');
   await page.getByRole('searchbox').fill('locked');
@@ -160,9 +221,13 @@ story('full texts are attached and read', async () => {
   await click(page, 'Choose');
   await click(page, 'Upload 2 files');
   await sees(page, '5 files: 4 attached, 1 unreadable.');
-  const reports = await Promise.all(review.studies.map(async study => (await body(ada.get(`${review.path}/studies/${study}/files`))).items[0]?.name));
+  const reports = await Promise.all(
+    review.studies.map(async (study) => (await body(ada.get(`${review.path}/studies/${study}/files`))).items[0]?.name),
+  );
   assert.deepEqual(reports, ['download.pdf', 'scan.pdf', 'Doe 31986264.pdf', undefined, 'twin.pdf']);
-  assert.deepEqual((await download(page, page, 'Export as RIS')).match(/(?<=^TI {2}- ).*/gm), ['A trial that nobody can find']);
+  assert.deepEqual((await download(page, page, 'Export as RIS')).match(/(?<=^TI {2}- ).*/gm), [
+    'A trial that nobody can find',
+  ]);
 
   await go(`screen/${fullTexts.stage}/${review.studies[4]!}`);
   await sees(page, 'This PDF is protected by a password');
@@ -179,13 +244,16 @@ story('full texts are attached and read', async () => {
   assert.deepEqual(await choices.allTextContents(), ['scan.pdf']);
   await go(`extract/${extraction}/${faxed}`);
   await sees(page, 'This study is extracted under its main report');
-  assert.deepEqual([await page.getByRole('alert').count(), await page.getByRole('button', { name: 'Complete' }).isDisabled()], [0, true]);
+  assert.deepEqual(
+    [await page.getByRole('alert').count(), await page.getByRole('button', { name: 'Complete' }).isDisabled()],
+    [0, true],
+  );
   await click(page, 'A scanned trial');
   await page.getByLabel('File', { exact: true }).selectOption({ label: 'A faxed trial: Doe 31986264.pdf' });
   await ink(page, 'Doe 31986264.pdf');
   assert.equal(await choices.count(), 2);
 
-  const archive = (name: string) => download(page, page, name).then(zip => zip.includes('files.csv'));
+  const archive = (name: string) => download(page, page, name).then((zip) => zip.includes('files.csv'));
   await go('exports');
   await unfoldExports(page);
   assert.deepEqual([await archive('ZIP'), await archive('ZIP with PDFs')], [false, true]);

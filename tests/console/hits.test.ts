@@ -9,9 +9,19 @@ import type { Matcher } from '../../web/src/ui/highlighted.js';
 const marked = (text: string, matcher: Matcher) => matcher(text).map(({ start, end }) => text.slice(start, end));
 
 test('hits are marked in a text that is shown without its markup, or after a retraction mark', () => {
-  const title = '<i>E. coli</i> in rats', abstract = '<p> CO<sub>2</sub> rose in rats.</p>';
-  const hit = (field: string, text: string, part: string) => ({ field, start: text.indexOf(part), end: text.indexOf(part) + part.length });
-  const study = { title, abstract, retracted: true, hits: [hit('title', title, 'rats'), hit('abstract', abstract, 'CO<sub>2'), hit('abstract', abstract, 'rats')] } as Study;
+  const title = '<i>E. coli</i> in rats',
+    abstract = '<p> CO<sub>2</sub> rose in rats.</p>';
+  const hit = (field: string, text: string, part: string) => ({
+    field,
+    start: text.indexOf(part),
+    end: text.indexOf(part) + part.length,
+  });
+  const study = {
+    title,
+    abstract,
+    retracted: true,
+    hits: [hit('title', title, 'rats'), hit('abstract', abstract, 'CO<sub>2'), hit('abstract', abstract, 'rats')],
+  } as Study;
   assert.equal(titleOf(study), '[Retracted] E. coli in rats');
   assert.deepEqual(marked(titleOf(study), hitMatcher(study)), ['rats']);
   const { text, matcher } = excerptOf(study)!;

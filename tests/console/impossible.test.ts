@@ -6,14 +6,26 @@ import { OUTCOMES } from '../../web/src/templates/outcome-table.js';
 import { numberWarnings } from '../../web/src/rules/warnings.js';
 import { Daemon } from '../http/support/daemon.js';
 import { approve } from '../http/support/gold.js';
-import { cells, complete, exported, flatten, outcomeTables, type OutcomeTable, type Tree } from '../http/support/results.js';
+import {
+  cells,
+  complete,
+  exported,
+  flatten,
+  outcomeTables,
+  type OutcomeTable,
+  type Tree,
+} from '../http/support/results.js';
 import { Review } from '../http/support/review.js';
 
 const arms = (format: string, row: Tree, more: Tree = {}): OutcomeTable => [{ format, ...more }, row, row];
 const alone = (format: string, row: Tree): OutcomeTable => [{ format }, row];
-const estimate = (estimateType: string, value: string, row: Tree): OutcomeTable => [{ format: 'estimate', estimateType }, { estimate: value, ...row }];
+const estimate = (estimateType: string, value: string, row: Tree): OutcomeTable => [
+  { format: 'estimate', estimateType },
+  { estimate: value, ...row },
+];
 const interval = (ciLower: string, ciUpper: string) => ({ ciLower, ciUpper });
-const counts = { truePositives: 0, falsePositives: 0, falseNegatives: 0 }, participants = 10;
+const counts = { truePositives: 0, falsePositives: 0, falseNegatives: 0 },
+  participants = 10;
 
 /** The table, the daemon's reason, and the questions at which the console warns. A missing number is no warning. */
 const CASES: [OutcomeTable, string?, ...string[]][] = [
@@ -47,7 +59,12 @@ const CASES: [OutcomeTable, string?, ...string[]][] = [
   [estimate('RD', '-0.08', interval('-0.12', '-0.04'))],
   [estimate('RD', '-8', { se: '2' }), 'unclearPercent', 'estimate', 'se'],
   [estimate('RD', '0.2', interval('-1.4', '1.8')), 'unclearPercent', 'ciLower', 'ciUpper'],
-  [[{ format: 'estimate', estimateType: 'RD', scale: 'Percentage points' }, { estimate: '-8', se: '2' }]],
+  [
+    [
+      { format: 'estimate', estimateType: 'RD', scale: 'Percentage points' },
+      { estimate: '-8', se: '2' },
+    ],
+  ],
   [estimate('HR', '-1', { se: '1' }), 'outOfRange', 'estimate'],
   [estimate('OR', '1', interval('0', '2')), 'outOfRange', 'ciLower'],
   [estimate('RR', '1', interval('2', '0.5')), 'outOfOrder', 'estimate', 'ciUpper'],
@@ -64,7 +81,7 @@ const CASES: [OutcomeTable, string?, ...string[]][] = [
 ];
 
 // Without its bounds, the form accepts every case.
-const questions = OUTCOMES.definition.questions.map(question => ({ ...question, min: undefined, max: undefined }));
+const questions = OUTCOMES.definition.questions.map((question) => ({ ...question, min: undefined, max: undefined }));
 
 test('the console warns of each impossible number', () => {
   for (const [table, , ...expected] of CASES) {
@@ -73,7 +90,7 @@ test('the console warns of each impossible number', () => {
   }
 });
 
-test('the effect table leaves out the same ones, and exports the others', async t => {
+test('the effect table leaves out the same ones, and exports the others', async (t) => {
   const daemon = await Daemon.start();
   t.after(() => daemon.done());
   const review = await Review.create(daemon);
@@ -82,6 +99,9 @@ test('the effect table leaves out the same ones, and exports the others', async 
   const tables = CASES.map(([[outcome, ...rows]], at): OutcomeTable => [{ ...outcome, outcome: `${at}` }, ...rows]);
   await complete(review, await review.member('reviewer'), review.studies[0]!, outcomeTables(tables));
   await approve(review);
-  const found = [...cells(await exported(review, 'effects.csv'), 'outcome'), ...new Set(cells(await exported(review, 'left-out.csv'), 'outcome', 'reason'))];
-  assert.deepEqual(found.sort(), CASES.map(([, reason], at) => reason ? `${at}|${reason}` : `${at}`).sort());
+  const found = [
+    ...cells(await exported(review, 'effects.csv'), 'outcome'),
+    ...new Set(cells(await exported(review, 'left-out.csv'), 'outcome', 'reason')),
+  ];
+  assert.deepEqual(found.sort(), CASES.map(([, reason], at) => (reason ? `${at}|${reason}` : `${at}`)).sort());
 });

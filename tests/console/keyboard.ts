@@ -8,8 +8,13 @@ const MOST_PRESSES = 60;
 export async function tabTo(control: Locator): Promise<void> {
   await control.page().bringToFront(); // Firefox lets keys press a button only in the active window
   for (let presses = 0; presses < MOST_PRESSES; presses++) {
-    const key = await control.evaluate(target => target === document.activeElement ? undefined
-      : target.compareDocumentPosition(document.activeElement!) & Node.DOCUMENT_POSITION_FOLLOWING ? 'Shift+Tab' : 'Tab');
+    const key = await control.evaluate((target) =>
+      target === document.activeElement
+        ? undefined
+        : target.compareDocumentPosition(document.activeElement!) & Node.DOCUMENT_POSITION_FOLLOWING
+          ? 'Shift+Tab'
+          : 'Tab',
+    );
     if (!key) return;
     await control.page().keyboard.press(key);
   }
@@ -18,7 +23,10 @@ export async function tabTo(control: Locator): Promise<void> {
 
 /** Activates a button or a link. */
 export async function press(scope: Page | Locator, name: string): Promise<void> {
-  const control = scope.getByRole('button', { name, exact: true }).or(scope.getByRole('link', { name, exact: true })).first();
+  const control = scope
+    .getByRole('button', { name, exact: true })
+    .or(scope.getByRole('link', { name, exact: true }))
+    .first();
   await tabTo(control);
   await control.page().keyboard.press('Enter');
 }

@@ -10,7 +10,13 @@ import { asksBeforeClosing, audit, card, click, failRequests, sees, textbox, vis
 import { daemon, open, story } from './stories.js';
 
 async function ownVoteOffline() {
-  const made = await Extraction.done(daemon, 1), { review, abstracts, pair: [ada] } = made, study = review.studies[0]!;
+  const made = await Extraction.done(daemon, 1),
+    {
+      review,
+      abstracts,
+      pair: [ada],
+    } = made,
+    study = review.studies[0]!;
   const page = await open(ada, `/projects/${review.project}/screen/${abstracts.stage}/${study}`);
   await sees(page, 'A new vote replaces it');
   const decision = async () => (await abstracts.read(ada, study)).own?.decision;
@@ -21,9 +27,10 @@ story('a changed vote takes no further edit while it waits, and survives a reloa
   const { page, decision } = await ownVoteOffline();
   await click(page, 'Exclude E');
   await sees(page, '1 vote is waiting for the server');
-  for (const control of [textbox(page, 'Note'), page.getByRole('button', { name: 'Withdraw my vote' })]) assert.equal(await control.isDisabled(), true);
+  for (const control of [textbox(page, 'Note'), page.getByRole('button', { name: 'Withdraw my vote' })])
+    assert.equal(await control.isDisabled(), true);
   await page.reload();
-  await until('the vote is sent', async () => await decision() === 'exclude');
+  await until('the vote is sent', async () => (await decision()) === 'exclude');
 });
 
 story('another step asks before the tab closes, and reports its failure on a later page', async () => {
@@ -43,10 +50,16 @@ story('another step asks before the tab closes, and reports its failure on a lat
   await page.getByText('not saved').waitFor({ state: 'detached' });
 });
 
-for (const [route, button, next] of [['extract', 'Complete', 'Nothing to review'], ['reconcile', 'Finalise', 'No extractions are waiting']] as const)
+for (const [route, button, next] of [
+  ['extract', 'Complete', 'Nothing to review'],
+  ['reconcile', 'Finalise', 'No extractions are waiting'],
+] as const)
   story(`${button} asks before the tab closes until the server has it`, async () => {
     const { review, pair } = await Extraction.done(daemon, 1);
-    const page = await open(route === 'extract' ? pair[0] : review.admin, `/projects/${review.project}/${route}/${review.stage}/${review.studies[0]}`);
+    const page = await open(
+      route === 'extract' ? pair[0] : review.admin,
+      `/projects/${review.project}/${route}/${review.stage}/${review.studies[0]}`,
+    );
     await textbox(page, 'Participants').fill('44');
     await sees(page, 'Draft saved');
     const reconnect = await failRequests(page, '/v1/');
@@ -59,27 +72,34 @@ for (const [route, button, next] of [['extract', 'Complete', 'Nothing to review'
   });
 
 async function stepsPage() {
-  const review = await Review.ready(daemon, 1), page = await open(review.admin, `/projects/${review.project}/steps`);
+  const review = await Review.ready(daemon, 1),
+    page = await open(review.admin, `/projects/${review.project}/steps`);
   await sees(page, 'You have added no numbers');
   async function add(count: number) {
     await page.getByLabel('Number', { exact: true }).fill(String(count));
     await click(page, 'Add to the diagram');
   }
-  const counts = async () => (await body(review.admin.get(`${review.path}/prisma/steps`))).items.map((step: { count: number }) => step.count);
+  const counts = async () =>
+    (await body(review.admin.get(`${review.path}/prisma/steps`))).items.map((step: { count: number }) => step.count);
   return { review, page, add, counts };
 }
 
 /** Commands get no response until the page is reloaded. */
-const hangCommands = (page: Page, arrive: boolean) => page.evaluate(arrives => {
-  const send = window.fetch;
-  window.fetch = (url, options) => options?.method !== 'POST' ? send(url, options) : new Promise((_, reject) => {
-    if (arrives) void send(url, options);
-    options.signal?.addEventListener('abort', reject);
-  });
-}, arrive);
+const hangCommands = (page: Page, arrive: boolean) =>
+  page.evaluate((arrives) => {
+    const send = window.fetch;
+    window.fetch = (url, options) =>
+      options?.method !== 'POST'
+        ? send(url, options)
+        : new Promise((_, reject) => {
+            if (arrives) void send(url, options);
+            options.signal?.addEventListener('abort', reject);
+          });
+  }, arrive);
 
 story('a number that was given up offline is not sent with the next', async () => {
-  const { page, add, counts } = await stepsPage(), reconnect = await failRequests(page, '/v1/');
+  const { page, add, counts } = await stepsPage(),
+    reconnect = await failRequests(page, '/v1/');
   await add(120);
   await click(page, 'Do not send');
   await sees(page, /Add 120.*it may have arrived/);
@@ -106,7 +126,8 @@ story('a step that hangs is listed, stops Sign out, and is sent after a reload o
 });
 
 story('a step that is waiting is not accepted again, and Sign out asks only once', async () => {
-  const { page, add, counts } = await stepsPage(), reconnect = await failRequests(page, '/v1/');
+  const { page, add, counts } = await stepsPage(),
+    reconnect = await failRequests(page, '/v1/');
   await add(15);
   await visit(page, 'Overview');
   await page.getByLabel('Number', { exact: true }).waitFor({ state: 'detached' });
@@ -118,7 +139,7 @@ story('a step that is waiting is not accepted again, and Sign out asks only once
   assert.deepEqual(await counts(), [15]);
 
   const prompts: string[] = [];
-  page.on('dialog', dialog => prompts.push(dialog.type()));
+  page.on('dialog', (dialog) => prompts.push(dialog.type()));
   await failRequests(page, '/prisma/');
   await add(15);
   await page.locator('header [href="#/account"]').click();
@@ -138,8 +159,14 @@ story('giving up a step that has arrived says that it is saved', async () => {
 });
 
 story('a role that was given up is not granted with the next, and a refresh hides no stale base', async () => {
-  const review = await Review.create(daemon), ada = await review.member('reviewer'), bo = await review.member('reviewer');
-  for (const [person, name] of [[ada, 'Ada'], [bo, 'Bo']] as const) await body(person.ask('PUT', '/v1/me', { body: { name } }));
+  const review = await Review.create(daemon),
+    ada = await review.member('reviewer'),
+    bo = await review.member('reviewer');
+  for (const [person, name] of [
+    [ada, 'Ada'],
+    [bo, 'Bo'],
+  ] as const)
+    await body(person.ask('PUT', '/v1/me', { body: { name } }));
   const page = await open(review.admin, `/projects/${review.project}/team`);
   const row = (name: string) => page.getByRole('listitem').filter({ has: page.getByText(name, { exact: true }) });
   const rolesOfAda = async () => (await body(ada.get(review.path))).roles;
@@ -164,8 +191,11 @@ story('a role that was given up is not granted with the next, and a refresh hide
 });
 
 story('a conflict ends with the decision that was chosen last', async () => {
-  const review = await Review.ready(daemon, 1), study = review.studies[0]!, screening = await Screening.add(review, { agreement: { mode: 'dual' } });
-  for (const vote of ['include', 'exclude'] as const) await body(screening.decide(await review.member('reviewer'), study, vote));
+  const review = await Review.ready(daemon, 1),
+    study = review.studies[0]!,
+    screening = await Screening.add(review, { agreement: { mode: 'dual' } });
+  for (const vote of ['include', 'exclude'] as const)
+    await body(screening.decide(await review.member('reviewer'), study, vote));
   const page = await open(review.admin, `/projects/${review.project}/adjudicate/${screening.stage}/${study}`);
   const reconnect = await failRequests(page, '/adjudication');
   await click(page, 'Exclude E');
@@ -177,8 +207,11 @@ story('a conflict ends with the decision that was chosen last', async () => {
 });
 
 story('a dry run does not send a cutover that was given up', async () => {
-  const review = await Review.ready(daemon, 1), { profile } = await Screening.add(review, { agreement: { mode: 'single' } });
-  const { id } = await body(review.admin.post(`${review.path}/stages`, { name: 'Moved', source: 'external', profileId: profile }));
+  const review = await Review.ready(daemon, 1),
+    { profile } = await Screening.add(review, { agreement: { mode: 'single' } });
+  const { id } = await body(
+    review.admin.post(`${review.path}/stages`, { name: 'Moved', source: 'external', profileId: profile }),
+  );
   const page = await open(review.admin, `/projects/${review.project}/move-in/${id}`);
   await click(page, 'Show the totals');
   await sees(page, 'Finish moving in');
@@ -192,34 +225,56 @@ story('a dry run does not send a cutover that was given up', async () => {
 });
 
 story('an open tab follows a link to a new stage', async () => {
-  const { review, page } = await stepsPage(), { stage } = await Screening.add(review, { agreement: { mode: 'single' } });
+  const { review, page } = await stepsPage(),
+    { stage } = await Screening.add(review, { agreement: { mode: 'single' } });
   await page.goto(page.url().replace(/steps$/, `stages/${stage}`));
   await sees(page, 'Order of screening');
   await page.goto(page.url().replace(stage, review.form));
   await sees(page, 'This page does not exist');
 });
 
-story('after an upgrade a tab keeps its input, reloads with the next page, and sends the old console’s votes', async () => {
-  const review = await Review.ready(daemon, 1), ada = await review.member('reviewer'), { project } = review, study = review.studies[0]!;
-  const screening = await Screening.add(review, { agreement: { mode: 'single' } });
-  const page = await open(ada, `/projects/${project}/studies/${study}`);
-  await page.getByLabel('New tag').fill('pilot');
-  const vote = { id: newKey(), project, stage: screening.stage, study, kind: 'decision', body: { decision: 'include', profileVersion: 1 } };
-  await page.evaluate(([name, text]) => localStorage.setItem(name!, text!), [`evidenced:${ada.id} vote:${vote.id}`, JSON.stringify(vote)]);
-  await page.route('**/console.js', route => route.fulfill({ headers: { ETag: `"${newKey()}"` } }), { times: 1 });
-  await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
-  await sees(page, 'evidenced has been updated');
-  assert.equal(await page.getByLabel('New tag').inputValue(), 'pilot');
-  await Promise.all([page.waitForEvent('load'), visit(page, 'Overview')]);
-  await until('the vote is sent', async () => (await screening.read(ada, study)).own?.decision === 'include');
-});
+story(
+  'after an upgrade a tab keeps its input, reloads with the next page, and sends the old console’s votes',
+  async () => {
+    const review = await Review.ready(daemon, 1),
+      ada = await review.member('reviewer'),
+      { project } = review,
+      study = review.studies[0]!;
+    const screening = await Screening.add(review, { agreement: { mode: 'single' } });
+    const page = await open(ada, `/projects/${project}/studies/${study}`);
+    await page.getByLabel('New tag').fill('pilot');
+    const vote = {
+      id: newKey(),
+      project,
+      stage: screening.stage,
+      study,
+      kind: 'decision',
+      body: { decision: 'include', profileVersion: 1 },
+    };
+    await page.evaluate(
+      ([name, text]) => localStorage.setItem(name!, text!),
+      [`evidenced:${ada.id} vote:${vote.id}`, JSON.stringify(vote)],
+    );
+    await page.route('**/console.js', (route) => route.fulfill({ headers: { ETag: `"${newKey()}"` } }), { times: 1 });
+    await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+    await sees(page, 'evidenced has been updated');
+    assert.equal(await page.getByLabel('New tag').inputValue(), 'pilot');
+    await Promise.all([page.waitForEvent('load'), visit(page, 'Overview')]);
+    await until('the vote is sent', async () => (await screening.read(ada, study)).own?.decision === 'include');
+  },
+);
 
 story('a download from an unsealed cut says so', async () => {
-  const review = await Review.ready(daemon, 1), page = await open(review.admin, `/projects/${review.project}/exports`);
-  await page.route('**/included-studies.csv*', async route => {
-    const response = await route.fetch();
-    await route.fulfill({ response, headers: { ...response.headers(), 'read-consistency': 'unsealed-cut' } });
-  }, { times: 1 });
+  const review = await Review.ready(daemon, 1),
+    page = await open(review.admin, `/projects/${review.project}/exports`);
+  await page.route(
+    '**/included-studies.csv*',
+    async (route) => {
+      const response = await route.fetch();
+      await route.fulfill({ response, headers: { ...response.headers(), 'read-consistency': 'unsealed-cut' } });
+    },
+    { times: 1 },
+  );
   await page.getByText('For the manuscript').click();
   await click(page, 'CSV');
   await sees(page, 'Download it again');

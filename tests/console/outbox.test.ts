@@ -8,10 +8,25 @@ import { FakeTimers } from '../client/support/time.js';
 
 globalThis.crypto ??= webcrypto as Crypto; // Node 18 lacks the global
 
-const SEEDS = Number(process.env['OUTBOX_SEEDS'] ?? 100), STEPS = 80, REFUSED_WHILE_ANOTHER_TAB_SENDS = 303;
-const FAULTS = ['none', 'none', 'lostRequest', 'lostResponse', 'hang', 'late', 'signedOut', 'forbidden', 'stale'] as const;
+const SEEDS = Number(process.env['OUTBOX_SEEDS'] ?? 100),
+  STEPS = 80,
+  REFUSED_WHILE_ANOTHER_TAB_SENDS = 303;
+const FAULTS = [
+  'none',
+  'none',
+  'lostRequest',
+  'lostResponse',
+  'hang',
+  'late',
+  'signedOut',
+  'forbidden',
+  'stale',
+] as const;
 const json = (body: object, status = 200) =>
-  new Response(JSON.stringify(body), { status, headers: { 'Content-Type': status === 200 ? 'application/json' : 'application/problem+json' } });
+  new Response(JSON.stringify(body), {
+    status,
+    headers: { 'Content-Type': status === 200 ? 'application/json' : 'application/problem+json' },
+  });
 const problem = (outcome: string, status: number) => json({ outcome, status, retryable: false }, status);
 const never = new Promise<never>(() => undefined);
 
@@ -31,13 +46,17 @@ class World {
   constructor(readonly seed: number) {}
 
   pick<T>(choices: readonly T[]): T {
-    return choices[createHash('sha256').update(`${this.seed} ${this.#draws++}`).digest().readUInt32BE() % choices.length]!;
+    return choices[
+      createHash('sha256').update(`${this.seed} ${this.#draws++}`).digest().readUInt32BE() % choices.length
+    ]!;
   }
 
   async request(tab: Tab, url: string, { method, headers, body, signal }: RequestInit): Promise<Response> {
     const key = new Headers(headers).get('Idempotency-Key') ?? new URL(url).searchParams.get('key')!;
-    const fault = this.isHealthy ? 'none' : this.pick(FAULTS), senders = this.wanted.get(key);
-    if (method === 'POST' && !this.ledger.has(key) && senders !== 'any' && !senders?.has(tab)) this.unwanted.push(String(body));
+    const fault = this.isHealthy ? 'none' : this.pick(FAULTS),
+      senders = this.wanted.get(key);
+    if (method === 'POST' && !this.ledger.has(key) && senders !== 'any' && !senders?.has(tab))
+      this.unwanted.push(String(body));
     const serve = () => {
       if (method === 'GET') return json({ found: this.ledger.has(key) });
       if (fault === 'stale' && !this.ledger.has(key)) return problem('StaleBase', 409);
@@ -47,9 +66,10 @@ class World {
     if (fault === 'signedOut') return problem('Unauthenticated', 401);
     if (fault === 'forbidden') return problem('NotFound', 404);
     if (fault === 'late') this.timers.after(this.pick([1000, 50_000, 120_000]), serve);
-    if (fault === 'late' || fault === 'hang') return new Promise((_, reject) => signal!.addEventListener('abort', () => reject(signal!.reason)));
+    if (fault === 'late' || fault === 'hang')
+      return new Promise((_, reject) => signal!.addEventListener('abort', () => reject(signal!.reason)));
     const response = fault === 'lostRequest' ? undefined : serve();
-    await new Promise<void>(resolve => this.timers.after(this.pick([0, 100, 3000]), resolve));
+    await new Promise<void>((resolve) => this.timers.after(this.pick([0, 100, 3000]), resolve));
     if (!response || fault === 'lostResponse') throw new TypeError('Failed to fetch');
     return response;
   }
@@ -61,17 +81,29 @@ class Tab {
 
   constructor(readonly world: World) {
     const { timers, local } = world;
-    const send: typeof fetch = (url, options) => this.isClosed ? never : world.request(this, String(url), options!).finally(() => this.isClosed && never);
-    const token = (renew: boolean) => renew ? Promise.reject(new Error('signed out')) : 'token';
-    const client = new Client({ baseUrl: 'http://127.0.0.1', person: 'ada', token, fetch: send, timers, local, own: memoryStore(), channel: null });
+    const send: typeof fetch = (url, options) =>
+      this.isClosed ? never : world.request(this, String(url), options!).finally(() => this.isClosed && never);
+    const token = (renew: boolean) => (renew ? Promise.reject(new Error('signed out')) : 'token');
+    const client = new Client({
+      baseUrl: 'http://127.0.0.1',
+      person: 'ada',
+      token,
+      fetch: send,
+      timers,
+      local,
+      own: memoryStore(),
+      channel: null,
+    });
     this.outbox = new Outbox(client, { onChange: () => this.#look(), onSettled: () => undefined });
   }
 
   /** A step reads as done when the list says so, or when it stops waiting without another word. */
   #look(): void {
-    const { world } = this, now = this.outbox.list();
+    const { world } = this,
+      now = this.outbox.list();
     for (const { id, label, state } of world.listed)
-      if ((state === 'waiting' || state === 'unconfirmed') && !now.some(entry => entry.id === id)) world.shownDone.add(label);
+      if ((state === 'waiting' || state === 'unconfirmed') && !now.some((entry) => entry.id === id))
+        world.shownDone.add(label);
     for (const { id, label, state } of now) {
       if (state === 'done') world.shownDone.add(label);
       if (state === 'refused') world.wanted.delete(id);
@@ -80,7 +112,8 @@ class Tab {
   }
 
   add(label: string): void {
-    const { world } = this, resumes = world.pick([true, false]);
+    const { world } = this,
+      resumes = world.pick([true, false]);
     const { id, sent } = this.outbox.add({ label, path: world.pick(['/a', '/b', '/c', '/d']), body: label, resumes });
     world.wanted.set(id, resumes ? 'any' : new Set([this]));
     void sent.then(({ outcome }) => outcome === 'Done' && world.shownDone.add(label));
@@ -88,7 +121,8 @@ class Tab {
 
   /** One of the buttons that the banner offers. */
   press({ id, state, resumes }: Entry): void {
-    const { world } = this, senders = world.wanted.get(id);
+    const { world } = this,
+      senders = world.wanted.get(id);
     if ((state === 'unconfirmed' || (state === 'refused' && resumes)) && world.pick([true, false])) {
       world.wanted.set(id, senders instanceof Set ? senders.add(this) : 'any');
       this.outbox.send(id);
@@ -104,7 +138,9 @@ class Tab {
 async function run(world: World): Promise<void> {
   const tabs = [new Tab(world), new Tab(world)];
   for (let step = 0; step < STEPS; step++) {
-    const at = world.pick([0, 1]), tab = tabs[at]!, action = world.pick(['add', 'add', 'press', 'press', 'poll', 'reload']);
+    const at = world.pick([0, 1]),
+      tab = tabs[at]!,
+      action = world.pick(['add', 'add', 'press', 'press', 'poll', 'reload']);
     if (action === 'add') tab.add(`step ${step}`);
     if (action === 'press' && tab.outbox.list().length > 0) tab.press(world.pick(tab.outbox.list()));
     if (action === 'poll') void tab.outbox.poll(RETRY_MS);

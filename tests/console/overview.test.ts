@@ -8,14 +8,16 @@ import { audit, card, click, sees, visit } from './browser.js';
 import { daemon, open, story } from './stories.js';
 
 story('a review looks finished only once it is checked, and not while a correction waits', async () => {
-  const chain = await Chain.ready(daemon, 1), { review, ada, ben } = chain, study = review.studies[0]!;
+  const chain = await Chain.ready(daemon, 1),
+    { review, ada, ben } = chain,
+    study = review.studies[0]!;
   await chain.include(study);
   for (const reviewer of [ada, ben]) await chain.extract(reviewer, study, 'complete');
   await approve(review);
   const page = await open(review.admin, `/projects/${review.project}/inbox`);
   let release!: () => void;
-  const released = new Promise<void>(resolve => (release = resolve));
-  await page.route(/overview\?complete/, route => released.then(() => route.continue()));
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route(/overview\?complete/, (route) => released.then(() => route.continue()));
   await visit(page, 'Overview');
   await sees(card(page, 'Comparison'), 'Not checked yet');
   assert.equal(await page.getByText('the checks are clean').count(), 0);
@@ -40,10 +42,13 @@ story('a review looks finished only once it is checked, and not while a correcti
 });
 
 story('completing a stage, and approving a change in it, say what is then open', async () => {
-  const chain = await Chain.ready(daemon, 2, 'dual'), { review, fullText, ben } = chain, study = review.studies[0]!;
+  const chain = await Chain.ready(daemon, 2, 'dual'),
+    { review, fullText, ben } = chain,
+    study = review.studies[0]!;
   await chain.include(study);
   await body(fullText.decide(ben, study, 'include'));
-  const page = await open(review.admin, `/projects/${review.project}/stages`), stage = card(page, 'Screening').last();
+  const page = await open(review.admin, `/projects/${review.project}/stages`),
+    stage = card(page, 'Screening').last();
   await click(stage, 'Check for completion');
   await sees(stage, 'Screening: 1 study to screen');
   await audit(page, 'open-before-completion');

@@ -12,20 +12,30 @@ import { body } from '../http/support/screening.js';
 import { listing } from './tables.js';
 
 let daemon: Daemon;
-before(async () => { daemon = await Daemon.start(); });
+before(async () => {
+  daemon = await Daemon.start();
+});
 after(() => daemon.done());
 
-const PAIN = listing({ Pain: { type: 'meanSd', unit: 'VAS', direction: 'lower' } })
-  .map(question => ({ ...question, options: question.options?.map(option => option.outcome ? { ...option, id: 'pain' } : option) }));
+const PAIN = listing({ Pain: { type: 'meanSd', unit: 'VAS', direction: 'lower' } }).map((question) => ({
+  ...question,
+  options: question.options?.map((option) => (option.outcome ? { ...option, id: 'pain' } : option)),
+}));
 
 async function extracted(studies: (() => Tree)[], questions: Schemas['QuestionInput'][] = PAIN) {
-  const review = await Review.create(daemon), ada = await review.member('reviewer');
+  const review = await Review.create(daemon),
+    ada = await review.member('reviewer');
   await review.addForm({ target: 1 }, questions);
-  const add = async (more = {}) => (await review.addStudies([{ customId: `S${review.studies.length}`, ...more }]), review.studies.at(-1)!);
+  const add = async (more = {}) => (
+    await review.addStudies([{ customId: `S${review.studies.length}`, ...more }]),
+    review.studies.at(-1)!
+  );
   for (const tree of studies) await complete(review, ada, await add(), tree());
   await approve(review);
   const findings = async (): Promise<Schemas['ReviewFinding'][]> =>
-    (await body(review.admin.get(`${review.path}/checks`))).findings.filter(({ kind }: Schemas['ReviewFinding']) => !/^flow|^undecided|uplicate/.test(kind));
+    (await body(review.admin.get(`${review.path}/checks`))).findings.filter(
+      ({ kind }: Schemas['ReviewFinding']) => !/^flow|^undecided|uplicate/.test(kind),
+    );
   return { review, ada, add, findings };
 }
 
@@ -45,11 +55,14 @@ test('a row gets one hint, whose acceptance outlasts other studies', async () =>
   await body(review.admin.post(`${review.path}/checks/accept`, { findingId: hint!.id, reason: 'As printed' }));
   await complete(review, ada, await add(), usual(31)());
   const quotes = [{ sha256: 'a'.repeat(64), page: 1, text: '29 (SEM 10)' }];
-  const answers = flatten(usual(29)()).map(answer => answer.question === 'sd' ? { ...answer, quotes } : answer);
+  const answers = flatten(usual(29)()).map((answer) => (answer.question === 'sd' ? { ...answer, quotes } : answer));
   await body(ada.post(`${review.session(await add())}/complete`, review.body({}, { answers })));
   await approve(review);
   const open = (await findings()).filter(({ accepted }) => !accepted);
-  assert.deepEqual(open.map(({ detail }) => /same numbers are in S1|quote says standard error/.exec(detail!)?.[0]), ['same numbers are in S1', 'quote says standard error']);
+  assert.deepEqual(
+    open.map(({ detail }) => /same numbers are in S1|quote says standard error/.exec(detail!)?.[0]),
+    ['same numbers are in S1', 'quote says standard error'],
+  );
 });
 
 test('an SD that was converted from the quoted SE is no slip', async () => {
@@ -57,7 +70,9 @@ test('an SD that was converted from the quoted SE is no slip', async () => {
   // Each arm has 100 participants, so an SD of 11.8 has an SE of 1.18.
   for (const [at, text] of ['31 (SE 1.2)', '32 (SE 11.8), a change of 1.2', 'Table 1. Means and SEM'].entries()) {
     const quotes = [{ sha256: 'a'.repeat(64), page: 1, text }];
-    const answers = flatten(means({ Drug: 31 + at, Placebo: 41 + at }, {}, '11.8')()).map(answer => answer.question === 'sd' ? { ...answer, quotes } : answer);
+    const answers = flatten(means({ Drug: 31 + at, Placebo: 41 + at }, {}, '11.8')()).map((answer) =>
+      answer.question === 'sd' ? { ...answer, quotes } : answer,
+    );
     await body(ada.post(`${review.session(await add())}/complete`, review.body({}, { answers })));
   }
   await approve(review);
@@ -66,31 +81,73 @@ test('an SD that was converted from the quoted SE is no slip', async () => {
 });
 
 test('one registration in a record and in another study’s answers is a finding', async () => {
-  const { review, ada, add, findings } = await extracted([() => ({ id: 'nct 01234567' }), () => ({ id: 'NCT07654321' })], [{ id: 'id', label: 'Registration', kind: 'text' }]);
+  const { review, ada, add, findings } = await extracted(
+    [() => ({ id: 'nct 01234567' }), () => ({ id: 'NCT07654321' })],
+    [{ id: 'id', label: 'Registration', kind: 'text' }],
+  );
   await complete(review, ada, await add({ abstract: 'Registered as NCT01234567.' }), { id: 'Not stated' });
   await approve(review);
-  assert.deepEqual((await findings()).map(({ kind, detail, studies }) => [kind, detail, ...studies.map(({ label }) => label).sort()]),
-    [['sameRegistration', 'NCT01234567', 'S0 n.d.', 'S2 n.d.']]);
+  assert.deepEqual(
+    (await findings()).map(({ kind, detail, studies }) => [kind, detail, ...studies.map(({ label }) => label).sort()]),
+    [['sameRegistration', 'NCT01234567', 'S0 n.d.', 'S2 n.d.']],
+  );
 });
 
 test('the list’s “%” does not decide how a small risk difference is meant', async () => {
-  const inPercent = PAIN.map(question => ({ ...question, options: question.options?.map(option => ({ ...option, outcome: option.outcome && { ...option.outcome, unit: '%' } })) }));
-  const listed = { listed: 'pain', estimateType: 'RD' }, small = (more: Tree) => estimated({ ...listed, ...more }, ['-0.2', '-0.3', '-0.1']);
-  const { review } = await extracted([estimated(listed, ['-8', '-12', '-4']), small({ scale: '%' }), small({ scale: 'proportion' }), small({}), small({ scale: 'per 1000' })], inPercent);
-  assert.deepEqual(cells(await exported(review, 'effects.csv'), 'estimate', 'yi', 'yi_method'), ['-8|-0.08|from_percent', '-0.2|-0.002|from_percent', '-0.2|-0.2|reported']);
+  const inPercent = PAIN.map((question) => ({
+    ...question,
+    options: question.options?.map((option) => ({
+      ...option,
+      outcome: option.outcome && { ...option.outcome, unit: '%' },
+    })),
+  }));
+  const listed = { listed: 'pain', estimateType: 'RD' },
+    small = (more: Tree) => estimated({ ...listed, ...more }, ['-0.2', '-0.3', '-0.1']);
+  const { review } = await extracted(
+    [
+      estimated(listed, ['-8', '-12', '-4']),
+      small({ scale: '%' }),
+      small({ scale: 'proportion' }),
+      small({}),
+      small({ scale: 'per 1000' }),
+    ],
+    inPercent,
+  );
+  assert.deepEqual(cells(await exported(review, 'effects.csv'), 'estimate', 'yi', 'yi_method'), [
+    '-8|-0.08|from_percent',
+    '-0.2|-0.002|from_percent',
+    '-0.2|-0.2|reported',
+  ]);
   assert.deepEqual(cells(await exported(review, 'left-out.csv'), 'reason'), ['unclearPercent', 'unclearPercent']);
 });
 
 test('a form of 0.4.0 keeps its results when the direction loses its condition', async () => {
-  const released = PAIN.map(question => question.id === 'direction' ? { ...question, unit: undefined, parent: { questionId: 'listed', anyOf: ['other'] } } : question);
-  const { review } = await extracted([means({ Drug: 3, Placebo: 4 }, { listed: 'other', direction: 'higher' })], released);
+  const released = PAIN.map((question) =>
+    question.id === 'direction'
+      ? { ...question, unit: undefined, parent: { questionId: 'listed', anyOf: ['other'] } }
+      : question,
+  );
+  const { review } = await extracted(
+    [means({ Drug: 3, Placebo: 4 }, { listed: 'other', direction: 'higher' })],
+    released,
+  );
   await republish(review, PAIN);
   assert.deepEqual(cells(await exported(review, 'effects.csv'), 'better'), ['higher']);
 });
 
 test('the table of characteristics ends with the study’s id and the answers about its arms', async () => {
-  const instances = [{ arm: 'Placebo', control: true }, { arm: 'Drug', control: false, dose: '5 mg' }];
-  const { review } = await extracted([() => ({ design: 'parallel', arm: { instances } })], [...PAIN, { id: 'dose', label: 'Dose', kind: 'text', unit: 'arm' }]);
-  assert.deepEqual(cells(await exported(review, 'characteristics.csv'), 'Study id', 'Arms: Is this the control arm?', 'Arms: Dose')[0]!.split(/\||; /).sort(),
-    [review.studies[0], 'Drug: No', 'Placebo: Yes', 'Drug: 5 mg'].sort());
+  const instances = [
+    { arm: 'Placebo', control: true },
+    { arm: 'Drug', control: false, dose: '5 mg' },
+  ];
+  const { review } = await extracted(
+    [() => ({ design: 'parallel', arm: { instances } })],
+    [...PAIN, { id: 'dose', label: 'Dose', kind: 'text', unit: 'arm' }],
+  );
+  assert.deepEqual(
+    cells(await exported(review, 'characteristics.csv'), 'Study id', 'Arms: Is this the control arm?', 'Arms: Dose')[0]!
+      .split(/\||; /)
+      .sort(),
+    [review.studies[0], 'Drug: No', 'Placebo: Yes', 'Drug: 5 mg'].sort(),
+  );
 });

@@ -8,12 +8,27 @@ import { fillOf } from '../../web/src/rules/printed/fill.js';
 import { conventionsOf } from '../../web/src/rules/printed/terms.js';
 
 const TABLES: Record<string, string> = {
-  sd: 'mean sd participants', se: 'mean se participants', ci: 'mean ciLower ciUpper participants', events: 'events participants',
-  estimate: 'estimate ciLower ciUpper se', median: 'median q1 q3 minimum maximum', series: 'time average error',
+  sd: 'mean sd participants',
+  se: 'mean se participants',
+  ci: 'mean ciLower ciUpper participants',
+  events: 'events participants',
+  estimate: 'estimate ciLower ciUpper se',
+  median: 'median q1 q3 minimum maximum',
+  series: 'time average error',
 };
-const WIDTHS: Record<string, number> = { ' ': 3, '→': 10, '⇒': 30 }, COLUMN_WIDTH = 200;
-const SCRIPTS: Record<string, [size: number, shift: number]> = { '↑': [7, -4], '↓': [7, 2], '⇑': [10, -4], '▫': [7, 0] };
-const FONTS: Record<string, Font> = { '': { id: 'text', isSymbolic: false }, '!': { id: 'bold', isSymbolic: false }, $: { id: 'symbol', isSymbolic: true } };
+const WIDTHS: Record<string, number> = { ' ': 3, '→': 10, '⇒': 30 },
+  COLUMN_WIDTH = 200;
+const SCRIPTS: Record<string, [size: number, shift: number]> = {
+  '↑': [7, -4],
+  '↓': [7, 2],
+  '⇑': [10, -4],
+  '▫': [7, 0],
+};
+const FONTS: Record<string, Font> = {
+  '': { id: 'text', isSymbolic: false },
+  '!': { id: 'bold', isSymbolic: false },
+  $: { id: 'symbol', isSymbolic: true },
+};
 
 /**
  * `«` and `»` enclose the selection, and `|` starts a run. A run may start with a key of SCRIPTS or FONTS, or `#` for a new tagged cell.
@@ -21,10 +36,19 @@ const FONTS: Record<string, Font> = { '': { id: 'text', isSymbolic: false }, '!'
  */
 export function selection(page: string, methods = ''): Excerpt {
   const plain = (marked: string) => marked.replace(/[|«»↑↓⇑▫#!$]/g, '').replace(/[→⇒\t]/g, ' ');
-  const runs: Run[] = [], fonts = new Map<number, Font>();
-  let start = 0, left = 0, cell = 0, line = 0;
-  for (const part of page.replace(/[«»]/g, '').replace(/[\t\n]/g, '|$&|').split('|')) {
-    const text = plain(part), right = left + (WIDTHS[part] ?? 5 * text.length), [size, shift] = SCRIPTS[part.charAt(0)] ?? [10, 0];
+  const runs: Run[] = [],
+    fonts = new Map<number, Font>();
+  let start = 0,
+    left = 0,
+    cell = 0,
+    line = 0;
+  for (const part of page
+    .replace(/[«»]/g, '')
+    .replace(/[\t\n]/g, '|$&|')
+    .split('|')) {
+    const text = plain(part),
+      right = left + (WIDTHS[part] ?? 5 * text.length),
+      [size, shift] = SCRIPTS[part.charAt(0)] ?? [10, 0];
     if (part.startsWith('#')) cell++;
     if (part === '\n') line++;
     if (text.trim()) runs.push({ start, text, left, right, size, baseline: 14 * line + shift, cell });
@@ -32,7 +56,7 @@ export function selection(page: string, methods = ''): Excerpt {
     start += text.length;
     left = part === '\n' ? 0 : part === '\t' ? COLUMN_WIDTH * Math.ceil(right / COLUMN_WIDTH) : right;
   }
-  const printed = printedPage({ text: plain(page), runs }, at => fonts.get(at));
+  const printed = printedPage({ text: plain(page), runs }, (at) => fonts.get(at));
   const offset = (mark: string) => printed.offsets[plain(page.slice(0, page.indexOf(mark))).length]!;
   return excerptOf(printed, 1, { start: offset('«'), end: offset('»') }, conventionsOf(methods));
 }
@@ -42,17 +66,40 @@ export function selection(page: string, methods = ''): Excerpt {
  * `table` is a key of TABLES or a list of measures, in which `?` measures nothing, `>` is the cursor and `=` gives a value or the type of estimate.
  */
 export function filled(table: string, source: string | Excerpt, ...choices: string[]): string {
-  const names = (TABLES[table] ?? table).split(' '), at = Math.max(names.findIndex(name => name.startsWith('>')), 0);
-  const columns = names.map(name => name.replace('>', '').split('=')).map(([label = '', value]) =>
-    ({ label, value, estimateType: /^[A-Z]+$/.exec(value ?? '')?.[0], measures: label === '?' ? undefined : label, kind: /events|participants/.test(label) ? 'integer' : 'decimal' }));
-  const rows = ['Drug', 'Placebo'].map((arm, _, allArms) => ({ label: arm, allArms, arm: table === 'series' ? undefined : arm, columns, at })), replies = new Map<string, string>();
+  const names = (TABLES[table] ?? table).split(' '),
+    at = Math.max(
+      names.findIndex((name) => name.startsWith('>')),
+      0,
+    );
+  const columns = names
+    .map((name) => name.replace('>', '').split('='))
+    .map(([label = '', value]) => ({
+      label,
+      value,
+      estimateType: /^[A-Z]+$/.exec(value ?? '')?.[0],
+      measures: label === '?' ? undefined : label,
+      kind: /events|participants/.test(label) ? 'integer' : 'decimal',
+    }));
+  const rows = ['Drug', 'Placebo'].map((arm, _, allArms) => ({
+      label: arm,
+      allArms,
+      arm: table === 'series' ? undefined : arm,
+      columns,
+      at,
+    })),
+    replies = new Map<string, string>();
   const excerpt = typeof source !== 'string' ? source : source.includes('«') ? selection(source) : wholeText(source);
   for (;;)
     try {
-      const { cells, warnings } = fillOf(excerpt, rows, id => replies.get(id));
-      const lines = rows.map((_, row) => columns.map((_, column) => cells.find(cell => cell.row === row && cell.column === column)?.text ?? '_'));
-      const text = lines.map(line => line.join(' ').replace(/( ?_)+$/, '')).join(' / ').replace(/ \/ $/, '');
-      return [text, ...warnings, ...choices.map(choice => `unused ${choice}`)].join(' ! ');
+      const { cells, warnings } = fillOf(excerpt, rows, (id) => replies.get(id));
+      const lines = rows.map((_, row) =>
+        columns.map((_, column) => cells.find((cell) => cell.row === row && cell.column === column)?.text ?? '_'),
+      );
+      const text = lines
+        .map((line) => line.join(' ').replace(/( ?_)+$/, ''))
+        .join(' / ')
+        .replace(/ \/ $/, '');
+      return [text, ...warnings, ...choices.map((choice) => `unused ${choice}`)].join(' ! ');
     } catch (error) {
       if (error instanceof Refusal) return `refused: ${error.message}`;
       if (!(error instanceof OpenDoubt)) throw error;

@@ -28,7 +28,10 @@ export class TestProvider {
 
   /** Withdraws the old key at once. Sessions and refresh tokens survive, because the library stores them per process. */
   rotateKey(): void {
-    this.#key = { ...generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ format: 'jwk' }), kid: randomUUID() };
+    this.#key = {
+      ...generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ format: 'jwk' }),
+      kid: randomUUID(),
+    };
     this.#configure();
   }
 
@@ -41,20 +44,31 @@ export class TestProvider {
     this.#provider = new Provider(this.issuer, {
       jwks: { keys: [this.#key] },
       cookies: { keys: ['test'] },
-      clients: [{
-        client_id: 'console', token_endpoint_auth_method: 'none', grant_types: ['authorization_code', 'refresh_token'],
-        redirect_uris: [this.#redirect], post_logout_redirect_uris: [this.#redirect],
-      }],
+      clients: [
+        {
+          client_id: 'console',
+          token_endpoint_auth_method: 'none',
+          grant_types: ['authorization_code', 'refresh_token'],
+          redirect_uris: [this.#redirect],
+          post_logout_redirect_uris: [this.#redirect],
+        },
+      ],
       clientBasedCORS: () => true,
       issueRefreshToken: () => true,
       claims: { profile: ['name'], email: ['email'] },
       findAccount: (_, sub) => ({ accountId: sub, claims: () => ({ sub, name: sub }) }),
       extraTokenClaims: (_, token) => ({ roles: token.accountId === 'ada' ? ['evidenced:create-project'] : [] }),
       // The library's own pages load a web font.
-      renderError: (context, error) => { context.body = error; },
+      renderError: (context, error) => {
+        context.body = error;
+      },
       features: {
         devInteractions: { enabled: false },
-        rpInitiatedLogout: { logoutSource: (context, form) => { context.body = `<body>${form}${LOGOUT_BUTTON}</body>`; } },
+        rpInitiatedLogout: {
+          logoutSource: (context, form) => {
+            context.body = `<body>${form}${LOGOUT_BUTTON}</body>`;
+          },
+        },
         resourceIndicators: {
           useGrantedResource: () => true,
           getResourceServerInfo: () => ({ scope: '', audience: 'evidenced', accessTokenFormat: 'jwt' }),
@@ -65,11 +79,18 @@ export class TestProvider {
   }
 
   async #handle(request: IncomingMessage, response: ServerResponse): Promise<unknown> {
-    const url = new URL(request.url!, this.issuer), accountId = url.searchParams.get('login');
+    const url = new URL(request.url!, this.issuer),
+      accountId = url.searchParams.get('login');
     if (!url.pathname.startsWith('/interaction/')) return this.#provider.callback()(request, response);
-    if (!accountId) return response.setHeader('Content-Type', 'text/html').end('<form><input name="login" aria-label="Login"></form>');
+    if (!accountId)
+      return response
+        .setHeader('Content-Type', 'text/html')
+        .end('<form><input name="login" aria-label="Login"></form>');
     const grant = new this.#provider.Grant({ accountId, clientId: 'console' });
     grant.addOIDCScope('openid profile email');
-    return this.#provider.interactionFinished(request, response, { login: { accountId }, consent: { grantId: await grant.save() } });
+    return this.#provider.interactionFinished(request, response, {
+      login: { accountId },
+      consent: { grantId: await grant.save() },
+    });
   }
 }

@@ -26,11 +26,13 @@ async function assertShows(page: Page, quote: Locator, text: string) {
   const mark = page.locator('.pdf-marks.shown > div');
   await mark.waitFor();
   const [a, b] = [await boxOf(mark), await boxOf(line(page, text))];
-  for (const side of ['x', 'y', 'width', 'height'] as const) assert.ok(Math.abs(a[side] - b[side]) < 5, JSON.stringify([a, b]));
+  for (const side of ['x', 'y', 'width', 'height'] as const)
+    assert.ok(Math.abs(a[side] - b[side]) < 5, JSON.stringify([a, b]));
 }
 
 story('a quote survives reload, reconciliation and export', async () => {
-  const review = await Review.create(daemon), bytes = readFileSync('tests/console/pdfs/text.pdf');
+  const review = await Review.create(daemon),
+    bytes = readFileSync('tests/console/pdfs/text.pdf');
   await review.addForm({ target: 2 }, [
     { id: 'n', label: 'Participants', kind: 'integer' },
     { id: 'arm', label: 'Arms', kind: 'unit' },
@@ -38,22 +40,35 @@ story('a quote survives reload, reconciliation and export', async () => {
     { id: 'events', label: 'Events', kind: 'integer', unit: 'arm' },
   ]);
   await review.addStudies([{ title: 'Breathing exercises' }]);
-  const [study] = review.studies as [string], [ada, ben] = [await review.member('reviewer'), await review.member('reviewer')];
-  const screening = await Screening.add(review, { agreement: { mode: 'dual' } }), project = `/projects/${review.project}`;
+  const [study] = review.studies as [string],
+    [ada, ben] = [await review.member('reviewer'), await review.member('reviewer')];
+  const screening = await Screening.add(review, { agreement: { mode: 'dual' } }),
+    project = `/projects/${review.project}`;
   await body(upload(review, ada, study, bytes, 'name=text.pdf'));
-  const path = [{ question: 'arm', element: randomUUID() }], quotes = [{ sha256: sha256(bytes), page: 1, text: 'Another passage' }];
-  const arm = [{ question: 'arm', path, value: 'Exercises', baseRevision: null }, { question: 'size', path, value: 60, baseRevision: null }];
-  await body(ben.post(`${review.session()}/complete`, review.body({}, { answers: [...arm, { question: 'n', value: 12, quotes, baseRevision: null }] })));
+  const path = [{ question: 'arm', element: randomUUID() }],
+    quotes = [{ sha256: sha256(bytes), page: 1, text: 'Another passage' }];
+  const arm = [
+    { question: 'arm', path, value: 'Exercises', baseRevision: null },
+    { question: 'size', path, value: 60, baseRevision: null },
+  ];
+  await body(
+    ben.post(
+      `${review.session()}/complete`,
+      review.body({}, { answers: [...arm, { question: 'n', value: 12, quotes, baseRevision: null }] }),
+    ),
+  );
   await body(ada.post(`${review.session()}/save`, review.body({}, { answers: arm })));
   await body(screening.decide(ben, study, 'include'));
 
-  const page = await open(ada, `${project}/extract/${review.stage}/${study}`), participants = question(page, 'Participants');
+  const page = await open(ada, `${project}/extract/${review.stage}/${study}`),
+    participants = question(page, 'Participants');
   await participants.getByRole('textbox').fill('1');
   await click(participants, 'Add quote');
   await sees(participants, 'Select a passage in the PDF first.');
   const table = await select(page, 'Table 1');
   await question(page, 'Exercises: Size').getByRole('textbox').focus();
-  for (const field of [question(page, 'Current cell'), participants]) await field.getByRole('button', { name: 'Add quote' }).press('Enter');
+  for (const field of [question(page, 'Current cell'), participants])
+    await field.getByRole('button', { name: 'Add quote' }).press('Enter');
   for (const value of ['', '120']) await participants.getByRole('textbox').fill(value);
   await page.reload();
   await assertShows(page, participants.getByRole('button', { name: table }), 'Table 1');
@@ -66,7 +81,10 @@ story('a quote survives reload, reconciliation and export', async () => {
   await page.keyboard.press('q');
   await page.getByRole('button', { name: mice }).waitFor();
   await audit(page, 'quotes-screening');
-  await Promise.all([page.waitForResponse(response => response.url().endsWith('/decision') && response.ok()), voteByKeys(page, 'e')]);
+  await Promise.all([
+    page.waitForResponse((response) => response.url().endsWith('/decision') && response.ok()),
+    voteByKeys(page, 'e'),
+  ]);
 
   const lead = await open(review.admin, `${project}/adjudicate/${screening.stage}/${study}`);
   await assertShows(lead, lead.getByRole('button', { name: mice }), 'Mice were');
@@ -81,6 +99,11 @@ story('a quote survives reload, reconciliation and export', async () => {
   await lead.goto(`${daemon.api}/app/#${project}/exports`);
   await unfoldExports(lead);
   const row = (hasText: string) => lead.getByRole('listitem').filter({ hasText });
-  assert.deepEqual(cells(await download(lead, row('behind each answer'), 'Final'), 'answer/value', 'quote/page', 'quote/text'), [`120|2|${table}`, `60|2|${table}`]);
-  assert.deepEqual(cells(await download(lead, row('Quotes for exclusions'), 'CSV'), 'quote/page', 'quote/text'), [`1|${mice}`]);
+  assert.deepEqual(
+    cells(await download(lead, row('behind each answer'), 'Final'), 'answer/value', 'quote/page', 'quote/text'),
+    [`120|2|${table}`, `60|2|${table}`],
+  );
+  assert.deepEqual(cells(await download(lead, row('Quotes for exclusions'), 'CSV'), 'quote/page', 'quote/text'), [
+    `1|${mice}`,
+  ]);
 });

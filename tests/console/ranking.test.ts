@@ -7,19 +7,24 @@ import { Review } from '../http/support/review.js';
 import { Screening } from '../http/support/screening.js';
 import { audit, click, faults, launch, newProfile, picture, sees, skip } from './browser.js';
 
-test('screening stops by the test, and can be reopened; a broken chain is repaired', { skip }, async t => {
-  const daemon = await Daemon.start({ 'console-directory': 'web/dist' }), browser = await launch();
+test('screening stops by the test, and can be reopened; a broken chain is repaired', { skip }, async (t) => {
+  const daemon = await Daemon.start({ 'console-directory': 'web/dist' }),
+    browser = await launch();
   t.after(() => Promise.all([browser.close(), daemon.done()]));
-  const review = await Review.create(daemon, 'Stroke'), ada = await review.member('reviewer');
+  const review = await Review.create(daemon, 'Stroke'),
+    ada = await review.member('reviewer');
   await review.addStudies(Array.from({ length: 30 }, (_, i) => ({ title: i < 8 ? `Stroke n${i}` : `Knee n${i}` })));
   const screening = await Screening.add(review, { agreement: { mode: 'single' } });
   const page = await newProfile(browser);
-  await page.goto(`${daemon.api}/app/#/projects/${review.project}/stages/${screening.stage}?token=${review.admin.token}`);
+  await page.goto(
+    `${daemon.api}/app/#/projects/${review.project}/stages/${screening.stage}?token=${review.admin.token}`,
+  );
   await page.getByLabel('Which studies come first').selectOption('Likely inclusions first');
   await click(page, 'Save the order');
   await click(page, 'Inclusions found, and when to stop');
   await ranked(screening);
-  for (let votes = 0; votes < 22; votes++) await screenNext(screening, ada, study => review.studies.indexOf(study) < 8);
+  for (let votes = 0; votes < 22; votes++)
+    await screenNext(screening, ada, (study) => review.studies.indexOf(study) < 8);
   await ranked(screening);
 
   await sees(page, 'Keep screening');
@@ -32,7 +37,8 @@ test('screening stops by the test, and can be reopened; a broken chain is repair
   await click(page, 'Reopen screening');
   await sees(page, 'Can you stop?');
 
-  const unchained = await Review.ready(daemon, 1), abstracts = await Screening.add(unchained, { agreement: { mode: 'single' } });
+  const unchained = await Review.ready(daemon, 1),
+    abstracts = await Screening.add(unchained, { agreement: { mode: 'single' } });
   await abstracts.decide(await unchained.member('reviewer'), unchained.studies[0]!, 'exclude');
   const lead = await newProfile(browser);
   await lead.goto(`${daemon.api}/app/#/projects/${unchained.project}/prisma?token=${unchained.admin.token}`);

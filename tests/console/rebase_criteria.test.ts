@@ -5,7 +5,9 @@ import { rebaseCriteria } from '../../web/src/rules/rebase-criteria.js';
 /** 'a b=B' is reason `a` as it was, and `b` with the label B. */
 const criteria = (reasons: string) => ({
   agreement: { mode: 'dual' as const },
-  exclusionReasons: reasons.split(' ').map(reason => ({ id: reason.split('=')[0]!, label: reason.split('=').at(-1)! })),
+  exclusionReasons: reasons
+    .split(' ')
+    .map((reason) => ({ id: reason.split('=')[0]!, label: reason.split('=').at(-1)! })),
 });
 
 for (const [name, mine, theirs, merged] of [
@@ -17,9 +19,14 @@ for (const [name, mine, theirs, merged] of [
   ['their order holds', 'a=A b', 'b a', 'b a=A'],
   ['my order holds', 'b a', 'a b c', 'b a c'],
 ] as const)
-  test(name, () => assert.deepEqual(rebaseCriteria(criteria('a b'), criteria(mine), criteria(theirs)), criteria(merged)));
+  test(name, () =>
+    assert.deepEqual(rebaseCriteria(criteria('a b'), criteria(mine), criteria(theirs)), criteria(merged)),
+  );
 
 test('a box that I left unticked does not undo their tick', () => {
   const base = criteria('a');
-  assert.equal(rebaseCriteria(base, { ...base, reasonRequired: false }, { ...base, reasonRequired: true }).reasonRequired, true);
+  assert.equal(
+    rebaseCriteria(base, { ...base, reasonRequired: false }, { ...base, reasonRequired: true }).reasonRequired,
+    true,
+  );
 });

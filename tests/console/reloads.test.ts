@@ -11,7 +11,8 @@ import { attach, audit, click, reloadDuring, sees, visit } from './browser.js';
 import { daemon, open, story } from './stories.js';
 
 story('a new project has all its stages and its reviewer', async () => {
-  const ada = new Caller(daemon, 'evidenced:create-project'), page = await open(ada, '/new');
+  const ada = new Caller(daemon, 'evidenced:create-project'),
+    page = await open(ada, '/new');
   await page.getByLabel('Title of the review').fill('Zinc');
   await page.getByLabel('Your name').fill('Ada');
   await page.getByLabel('I will screen and extract too').check();
@@ -22,12 +23,17 @@ story('a new project has all its stages and its reviewer', async () => {
 });
 
 story('the file that arrived is deduplicated, and the other is named', async () => {
-  const review = await Review.create(daemon), files = { 'embase.csv': paperIn('Gait Res'), 'central.csv': 'title\nZinc for colds\n' };
+  const review = await Review.create(daemon),
+    files = { 'embase.csv': paperIn('Gait Res'), 'central.csv': 'title\nZinc for colds\n' };
   await importCsv(review, paperIn('Gait Research'));
   const page = await open(review.admin, `/projects/${review.project}/duplicates`);
   await sees(page, '1 imported study has not been searched for duplicates');
   await visit(page, 'Import');
-  await page.locator('[type=file]').setInputFiles(Object.entries(files).map(([name, text]) => ({ name, mimeType: 'text/csv', buffer: Buffer.from(text) })));
+  await page
+    .locator('[type=file]')
+    .setInputFiles(
+      Object.entries(files).map(([name, text]) => ({ name, mimeType: 'text/csv', buffer: Buffer.from(text) })),
+    );
   await click(page, 'Check the files');
   await sees(page, 'Import 2 files');
   await reloadDuring(page, 'Import 2 files', /\/imports/);

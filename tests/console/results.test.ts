@@ -10,17 +10,29 @@ import { Review } from '../http/support/review.js';
 import { audit, download, faults, launch, MARKUP, newProfile, sees, skip } from './browser.js';
 import { unfoldExports } from './exports.js';
 
-test('every template can be published, and a form of two of them shows its results', { skip }, async t => {
-  const daemon = await Daemon.start({ 'console-directory': 'web/dist' }), browser = await launch();
+test('every template can be published, and a form of two of them shows its results', { skip }, async (t) => {
+  const daemon = await Daemon.start({ 'console-directory': 'web/dist' }),
+    browser = await launch();
   t.after(() => Promise.all([browser.close(), daemon.done()]));
-  const review = await Review.create(daemon), other = await Review.create(daemon), ada = await review.member('reviewer');
+  const review = await Review.create(daemon),
+    other = await Review.create(daemon),
+    ada = await review.member('reviewer');
   for (const { definition } of TEMPLATES) await other.addForm({ target: 2 }, definition.questions);
-  const asked = [DICHOTOMOUS, ...TEMPLATES].filter(({ name }) => /^Dichotomous|: randomised/.test(name)).flatMap(({ definition }) => definition.questions);
+  const asked = [DICHOTOMOUS, ...TEMPLATES]
+    .filter(({ name }) => /^Dichotomous|: randomised/.test(name))
+    .flatMap(({ definition }) => definition.questions);
   await review.addForm({ target: 1 }, asked);
-  await review.addStudies(['Abbott', 'Baker', 'Chen'].map(authors => ({ title: `By ${authors}`, authors, year: 2020 })));
-  const judged = Object.fromEntries(asked.filter(({ options }) => options).map(({ id, options }, at) => [id, options![at % 4]!.id]));
-  const arm = (name: string, control: boolean, events: number): Tree =>
-    ({ arm: name, control, outcome: { instances: [{ outcome: 'Death', events, analysed: 10 }] } });
+  await review.addStudies(
+    ['Abbott', 'Baker', 'Chen'].map((authors) => ({ title: `By ${authors}`, authors, year: 2020 })),
+  );
+  const judged = Object.fromEntries(
+    asked.filter(({ options }) => options).map(({ id, options }, at) => [id, options![at % 4]!.id]),
+  );
+  const arm = (name: string, control: boolean, events: number): Tree => ({
+    arm: name,
+    control,
+    outcome: { instances: [{ outcome: 'Death', events, analysed: 10 }] },
+  });
   for (const [at, events] of [3, 11].entries())
     await complete(review, ada, review.studies[at]!, {
       arm: { instances: [arm(`${MARKUP}, "new"`, false, events), arm('Placebo', true, 5)] },
@@ -31,16 +43,29 @@ test('every template can be published, and a form of two of them shows its resul
   const page = await newProfile(browser);
   await page.goto(`${daemon.api}/app/#/projects/${review.project}/exports?token=${review.admin.token}`);
   await unfoldExports(page);
-  for (const name of [/Traffic lights/, /Summary/]) await page.getByRole('img', { name }).evaluate((image: any) => image.decode());
-  assert.match(await download(page, page.getByRole('listitem').filter({ hasText: 'Effect table' }), 'CSV'), /\nAbbott 2020,Death,.*,3,10,5,10,/);
-  const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Codebook', exact: true }).click()]);
+  for (const name of [/Traffic lights/, /Summary/])
+    await page.getByRole('img', { name }).evaluate((image: any) => image.decode());
+  assert.match(
+    await download(page, page.getByRole('listitem').filter({ hasText: 'Effect table' }), 'CSV'),
+    /\nAbbott 2020,Death,.*,3,10,5,10,/,
+  );
+  const [saved] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Codebook', exact: true }).click(),
+  ]);
   assert.match(saved.suggestedFilename(), /^\w.* - Results table - Codebook\.csv$/);
-  assert.match(await download(page, page.getByRole('listitem').filter({ hasText: 'Final answers' }), 'CSV'), /Study ID,Custom ID,/);
+  assert.match(
+    await download(page, page.getByRole('listitem').filter({ hasText: 'Final answers' }), 'CSV'),
+    /Study ID,Custom ID,/,
+  );
   await page.getByRole('button', { name: 'Show the methods' }).click();
   await page.locator('mark', { hasText: '[name the source]' }).waitFor();
   await audit(page, 'results');
   await page.getByRole('link', { name: 'See the checks' }).click();
-  await sees(page.getByRole('listitem').filter({ hasText: 'Baker 2020' }), `${MARKUP}, "new", Death: There are more events than participants.`);
+  await sees(
+    page.getByRole('listitem').filter({ hasText: 'Baker 2020' }),
+    `${MARKUP}, "new", Death: There are more events than participants.`,
+  );
   await sees(page.getByRole('listitem').filter({ hasText: 'Chen 2020' }), 'The study has no final answers yet.');
   assert.deepEqual(faults, []);
 });

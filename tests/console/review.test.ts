@@ -5,7 +5,22 @@ import { after, before, test, type TestContext } from 'node:test';
 import type { Browser, Page } from 'playwright-core';
 import { Daemon } from '../http/support/daemon.js';
 import { ctl } from '../http/support/integrity.js';
-import { attach, audit, card, click, download, faults, launch, newProfile, picture, question, sees, skip, textbox, visit } from './browser.js';
+import {
+  attach,
+  audit,
+  card,
+  click,
+  download,
+  faults,
+  launch,
+  newProfile,
+  picture,
+  question,
+  sees,
+  skip,
+  textbox,
+  visit,
+} from './browser.js';
 import { doubleEveryClick } from './double_clicks.js';
 import { fillCredentials } from './joining.js';
 import { press, tabTo, typeInto, voteByKeys } from './keyboard.js';
@@ -13,7 +28,9 @@ import { unfoldExports } from './exports.js';
 import { searches } from './searches.js';
 
 const { included, disputed, studies, records } = searches;
-const ABSTRACTS = 'Title and abstract', FULL_TEXTS = 'Full text', FORM = 'Study results';
+const ABSTRACTS = 'Title and abstract',
+  FULL_TEXTS = 'Full text',
+  FORM = 'Study results';
 /** What the papers of the two included studies say. */
 const PAPERS = [
   { participants: '648', arms: { Education: '19,4', 'Usual care': '17.1' }, country: 'Norway' },
@@ -32,7 +49,7 @@ before(async () => {
 after(() => browser?.close());
 
 const shownTitle = (page: Page) => page.locator('article h2').innerText();
-const paperOf = (title: string) => PAPERS[included.findIndex(start => title.startsWith(start))];
+const paperOf = (title: string) => PAPERS[included.findIndex((start) => title.startsWith(start))];
 const row = (page: Page, hasText: string) => page.getByRole('listitem').filter({ hasText });
 
 /** The first sign-in link is the one that the installation prints. */
@@ -108,8 +125,9 @@ async function screen(page: Page, stage: string, total: number, keysFor: (title:
   await sees(page, `You have screened ${total}, 0 are left`);
 }
 
-const onAbstract = (onDisputed: string) => (title: string) => paperOf(title) ? 'i' : title.startsWith(disputed) ? onDisputed : 'e';
-const onFullText = (title: string) => paperOf(title) ? 'i' : '5e';
+const onAbstract = (onDisputed: string) => (title: string) =>
+  paperOf(title) ? 'i' : title.startsWith(disputed) ? onDisputed : 'e';
+const onFullText = (title: string) => (paperOf(title) ? 'i' : '5e');
 
 async function recordConsensus(page: Page) {
   await visit(page, 'Overview');
@@ -122,7 +140,7 @@ async function recordConsensus(page: Page) {
   await voteByKeys(page, 'i');
   await sees(card(page, ABSTRACTS), 'No votes are in conflict');
   await click(page, 'Agreement');
-  await sees(page, `Agreement${Number((100 * (studies - 1) / studies).toFixed(2))}%`);
+  await sees(page, `Agreement${Number(((100 * (studies - 1)) / studies).toFixed(2))}%`);
   await look(page, 'agreement');
 }
 
@@ -162,10 +180,11 @@ async function extract(page: Page, version: 1 | 2, misread?: string) {
   await press(page.getByRole('navigation'), 'Overview');
   await press(card(page, FORM), 'Extract data');
   for (let left = PAPERS.length; left > 0; left--) {
-    const title = await shownTitle(page), paper = paperOf(title)!;
+    const title = await shownTitle(page),
+      paper = paperOf(title)!;
     await tabTo(page.getByRole('radio', { name: 'Yes' }));
     await page.keyboard.press('Space');
-    await typeInto(textbox(page, 'Participants'), paper === PAPERS[0] && misread || paper.participants);
+    await typeInto(textbox(page, 'Participants'), (paper === PAPERS[0] && misread) || paper.participants);
     for (const [arm, mean] of Object.entries(paper.arms)) {
       await press(page, 'Add to “Arms”');
       await page.keyboard.type(arm);
@@ -228,10 +247,13 @@ async function reconcile(page: Page) {
 
 /** Runs in the page, and measures with the font that the browser has. */
 function linesOutsideBoxes({ src }: HTMLImageElement): string[] {
-  const svg = decodeURIComponent(src), pen = document.createElement('canvas').getContext('2d')!;
+  const svg = decodeURIComponent(src),
+    pen = document.createElement('canvas').getContext('2d')!;
   const [, family, size] = /font-family="(.*?)" font-size="(\d+)"/.exec(svg)!;
   pen.font = `${size}px ${family}`;
-  return [...svg.matchAll(/<text x="(\d+)" y="\d+">(.*?)</g)].filter(([, x, line]) => Number(x) + pen.measureText(line!.trim()).width > 285).map(match => match[2]!);
+  return [...svg.matchAll(/<text x="(\d+)" y="\d+">(.*?)</g)]
+    .filter(([, x, line]) => Number(x) + pen.measureText(line!.trim()).width > 285)
+    .map((match) => match[2]!);
 }
 
 async function checkPrisma(page: Page) {
@@ -242,19 +264,40 @@ async function checkPrisma(page: Page) {
   assert.equal(await page.getByText('not final').count(), 0);
   const lines = (await download(page, page, 'Download CSV')).split(/\r?\n/);
   const expected = {
-    database_results: records, duplicates: records - studies, records_screened: studies, records_excluded: studies - 3,
-    dbr_sought_reports: 3, dbr_notretrieved_reports: 0, dbr_assessed: 3, new_studies: 2,
+    database_results: records,
+    duplicates: records - studies,
+    records_screened: studies,
+    records_excluded: studies - 3,
+    dbr_sought_reports: 3,
+    dbr_notretrieved_reports: 0,
+    dbr_assessed: 3,
+    new_studies: 2,
   };
-  const counted = Object.keys(expected).map(key => [key, Number(lines.find(line => line.startsWith(`${key},`))?.split(',').at(-1))]);
+  const counted = Object.keys(expected).map((key) => [
+    key,
+    Number(
+      lines
+        .find((line) => line.startsWith(`${key},`))
+        ?.split(',')
+        .at(-1),
+    ),
+  ]);
   assert.deepEqual(Object.fromEntries(counted), expected);
-  assert.match(lines.find(line => line.startsWith('dbr_excluded,'))!, /Wrong study design, ?1/);
+  assert.match(lines.find((line) => line.startsWith('dbr_excluded,'))!, /Wrong study design, ?1/);
 }
 
 /** The named columns of a CSV file, with the rows sorted. */
 function columns(csv: string, ...names: string[]): string[] {
-  const [header, ...rows] = csv.trim().split('\r\n').map(line => line.split(/,(?=(?:[^"]*"[^"]*")*[^"]*$)/));
-  assert.deepEqual(names.filter(name => !header!.includes(name)), [], csv);
-  return rows.map(cells => names.map(name => cells[header!.indexOf(name)]).join('|')).sort();
+  const [header, ...rows] = csv
+    .trim()
+    .split('\r\n')
+    .map((line) => line.split(/,(?=(?:[^"]*"[^"]*")*[^"]*$)/));
+  assert.deepEqual(
+    names.filter((name) => !header!.includes(name)),
+    [],
+    csv,
+  );
+  return rows.map((cells) => names.map((name) => cells[header!.indexOf(name)]).join('|')).sort();
 }
 
 async function checkExports(page: Page, decisions: number) {
@@ -262,21 +305,36 @@ async function checkExports(page: Page, decisions: number) {
   await sees(page, 'The checks found nothing to settle.');
   await look(page, 'exports');
   await unfoldExports(page);
-  assert.deepEqual(columns(await download(page, row(page, 'Results table'), 'CSV'), 'randomised', 'participants', 'country', 'arms', 'mean_score'), [
-    'true|582|Chile|Review|21.5', 'true|648|Norway|Education|19.4', 'true|648|Norway|Usual care|17.1',
-  ]);
+  assert.deepEqual(
+    columns(
+      await download(page, row(page, 'Results table'), 'CSV'),
+      'randomised',
+      'participants',
+      'country',
+      'arms',
+      'mean_score',
+    ),
+    ['true|582|Chile|Review|21.5', 'true|648|Norway|Education|19.4', 'true|648|Norway|Usual care|17.1'],
+  );
   assert.equal(columns(await download(page, row(page, 'Screening decisions'), 'CSV'), 'Decision').length, decisions);
   assert.equal((await download(page, row(page, 'References'), 'RIS')).match(/^ER {2}-/gm)!.length, studies);
 }
 
 /** The pages that the story does not need, so that SCREENSHOTS has them with its data. */
 async function tour(page: Page) {
-  const pages = { Studies: [], Inbox: ['Queries', 'Change requests'], PRISMA: ['Retrieval', 'Steps done elsewhere'], 'Forms and criteria': [], Stages: ['Settings and batches'], Settings: [] };
+  const pages = {
+    Studies: [],
+    Inbox: ['Queries', 'Change requests'],
+    PRISMA: ['Retrieval', 'Steps done elsewhere'],
+    'Forms and criteria': [],
+    Stages: ['Settings and batches'],
+    Settings: [],
+  };
   for (const [entry, links] of Object.entries(pages)) {
     for (const name of [entry, ...links]) {
       const before = page.url();
       await (name === entry ? visit(page, name) : click(page, name));
-      await page.waitForURL(url => url.href !== before);
+      await page.waitForURL((url) => url.href !== before);
       await look(page, `tour-${name.toLowerCase().replaceAll(' ', '-')}`);
     }
   }
@@ -284,26 +342,32 @@ async function tour(page: Page) {
 
 /** A failure shows what was on the screens. */
 function story(name: string, run: (t: TestContext) => Promise<void>) {
-  test(name, { skip }, async t => {
+  test(name, { skip }, async (t) => {
     try {
       await run(t);
       assert.deepEqual(faults, []);
     } catch (error) {
-      const screens = await Promise.all(browser.contexts().flatMap(context => context.pages()).map(page => page.locator('body').innerText()));
-      assert.fail([(error as Error).stack, ...faults, ...screens.map(text => text.replace(/\s+/g, ' '))].join('\n'));
+      const screens = await Promise.all(
+        browser
+          .contexts()
+          .flatMap((context) => context.pages())
+          .map((page) => page.locator('body').innerText()),
+      );
+      assert.fail([(error as Error).stack, ...faults, ...screens.map((text) => text.replace(/\s+/g, ' '))].join('\n'));
     } finally {
       faults.length = 0;
-      await Promise.all(browser.contexts().map(context => context.close()));
+      await Promise.all(browser.contexts().map((context) => context.close()));
     }
   });
 }
 
-story('two people take their searches to PRISMA and the export, by consensus', async t => {
+story('two people take their searches to PRISMA and the export, by consensus', async (t) => {
   look = async (page, name, pictureHeight) => {
     await audit(page, `review-${name}`);
     if (pictureHeight) await picture(page, name, pictureHeight);
   };
-  const ada = await startReview(t, 'Two, by consensus'), ben = await invite(ada);
+  const ada = await startReview(t, 'Two, by consensus'),
+    ben = await invite(ada);
   await importSearches(ada);
   await screen(ada, ABSTRACTS, studies, onAbstract('m'), 'screening');
   await screen(ben, ABSTRACTS, studies, onAbstract('5e'));
@@ -320,7 +384,7 @@ story('two people take their searches to PRISMA and the export, by consensus', a
   if (process.env['SCREENSHOTS']) await tour(ada);
 });
 
-story('one person does the same alone', async t => {
+story('one person does the same alone', async (t) => {
   look = async () => {};
   const ada = await startReview(t, 'One person');
   await importSearches(ada);

@@ -11,11 +11,12 @@ test('the style sheet has the prefix that Safari needs', () => {
 });
 
 story('without field-sizing, a text area still grows with its text', async () => {
-  const page = await open((await Review.create(daemon)).admin, '/new'), area = page.locator('textarea');
+  const page = await open((await Review.create(daemon)).admin, '/new'),
+    area = page.locator('textarea');
   await area.waitFor();
   await page.addInitScript(() => void (CSS.supports = () => false));
   await page.reload();
-  await area.evaluate(element => element.style.setProperty('field-sizing', 'fixed'));
+  await area.evaluate((element) => element.style.setProperty('field-sizing', 'fixed'));
   await area.fill('Adults\n'.repeat(10));
-  assert.equal(await area.evaluate(element => element.scrollHeight - element.clientHeight), 0);
+  assert.equal(await area.evaluate((element) => element.scrollHeight - element.clientHeight), 0);
 });

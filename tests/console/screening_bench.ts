@@ -7,16 +7,20 @@ import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
 import { launch, newProfile, sees } from './browser.js';
 
-const VOTES = Number(process.argv[2]), ADDED_MS = 100, TARGET_RATIO = 1.5;
-const ABSTRACT = 'Adults with asthma were randomised to breathing exercises or usual care and followed for one year. '.repeat(18);
+const VOTES = Number(process.argv[2]),
+  ADDED_MS = 100,
+  TARGET_RATIO = 1.5;
+const ABSTRACT =
+  'Adults with asthma were randomised to breathing exercises or usual care and followed for one year. '.repeat(18);
 
 /** Runs in the page. Resolves after the first frame in which the title differs. */
 function timeNextKey(): Promise<number> {
-  const title = () => document.querySelector('article h2')?.textContent, before = title();
+  const title = () => document.querySelector('article h2')?.textContent,
+    before = title();
   let pressedAt = NaN;
-  addEventListener('keydown', ({ timeStamp }) => pressedAt = timeStamp, { once: true, capture: true });
+  addEventListener('keydown', ({ timeStamp }) => (pressedAt = timeStamp), { once: true, capture: true });
   // Observe before the key: the console's listener comes first, and has drawn the next study when this one runs.
-  return new Promise(resolve => {
+  return new Promise((resolve) => {
     const observer = new MutationObserver(() => {
       if (!title() || title() === before) return;
       observer.disconnect();
@@ -26,14 +30,35 @@ function timeNextKey(): Promise<number> {
   });
 }
 
-async function measure(daemon: Daemon, browser: Browser, latency: number): Promise<Record<'latency' | 'median' | 'p95' | 'max', number>> {
-  const review = await Review.create(daemon), reviewer = await review.member('reviewer');
+async function measure(
+  daemon: Daemon,
+  browser: Browser,
+  latency: number,
+): Promise<Record<'latency' | 'median' | 'p95' | 'max', number>> {
+  const review = await Review.create(daemon),
+    reviewer = await review.member('reviewer');
   await review.addStudies(Array.from({ length: VOTES + 10 }, (_, i) => ({ title: `Trial ${i}`, abstract: ABSTRACT })));
-  await body(review.admin.post(`${review.path}/highlights`, { baseVersion: 0, include: ['random*', 'asthma'], exclude: ['usual care'] }));
-  const { stage } = await Screening.add(review, { agreement: { mode: 'dual' }, criteria: 'Randomised trials in adults.' });
-  const page = await newProfile(browser), devtools = await page.context().newCDPSession(page), times: number[] = [];
+  await body(
+    review.admin.post(`${review.path}/highlights`, {
+      baseVersion: 0,
+      include: ['random*', 'asthma'],
+      exclude: ['usual care'],
+    }),
+  );
+  const { stage } = await Screening.add(review, {
+    agreement: { mode: 'dual' },
+    criteria: 'Randomised trials in adults.',
+  });
+  const page = await newProfile(browser),
+    devtools = await page.context().newCDPSession(page),
+    times: number[] = [];
   await devtools.send('Network.enable');
-  await devtools.send('Network.emulateNetworkConditions', { offline: false, latency, downloadThroughput: -1, uploadThroughput: -1 });
+  await devtools.send('Network.emulateNetworkConditions', {
+    offline: false,
+    latency,
+    downloadThroughput: -1,
+    uploadThroughput: -1,
+  });
   await page.goto(`${daemon.api}/app/#/projects/${review.project}/next/${stage}?token=${reviewer.token}`);
   await page.locator('article mark').first().waitFor();
   for (let vote = 0, due = performance.now(); vote < VOTES; vote++) {
@@ -50,9 +75,11 @@ async function measure(daemon: Daemon, browser: Browser, latency: number): Promi
 }
 
 assert.ok(VOTES > 0 && VOTES < 500, 'give a number of votes below 500');
-const daemon = await Daemon.start({ 'console-directory': 'web/dist' }), browser = await launch();
+const daemon = await Daemon.start({ 'console-directory': 'web/dist' }),
+  browser = await launch();
 try {
-  const direct = await measure(daemon, browser, 0), delayed = await measure(daemon, browser, ADDED_MS);
+  const direct = await measure(daemon, browser, 0),
+    delayed = await measure(daemon, browser, ADDED_MS);
   console.table([direct, delayed]);
   console.log(`Ratio of the medians: ${(delayed.median / direct.median).toFixed(2)} (target: at most ${TARGET_RATIO})`);
 } finally {

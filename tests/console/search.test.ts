@@ -6,18 +6,30 @@ import { Daemon } from '../http/support/daemon.js';
 import { body } from '../http/support/screening.js';
 import { audit, click, download, faults, launch, MARKUP, newProfile, sees, skip } from './browser.js';
 
-test('a search result is highlighted, tagged, exported and screened in turn', { skip }, async t => {
-  const daemon = await Daemon.start({ 'console-directory': 'web/dist' }), browser = await launch();
+test('a search result is highlighted, tagged, exported and screened in turn', { skip }, async (t) => {
+  const daemon = await Daemon.start({ 'console-directory': 'web/dist' }),
+    browser = await launch();
   t.after(() => Promise.all([browser.close(), daemon.done()]));
-  const chain = await Chain.ready(daemon, 1), { review, ben } = chain;
+  const chain = await Chain.ready(daemon, 1),
+    { review, ben } = chain;
   const groups = ['adults', 'children', 'infants', ...Array.from({ length: 210 }, (_, n) => `rats, series ${n}`)];
-  const { rows } = await review.addStudies(groups.map(group => ({
-    title: `Zinc for pneumonia in ${group}`, authors: 'Sørensen, B.; Lund, A.', year: 2020, journal: 'Lung Research',
-    abstract: `Pneumonia remains a leading cause of admission to hospital in many countries. We randomised ${MARKUP} them to zinc or placebo.`,
-  })));
+  const { rows } = await review.addStudies(
+    groups.map((group) => ({
+      title: `Zinc for pneumonia in ${group}`,
+      authors: 'Sørensen, B.; Lund, A.',
+      year: 2020,
+      journal: 'Lung Research',
+      abstract: `Pneumonia remains a leading cause of admission to hospital in many countries. We randomised ${MARKUP} them to zinc or placebo.`,
+    })),
+  );
   await chain.screen(rows[1]!.studyId!, 'exclude');
-  const page = await newProfile(browser), dialog = page.getByRole('dialog');
-  const search = (query: string) => page.getByRole('searchbox').fill(query).then(() => click(page, 'Search'));
+  const page = await newProfile(browser),
+    dialog = page.getByRole('dialog');
+  const search = (query: string) =>
+    page
+      .getByRole('searchbox')
+      .fill(query)
+      .then(() => click(page, 'Search'));
   await page.goto(`${daemon.api}/app/#/projects/${review.project}/studies?token=${ben.token}`);
   await search('TITLE-ABS-KEY ( zinc ) AND NOT LANGUAGE ( german )');
   await sees(page, '214 studies have no language');
@@ -31,7 +43,7 @@ test('a search result is highlighted, tagged, exported and screened in turn', { 
   await sees(page, /^213 studies$/);
 
   const list = /\/studies\?.*limit=500/;
-  await page.route(list, route => route.fulfill({ json: { items: [], next: null, indexing: true } }));
+  await page.route(list, (route) => route.fulfill({ json: { items: [], next: null, indexing: true } }));
   await click(page, 'Tag all');
   await sees(dialog, 'still being brought up to date');
   await page.unroute(list);
@@ -60,7 +72,10 @@ test('a search result is highlighted, tagged, exported and screened in turn', { 
   await click(page, 'Undo U');
   await sees(page, 'in infants');
   const { items } = await body(ben.get(`${review.path}/studies?stage=${chain.abstracts.stage}&vote=include`));
-  assert.deepEqual(items.map(({ id }: { id: string }) => id), [rows[0]!.studyId]);
+  assert.deepEqual(
+    items.map(({ id }: { id: string }) => id),
+    [rows[0]!.studyId],
+  );
   await click(page, 'Back to the list');
   await sees(page, /^3 studies$/);
   assert.deepEqual(faults, []);

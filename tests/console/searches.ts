@@ -20,7 +20,13 @@ export type Searches = {
 
 /** The three files share one DOI. Embase has two errata that repeat their articles' titles, and are no duplicates. */
 function vendors(directory: string): Searches {
-  const file = (source: string, name: string, present: number) => ({ source, name, text: readFileSync(join(directory, name), 'utf8'), records: 10, present });
+  const file = (source: string, name: string, present: number) => ({
+    source,
+    name,
+    text: readFileSync(join(directory, name), 'utf8'),
+    records: 10,
+    present,
+  });
   return {
     title: 'New dinosaurs of the Cretaceous',
     criteria: 'Descriptions of new species.\nNo reviews or errata.',
@@ -39,17 +45,36 @@ type Study = Record<'title' | 'authors' | 'journal' | 'doi' | 'abstract', string
 /** The two files share two DOIs. One more study is in both, the second time a year later and without its DOI. */
 function samples(): Searches {
   const studies: Study[] = JSON.parse(readFileSync('examples/studies.json', 'utf8')).studies;
-  const ris = studies.slice(0, 7).map(({ title, authors, year, journal, doi, abstract }) => [
-    'TY  - JOUR', `TI  - ${title}`, ...authors.split(', ').map(author => `AU  - ${author}`), `PY  - ${year}`, `JO  - ${journal}`, `DO  - ${doi}`, `AB  - ${abstract}`, 'ER  - \n',
-  ].join('\n'));
-  const csv = [...studies.slice(5, 10), { ...studies[4]!, year: studies[4]!.year + 1, doi: '' }].map(({ title, authors, year, journal, doi, abstract }) =>
-    [title, authors.replaceAll(',', ';'), year, journal, doi, abstract].map(cell => `"${cell}"`).join(','));
+  const ris = studies
+    .slice(0, 7)
+    .map(({ title, authors, year, journal, doi, abstract }) =>
+      [
+        'TY  - JOUR',
+        `TI  - ${title}`,
+        ...authors.split(', ').map((author) => `AU  - ${author}`),
+        `PY  - ${year}`,
+        `JO  - ${journal}`,
+        `DO  - ${doi}`,
+        `AB  - ${abstract}`,
+        'ER  - \n',
+      ].join('\n'),
+    );
+  const csv = [...studies.slice(5, 10), { ...studies[4]!, year: studies[4]!.year + 1, doi: '' }].map(
+    ({ title, authors, year, journal, doi, abstract }) =>
+      [title, authors.replaceAll(',', ';'), year, journal, doi, abstract].map((cell) => `"${cell}"`).join(','),
+  );
   return {
     title: 'Self-management of asthma',
     criteria: 'Randomised trials of supported self-management for adults with asthma.\nNo pilot or feasibility trials.',
     files: [
       { source: 'Embase', name: 'embase.ris', text: ris.join('\n'), records: 7, present: 0 },
-      { source: 'CINAHL', name: 'cinahl.csv', text: ['Title,Authors,Year,Journal,DOI,Abstract', ...csv].join('\n'), records: 6, present: 2 },
+      {
+        source: 'CINAHL',
+        name: 'cinahl.csv',
+        text: ['Title,Authors,Year,Journal,DOI,Abstract', ...csv].join('\n'),
+        records: 6,
+        present: 2,
+      },
     ],
     hasDoubtfulPair: true,
     errata: 0,

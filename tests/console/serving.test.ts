@@ -10,10 +10,15 @@ import { Daemon } from '../http/support/daemon.js';
 
 const installed = { 'console-directory': 'web/dist' };
 
-test('only the console files are served, under a strict policy', async t => {
-  const daemon = await Daemon.start({ ...installed, 'console-client-id': 'a"b', 'console-origins': 'https://a.test,https://b.test' });
+test('only the console files are served, under a strict policy', async (t) => {
+  const daemon = await Daemon.start({
+    ...installed,
+    'console-client-id': 'a"b',
+    'console-origins': 'https://a.test,https://b.test',
+  });
   t.after(() => daemon.done());
-  const page = await fetch(`${daemon.api}/app`), policy = page.headers.get('content-security-policy')!;
+  const page = await fetch(`${daemon.api}/app`),
+    policy = page.headers.get('content-security-policy')!;
   assert.equal(page.url, `${daemon.api}/app/`);
   assert.equal((await fetch(`${daemon.api}/`, { method: 'HEAD' })).url, page.url);
   assert.equal(await page.text(), readFileSync('web/dist/index.html', 'utf8'));
@@ -22,10 +27,11 @@ test('only the console files are served, under a strict policy', async t => {
   assert.equal((await (await fetch(`${page.url}settings.json`)).json()).clientId, 'a"b');
   assert.equal((await fetch(page.url, { headers: { 'If-None-Match': page.headers.get('etag')! } })).status, 304);
   assert.equal((await fetch(page.url, { method: 'POST' })).status, 405);
-  for (const url of [`${page.url}LICENSES`, `${daemon.admin}/app/`, `${daemon.admin}/`]) assert.equal((await fetch(url)).status, 404);
+  for (const url of [`${page.url}LICENSES`, `${daemon.admin}/app/`, `${daemon.admin}/`])
+    assert.equal((await fetch(url)).status, 404);
 });
 
-test('the API reference is sandboxed, may open no connection and ships with its licences', async t => {
+test('the API reference is sandboxed, may open no connection and ships with its licences', async (t) => {
   const daemon = await Daemon.start(installed);
   t.after(() => daemon.done());
   const policy = (await fetch(`${daemon.api}/app/reference.html`)).headers.get('content-security-policy')!;
@@ -34,7 +40,7 @@ test('the API reference is sandboxed, may open no connection and ships with its 
   assert.equal(readFileSync('web/dist/LICENSES', 'utf8').match(/^==> rapidoc\//gm)?.length, 2);
 });
 
-test('a console without the API reference is still served', async t => {
+test('a console without the API reference is still served', async (t) => {
   const directory = mkdtempSync(join(tmpdir(), 'evidenced-console-'));
   t.after(() => rmSync(directory, { recursive: true }));
   const daemon = await Daemon.start({ 'console-directory': writeConsole(join(directory, 'console')) });
@@ -43,7 +49,7 @@ test('a console without the API reference is still served', async t => {
   assert.equal((await fetch(`${daemon.api}/app/reference.html`)).status, 404);
 });
 
-test('the daemon runs with the console off or not installed', async t => {
+test('the daemon runs with the console off or not installed', async (t) => {
   for (const options of [{ ...installed, console: 'off' }, {}]) {
     const daemon = await Daemon.start(options);
     t.after(() => daemon.done());
@@ -52,11 +58,15 @@ test('the daemon runs with the console off or not installed', async t => {
   }
 });
 
-test('a wrong directory or a missing issuer stops the start', t => {
+test('a wrong directory or a missing issuer stops the start', (t) => {
   const data = mkdtempSync(join(tmpdir(), 'evidenced-console-'));
   t.after(() => rmSync(data, { recursive: true }));
-  const start = (...flags: string[]) => execFileSync(`${process.env['EVIDENCED_BIN']}/evidenced`,
-    ['--data', data, '--listen', '127.0.0.1:0', '--admin-listen', '127.0.0.1:0', ...flags], { env: {}, stdio: 'pipe', timeout: 60_000 });
+  const start = (...flags: string[]) =>
+    execFileSync(
+      `${process.env['EVIDENCED_BIN']}/evidenced`,
+      ['--data', data, '--listen', '127.0.0.1:0', '--admin-listen', '127.0.0.1:0', ...flags],
+      { env: {}, stdio: 'pipe', timeout: 60_000 },
+    );
   assert.throws(() => start('--console-directory', 'web/public'), /console\.js cannot be read: No such file/);
   assert.throws(() => start('--console-client-id', 'console'), /needs token-issuer to be the provider's URL/);
 });

@@ -33,8 +33,15 @@ test('conditions apply as in the daemon', () => {
 test('texts are read as in the daemon', () => {
   const { names, words, markup, judgements } = table('text');
   for (const [text, expected] of names) assert.equal(foldName(text), expected);
-  for (const [text, expected] of words) assert.equal(wordsOf(text).map(word => word.folded).join(' '), expected);
+  for (const [text, expected] of words)
+    assert.equal(
+      wordsOf(text)
+        .map((word) => word.folded)
+        .join(' '),
+      expected,
+    );
   // The daemon strips only titles, which are one line.
   for (const [text, expected] of markup) assert.equal(withoutMarkup(text).replaceAll('\n', ' '), expected);
-  for (const [label, expected] of judgements) assert.equal(judgementOf({ label }), expected.replace(' ', '').toLowerCase());
+  for (const [label, expected] of judgements)
+    assert.equal(judgementOf({ label }), expected.replace(' ', '').toLowerCase());
 });

@@ -8,66 +8,84 @@ import { audit, click, faults, launch, MARKUP, newProfile, sees, skip, visit } f
 import { TestProvider } from './provider.js';
 
 let browser: Browser;
-before(async () => { if (!skip) browser = await launch(); });
+before(async () => {
+  if (!skip) browser = await launch();
+});
 after(() => browser?.close());
 
-test('without passwords, the owner invites a colleague, who adds a device and ends its session', { skip }, async t => {
-  const daemon = await Daemon.start({ 'console-directory': 'web/dist', 'sign-in-url': 'loopback', passwords: 'off' });
-  t.after(() => daemon.done());
-  const [ada, ben, phone] = [await newProfile(browser), await newProfile(browser), await newProfile(browser)];
-  const first = ctl(['sign-in-link', '--control', daemon.control]).trim();
-  await phone.goto(first); // as a mail scanner would
-  await sees(phone, 'Continue only if');
-  await audit(phone, 'sign-in-link');
-  await ada.goto(first);
-  await ada.route('**/v1/sign-in', route => route.fetch().then(() => ada.context().clearCookies()).then(() => route.abort()), { times: 1 });
-  await click(ada, 'Sign in');
-  await sees(ada, 'did not respond');
-  await ada.reload();
-  await click(ada, 'Try again');
-  await click(ada, 'New project');
-  await ada.getByLabel('Title of the review').fill('Asthma');
-  await ada.getByLabel('Your name').fill('Ada');
-  await click(ada, 'Create project');
-  await visit(ada, 'Team');
-  await click(ada, 'Create a link');
-  await phone.reload();
-  await sees(phone, 'has been used');
+test(
+  'without passwords, the owner invites a colleague, who adds a device and ends its session',
+  { skip },
+  async (t) => {
+    const daemon = await Daemon.start({ 'console-directory': 'web/dist', 'sign-in-url': 'loopback', passwords: 'off' });
+    t.after(() => daemon.done());
+    const [ada, ben, phone] = [await newProfile(browser), await newProfile(browser), await newProfile(browser)];
+    const first = ctl(['sign-in-link', '--control', daemon.control]).trim();
+    await phone.goto(first); // as a mail scanner would
+    await sees(phone, 'Continue only if');
+    await audit(phone, 'sign-in-link');
+    await ada.goto(first);
+    await ada.route(
+      '**/v1/sign-in',
+      (route) =>
+        route
+          .fetch()
+          .then(() => ada.context().clearCookies())
+          .then(() => route.abort()),
+      { times: 1 },
+    );
+    await click(ada, 'Sign in');
+    await sees(ada, 'did not respond');
+    await ada.reload();
+    await click(ada, 'Try again');
+    await click(ada, 'New project');
+    await ada.getByLabel('Title of the review').fill('Asthma');
+    await ada.getByLabel('Your name').fill('Ada');
+    await click(ada, 'Create project');
+    await visit(ada, 'Team');
+    await click(ada, 'Create a link');
+    await phone.reload();
+    await sees(phone, 'has been used');
 
-  await ben.goto(await ada.getByLabel('Invitation link').inputValue());
-  await ben.getByLabel('Your name').fill(`Ben ${MARKUP}`);
-  await audit(ben, 'sign-up');
-  await click(ben, 'Join the project');
-  await sees(ben, 'Asthma');
-  const tab = await ben.context().newPage();
-  await tab.goto(`${daemon.api}/app/#/account`);
-  await click(tab, 'Sign in on another device');
-  await phone.goto(await tab.getByLabel('Link for your other device').inputValue());
-  await click(phone, `Sign in as Ben ${MARKUP}`);
-  await sees(phone, 'Asthma');
-  await tab.reload();
-  await sees(tab, 'End session');
-  await audit(tab, 'sessions');
-  await click(tab, 'End session');
-  await tab.getByText('End session').waitFor({ state: 'detached' });
-  await phone.reload();
-  await sees(phone, 'Welcome');
+    await ben.goto(await ada.getByLabel('Invitation link').inputValue());
+    await ben.getByLabel('Your name').fill(`Ben ${MARKUP}`);
+    await audit(ben, 'sign-up');
+    await click(ben, 'Join the project');
+    await sees(ben, 'Asthma');
+    const tab = await ben.context().newPage();
+    await tab.goto(`${daemon.api}/app/#/account`);
+    await click(tab, 'Sign in on another device');
+    await phone.goto(await tab.getByLabel('Link for your other device').inputValue());
+    await click(phone, `Sign in as Ben ${MARKUP}`);
+    await sees(phone, 'Asthma');
+    await tab.reload();
+    await sees(tab, 'End session');
+    await audit(tab, 'sessions');
+    await click(tab, 'End session');
+    await tab.getByText('End session').waitFor({ state: 'detached' });
+    await phone.reload();
+    await sees(phone, 'Welcome');
 
-  await tab.getByRole('button', { name: 'Sign out' }).click();
-  await sees(tab.getByRole('alertdialog'), 'only signed-in browser');
-  await click(tab.getByRole('alertdialog'), 'Sign out');
-  await sees(tab, 'Welcome');
-  await visit(ben, 'Studies');
-  await sees(ben, 'You were signed out');
-  assert.deepEqual(faults, []);
-});
+    await tab.getByRole('button', { name: 'Sign out' }).click();
+    await sees(tab.getByRole('alertdialog'), 'only signed-in browser');
+    await click(tab.getByRole('alertdialog'), 'Sign out');
+    await sees(tab, 'Welcome');
+    await visit(ben, 'Studies');
+    await sees(ben, 'You were signed out');
+    assert.deepEqual(faults, []);
+  },
+);
 
-test('a reload that cuts off a token renewal leaves the person signed in', { skip }, async t => {
+test('a reload that cuts off a token renewal leaves the person signed in', { skip }, async (t) => {
   const provider = new TestProvider();
   await provider.start();
   t.after(() => provider.close());
   const daemon = await Daemon.start({
-    'console-directory': 'web/dist', 'console-client-id': 'console', 'token-jwks': 'discover', 'token-issuer': provider.issuer, 'token-audience': 'evidenced',
+    'console-directory': 'web/dist',
+    'console-client-id': 'console',
+    'token-jwks': 'discover',
+    'token-issuer': provider.issuer,
+    'token-audience': 'evidenced',
     'console-auth-parameters': 'resource=urn:evidenced',
   });
   t.after(() => daemon.done());
@@ -80,9 +98,11 @@ test('a reload that cuts off a token renewal leaves the person signed in', { ski
   await sees(page, 'Personal data');
 
   // The provider spends the refresh token, and its response never arrives.
-  const spent = new Promise(resolve => void page.route(`${provider.issuer}/token`, route => route.fetch().then(resolve), { times: 1 }));
+  const spent = new Promise(
+    (resolve) => void page.route(`${provider.issuer}/token`, (route) => route.fetch().then(resolve), { times: 1 }),
+  );
   await page.evaluate(() => {
-    const key = Object.keys(sessionStorage).find(name => name.startsWith('oidc.user:'))!;
+    const key = Object.keys(sessionStorage).find((name) => name.startsWith('oidc.user:'))!;
     sessionStorage.setItem(key, JSON.stringify({ ...JSON.parse(sessionStorage.getItem(key)!), expires_at: 1 }));
   });
   await page.reload();

@@ -24,7 +24,11 @@ const FAULTS = {
   },
   blocked: () => {
     for (const name of ['localStorage', 'sessionStorage'])
-      Object.defineProperty(window, name, { get() { throw new DOMException('Access is denied', 'SecurityError'); } });
+      Object.defineProperty(window, name, {
+        get() {
+          throw new DOMException('Access is denied', 'SecurityError');
+        },
+      });
   },
 };
 
@@ -37,10 +41,19 @@ async function openWith(fault: keyof typeof FAULTS, person: Caller, path: string
 }
 
 for (const fault of ['full', 'blocked'] as const) {
-  for (const [route, noun] of [['extract', 'form'], ['reconcile', 'comparison']]) {
+  for (const [route, noun] of [
+    ['extract', 'form'],
+    ['reconcile', 'comparison'],
+  ]) {
     story(`with ${fault} storage, a ${noun} that is left offline stays in the tab and is sent later`, async () => {
-      const made = await Extraction.done(daemon, 1), { review } = made, person = noun === 'form' ? made.pair[0] : review.admin;
-      const page = await openWith(fault, person, `/projects/${review.project}/${route}/${review.stage}/${review.studies[0]}`);
+      const made = await Extraction.done(daemon, 1),
+        { review } = made,
+        person = noun === 'form' ? made.pair[0] : review.admin;
+      const page = await openWith(
+        fault,
+        person,
+        `/projects/${review.project}/${route}/${review.stage}/${review.studies[0]}`,
+      );
       await page.getByLabel('Width of the paper').press('ArrowLeft');
       assert.equal(await asksBeforeClosing(page), false);
       const reconnect = await failRequests(page, '/v1/');
@@ -60,7 +73,8 @@ for (const fault of ['full', 'blocked'] as const) {
   }
 
   story(`with ${fault} storage, a note and a vote are protected outside their project`, async () => {
-    const review = await Review.ready(daemon, 1), ada = await review.member('reviewer');
+    const review = await Review.ready(daemon, 1),
+      ada = await review.member('reviewer');
     const screening = await Screening.add(review, { agreement: { mode: 'single' } });
     const page = await openWith(fault, ada, `/projects/${review.project}/next/${screening.stage}`);
     async function leave() {
@@ -79,13 +93,17 @@ for (const fault of ['full', 'blocked'] as const) {
     await sees(page, 'Keep this tab open');
     await leave();
     await reconnect();
-    await until('the vote is sent', async () => !await asksBeforeClosing(page));
+    await until('the vote is sent', async () => !(await asksBeforeClosing(page)));
     assert.equal((await screening.read(ada, review.studies[0]!)).own?.notes, 'Check the dose');
   });
 }
 
 story('a copy that only the tab has says so, and is sent once it is restored', async () => {
-  const made = await Extraction.done(daemon, 1), { review, pair: [ada] } = made;
+  const made = await Extraction.done(daemon, 1),
+    {
+      review,
+      pair: [ada],
+    } = made;
   const page = await openWith('full', ada, `/projects/${review.project}/extract/${review.stage}/${review.studies[0]}`);
   await textbox(page, 'Participants').waitFor();
   const reconnect = await failRequests(page, '/v1/');
@@ -105,7 +123,10 @@ story('a copy that only the tab has says so, and is sent once it is restored', a
 
 test('input that moves to another name in a full storage takes the space of its old name', () => {
   const disk = memoryStore();
-  const store = new FallbackStore(() => ({ ...disk, set: (name, text) => disk.names().length > 0 ? assert.fail('full') : disk.set(name, text) }));
+  const store = new FallbackStore(() => ({
+    ...disk,
+    set: (name, text) => (disk.names().length > 0 ? assert.fail('full') : disk.set(name, text)),
+  }));
   store.set('old', '1');
   store.set('old', '2');
   assert.deepEqual([store.names(), store.get('old'), disk.get('old')], [['old'], '2', '1']);

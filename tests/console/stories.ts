@@ -24,8 +24,14 @@ export async function open(person: Caller, path: string): Promise<Page> {
 
 /** A failure shows what was on the screen. */
 export function story(name: string, run: () => Promise<void>) {
-  test(name, { skip }, () => run().catch(async error => {
-    const screens = await Promise.all(browser.contexts().map(context => context.pages()[0]!.locator('body').innerText()));
-    assert.fail([error.stack, ...screens.map(text => text.replace(/\s+/g, ' '))].join('\n'));
-  }).finally(() => Promise.all(browser.contexts().map(context => context.close()))));
+  test(name, { skip }, () =>
+    run()
+      .catch(async (error) => {
+        const screens = await Promise.all(
+          browser.contexts().map((context) => context.pages()[0]!.locator('body').innerText()),
+        );
+        assert.fail([error.stack, ...screens.map((text) => text.replace(/\s+/g, ' '))].join('\n'));
+      })
+      .finally(() => Promise.all(browser.contexts().map((context) => context.close()))),
+  );
 }

@@ -8,25 +8,34 @@ import { body } from '../http/support/screening.js';
 import { audit, card, click, faults, launch, MARKUP, newProfile, sees, skip, visit } from './browser.js';
 import { unfoldExports } from './exports.js';
 
-test('the list keeps its filters and place for Back, and a study is managed from its page', { skip }, async t => {
-  const daemon = await Daemon.start({ 'console-directory': 'web/dist' }), browser = await launch();
+test('the list keeps its filters and place for Back, and a study is managed from its page', { skip }, async (t) => {
+  const daemon = await Daemon.start({ 'console-directory': 'web/dist' }),
+    browser = await launch();
   t.after(() => Promise.all([browser.close(), daemon.done()]));
-  const chain = await Chain.ready(daemon, 1), { review } = chain;
+  const chain = await Chain.ready(daemon, 1),
+    { review } = chain;
   const rows = Array.from({ length: 150 }, (_, n) => ({
-    title: `Zinc for pneumonia in children, trial ${100 + n}`, authors: 'Okafor, N.; Lindqvist, S.', journal: 'Lung Research', year: 1870 + n, abstract: `We gave zinc for ${n} days.`,
+    title: `Zinc for pneumonia in children, trial ${100 + n}`,
+    authors: 'Okafor, N.; Lindqvist, S.',
+    journal: 'Lung Research',
+    year: 1870 + n,
+    abstract: `We gave zinc for ${n} days.`,
   }));
-  const ids = (await review.addStudies(rows)).rows.map(row => row.studyId!), study = ids[0]!, second = ids[100]!;
+  const ids = (await review.addStudies(rows)).rows.map((row) => row.studyId!),
+    study = ids[0]!,
+    second = ids[100]!;
   await chain.include(study);
   for (const reviewer of [chain.ada, chain.ben]) await chain.extract(reviewer, study, 'complete');
   await approve(review);
-  const page = await newProfile(browser), dialog = page.getByRole('dialog');
+  const page = await newProfile(browser),
+    dialog = page.getByRole('dialog');
   await page.goto(`${daemon.api}/app/#/projects/${review.project}/studies?token=${review.admin.token}`);
   await click(page, 'Year');
   await sees(page, '151 studies');
   await audit(page, 'studies-list');
   const last = page.getByRole('link', { name: rows[149]!.title });
-  while (!await last.count()) await page.evaluate('scrollBy(0, 1000); new Promise(requestAnimationFrame)');
-  assert.ok(await page.getByRole('row').count() < 60);
+  while (!(await last.count())) await page.evaluate('scrollBy(0, 1000); new Promise(requestAnimationFrame)');
+  assert.ok((await page.getByRole('row').count()) < 60);
   await last.click();
   await card(page, 'History').waitFor();
   await page.goBack();
@@ -59,7 +68,11 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await sees(card(page, 'History'), 'A duplicate was merged into it');
   await sees(page, 'The final answers are up to date.');
   await audit(page, 'study-page');
-  for (const [action, submit, result] of [['Split', 'Split the studies', 'A duplicate was split'], ['Remove', 'Remove the study', 'Removed: A slip'], ['Restore', 'Restore the study', /^Restored$/]] as const) {
+  for (const [action, submit, result] of [
+    ['Split', 'Split the studies', 'A duplicate was split'],
+    ['Remove', 'Remove the study', 'Removed: A slip'],
+    ['Restore', 'Restore the study', /^Restored$/],
+  ] as const) {
     await click(page, action);
     await dialog.getByLabel('Reason').fill('A slip');
     await click(dialog, submit);
@@ -80,7 +93,9 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await sees(page.getByRole('row', { name: 'trial 200' }), 'Part of another study');
 
   const { answers } = await body(review.admin.get(`${taskPath(review, study)}/gold`));
-  await body(review.admin.post(`${taskPath(review, study)}/queries`, { revision: answers[0].revision, message: 'See table 2.' }));
+  await body(
+    review.admin.post(`${taskPath(review, study)}/queries`, { revision: answers[0].revision, message: 'See table 2.' }),
+  );
   await visit(page, 'Inbox');
   await click(page, 'Queries');
   await click(page, 'Answer');
@@ -94,8 +109,13 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await dialog.getByLabel('Message').fill('Check table 2');
   await click(dialog, 'Send the request');
   await sees(page, 'Review requested');
-  const requests = await Promise.all([chain.ada, chain.ben].map(reviewer => body(reviewer.get(`${review.path}/requested-reviews`))));
-  assert.deepEqual(requests.flatMap(({ items }) => items).map(({ message }) => message), ['Check table 2']);
+  const requests = await Promise.all(
+    [chain.ada, chain.ben].map((reviewer) => body(reviewer.get(`${review.path}/requested-reviews`))),
+  );
+  assert.deepEqual(
+    requests.flatMap(({ items }) => items).map(({ message }) => message),
+    ['Check table 2'],
+  );
 
   await visit(page, 'Settings');
   await click(page, 'Audit log');
@@ -106,7 +126,10 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await unfoldExports(page);
   await page.getByLabel('As of an earlier day').fill('2020-01-01');
   await sees(page, 'The downloads have the votes and answers of that day');
-  const [request] = await Promise.all([page.waitForRequest(/screening\.csv/), click(page.getByRole('listitem').filter({ hasText: 'Screening results' }), 'CSV')]);
+  const [request] = await Promise.all([
+    page.waitForRequest(/screening\.csv/),
+    click(page.getByRole('listitem').filter({ hasText: 'Screening results' }), 'CSV'),
+  ]);
   assert.match(request.url(), /asOf=2020-01-01/);
 
   await visit(page, 'PRISMA');

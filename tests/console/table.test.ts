@@ -8,14 +8,21 @@ import { story } from './stories.js';
 import { cell, countActions, LAPTOP, listing, nameArms, numbers, paste, submit, trial } from './tables.js';
 
 const PAIN = listing({ Pain: { type: 'meanSd', unit: 'mm', direction: 'lower', times: ['4 weeks', '12 weeks'] } });
-const RESULTS = [['12.1', '3.4', '40'], ['15.2', '3.9', '41'], ['9.5', '2.8', '38'], ['14.7', '4.1', '39']];
+const RESULTS = [
+  ['12.1', '3.4', '40'],
+  ['15.2', '3.9', '41'],
+  ['9.5', '2.8', '38'],
+  ['14.7', '4.1', '39'],
+];
 const COLUMNS = ['time', 'm1i', 'sd1i', 'n1i', 'm2i', 'sd2i', 'n2i'];
 const effectsWith = (n: number) => ['12 weeks|9.5|2.8|38|14.7|4.1|39', `4 weeks|12.1|3.4|${n}|15.2|3.9|41`];
 
 story('two arms at two times take 18 actions and their pairing 2, and a correction reopens a choice', async () => {
   const { ada, ben, show, effects } = await trial(PAIN);
   async function extract(person: typeof ada, arms: [string, string], keys: string) {
-    const page = await show(person, 'extract'), url = page.url().split('?')[0]!, actions = await countActions(page);
+    const page = await show(person, 'extract'),
+      url = page.url().split('?')[0]!,
+      actions = await countActions(page);
     await page.getByRole('radio', { name: 'Parallel groups' }).check();
     await nameArms(page, ...arms);
     await page.getByRole('checkbox', { name: 'Pain' }).check();
@@ -32,10 +39,16 @@ story('two arms at two times take 18 actions and their pairing 2, and a correcti
     return { actions: await actions(), correct };
   }
   const adas = await extract(ada, ['Aspirin', 'Placebo'], RESULTS.flat().join('\n'));
-  const bens = await extract(ben, ['ASA', 'Control'], RESULTS.map(([mean, sd, n]) => `${mean} (${sd})\n${n}`).join('\n'));
+  const bens = await extract(
+    ben,
+    ['ASA', 'Control'],
+    RESULTS.map(([mean, sd, n]) => `${mean} (${sd})\n${n}`).join('\n'),
+  );
   assert.deepEqual([adas.actions, bens.actions], [18, 14]);
 
-  const page = await show(ada, 'reconcile'), url = page.url().split('?')[0]!, actions = await countActions(page);
+  const page = await show(ada, 'reconcile'),
+    url = page.url().split('?')[0]!,
+    actions = await countActions(page);
   const publish = () => submit(page, 'Finalise').then(() => sees(page, 'No extractions are waiting'));
   await sees(question(page, 'ASA'), '12.1 | 3.4 | 40');
   await audit(page, 'table-pairing');
@@ -66,7 +79,10 @@ story('two arms at two times take 18 actions and their pairing 2, and a correcti
 
   const study = await show(ada, 'studies');
   await sees(study, '12 weeks');
-  assert.equal((await study.getByRole('table', { name: 'Pain' }).getByRole('cell').allInnerTexts()).join(' '), '12.1 3.4 44 15.2 3.9 41 9.5 2.8 38 14.7 4.1 39');
+  assert.equal(
+    (await study.getByRole('table', { name: 'Pain' }).getByRole('cell').allInnerTexts()).join(' '),
+    '12.1 3.4 44 15.2 3.9 41 9.5 2.8 38 14.7 4.1 39',
+  );
   await audit(study, 'table-final');
 });
 
@@ -77,8 +93,10 @@ story('one click hands in the numbers that were typed last', async () => {
     await page.setViewportSize({ ...LAPTOP, height: 1600 });
     await cell(page, 'Pain, 12 weeks, Placebo: Mean').fill(text);
     const button = (await page.getByRole('button', { name }).boundingBox())!;
-    await Promise.all([page.waitForResponse(response => response.url().endsWith('/complete') && response.ok()),
-      page.mouse.click(button.x + 10, button.y + 10, { delay: 100 })]);
+    await Promise.all([
+      page.waitForResponse((response) => response.url().endsWith('/complete') && response.ok()),
+      page.mouse.click(button.x + 10, button.y + 10, { delay: 100 }),
+    ]);
   }
   for (const person of [ada, ben]) {
     const page = await show(person, 'extract');
@@ -93,7 +111,8 @@ story('one click hands in the numbers that were typed last', async () => {
 });
 
 story('pasted cells stay apart, and a paste can be undone', async () => {
-  const { ada, show } = await trial([{ id: 'total', label: 'Randomised', kind: 'integer' }, ...PAIN]), page = await show(ada, 'extract');
+  const { ada, show } = await trial([{ id: 'total', label: 'Randomised', kind: 'integer' }, ...PAIN]),
+    page = await show(ada, 'extract');
   for (const text of ['954\t412', '954\n412']) {
     await paste(cell(page, 'Randomised'), text);
     assert.equal(await cell(page, 'Randomised').inputValue(), '954; 412');
@@ -110,15 +129,20 @@ story('pasted cells stay apart, and a paste can be undone', async () => {
   await first.press('Control+z');
   await paste(first, '1\t2\t3\t4');
   await sees(page, 'needs 4 cells, and the row has 3');
-  for (const key of ['ArrowDown', 'ArrowRight', 'n', 'r', 'Tab', '7', 'Tab', '8', 'F2', 'x', 'Escape', 'ArrowUp', '9']) await page.keyboard.press(key);
+  for (const key of ['ArrowDown', 'ArrowRight', 'n', 'r', 'Tab', '7', 'Tab', '8', 'F2', 'x', 'Escape', 'ArrowUp', '9'])
+    await page.keyboard.press(key);
   await page.reload();
   await question(page, 'Pain, 12 weeks, Aspirin: Mean').getByRole('img', { name: 'Note: x' }).waitFor();
   assert.equal(await numbers(page, 'Pain'), '954|412||9|NR|7|8|||||');
 });
 
 story("a paper's table is pasted beside its PDF", async () => {
-  const { review, ada, show } = await trial(PAIN), printer = await (await show(ada, 'studies')).context().newPage();
-  const rows = RESULTS.map(([mean, sd, n], at) => `<tr><td>${at < 2 ? 4 : 12} weeks<td>${at % 2 ? 'Placebo' : 'Aspirin'}<td>${mean} (${sd})<td>${n}`);
+  const { review, ada, show } = await trial(PAIN),
+    printer = await (await show(ada, 'studies')).context().newPage();
+  const rows = RESULTS.map(
+    ([mean, sd, n], at) =>
+      `<tr><td>${at < 2 ? 4 : 12} weeks<td>${at % 2 ? 'Placebo' : 'Aspirin'}<td>${mean} (${sd})<td>${n}`,
+  );
   await printer.setContent(`<body style="margin: 36px; font: 14px/1.5 serif"><h3>Aspirin for knee pain: a randomised trial</h3><i>An invented study</i>
     <h4>Methods</h4>We randomised 81 adults with knee pain to aspirin or placebo, in parallel groups. They marked their pain on a line of 100 mm.
     <h4>Results</h4>Pain was lower with aspirin at both times. Two people in each group did not return at 12 weeks.<h4>Table 2. Pain in millimetres</h4>
@@ -130,38 +154,54 @@ story("a paper's table is pasted beside its PDF", async () => {
   await page.getByRole('radio', { name: 'Parallel groups' }).check();
   await nameArms(page, 'Aspirin', 'Placebo');
   await page.getByRole('checkbox', { name: 'Pain' }).check();
-  await paste(cell(page, 'Pain, 4 weeks, Aspirin: Mean'), RESULTS.map(([mean, sd, n]) => `${mean} (${sd}) ${n}`).join('\n'));
+  await paste(
+    cell(page, 'Pain, 4 weeks, Aspirin: Mean'),
+    RESULTS.map(([mean, sd, n]) => `${mean} (${sd}) ${n}`).join('\n'),
+  );
   await sees(page, '12 cells');
   assert.equal(await numbers(page, 'Pain'), RESULTS.flat().join('|'));
   await sees(page, 'Draft saved');
   await picture(page, 'outcomes', 1000, LAPTOP.width);
 });
 
-story('a pasted number replaces the number in its cell, or only its selected part, and continues a typed sign', async () => {
-  const { ada, show } = await trial(PAIN), page = await show(ada, 'extract');
-  await nameArms(page, 'Drug', 'Placebo');
-  await page.getByRole('checkbox', { name: 'Pain' }).check();
-  const mean = cell(page, 'Pain, 4 weeks, Drug: Mean');
-  for (const [before, start, end, pasted, expected] of [['-1.5', 0, 0, '451', '451'], ['1,204', 5, 5, '451', '451'], ['-', 1, 1, '451', '-451'],
-    ['12', 0, 0, '451.', '451.'], ['-12.5', 1, 3, '13', '-13.5'], ['1234', 1, 3, '9', '194'], ['12', 2, 2, '451\n', '451']] as const) {
-    await mean.fill(before);
-    await mean.evaluate((box: HTMLInputElement, range) => box.setSelectionRange(...range), [start, end] as const);
-    await paste(mean, pasted);
-    assert.equal((await mean.inputValue()).trim(), expected);
-  }
-  await mean.press('Control+z');
-  assert.equal(await mean.inputValue(), '12');
-});
+story(
+  'a pasted number replaces the number in its cell, or only its selected part, and continues a typed sign',
+  async () => {
+    const { ada, show } = await trial(PAIN),
+      page = await show(ada, 'extract');
+    await nameArms(page, 'Drug', 'Placebo');
+    await page.getByRole('checkbox', { name: 'Pain' }).check();
+    const mean = cell(page, 'Pain, 4 weeks, Drug: Mean');
+    for (const [before, start, end, pasted, expected] of [
+      ['-1.5', 0, 0, '451', '451'],
+      ['1,204', 5, 5, '451', '451'],
+      ['-', 1, 1, '451', '-451'],
+      ['12', 0, 0, '451.', '451.'],
+      ['-12.5', 1, 3, '13', '-13.5'],
+      ['1234', 1, 3, '9', '194'],
+      ['12', 2, 2, '451\n', '451'],
+    ] as const) {
+      await mean.fill(before);
+      await mean.evaluate((box: HTMLInputElement, range) => box.setSelectionRange(...range), [start, end] as const);
+      await paste(mean, pasted);
+      assert.equal((await mean.inputValue()).trim(), expected);
+    }
+    await mean.press('Control+z');
+    assert.equal(await mean.inputValue(), '12');
+  },
+);
 
 story('an outcome stays under the pointer while it is pressed', async () => {
-  const { ada, show } = await trial(PAIN), page = await show(ada, 'extract'), pain = page.getByRole('checkbox', { name: 'Pain' });
+  const { ada, show } = await trial(PAIN),
+    page = await show(ada, 'extract'),
+    pain = page.getByRole('checkbox', { name: 'Pain' });
   await page.setViewportSize({ ...LAPTOP, height: 500 });
   await nameArms(page, 'Drug', 'Placebo');
   await question(page, 'Current cell').waitFor();
   await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
   await pain.hover();
   await page.mouse.down();
-  await page.evaluate(() => new Promise(resolve => requestAnimationFrame(() => requestAnimationFrame(resolve))));
+  await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
   await page.mouse.up();
   assert.equal(await pain.isChecked(), true);
 });

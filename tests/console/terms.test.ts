@@ -10,7 +10,12 @@ const CASES: [include: string, exclude: string, text: string, marked: string[]][
   ['a*a', '', 'a aa aba', ['+aa', '+aba']],
   ['double blind', '', 'double-blind, double\nblind, double. Blind', ['+double-blind', '+double\nblind']],
   ['St. John’s wort', '', "St. John's wort or St John's Wort", ["+St. John's wort", "+St John's Wort"]],
-  ['meniere; fibrosis', '', '😀 Ménière, Me\u0301nie\u0300re, ﬁbrosis', ['+Ménière', '+Me\u0301nie\u0300re', '+ﬁbrosis']],
+  [
+    'meniere; fibrosis',
+    '',
+    '😀 Ménière, Me\u0301nie\u0300re, ﬁbrosis',
+    ['+Ménière', '+Me\u0301nie\u0300re', '+ﬁbrosis'],
+  ],
   ['case control', 'case', 'a case-control case', ['+case-control', '-case']],
   ['review', 'review', 'A review', ['-review']],
   ['随机', '', '一项随机对照试验', ['+随机']],
@@ -20,5 +25,8 @@ const CASES: [include: string, exclude: string, text: string, marked: string[]][
 for (const [include, exclude, text, marked] of CASES)
   test(`terms "${include}" and "${exclude}"`, () => {
     const matches = termMatcher({ include: parseTerms(include), exclude: parseTerms(exclude) })(text);
-    assert.deepEqual(matches.map(({ start, end, kind }) => (kind === 'include' ? '+' : '-') + text.slice(start, end)), marked);
+    assert.deepEqual(
+      matches.map(({ start, end, kind }) => (kind === 'include' ? '+' : '-') + text.slice(start, end)),
+      marked,
+    );
   });

@@ -9,8 +9,15 @@ const questions: any = [
 ];
 
 test('overruling a parent withdraws the answers below it, also chosen ones', () => {
-  const rows = ['trial', 'blinded'].map(question => ({ question, agreed: true, values: [{ candidate: 'A', value: true }] }));
+  const rows = ['trial', 'blinded'].map((question) => ({
+    question,
+    agreed: true,
+    values: [{ candidate: 'A', value: true }],
+  }));
   const chosen = choose(choose({ answers: [] }, rows[1]!, false), rows[0]!, false);
   const { answers, withdrawn } = withoutHidden(rows, chosen, new FormTree(questions, finalAnswers(rows, chosen)));
-  assert.deepEqual([answers, withdrawn!].map(places => places.map(({ question }) => question)), [['trial'], ['blinded']]);
+  assert.deepEqual(
+    [answers, withdrawn!].map((places) => places.map(({ question }) => question)),
+    [['trial'], ['blinded']],
+  );
 });

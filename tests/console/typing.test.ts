@@ -2,7 +2,17 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
-import { DEFER_MS, Keystrokes, PAUSE_MS, READ_MS, RUN_MS, SEEN_MS, WORD_MS, type Hold, type Shortcut } from '../../web/src/rules/keystrokes.js';
+import {
+  DEFER_MS,
+  Keystrokes,
+  PAUSE_MS,
+  READ_MS,
+  RUN_MS,
+  SEEN_MS,
+  WORD_MS,
+  type Hold,
+  type Shortcut,
+} from '../../web/src/rules/keystrokes.js';
 import { until } from '../http/locks/cluster.js';
 import { find, paper, read } from '../http/support/merging.js';
 import { Review } from '../http/support/review.js';
@@ -10,12 +20,23 @@ import { body, Screening } from '../http/support/screening.js';
 import { click, sees } from './browser.js';
 import { daemon, open, story } from './stories.js';
 
-const KINDS: Record<string, Shortcut['kind']> = { i: 'instant', m: 'instant', e: 'instant', s: 'instant', u: 'deferred', q: 'deferred', n: 'focus' };
+const KINDS: Record<string, Shortcut['kind']> = {
+  i: 'instant',
+  m: 'instant',
+  e: 'instant',
+  s: 'instant',
+  u: 'deferred',
+  q: 'deferred',
+  n: 'focus',
+};
 
 /** The keys that take effect, and those that are reported as early or as kept despite typing. `*` is a click. */
 function play(text: string, gapMs: number) {
-  const timers = new Set<{ run: () => void; at: number }>(), ran: string[] = [];
-  let now = 0, shownAt = -Infinity, early = '';
+  const timers = new Set<{ run: () => void; at: number }>(),
+    ran: string[] = [];
+  let now = 0,
+    shownAt = -Infinity,
+    early = '';
   const keys = new Keystrokes((run, ms) => {
     const timer = { run, at: now + ms };
     timers.add(timer);
@@ -23,15 +44,17 @@ function play(text: string, gapMs: number) {
   });
   function advance(ms: number) {
     now += ms;
-    for (const timer of [...timers].sort((a, b) => a.at - b.at)) if (timer.at <= now && timers.delete(timer)) timer.run();
+    for (const timer of [...timers].sort((a, b) => a.at - b.at))
+      if (timer.at <= now && timers.delete(timer)) timer.run();
   }
   for (const key of text) {
-    const kind = KINDS[key], run = (hold?: Hold) => {
-      ran.push(key);
-      if (kind !== 'instant') return;
-      shownAt = now;
-      hold!.cancel = () => assert.equal(ran.pop(), key);
-    };
+    const kind = KINDS[key],
+      run = (hold?: Hold) => {
+        ran.push(key);
+        if (kind !== 'instant') return;
+        shownAt = now;
+        hold!.cancel = () => assert.equal(ran.pop(), key);
+      };
     if (key === '*') keys.end();
     else if (keys.press(key, kind && { kind, run, shownForMs: now - shownAt }) === 'early') early += key;
     advance(gapMs);
@@ -73,7 +96,8 @@ const CASES: [text: string, gapMs: number, expected: Partial<ReturnType<typeof p
 ];
 
 test('a run of typing triggers nothing, and deliberate keys do', () => {
-  for (const [text, gapMs, expected] of CASES) assert.deepEqual(play(text, gapMs), { ran: '', early: '', kept: '', ...expected }, `${text} at ${gapMs} ms`);
+  for (const [text, gapMs, expected] of CASES)
+    assert.deepEqual(play(text, gapMs), { ran: '', early: '', kept: '', ...expected }, `${text} at ${gapMs} ms`);
   for (const first of 'abcdefghijklmopqrstuvwxyz')
     for (const rest of ['ystematic review', ' see', 'esus'])
       for (const gap of [SEEN_MS, 300, DEFER_MS - 1]) assert.equal(play(first + rest, gap).ran, '', first + rest);
@@ -85,8 +109,13 @@ test('a run of typing triggers nothing, and deliberate keys do', () => {
 const shown = (page: Page) => page.locator('article h2').innerText();
 
 /** The page's clock stands still between keys, so that a busy machine types no slower. `next` runs before it resumes. */
-async function type(page: Page, text: string, gapMs: number, next: () => Promise<unknown> = () => page.clock.runFor(PAUSE_MS)): Promise<void> {
-  await page.clock.pauseAt(await page.evaluate(() => Date.now()) + 10_000);
+async function type(
+  page: Page,
+  text: string,
+  gapMs: number,
+  next: () => Promise<unknown> = () => page.clock.runFor(PAUSE_MS),
+): Promise<void> {
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 10_000);
   for (const key of text) {
     await page.keyboard.type(key);
     await page.clock.runFor(gapMs);
@@ -97,50 +126,67 @@ async function type(page: Page, text: string, gapMs: number, next: () => Promise
 
 /** A queue of four studies, all loaded. */
 async function openQueue() {
-  const review = await Review.create(daemon), ada = await review.member('reviewer');
+  const review = await Review.create(daemon),
+    ada = await review.member('reviewer');
   await review.addStudies([1, 2, 3, 4].map(paper));
   const screening = await Screening.add(review, { agreement: { mode: 'single' } });
-  const page = await open(ada, `/projects/${review.project}`), loaded = new Set<string>();
+  const page = await open(ada, `/projects/${review.project}`),
+    loaded = new Set<string>();
   await page.clock.install();
-  page.on('requestfinished', request => review.studies.some(id => request.url().endsWith(`/studies/${id}`)) && loaded.add(request.url()));
+  page.on(
+    'requestfinished',
+    (request) => review.studies.some((id) => request.url().endsWith(`/studies/${id}`)) && loaded.add(request.url()),
+  );
   await click(page, 'Screen studies');
   await until('the studies ahead', async () => loaded.size === 4);
-  const votes = async (): Promise<string[]> => (await body(ada.get(`${screening.path}/votes`))).items.map(({ title, vote }: any) => `${vote.decision} ${title}`).sort();
+  const votes = async (): Promise<string[]> =>
+    (await body(ada.get(`${screening.path}/votes`))).items
+      .map(({ title, vote }: any) => `${vote.decision} ${title}`)
+      .sort();
   return { page, votes, first: await shown(page) };
 }
 
 story('the tag field keeps its focus, typing without one casts no vote, and quick keys do', async () => {
-  const { page, votes, first } = await openQueue(), tag = page.getByLabel('New tag'), writes: string[] = [];
-  page.on('request', request => /\/(decision|skip)$/.test(request.url()) && writes.push(request.url()));
+  const { page, votes, first } = await openQueue(),
+    tag = page.getByLabel('New tag'),
+    writes: string[] = [];
+  page.on('request', (request) => /\/(decision|skip)$/.test(request.url()) && writes.push(request.url()));
   await tag.pressSequentially('rct\nsystematic');
   await page.getByRole('link', { name: 'rct' }).waitFor();
   await page.keyboard.type(' review');
   assert.equal(await tag.inputValue(), 'systematic review');
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Exclude' }).first().focus();
-  for (const text of ['sy r\n', 'I see', 'in', 'must', 'me', 'sum', 'small size', 'mice is used']) await type(page, text, 380);
+  for (const text of ['sy r\n', 'I see', 'in', 'must', 'me', 'sum', 'small size', 'mice is used'])
+    await type(page, text, 380);
   await type(page, 'eight rats', 450, () => sees(page, 'E, I did not count'));
   await type(page, 'ie', 200);
   await sees(page, 'I, E did not count');
   assert.deepEqual([await shown(page), writes], [first, []]);
   await type(page, 'euiiie', 200);
   await sees(page, 'You have screened 4,');
-  assert.deepEqual((await votes()).map(vote => vote.split(' ')[0]), ['exclude', 'include', 'include', 'include']);
+  assert.deepEqual(
+    (await votes()).map((vote) => vote.split(' ')[0]),
+    ['exclude', 'include', 'include', 'include'],
+  );
 });
 
-story('a key shows the next study at once, a bounce is reported, and the vote survives a click or a reload', async () => {
-  const { page, votes, first } = await openQueue();
-  await type(page, 'ee', 0, async () => {
-    assert.notEqual(await shown(page), first);
-    await sees(page, 'E was ignored');
-    await page.reload();
-  });
-  await sees(page, 'You have screened 1,');
-  const second = await shown(page);
-  await type(page, 'i', 0, () => page.getByRole('link', { name: 'My votes' }).click());
-  await sees(page.locator('.list'), second);
-  assert.deepEqual(await votes(), [`exclude ${first}`, `include ${second}`]);
-});
+story(
+  'a key shows the next study at once, a bounce is reported, and the vote survives a click or a reload',
+  async () => {
+    const { page, votes, first } = await openQueue();
+    await type(page, 'ee', 0, async () => {
+      assert.notEqual(await shown(page), first);
+      await sees(page, 'E was ignored');
+      await page.reload();
+    });
+    await sees(page, 'You have screened 1,');
+    const second = await shown(page);
+    await type(page, 'i', 0, () => page.getByRole('link', { name: 'My votes' }).click());
+    await sees(page.locator('.list'), second);
+    assert.deepEqual(await votes(), [`exclude ${first}`, `include ${second}`]);
+  },
+);
 
 story('a vote is undone and replaced offline', async () => {
   const { page, votes, first } = await openQueue();
@@ -154,7 +200,12 @@ story('a vote is undone and replaced offline', async () => {
 
 story('an undone vote that had arrived without a response is reported as saved', async () => {
   const { page, votes, first } = await openQueue();
-  await page.route('**/decision', route => route.fetch().then(() => route.abort()).catch(() => {}));
+  await page.route('**/decision', (route) =>
+    route
+      .fetch()
+      .then(() => route.abort())
+      .catch(() => {}),
+  );
   await type(page, 'e', 0);
   await until('the vote', async () => (await votes()).length === 1);
   await sees(page, '1 vote is waiting');
@@ -164,7 +215,7 @@ story('an undone vote that had arrived without a response is reported as saved',
 
 story('typing decides no pair of duplicates', async () => {
   const review = await Review.create(daemon);
-  await review.addStudies([1, 2].flatMap(n => [paper(n), { ...paper(n), year: 2019 }]));
+  await review.addStudies([1, 2].flatMap((n) => [paper(n), { ...paper(n), year: 2019 }]));
   await find(review);
   const page = await open(review.admin, `/projects/${review.project}/duplicates`);
   await page.locator('.pair-actions button:not([aria-disabled])').first().waitFor();

@@ -16,7 +16,9 @@ const questions: any = [
 ];
 const arm = [{ question: 'arm', element: 'a' }];
 const paths: Record<string, typeof arm> = {
-  arm, outcome: [...arm, { question: 'outcome', element: 'o' }], result: [{ question: 'result', element: 'r' }],
+  arm,
+  outcome: [...arm, { question: 'outcome', element: 'o' }],
+  result: [{ question: 'result', element: 'r' }],
 };
 
 test('impossible numbers are reported at their question', () => {
@@ -26,22 +28,43 @@ test('impossible numbers are reported at their question', () => {
     [{ size: 20, n: 10, events: 11 }, ['events: There are more events (11) than participants (10).']],
     [{ size: 10, events: 11 }, ['events: There are more events (11) than participants (10).']],
     [{ size: 10, of: ['a'], deaths: 11 }, ['deaths: There are more events (11) than participants (10).']],
-    [{ n: 0, events: -1 }, ['n: There must be at least one participant.', 'events: The number of events cannot be negative.']],
+    [
+      { n: 0, events: -1 },
+      ['n: There must be at least one participant.', 'events: The number of events cannot be negative.'],
+    ],
     [{ sd: '-0.5' }, ['sd: A standard deviation cannot be negative.']],
     [{ n: 1, sd: '2' }, ['sd: A standard deviation needs at least two participants.']],
   ] as const) {
-    const answers: any = Object.entries(values).map(([question, value]) =>
-      ({ question, value, path: paths[questions.find(({ id }: any) => id === question).unit] }));
-    assert.deepEqual(numberWarnings(questions, answers).map(({ place, message }) => `${place.question}: ${message}`), expected);
+    const answers: any = Object.entries(values).map(([question, value]) => ({
+      question,
+      value,
+      path: paths[questions.find(({ id }: any) => id === question).unit],
+    }));
+    assert.deepEqual(
+      numberWarnings(questions, answers).map(({ place, message }) => `${place.question}: ${message}`),
+      expected,
+    );
   }
 });
 
 test('an overall judgement that is milder than a domain of the same result gets a warning', () => {
   const asked: any = TEMPLATES.flatMap(({ definition }) => definition.questions);
-  const judged = (id: string, value: string, element = 'a') => ({ question: `rob.${id}`, value, path: [{ question: 'rob.result', element }] });
-  const warned = (overall: string) => numberWarnings(asked,
-    [judged('missing', 'someConcerns'), judged('missing', 'high', 'b'), judged('overall', overall)]).map(({ message }) => message);
-  assert.deepEqual(['low', 'someConcerns', 'high'].map(warned), [['This is milder than “Some concerns” for “Missing outcome data”.'], [], []]);
+  const judged = (id: string, value: string, element = 'a') => ({
+    question: `rob.${id}`,
+    value,
+    path: [{ question: 'rob.result', element }],
+  });
+  const warned = (overall: string) =>
+    numberWarnings(asked, [
+      judged('missing', 'someConcerns'),
+      judged('missing', 'high', 'b'),
+      judged('overall', overall),
+    ]).map(({ message }) => message);
+  assert.deepEqual(['low', 'someConcerns', 'high'].map(warned), [
+    ['This is milder than “Some concerns” for “Missing outcome data”.'],
+    [],
+    [],
+  ]);
 });
 
 test('templates can be combined, because no two have a question id in common', () => {

@@ -21,15 +21,23 @@ const afterStep = (step: number) => `step-answered:${step}`;
 const crashes: { when: string; points: string[]; restored?: number }[] = [
   { when: 'in planning, before the first lock, and in locking', points: [1, 2, 1].map(afterStep) },
   { when: 'inside an apply transaction', points: ['derived:8'], restored: 100 }, // the upload is the first transaction
-  { when: 'between apply batches, in the rollback, and in its release', points: [6, 2, 2].map(afterStep), restored: 100 },
+  {
+    when: 'between apply batches, in the rollback, and in its release',
+    points: [6, 2, 2].map(afterStep),
+    restored: 100,
+  },
   { when: 'after the commit, and in the release', points: [7, 2].map(afterStep) },
 ];
 
 for (const { when, points, restored } of crashes)
   test(`killed ${when}`, async () => {
     const original = await contents(review);
-    const wanted = original.map((study, i) => ({ ...study, customId: original[(i + 1) % STUDIES]!.customId, pdfRelativePath: `${newKey()}.pdf` }));
-    const lines = wanted.map(study => `${study.id},${study.customId},${study.pdfRelativePath}\n`.repeat(5));
+    const wanted = original.map((study, i) => ({
+      ...study,
+      customId: original[(i + 1) % STUDIES]!.customId,
+      pdfRelativePath: `${newKey()}.pdf`,
+    }));
+    const lines = wanted.map((study) => `${study.id},${study.customId},${study.pdfRelativePath}\n`.repeat(5));
     const request = { ...fileOf(`studyId,customId,pdfRelativePath\n${lines.join('')}`), key: newKey() };
     const send = () => review.admin.finish(`${review.path}/bulk-updates`, request);
     await stop(daemon);
@@ -41,7 +49,10 @@ for (const { when, points, restored } of crashes)
     }
     await daemon.restart();
     const update = await summaryOf(send());
-    assert.deepEqual([update.status, update.reason, update.restored], restored === undefined ? ['succeeded', undefined, 0] : ['refused', 'interrupted', restored]);
+    assert.deepEqual(
+      [update.status, update.reason, update.restored],
+      restored === undefined ? ['succeeded', undefined, 0] : ['refused', 'interrupted', restored],
+    );
     assert.deepEqual(await contents(review), restored === undefined ? wanted : original);
     await verified(review);
   });

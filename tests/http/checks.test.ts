@@ -18,20 +18,30 @@ import { body, Screening } from './support/screening.js';
 import { verified } from './support/upgrade.js';
 
 let daemon: Daemon;
-before(async () => { daemon = await Daemon.start(); });
+before(async () => {
+  daemon = await Daemon.start();
+});
 after(() => daemon.done());
 
 const single = { agreement: { mode: 'single' } } as const;
-const checks = (review: Review, caller = review.admin): Promise<Schemas['ReviewChecks']> => body(caller.get(`${review.path}/checks`));
-const ofKind = async (review: Review, kind: string) => (await checks(review)).findings.filter(each => each.kind === kind);
-const open = async (review: Review, caller = review.admin) => (await checks(review, caller)).findings.filter(({ accepted }) => !accepted)
-  .map(({ kind, studies }) => [kind, ...studies.map(({ title }) => title).sort()].join(' '));
+const checks = (review: Review, caller = review.admin): Promise<Schemas['ReviewChecks']> =>
+  body(caller.get(`${review.path}/checks`));
+const ofKind = async (review: Review, kind: string) =>
+  (await checks(review)).findings.filter((each) => each.kind === kind);
+const open = async (review: Review, caller = review.admin) =>
+  (await checks(review, caller)).findings
+    .filter(({ accepted }) => !accepted)
+    .map(({ kind, studies }) => [kind, ...studies.map(({ title }) => title).sort()].join(' '));
 
 test('doubtful gold is found, and an acceptance lasts until the facts change', async () => {
-  const made = await Extraction.done(daemon, 4), { review } = made, { admin } = review;
-  const token = `${dataOf(daemon)}/admin.token`, accept = `${review.path}/checks/accept`;
+  const made = await Extraction.done(daemon, 4),
+    { review } = made,
+    { admin } = review;
+  const token = `${dataOf(daemon)}/admin.token`,
+    accept = `${review.path}/checks/accept`;
   writeFileSync(token, admin.token, { mode: 0o600 });
-  const verb = (status: number, ...words: string[]) => ctl(['checks', ...words, '--project', review.project, '--server', daemon.api, '--token-file', token], status);
+  const verb = (status: number, ...words: string[]) =>
+    ctl(['checks', ...words, '--project', review.project, '--server', daemon.api, '--token-file', token], status);
   assert.deepEqual(await open(review), ['noGold 0 1 2 3']);
   await approve(review);
   assert.equal(verb(0), 'Open findings: 0.\n');
@@ -40,10 +50,14 @@ test('doubtful gold is found, and an acceptance lasts until the facts change', a
   await made.query(1);
   await made.vote(2, 'exclude', made.fullTexts);
   assert.deepEqual(await open(review), ['goldDiffers 0', 'goldOutdated 0', 'goldQueried 1', 'leftOut 2']);
-  assert.match(verb(6), /Participants: the final answer is “100”, but every reviewer says “44”.*0 n\.d\..*Open findings: 4/s);
-  const ids = (await checks(review)).findings.map(({ id }) => id), findingId = ids[0]!;
+  assert.match(
+    verb(6),
+    /Participants: the final answer is “100”, but every reviewer says “44”.*0 n\.d\..*Open findings: 4/s,
+  );
+  const ids = (await checks(review)).findings.map(({ id }) => id),
+    findingId = ids[0]!;
   await admin.refused('ValidationFailed', 'POST', accept, { body: { findingId, reason: ' ' } });
-  const race = await Promise.all(['One', 'Two'].map(reason => admin.post(accept, { findingId, reason })));
+  const race = await Promise.all(['One', 'Two'].map((reason) => admin.post(accept, { findingId, reason })));
   assert.deepEqual(race.map(({ status }) => status).sort(), [200, 409]);
   assert.equal((await checks(review)).findings[0]!.accepted!.reason, race[0]!.status === 200 ? 'One' : 'Two');
   for (const id of ids.slice(1)) verb(0, 'accept', id, '--reason', 'Intended');
@@ -61,17 +75,38 @@ test('doubtful gold is found, and an acceptance lasts until the facts change', a
 });
 
 test('a correction is a finding until it is handed in or discarded', async () => {
-  const made = await Extraction.done(daemon, 2), { review, pair: [ada] } = made, { admin } = review, reconciler = await review.member('reconciler');
+  const made = await Extraction.done(daemon, 2),
+    {
+      review,
+      pair: [ada],
+    } = made,
+    { admin } = review,
+    reconciler = await review.member('reconciler');
   const details = async (caller = admin) => (await checks(review, caller)).findings.map(({ detail }) => detail);
   await body(ada.ask('PUT', '/v1/me', { body: { name: 'Ada' } }));
   await approve(review);
   assert.deepEqual(await open(review), []);
 
-  const session = `${made.task(0)}/session`, saved = await body(ada.get(session)), holder = randomUUID();
-  const answers = [{ question: 'n', value: 44, baseRevision: saved.answers.find(({ question }: { question: string }) => question === 'n').revision }];
+  const session = `${made.task(0)}/session`,
+    saved = await body(ada.get(session)),
+    holder = randomUUID();
+  const answers = [
+    {
+      question: 'n',
+      value: 44,
+      baseRevision: saved.answers.find(({ question }: { question: string }) => question === 'n').revision,
+    },
+  ];
   const draft = { stage: review.stage, formVersion: 1, baseVersion: saved.versionId, holder, content: { answers } };
-  const type = async (writeSeq: number) => (await body(ada.ask('PUT', `${session}/draft`,
-    { headers: { 'if-match': `"${(await body(ada.get(`${session}/draft`))).etag}"` }, body: { ...draft, writeSeq } }))).etag;
+  const type = async (writeSeq: number) =>
+    (
+      await body(
+        ada.ask('PUT', `${session}/draft`, {
+          headers: { 'if-match': `"${(await body(ada.get(`${session}/draft`))).etag}"` },
+          body: { ...draft, writeSeq },
+        }),
+      )
+    ).etag;
   const discarded = await type(1);
   assert.deepEqual(await open(review), ['unfinishedCorrection 0']);
   await body(ada.ask('DELETE', `${session}/draft`, { body: { holder, etag: discarded } }));
@@ -80,10 +115,23 @@ test('a correction is a finding until it is handed in or discarded', async () =>
   assert.deepEqual(await open(review), ['unfinishedCorrection 0']);
   assert.deepEqual(await details(), ['Ada changed a completed form, and has not chosen Complete or Discard.']);
   assert.match((await details(reconciler)).join(), /^A reviewer changed/);
-  await body(ada.post(`${session}/save`, { stage: review.stage, formVersion: 1, baseVersion: saved.versionId, draft: { etag, holder, writeSeq: 2 }, answers }));
-  assert.deepEqual((await open(review)).filter(each => !each.startsWith('goldDiffers')), ['goldOutdated 0']);
+  await body(
+    ada.post(`${session}/save`, {
+      stage: review.stage,
+      formVersion: 1,
+      baseVersion: saved.versionId,
+      draft: { etag, holder, writeSeq: 2 },
+      answers,
+    }),
+  );
+  assert.deepEqual(
+    (await open(review)).filter((each) => !each.startsWith('goldDiffers')),
+    ['goldOutdated 0'],
+  );
 
-  const task = `${made.task(1)}/task`, resolution = choose({ n: 40 }), ofSecond = async () => (await open(review)).filter(each => each.endsWith(' 1'));
+  const task = `${made.task(1)}/task`,
+    resolution = choose({ n: 40 }),
+    ofSecond = async () => (await open(review)).filter((each) => each.endsWith(' 1'));
   const { generation, draftEtag, baseVersion } = (await start(reconciler, made.task(1))).bases;
   assert.deepEqual(await ofSecond(), []);
   await body(reconciler.ask('PUT', `${task}/draft`, { body: { generation, draftEtag, baseVersion, resolution } }));
@@ -97,24 +145,40 @@ test('a correction is a finding until it is handed in or discarded', async () =>
 
 /** One study with gold, in which n = 100, and ways to correct it. */
 async function correcting() {
-  const made = await Extraction.done(daemon, 1), { review, pair: [ada] } = made, session = `${made.task(0)}/session`, holder = randomUUID();
+  const made = await Extraction.done(daemon, 1),
+    {
+      review,
+      pair: [ada],
+    } = made,
+    session = `${made.task(0)}/session`,
+    holder = randomUUID();
   await body(ada.ask('PUT', '/v1/me', { body: { name: 'Ada' } }));
   await approve(review);
-  const saved: Schemas['SessionView'] = await body(ada.get(session)), bases = { stage: review.stage, formVersion: 1, baseVersion: saved.versionId };
-  const answers = (value: number) => [{ question: 'n', value, baseRevision: saved.answers.find(({ question }) => question === 'n')!.revision }];
+  const saved: Schemas['SessionView'] = await body(ada.get(session)),
+    bases = { stage: review.stage, formVersion: 1, baseVersion: saved.versionId };
+  const answers = (value: number) => [
+    { question: 'n', value, baseRevision: saved.answers.find(({ question }) => question === 'n')!.revision },
+  ];
   const type = (value: number, etag: number, writeSeq = 1) =>
-    ada.ask('PUT', `${session}/draft`, { headers: { 'if-match': `"${etag}"` }, body: { ...bases, holder, writeSeq, content: { answers: answers(value) } } });
+    ada.ask('PUT', `${session}/draft`, {
+      headers: { 'if-match': `"${etag}"` },
+      body: { ...bases, holder, writeSeq, content: { answers: answers(value) } },
+    });
   const details = async () => (await ofKind(review, 'unfinishedCorrection')).map(({ detail }) => detail);
   return { made, review, ada, session, saved, holder, bases, answers, type, details };
 }
 
 test('a requested correction is said to wait for approval, with or without its draft', async () => {
-  const { review, ada, session, saved, holder, bases, answers, type } = await correcting(), stage = `${review.path}/stages/${review.stage}`;
-  const waits = '1 request is open.', details = async () => (await checks(review)).findings.map(({ detail }) => detail);
+  const { review, ada, session, saved, holder, bases, answers, type } = await correcting(),
+    stage = `${review.path}/stages/${review.stage}`;
+  const waits = '1 request is open.',
+    details = async () => (await checks(review)).findings.map(({ detail }) => detail);
   await body(review.admin.finish(`${stage}/complete`, { body: {} }));
   const { etag } = await body(type(44, saved.draftEtag!));
   const change = { complete: { ...bases, draft: { etag, holder, writeSeq: 1 }, answers: answers(44) } };
-  const { id } = await body(ada.post(`${stage}/change-requests`, { studyId: review.studies[0], reason: 'An erratum', change }));
+  const { id } = await body(
+    ada.post(`${stage}/change-requests`, { studyId: review.studies[0], reason: 'An erratum', change }),
+  );
   assert.equal((await body(review.admin.get(`${review.path}/change-requests/${id}`))).sessionId, saved.sessionId);
   assert.deepEqual(await details(), [waits]);
   const later = await body(type(45, etag, 2));
@@ -126,13 +190,26 @@ test('a requested correction is said to wait for approval, with or without its d
 });
 
 test('a requested change of a vote is a finding, and a further request ends its acceptance', async () => {
-  const { made: { fullTexts }, review, ada } = await correcting(), stage = `${review.path}/stages/${fullTexts.stage}`, studyId = review.studies[0]!;
+  const {
+      made: { fullTexts },
+      review,
+      ada,
+    } = await correcting(),
+    stage = `${review.path}/stages/${fullTexts.stage}`,
+    studyId = review.studies[0]!;
   await body(review.admin.finish(`${stage}/complete`, { body: {} }));
   const decide = { profileVersion: 1, decision: 'exclude', baseDecision: (await fullTexts.read(ada, studyId)).own!.id };
-  const request = () => body(ada.post(`${stage}/change-requests`, { studyId, reason: 'Not randomised', change: { decide } }));
-  const first = await request(), { findings } = await checks(review);
-  assert.deepEqual(findings.map(({ kind, stageId, studies }) => [kind, stageId, studies]), [['changeRequests', fullTexts.stage, []]]);
-  await body(review.admin.post(`${review.path}/checks/accept`, { findingId: findings[0]!.id, reason: 'It was randomised' }));
+  const request = () =>
+    body(ada.post(`${stage}/change-requests`, { studyId, reason: 'Not randomised', change: { decide } }));
+  const first = await request(),
+    { findings } = await checks(review);
+  assert.deepEqual(
+    findings.map(({ kind, stageId, studies }) => [kind, stageId, studies]),
+    [['changeRequests', fullTexts.stage, []]],
+  );
+  await body(
+    review.admin.post(`${review.path}/checks/accept`, { findingId: findings[0]!.id, reason: 'It was randomised' }),
+  );
   assert.deepEqual(await open(review), []);
   await body(review.admin.post(`${review.path}/change-requests/${first.id}/reject`, {}));
   await request();
@@ -140,9 +217,14 @@ test('a requested change of a vote is a finding, and a further request ends its 
 });
 
 test('a comparison that a colleague’s Publish overtook is a finding while it has another value', async () => {
-  const { made, review, details } = await correcting(), other = await review.member('reconciler'), task = `${made.task(0)}/task`;
-  const { generation, draftEtag, baseVersion } = (await start(other, made.task(0))).bases, bases = { generation, baseVersion };
-  const typed = await body(other.ask('PUT', `${task}/draft`, { body: { ...bases, draftEtag, resolution: choose({ n: 44 }) } }));
+  const { made, review, details } = await correcting(),
+    other = await review.member('reconciler'),
+    task = `${made.task(0)}/task`;
+  const { generation, draftEtag, baseVersion } = (await start(other, made.task(0))).bases,
+    bases = { generation, baseVersion };
+  const typed = await body(
+    other.ask('PUT', `${task}/draft`, { body: { ...bases, draftEtag, resolution: choose({ n: 44 }) } }),
+  );
   await body(other.post(`${task}/release`, { generation }));
   await reconcile(review.admin, made.task(0), choose({ n: 44 }));
   assert.deepEqual(await details(), []);
@@ -153,31 +235,51 @@ test('a comparison that a colleague’s Publish overtook is a finding while it h
 });
 
 test('completed forms that no longer count are a finding while they are exported', async () => {
-  for (const [completed, expected] of [['keepCounted', []], ['notCounted', ['0']], ['needsUpdating', ['0']]] as const) {
+  for (const [completed, expected] of [
+    ['keepCounted', []],
+    ['notCounted', ['0']],
+    ['needsUpdating', ['0']],
+  ] as const) {
     const made = await Extraction.done(daemon, 3);
     await made.vote(1, 'exclude');
     await made.change(2);
     await made.mapOption({ policy: { completed } });
-    assert.deepEqual((await ofKind(made.review, 'uncountedSessions')).flatMap(({ studies }) => studies.map(({ title }) => title)), expected);
+    assert.deepEqual(
+      (await ofKind(made.review, 'uncountedSessions')).flatMap(({ studies }) => studies.map(({ title }) => title)),
+      expected,
+    );
   }
 });
 
 test('a conflict copy with another value is a finding, and its acceptance holds for every caller', async () => {
-  const { review, ada, session, type, details } = await correcting(), wrongEtag = 99;
+  const { review, ada, session, type, details } = await correcting(),
+    wrongEtag = 99;
   assert.ok((await type(100, wrongEtag)).json.copyId);
   assert.deepEqual(await details(), []);
   const { copyId } = (await type(44, wrongEtag)).json;
-  assert.deepEqual(await details(), ['Ada has other answers set aside in a completed form, and has not chosen Restore or Discard copy.']);
-  await body(review.admin.post(`${review.path}/checks/accept`, { findingId: (await checks(review)).findings[0]!.id, reason: 'A slip' }));
+  assert.deepEqual(await details(), [
+    'Ada has other answers set aside in a completed form, and has not chosen Restore or Discard copy.',
+  ]);
+  await body(
+    review.admin.post(`${review.path}/checks/accept`, {
+      findingId: (await checks(review)).findings[0]!.id,
+      reason: 'A slip',
+    }),
+  );
   assert.deepEqual(await open(review, await review.member('reconciler')), []);
   await body(ada.post(`${session}/draft/conflicts/${copyId}/discard`));
   assert.deepEqual(await details(), []);
 });
 
 test('a former member’s comparison stays a finding until somebody publishes again', async () => {
-  const { made, review, details } = await correcting(), leaver = await review.member('reconciler');
+  const { made, review, details } = await correcting(),
+    leaver = await review.member('reconciler');
   const { generation, draftEtag, baseVersion } = (await start(leaver, made.task(0))).bases;
-  await body(leaver.ask('PUT', `${made.task(0)}/task/draft`, { body: { generation, draftEtag, baseVersion, resolution: choose({ n: 44 }) } }));
+  await body(
+    leaver.ask('PUT', `${made.task(0)}/task/draft`, {
+      body: { generation, draftEtag, baseVersion, resolution: choose({ n: 44 }) },
+    }),
+  );
   await body(leaver.post(`${made.task(0)}/task/release`, { generation }));
   await body(review.admin.post(`${review.path}/members`, { investigatorId: leaver.id, roles: [] }));
   assert.match((await details()).join(), /changed the comparison, and can no longer finalise it/);
@@ -186,26 +288,41 @@ test('a former member’s comparison stays a finding until somebody publishes ag
 });
 
 test('discarding a comparison’s draft can be repeated, needs its etag, and leaves stale choices marked', async () => {
-  const { made, review: { admin }, details } = await correcting(), draft = `${made.task(0)}/task/draft`;
+  const {
+      made,
+      review: { admin },
+      details,
+    } = await correcting(),
+    draft = `${made.task(0)}/task/draft`;
   await reconcile(admin, made.task(0), choose({ n: 40 }));
   await made.change(0, { n: 44 });
-  const { generation, draftEtag, baseVersion } = (await start(admin, made.task(0))).bases, bases = { generation, draftEtag, baseVersion };
+  const { generation, draftEtag, baseVersion } = (await start(admin, made.task(0))).bases,
+    bases = { generation, draftEtag, baseVersion };
   const typed = await body(admin.ask('PUT', draft, { body: { ...bases, resolution: choose({ n: 41 }) } }));
   await admin.refused('StaleBase', 'PUT', draft, { body: { ...bases, resolution: null } });
   await admin.refused('Malformed', 'PUT', draft, { body: { ...bases, draftEtag: typed.draftEtag } });
   assert.equal((await details()).length, 1);
-  const discard = () => body(admin.ask('PUT', draft, { body: { ...bases, draftEtag: typed.draftEtag, resolution: null } }));
+  const discard = () =>
+    body(admin.ask('PUT', draft, { body: { ...bases, draftEtag: typed.draftEtag, resolution: null } }));
   assert.deepEqual(await discard(), await discard());
-  const { view } = await start(admin, made.task(0)), row = view.rows.find(({ question }) => question === 'n')!;
-  assert.deepEqual([await details(), view.draft, view.saved!.answers[0]!.value, row.changed], [[], undefined, 40, true]);
+  const { view } = await start(admin, made.task(0)),
+    row = view.rows.find(({ question }) => question === 'n')!;
+  assert.deepEqual(
+    [await details(), view.draft, view.saved!.answers[0]!.value, row.changed],
+    [[], undefined, 40, true],
+  );
 });
 
 test('screening is checked without showing a blinded caller any vote', async () => {
-  const { review, abstracts, fullText, ada, ben } = await Chain.ready(daemon, 1, 'dual'), blinded = await review.member('reviewer', 'reconciler');
+  const { review, abstracts, fullText, ada, ben } = await Chain.ready(daemon, 1, 'dual'),
+    blinded = await review.member('reviewer', 'reconciler');
   await body(abstracts.decide(ada, review.studies[0]!, 'exclude'));
-  await review.addStudies(['maybe', 'split', 'waiting', 'sure'].map((title, at) => ({ title, keywords: 'Humans', pmid: `${at + 1}` })));
+  await review.addStudies(
+    ['maybe', 'split', 'waiting', 'sure'].map((title, at) => ({ title, keywords: 'Humans', pmid: `${at + 1}` })),
+  );
   const [maybe, split, waiting, sure] = review.studies.slice(-4) as [string, string, string, string];
-  for (const study of [maybe, split, waiting, sure]) await body(abstracts.decide(ada, study, 'include', { unsure: true }));
+  for (const study of [maybe, split, waiting, sure])
+    await body(abstracts.decide(ada, study, 'include', { unsure: true }));
   for (const person of [ada, ben]) {
     await body(person.ask('PUT', '/v1/me', { body: { name: person === ada ? 'Ada Röß' : 'ada  ross' } }));
     await body(fullText.decide(person, maybe, 'include', { unsure: true }));
@@ -213,7 +330,15 @@ test('screening is checked without showing a blinded caller any vote', async () 
     await body(fullText.decide(person, split, person === ada ? 'include' : 'exclude'));
   }
   await importCsv(review, 'pmid,title,keywords\n4,sure,Retracted Publication\n', '?source=PubMed');
-  assert.deepEqual(await open(review), ['retracted sure', 'onlyMaybes maybe', 'sameName maybe split sure', 'duplicatesNotSearched', 'undecided waiting', 'conflict split', 'noGold maybe sure']);
+  assert.deepEqual(await open(review), [
+    'retracted sure',
+    'onlyMaybes maybe',
+    'sameName maybe split sure',
+    'duplicatesNotSearched',
+    'undecided waiting',
+    'conflict split',
+    'noGold maybe sure',
+  ]);
   const { findings } = await checks(review, blinded);
   await body(fullText.decide(ada, waiting, 'exclude'));
   assert.deepEqual((await checks(review, blinded)).findings, findings);
@@ -226,38 +351,63 @@ test('screening is checked without showing a blinded caller any vote', async () 
 });
 
 test('an outcome that one study names differently is a finding', async () => {
-  const review = await Review.create(daemon), ada = await review.member('reviewer');
-  await review.addForm({ target: 1 }, [...questions.slice(2, 5), { id: 'outcome', label: 'Outcomes', kind: 'unit', unit: 'arm', measures: 'outcome' },
-    { id: 'events', label: 'Events', kind: 'integer', unit: 'outcome', measures: 'events' }]);
-  await review.addStudies(['Abbott', 'Berg', 'Chen'].map(name => ({ title: name, authors: name, year: 2020 })));
+  const review = await Review.create(daemon),
+    ada = await review.member('reviewer');
+  await review.addForm({ target: 1 }, [
+    ...questions.slice(2, 5),
+    { id: 'outcome', label: 'Outcomes', kind: 'unit', unit: 'arm', measures: 'outcome' },
+    { id: 'events', label: 'Events', kind: 'integer', unit: 'outcome', measures: 'events' },
+  ]);
+  await review.addStudies(['Abbott', 'Berg', 'Chen'].map((name) => ({ title: name, authors: name, year: 2020 })));
   for (const [at, outcome] of ['Death', 'death', 'Mortality'].entries()) {
     assert.deepEqual(await ofKind(review, 'splitAnalysis'), []);
-    const instances = [false, true].map(control => ({ arm: `${control}`, control, n: 50, outcome: { instances: [{ outcome, events: 3 }] } }));
+    const instances = [false, true].map((control) => ({
+      arm: `${control}`,
+      control,
+      n: 50,
+      outcome: { instances: [{ outcome, events: 3 }] },
+    }));
     await complete(review, ada, review.studies[at]!, { arm: { instances } });
     await approve(review);
   }
-  assert.deepEqual((await ofKind(review, 'splitAnalysis')).map(({ detail }) => detail), ['Death (2 studies); Mortality (1 study)']);
+  assert.deepEqual(
+    (await ofKind(review, 'splitAnalysis')).map(({ detail }) => detail),
+    ['Death (2 studies); Mortality (1 study)'],
+  );
   assert.ok((await open(review)).includes('splitAnalysis Berg Chen'));
 
   await review.addStudies([{ title: 'Diaz', authors: 'Diaz', year: 2020 }]);
   const outcome = { instances: Array.from({ length: 257 }, (_, at) => ({ outcome: `Harm ${at}`, events: 3 })) };
-  await complete(review, ada, review.studies.at(-1)!, { arm: { instances: [false, true].map(control => ({ arm: `${control}`, control, n: 50, outcome })) } });
+  await complete(review, ada, review.studies.at(-1)!, {
+    arm: { instances: [false, true].map((control) => ({ arm: `${control}`, control, n: 50, outcome })) },
+  });
   await approve(review);
-  assert.match((await ofKind(review, 'splitAnalysis'))[0]!.detail!, /^Only the first 256 were compared.*\(rows: 3\); Death/);
+  assert.match(
+    (await ofKind(review, 'splitAnalysis'))[0]!.detail!,
+    /^Only the first 256 were compared.*\(rows: 3\); Death/,
+  );
 });
 
 test('means in another unit are a finding, but not a unit in capitals', async () => {
-  const review = await Review.create(daemon), ada = await review.member('reviewer');
-  await review.addForm({ target: 1 }, [...questions.slice(2, 5), { id: 'scale', label: 'Unit', kind: 'text', measures: 'scale' },
-    { id: 'mean', label: 'Stay', kind: 'decimal', unit: 'arm', measures: 'mean' }, { id: 'sd', label: 'SD', kind: 'decimal', unit: 'arm', measures: 'sd' }]);
-  await review.addStudies(['Abbott', 'Berg', 'Chen'].map(name => ({ title: name, authors: name, year: 2020 })));
+  const review = await Review.create(daemon),
+    ada = await review.member('reviewer');
+  await review.addForm({ target: 1 }, [
+    ...questions.slice(2, 5),
+    { id: 'scale', label: 'Unit', kind: 'text', measures: 'scale' },
+    { id: 'mean', label: 'Stay', kind: 'decimal', unit: 'arm', measures: 'mean' },
+    { id: 'sd', label: 'SD', kind: 'decimal', unit: 'arm', measures: 'sd' },
+  ]);
+  await review.addStudies(['Abbott', 'Berg', 'Chen'].map((name) => ({ title: name, authors: name, year: 2020 })));
   for (const [at, scale] of ['days', ' Days ', 'weeks'].entries()) {
     assert.deepEqual(await ofKind(review, 'splitAnalysis'), []);
-    const instances = [false, true].map(control => ({ arm: `${control}`, control, n: 50, mean: '3', sd: '2' }));
+    const instances = [false, true].map((control) => ({ arm: `${control}`, control, n: 50, mean: '3', sd: '2' }));
     await complete(review, ada, review.studies[at]!, { scale, arm: { instances } });
     await approve(review);
   }
-  assert.deepEqual((await ofKind(review, 'splitAnalysis')).map(({ detail }) => detail), ['Stay, in days (2 studies); Stay, in weeks (1 study)']);
+  assert.deepEqual(
+    (await ofKind(review, 'splitAnalysis')).map(({ detail }) => detail),
+    ['Stay, in days (2 studies); Stay, in weeks (1 study)'],
+  );
 });
 
 test('two extractors of one name are a finding, for administrators only', async () => {
@@ -268,36 +418,62 @@ test('two extractors of one name are a finding, for administrators only', async 
     await body(person.ask('PUT', '/v1/me', { body: { name: 'Ada Roy' } }));
     await body(person.post(`${review.session(review.studies[0])}/complete`, review.body({ n: 40 })));
   }
-  assert.deepEqual((await ofKind(review, 'sameName')).map(({ detail }) => detail), ['Two members named “Ada Roy” both completed a form.']);
+  assert.deepEqual(
+    (await ofKind(review, 'sameName')).map(({ detail }) => detail),
+    ['Two members named “Ada Roy” both completed a form.'],
+  );
   assert.ok(!(await open(review, await review.member('reconciler'))).includes('sameName twice'));
 });
 
 test('numbers are compared with their quotes, and left-out results are findings, over several pages', async () => {
-  const review = await Review.create(daemon), ada = await review.member('reviewer');
+  const review = await Review.create(daemon),
+    ada = await review.member('reviewer');
   await review.addForm({ target: 1 }, questions);
   await review.addStudies(Array.from({ length: 130 }, (_, at) => ({ title: `${at}` })));
   const quotes = [{ sha256: 'a'.repeat(64), page: 1, text: 'Three of 138 died' }];
   for (const [at, study] of review.studies.slice(0, 21).entries()) {
-    const arms = [{ arm: 'Drug', control: false, n: 138, deaths: at === 0 ? 183 : 3 }, { arm: 'Placebo', control: true, n: 138, deaths: 3 }];
-    const answers = flatten({ blinding: 'a', overall: 'a', arm: { instances: arms } }).map(answer => ({ ...answer, quotes }));
+    const arms = [
+      { arm: 'Drug', control: false, n: 138, deaths: at === 0 ? 183 : 3 },
+      { arm: 'Placebo', control: true, n: 138, deaths: 3 },
+    ];
+    const answers = flatten({ blinding: 'a', overall: 'a', arm: { instances: arms } }).map((answer) => ({
+      ...answer,
+      quotes,
+    }));
     await body(ada.post(`${review.session(study)}/complete`, review.body({}, { answers })));
   }
   await approve(review);
   const { findings } = await checks(review);
-  assert.deepEqual(findings.map(({ kind, studyCount, studies }) => `${kind} ${studyCount} ${studies.length}`),
-    ['notInQuote 1 1', ...Array(19).fill('likelySlip 1 1'), 'flowMismatch 130 100', 'undecided 130 100', 'noGold 109 100', 'leftOut 1 1']);
+  assert.deepEqual(
+    findings.map(({ kind, studyCount, studies }) => `${kind} ${studyCount} ${studies.length}`),
+    [
+      'notInQuote 1 1',
+      ...Array(19).fill('likelySlip 1 1'),
+      'flowMismatch 130 100',
+      'undecided 130 100',
+      'noGold 109 100',
+      'leftOut 1 1',
+    ],
+  );
   assert.equal(findings[0]!.detail, 'Deaths, Drug: 183 is not in “Three of 138 died”');
   assert.equal(cells(await exported(review, 'left-out.csv'), 'reason').length, 110);
-  for (const name of ['effects', 'left-out', 'risk-of-bias', 'results-codebook']) assert.match(await exported(review, `${name}.xlsx`), /^PK/);
+  for (const name of ['effects', 'left-out', 'risk-of-bias', 'results-codebook'])
+    assert.match(await exported(review, `${name}.xlsx`), /^PK/);
 });
 
 test('an unchecked pair and a forced stop are found', async () => {
-  const review = await Review.create(daemon), ada = await review.member('reviewer');
+  const review = await Review.create(daemon),
+    ada = await review.member('reviewer');
   const screening = await Screening.add(review, single, { order: 'priority' });
   await review.addStudies([paper(1), { ...paper(1), year: 2016 }, paper(2)]);
   await find(review);
-  assert.deepEqual((await ofKind(review, 'duplicates'))[0]!.studies.map(({ id }) => id).sort(), review.studies.slice(0, 2).sort());
-  await body(review.admin.post(`${review.path}/duplicates/${(await read(review, 'duplicates')).items[0].id}/reject`, {}));
+  assert.deepEqual(
+    (await ofKind(review, 'duplicates'))[0]!.studies.map(({ id }) => id).sort(),
+    review.studies.slice(0, 2).sort(),
+  );
+  await body(
+    review.admin.post(`${review.path}/duplicates/${(await read(review, 'duplicates')).items[0].id}/reject`, {}),
+  );
   await body(screening.decide(ada, review.studies[2]!, 'include'));
   await ranked(screening);
   await closeScreening(screening, { baseVersion: 1, force: true });
@@ -305,14 +481,22 @@ test('an unchecked pair and a forced stop are found', async () => {
 });
 
 test('a label names the same paper in every export and in the checks', async () => {
-  const chain = await Chain.ready(daemon, 1), { review, fullText, ada, ben } = chain;
+  const chain = await Chain.ready(daemon, 1),
+    { review, fullText, ada, ben } = chain;
   for (const title of ['kept', 'early', 'late']) await review.addStudies([{ title, authors: 'Lee A', year: 2020 }]);
   const [, early, late] = review.studies.slice(-3);
   for (const study of review.studies.slice(-3)) await chain.include(study);
   for (const person of [ada, ben]) await chain.extract(person, late!, 'complete');
   await approve(review);
-  for (const study of [early!, late!]) await body(fullText.decide(ada, study, 'exclude', { baseDecision: (await fullText.read(ada, study)).own!.id }));
-  assert.deepEqual(cells((await review.admin.get(`${review.path}/exports/excluded-studies.csv`)).text, 'Study', 'Title'), ['Lee 2020b|early', 'Lee 2020c|late']);
-  assert.deepEqual(cells(await exported(review, 'left-out.csv'), 'study', 'reason'), ['Lee 2020|noGold', 'Lee 2020c|notIncluded']);
+  for (const study of [early!, late!])
+    await body(fullText.decide(ada, study, 'exclude', { baseDecision: (await fullText.read(ada, study)).own!.id }));
+  assert.deepEqual(
+    cells((await review.admin.get(`${review.path}/exports/excluded-studies.csv`)).text, 'Study', 'Title'),
+    ['Lee 2020b|early', 'Lee 2020c|late'],
+  );
+  assert.deepEqual(cells(await exported(review, 'left-out.csv'), 'study', 'reason'), [
+    'Lee 2020|noGold',
+    'Lee 2020c|notIncluded',
+  ]);
   assert.deepEqual((await ofKind(review, 'leftOut'))[0]!.studies, [{ id: late, label: 'Lee 2020c', title: 'late' }]);
 });

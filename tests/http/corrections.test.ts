@@ -11,11 +11,17 @@ import { body } from './support/screening.js';
 import { verified } from './support/upgrade.js';
 
 let daemon: Daemon;
-before(async () => { daemon = await Daemon.start(); });
+before(async () => {
+  daemon = await Daemon.start();
+});
 after(() => daemon.done());
 
 const OUTDATED = ['choiceOutdated'];
-const differing = () => Trial.extracted(daemon, [{ total: 40, dose: '1' }, { total: 44, dose: '2' }]);
+const differing = () =>
+  Trial.extracted(daemon, [
+    { total: 40, dose: '1' },
+    { total: 44, dose: '2' },
+  ]);
 const chosen = choose({ total: 40, dose: '3' });
 
 for (const verb of ['draft', 'save', 'complete'] as const)
@@ -37,7 +43,8 @@ test('a confirmation covers one correction, and an answer that all withdrew keep
   const trial = await differing();
   await trial.send('save', chosen);
   await trial.enter(0, { total: null });
-  const confirming = { ...chosen, confirmed: [{ question: 'total' }] }, { inputEtag } = await trial.open();
+  const confirming = { ...chosen, confirmed: [{ question: 'total' }] },
+    { inputEtag } = await trial.open();
   assert.deepEqual(await trial.send('complete', confirming), OUTDATED);
   assert.deepEqual(await trial.send('complete', { ...confirming, inputEtag }), []);
   await trial.enter(1, { total: null });
@@ -46,11 +53,16 @@ test('a confirmation covers one correction, and an answer that all withdrew keep
 });
 
 test('a choice from a tab that still shows the old candidates is changed', async () => {
-  const trial = await differing(), { admin } = trial.review;
+  const trial = await differing(),
+    { admin } = trial.review;
   const { generation, draftEtag, baseVersion } = (await start(admin, trial.path)).bases;
   await trial.enter(0, { total: 44 });
   await trial.open();
-  await body(admin.ask('PUT', `${trial.path}/task/draft`, { body: { generation, draftEtag, baseVersion, resolution: choose({ total: 40 }) } }));
+  await body(
+    admin.ask('PUT', `${trial.path}/task/draft`, {
+      body: { generation, draftEtag, baseVersion, resolution: choose({ total: 40 }) },
+    }),
+  );
   assert.deepEqual(await trial.send('complete', chosen), OUTDATED);
 });
 
@@ -61,21 +73,32 @@ test('pairs and untouched choices survive a corrected number, a renamed arm and 
   const { saved } = await trial.open();
   await trial.send('draft', { ...saved, pairs: [{ instance: randomUUID(), sameAs: randomUUID() }, ...saved!.pairs!] });
   assert.deepEqual(await trial.send('complete', (await trial.open()).draft!), []);
-  assert.deepEqual([await trial.published('n'), await trial.published('outcome')], [[30, 41], ['Pain', 'Pain']]);
+  assert.deepEqual(
+    [await trial.published('n'), await trial.published('outcome')],
+    [
+      [30, 41],
+      ['Pain', 'Pain'],
+    ],
+  );
   await verified(trial.review);
 });
 
 test('undoing a pair changes the rows of the choices that were made on it', async () => {
   const trial = await Trial.extracted(daemon, [twoTimes('Pain', 30), twoTimes('VAS', 31)]);
-  const { answers } = await pairByHand(trial), confirmed = answers.map(({ question, path }) => ({ question, path }));
+  const { answers } = await pairByHand(trial),
+    confirmed = answers.map(({ question, path }) => ({ question, path }));
   await trial.send('draft', { answers, confirmed, inputEtag: (await trial.open()).inputEtag });
   await trial.send('draft', (await trial.open()).draft!);
   assert.match(changedRows(await trial.open()).join(), /^n: 30 31 > 3[01]$/);
 });
 
 test('equal numbers agree, and a Complete that changes nothing leaves their gold current', async () => {
-  const trial = await Trial.extracted(daemon, [{ dose: '1.5' }, { dose: '1.50' }]), { review } = trial;
-  const states = async () => [(await trial.gold()).state, (await body(review.admin.get(`${trial.path}/task`))).task.state];
+  const trial = await Trial.extracted(daemon, [{ dose: '1.5' }, { dose: '1.50' }]),
+    { review } = trial;
+  const states = async () => [
+    (await trial.gold()).state,
+    (await body(review.admin.get(`${trial.path}/task`))).task.state,
+  ];
   await approve(review);
   assert.deepEqual(await trial.published('dose'), ['1.50']);
   assert.equal((await read(review, `/forms/${review.form}/agreement`)).questions[1].percentAgreement, '100.00');
@@ -92,8 +115,15 @@ test('equal numbers agree, and a Complete that changes nothing leaves their gold
 });
 
 test('a change that was taken back leaves gold current, but not in an export of the time between', async () => {
-  const trial = await Trial.extracted(daemon, [{ total: 40, dose: '1' }, { total: 40, dose: '1' }]), { review } = trial;
-  const states = async () => [(await trial.gold()).state, (await body(review.admin.get(`${trial.path}/task`))).task.state];
+  const trial = await Trial.extracted(daemon, [
+      { total: 40, dose: '1' },
+      { total: 40, dose: '1' },
+    ]),
+    { review } = trial;
+  const states = async () => [
+    (await trial.gold()).state,
+    (await body(review.admin.get(`${trial.path}/task`))).task.state,
+  ];
   const exports = `/forms/${review.form}/exports`;
   await approve(review);
   for (const verb of ['save', 'complete'] as const) {
@@ -115,15 +145,26 @@ test('a change that was taken back leaves gold current, but not in an export of 
 });
 
 test('a shared answer that is corrected in another form outdates gold, from then on', async () => {
-  const trial = await Trial.extracted(daemon, [{ total: 40 }, { total: 40 }]), { review } = trial;
-  const other = await review.addForm({ target: 2 }, QUESTIONS.slice(0, 1)), exports = `/forms/${review.form}/exports`;
-  const exported = async (query = '') => parseRecords((await review.admin.get(`${review.path}${exports}/answers.csv?gold=true${query}`)).text)[0]!['gold/state'];
+  const trial = await Trial.extracted(daemon, [{ total: 40 }, { total: 40 }]),
+    { review } = trial;
+  const other = await review.addForm({ target: 2 }, QUESTIONS.slice(0, 1)),
+    exports = `/forms/${review.form}/exports`;
+  const exported = async (query = '') =>
+    parseRecords((await review.admin.get(`${review.path}${exports}/answers.csv?gold=true${query}`)).text)[0]![
+      'gold/state'
+    ];
   await approve(review);
   await trial.enter(0, { total: 40 }, other);
   const { cut } = await read(review, `${exports}/manifest.json?gold=true`);
   for (const who of [0, 1]) await trial.enter(who, { total: 44 }, other);
-  assert.deepEqual([(await trial.gold()).state, await exported(), await exported(`&asOf=${cut.asOf}`)], ['outdated', 'outdated', 'current']);
-  assert.deepEqual((await trial.open()).rows[0]!.values.map(({ correctedTo }) => correctedTo), [44, 44]);
+  assert.deepEqual(
+    [(await trial.gold()).state, await exported(), await exported(`&asOf=${cut.asOf}`)],
+    ['outdated', 'outdated', 'current'],
+  );
+  assert.deepEqual(
+    (await trial.open()).rows[0]!.values.map(({ correctedTo }) => correctedTo),
+    [44, 44],
+  );
   await trial.send('complete', choose({}));
   assert.equal(await exported(), 'outdated');
   await trial.send('complete', choose({ total: 44 }));
@@ -131,7 +172,8 @@ test('a shared answer that is corrected in another form outdates gold, from then
 });
 
 test('only a reconciler who extracted the study is told which candidate is theirs', async () => {
-  const trial = await Trial.extracted(daemon, [{ total: 40 }]), { review } = trial;
+  const trial = await Trial.extracted(daemon, [{ total: 40 }]),
+    { review } = trial;
   await body(review.admin.post(`${review.path}/forms/${review.form}/consensus`, { consensus: true }));
   trial.reviewers.push(await review.member('reviewer', 'reconciler'));
   await trial.enter(1, { total: 44 });

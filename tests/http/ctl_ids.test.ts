@@ -8,17 +8,22 @@ import { test } from 'node:test';
 import { Daemon } from './support/daemon.js';
 import { dataOf, evidencectl } from './support/integrity.js';
 
-test('a bare id means the same as --form, --profile or --stage', async context => {
+test('a bare id means the same as --form, --profile or --stage', async (context) => {
   const daemon = await Daemon.start();
   context.after(() => daemon.done());
-  const directory = dataOf(daemon), env = { EVIDENCED_CONTROL: daemon.control, EVIDENCED_PROJECT: '' };
+  const directory = dataOf(daemon),
+    env = { EVIDENCED_CONTROL: daemon.control, EVIDENCED_PROJECT: '' };
   const run = (words: string, status = 0) => {
     const result = spawnSync(evidencectl, words.split(' '), { encoding: 'utf8', env, cwd: directory });
     assert.equal(result.status, status, result.stdout + result.stderr);
     return (status === 0 ? result.stdout : result.stderr).trim();
   };
   const write = (name: string, content: object) => writeFileSync(join(directory, name), JSON.stringify(content));
-  const definition = (label: string) => ({ name: 'Form', capacity: { target: 1 }, questions: [{ id: 'q', label, kind: 'text' }] });
+  const definition = (label: string) => ({
+    name: 'Form',
+    capacity: { target: 1 },
+    questions: [{ id: 'q', label, kind: 'text' }],
+  });
   env.EVIDENCED_PROJECT = run('project create Ids');
 
   const fileNamedLikeId = randomUUID();
@@ -28,8 +33,14 @@ test('a bare id means the same as --form, --profile or --stage', async context =
   const profile = run('profile create profile.json');
   run(`profile publish --profile ${profile}`);
 
-  for (const [verb, option, id] of [['form show', 'form', form], ['stage show', 'stage', stage], ['export answers', 'form', form],
-    ['agreement', 'form', form], ['agreement --json', 'form', form], ['agreement', 'profile', profile]]) {
+  for (const [verb, option, id] of [
+    ['form show', 'form', form],
+    ['stage show', 'stage', stage],
+    ['export answers', 'form', form],
+    ['agreement', 'form', form],
+    ['agreement --json', 'form', form],
+    ['agreement', 'profile', profile],
+  ]) {
     const withoutTimes = (text: string) => text.replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, '');
     assert.equal(withoutTimes(run(`${verb} ${id}`)), withoutTimes(run(`${verb} --${option} ${id}`)));
   }

@@ -12,22 +12,30 @@ import { Screening, body } from './support/screening.js';
 import { verified } from './support/upgrade.js';
 
 let daemon: Daemon;
-before(async () => { daemon = await Daemon.start(); });
+before(async () => {
+  daemon = await Daemon.start();
+});
 after(() => daemon.done());
 
 const methods = async ({ admin, path }: Review) => (await admin.get(`${path}/exports/methods.txt`)).text;
 
 test('the flow warns while a form takes a study that a later stage excludes', async () => {
-  const chain = await Chain.ready(daemon, 1), { review, abstracts, fullText, ada } = chain, study = review.studies[0]!;
+  const chain = await Chain.ready(daemon, 1),
+    { review, abstracts, fullText, ada } = chain,
+    study = review.studies[0]!;
   await chain.screen(study, 'include');
   await body(fullText.decide(ada, study, 'exclude'));
   assert.equal((await expectFlow(review, { dbr_excluded: 1 })).warnings, undefined);
   await operate(review, `stages/${review.stage}/settings`, { baseVersion: 2, requiresInclude: abstracts.profile });
-  assert.match((await expectFlow(review, { dbr_excluded: 1 })).warnings![0]!, /still count in a form and its results: 1\./);
+  assert.match(
+    (await expectFlow(review, { dbr_excluded: 1 })).warnings![0]!,
+    /still count in a form and its results: 1\./,
+  );
 });
 
 test('Maybes alone can be a conflict, which is no disagreement', async () => {
-  const review = await Review.ready(daemon, 2), [ada, ben] = [await review.member('reviewer'), await review.member('reviewer')];
+  const review = await Review.ready(daemon, 2),
+    [ada, ben] = [await review.member('reviewer'), await review.member('reviewer')];
   const screening = await Screening.add(review, { agreement: { mode: 'dual', unsureIsConflict: true } });
   for (const [i, study] of review.studies.entries()) {
     await body(screening.decide(ada, study, 'include', { unsure: true }));
@@ -41,40 +49,55 @@ test('Maybes alone can be a conflict, which is no disagreement', async () => {
 });
 
 test('finished work leaves a completed stage only with an audit entry and a notice', async () => {
-  const chain = await Chain.ready(daemon, 2), { review, ada } = chain, [done, idle] = review.studies as [string, string];
+  const chain = await Chain.ready(daemon, 2),
+    { review, ada } = chain,
+    [done, idle] = review.studies as [string, string];
   for (const study of review.studies) await chain.include(study);
   await chain.extract(ada, done, 'complete');
   await operate(review, `stages/${review.stage}/complete`);
-  await ada.refused('StageCompleted', 'POST', `${review.path}/studies/${done}/retrieval`, { body: { status: 'notRetrieved' } });
-  await review.admin.refused('StageCompleted', 'POST', `${review.path}/studies/${done}/link`, { body: { mainReportId: idle } });
+  await ada.refused('StageCompleted', 'POST', `${review.path}/studies/${done}/retrieval`, {
+    body: { status: 'notRetrieved' },
+  });
+  await review.admin.refused('StageCompleted', 'POST', `${review.path}/studies/${done}/link`, {
+    body: { mainReportId: idle },
+  });
   await body(ada.post(`${review.path}/studies/${idle}/retrieval`, { status: 'notRetrieved' }));
   await chain.screen(done, 'exclude');
   assert.equal((await read(review, 'audit-log')).items[0].command, 'Decide');
-  const notice = await until('the notice', async () => ((await read(review, 'inbox')).items as Schemas['NoticeView'][]).find(item => item.departure));
+  const notice = await until('the notice', async () =>
+    ((await read(review, 'inbox')).items as Schemas['NoticeView'][]).find((item) => item.departure),
+  );
   assert.deepEqual([notice.subjectId, notice.studyId], [review.stage, done]);
-  const { title } = await read(review, `studies/${done}`), { name } = await read(review, `stages/${review.stage}`);
+  const { title } = await read(review, `studies/${done}`),
+    { name } = await read(review, `stages/${review.stage}`);
   assert.equal(notice.message, `“${title}” has left the completed stage “${name}”, so its results have changed`);
   await verified(review);
 });
 
 test('an update counts a report that was not retrieved before and is excluded now', async () => {
-  const chain = await Chain.ready(daemon, 2), { review, fullText, ada } = chain, found = review.studies[0]!;
+  const chain = await Chain.ready(daemon, 2),
+    { review, fullText, ada } = chain,
+    found = review.studies[0]!;
   for (const study of review.studies) {
     await chain.screen(study, 'include');
     await body(ada.post(`${review.path}/studies/${study}/retrieval`, { status: 'notRetrieved' }));
   }
   const { id } = await body(review.admin.post(`${review.path}/prisma/reports`, { name: 'First' }));
-  await body(ada.post(`${review.path}/studies/${found}/retrieval`, { status: 'retrieved', baseStatus: 'notRetrieved' }));
+  await body(
+    ada.post(`${review.path}/studies/${found}/retrieval`, { status: 'retrieved', baseStatus: 'notRetrieved' }),
+  );
   await body(fullText.decide(ada, found, 'exclude'));
   await expectFlow(review, { database_results: 1, dbr_excluded: 1, dbr_notretrieved_reports: 0 }, `?previous=${id}`);
 });
 
 test('the methods count removed studies as the flow does, and no merge as a disagreement', async () => {
-  const chain = await Chain.ready(daemon, 4), { review, abstracts, ben } = chain;
+  const chain = await Chain.ready(daemon, 4),
+    { review, abstracts, ben } = chain;
   const [assessed, unassessed, primary, duplicate] = review.studies as [string, string, string, string];
   await chain.include(assessed);
   for (const study of [unassessed, primary]) await chain.screen(study, 'include');
-  for (const study of [assessed, unassessed]) await body(review.admin.post(`${review.path}/studies/${study}/remove`, { reason: 'Authors\' "error"' }));
+  for (const study of [assessed, unassessed])
+    await body(review.admin.post(`${review.path}/studies/${study}/remove`, { reason: 'Authors\' "error"' }));
   await body(abstracts.decide(ben, duplicate, 'exclude'));
   await merge(review, duplicate, primary);
   await body(abstracts.adjudicate(review.admin, (await abstracts.conflicts())[0]!, 'exclude'));

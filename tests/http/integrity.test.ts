@@ -11,10 +11,12 @@ import { onMongoDB, stop, verified } from './support/upgrade.js';
 
 const csv = { text: 'title\nImported\n', headers: { 'Content-Type': 'text/csv' } };
 
-test('each administrative command is logged once, and projects are checked on schedule', async context => {
+test('each administrative command is logged once, and projects are checked on schedule', async (context) => {
   const daemon = await Daemon.start({ 'verify-interval-seconds': '1' });
   context.after(() => daemon.done());
-  const review = await Review.ready(daemon, 21), { admin, path } = review, ada = await review.member('reviewer');
+  const review = await Review.ready(daemon, 21),
+    { admin, path } = review,
+    ada = await review.member('reviewer');
   await body(ada.post(`${review.session()}/save`, review.body({ participants: 1 })));
   await ada.refused('Refused', 'POST', `${path}/members`, { body: { investigatorId: ada.id, roles: ['admin'] } });
   await admin.refused('ValidationFailed', 'POST', `${path}/integrity/reopen`, { body: { reason: ' ' } });
@@ -24,14 +26,35 @@ test('each administrative command is logged once, and projects are checked on sc
   await body(admin.ask('POST', `${path}/inbox/read`, { body: { ids: [inbox.items[0].id] }, key: null }));
   await body(asOperator(daemon, 'POST', `${path}/members`, { investigatorId: ada.id, roles: [] }));
 
-  const first = await body(admin.get(`${path}/audit-log?limit=3`)), rest = await body(admin.get(`${path}/audit-log?cursor=${first.next}`));
+  const first = await body(admin.get(`${path}/audit-log?limit=3`)),
+    rest = await body(admin.get(`${path}/audit-log?cursor=${first.next}`));
   const log: Schemas['AuditEntry'][] = [...first.items, ...rest.items];
-  assert.deepEqual(log.map(entry => entry.command),
-    ['SetMember', 'CreateImport', 'SetMember', 'AddStudies', 'PublishForm', 'CreateStage', 'CreateForm', 'CreateProject']);
-  assert.deepEqual(log.slice(0, 4).map(entry => JSON.parse(entry.request)), [
-    { investigatorId: ada.id, roles: [] }, { source: '"A"' }, { investigatorId: ada.id, roles: ['reviewer'] }, { omitted: ['studies'] },
-  ]);
-  assert.deepEqual([log[0]!.byOperator, log[4]!.actorId, log[4]!.path], [true, admin.id, `${path}/forms/${review.form}/publications`]);
+  assert.deepEqual(
+    log.map((entry) => entry.command),
+    [
+      'SetMember',
+      'CreateImport',
+      'SetMember',
+      'AddStudies',
+      'PublishForm',
+      'CreateStage',
+      'CreateForm',
+      'CreateProject',
+    ],
+  );
+  assert.deepEqual(
+    log.slice(0, 4).map((entry) => JSON.parse(entry.request)),
+    [
+      { investigatorId: ada.id, roles: [] },
+      { source: '"A"' },
+      { investigatorId: ada.id, roles: ['reviewer'] },
+      { omitted: ['studies'] },
+    ],
+  );
+  assert.deepEqual(
+    [log[0]!.byOperator, log[4]!.actorId, log[4]!.path],
+    [true, admin.id, `${path}/forms/${review.form}/publications`],
+  );
   assert.match(ctl(['audit', '--project', review.project, '--control', daemon.control]), /SetMember .*"reviewer"/);
 
   const secret = newKey();
@@ -43,18 +66,24 @@ test('each administrative command is logged once, and projects are checked on sc
   await oneProjectIs(daemon, 'passed');
 });
 
-test('a restore records what was lost, and a lost Save can be sent again', { skip: onMongoDB }, async context => {
+test('a restore records what was lost, and a lost Save can be sent again', { skip: onMongoDB }, async (context) => {
   const daemon = await Daemon.start();
   context.after(() => daemon.done());
-  const review = await Review.ready(daemon, 2), ada = await review.member('reviewer'), keys = [newKey(), newKey()];
-  const save = (i: number) => body(ada.post(`${review.session(review.studies[i])}/save`, review.body({ participants: 1 }), keys[i]));
+  const review = await Review.ready(daemon, 2),
+    ada = await review.member('reviewer'),
+    keys = [newKey(), newKey()];
+  const save = (i: number) =>
+    body(ada.post(`${review.session(review.studies[i])}/save`, review.body({ participants: 1 }), keys[i]));
   const kept = await save(0);
   ctl(['backup', `${dataOf(daemon)}/backup`, '--control', daemon.control]);
   const lost = await save(1);
   await stop(daemon);
   restore(daemon, 'backup');
   await daemon.restart();
-  const { writable, discontinuities: [gap, ...others] } = await checked(review);
+  const {
+    writable,
+    discontinuities: [gap, ...others],
+  } = await checked(review);
   assert.deepEqual([writable, gap!.reason, others], [true, 'backup', []]);
   assert.ok(kept.stamp <= gap!.lastStamp! && gap!.lastStamp! < lost.stamp && lost.stamp < gap!.lostUntilStamp);
   const { manifest } = await archive(review, '--as-of', lost.stamp);
@@ -67,13 +96,17 @@ test('a restore records what was lost, and a lost Save can be sent again', { ski
   ctl(['store', 'restored', '--data', dataOf(daemon)]);
   await daemon.restart();
   await checked(review);
-  assert.match(ctl(['integrity', 'show', '--project', review.project, '--control', daemon.control]), /declared .*\n.* backup /);
+  assert.match(
+    ctl(['integrity', 'show', '--project', review.project, '--control', daemon.control]),
+    /declared .*\n.* backup /,
+  );
 });
 
-test('an operation that was running in the backup finishes after the restore', { skip: onMongoDB }, async context => {
+test('an operation that was running in the backup finishes after the restore', { skip: onMongoDB }, async (context) => {
   const daemon = await Daemon.start({}, { EVIDENCED_CRASH_AT: 'step-chosen' });
   context.after(() => daemon.done());
-  const review = await Review.create(daemon), request = { ...csv, key: newKey() };
+  const review = await Review.create(daemon),
+    request = { ...csv, key: newKey() };
   await assert.rejects(review.admin.finish(`${review.path}/imports`, request));
   await daemon.ended();
   restore(daemon, 'before');

@@ -17,7 +17,10 @@ const pathOf = (index: number) => `${review.path}/studies/${review.studies[index
 const flagsOf = (index: number) => ['--project', review.project, '--study', review.studies[index]!];
 
 test('a job locks a study, writes under the lock and hands it on', async () => {
-  const study = pathOf(0), job = review.admin, reviewer = await review.member('reviewer'), lockId = newKey();
+  const study = pathOf(0),
+    job = review.admin,
+    reviewer = await review.member('reviewer'),
+    lockId = newKey();
   const token = await lock(job, study, { lockId });
   assert.equal(await lock(job, study, { lockId }), token);
   assert.equal((await reviewer.refused('LockHeld', 'POST', `${study}/lock`, { body: { lockId } })).status, 423);
@@ -41,20 +44,30 @@ test('a job locks a study, writes under the lock and hands it on', async () => {
 });
 
 test('waiters of one caller do not crowd out its holder', async () => {
-  const { admin } = review, study = pathOf(4);
+  const { admin } = review,
+    study = pathOf(4);
   let token = await lock(admin, study);
   const workers = [];
   for (let i = 0; i < 4; i++) {
-    workers.push(lock(admin, study, { waitMs: 30_000 }).then(next => admin.post(`${study}/lock/release`, { token: next })));
+    workers.push(
+      lock(admin, study, { waitMs: 30_000 }).then((next) => admin.post(`${study}/lock/release`, { token: next })),
+    );
     token = (await admin.post(`${study}/lock/renew`, { token })).json.token;
   }
   workers.push(admin.post(`${study}/lock/release`, { token }));
-  assert.deepEqual((await Promise.all(workers)).map(reply => reply.status), [200, 200, 200, 200, 200]);
+  assert.deepEqual(
+    (await Promise.all(workers)).map((reply) => reply.status),
+    [200, 200, 200, 200, 200],
+  );
 });
 
 test('the lock of a removed study can be released, but not renewed', async () => {
-  const own = await Review.ready(daemon, 1), { admin } = own, study = `${own.path}/studies/${own.studies[0]}`;
-  const held = () => metric([daemon], 'evidenced_locks_held'), token = await lock(admin, study, { leaseMs: 600_000 }), before = await held();
+  const own = await Review.ready(daemon, 1),
+    { admin } = own,
+    study = `${own.path}/studies/${own.studies[0]}`;
+  const held = () => metric([daemon], 'evidenced_locks_held'),
+    token = await lock(admin, study, { leaseMs: 600_000 }),
+    before = await held();
   assert.equal((await admin.post(`${study}/remove`, { reason: 'Retracted' })).status, 200);
   await admin.refused('NotFound', 'POST', `${study}/lock/renew`, { body: { token } });
   assert.equal((await admin.post(`${study}/lock/release`, { token })).status, 200);
@@ -63,16 +76,28 @@ test('the lock of a removed study can be released, but not renewed', async () =>
 });
 
 test('a token that is malformed or could have no effect is refused', async () => {
-  const { admin } = review, study = pathOf(1), token = await lock(admin, study);
+  const { admin } = review,
+    study = pathOf(1),
+    token = await lock(admin, study);
   assert.equal((await retitle(admin, study, `${token}0`, 0, 'No')).json.header, 'Lock-Token');
   assert.match((await admin.post(`${study}/lock/renew`, { token: 'x' })).json.detail, /not a lock token/);
-  await admin.refused('Malformed', 'POST', `${review.path}/stages`, { body: { name: 'No' }, headers: { 'Lock-Token': token } });
+  await admin.refused('Malformed', 'POST', `${review.path}/stages`, {
+    body: { name: 'No' },
+    headers: { 'Lock-Token': token },
+  });
   await admin.refused('NotFound', 'POST', `${review.path}/studies/${newKey()}/lock`, { body: { lockId: newKey() } });
 });
 
 test('lock run passes on arguments, token and exit status, and releases the lock', async () => {
   const run = (...command: string[]) => ctl(daemon, 'lock', 'run', ...flagsOf(2), '--wait', '0', '--', ...command);
-  const ran = await run('sh', '-c', 'echo $# $EVIDENCED_LOCK_TOKEN; exit 42', 'sh', '--help', ...Array<string>(30).fill(''));
+  const ran = await run(
+    'sh',
+    '-c',
+    'echo $# $EVIDENCED_LOCK_TOKEN; exit 42',
+    'sh',
+    '--help',
+    ...Array<string>(30).fill(''),
+  );
   assert.equal(ran.status, 42, ran.error);
   assert.match(ran.out, /^31 [0-9a-f-]{51}$/);
   assert.equal((await run('no-such-command')).status, 127);
@@ -86,7 +111,20 @@ test('lock run passes on arguments, token and exit status, and releases the lock
 
 test('lock run stops the command when the lock is lost', async () => {
   const script = '"$0" lock release "$EVIDENCED_LOCK_TOKEN" "$@"; exec sleep 600';
-  const { status, error } = await ctl(daemon, 'lock', 'run', ...flagsOf(3), '--lease', '1', '--', 'sh', '-c', script, evidencectl, ...flagsOf(3));
+  const { status, error } = await ctl(
+    daemon,
+    'lock',
+    'run',
+    ...flagsOf(3),
+    '--lease',
+    '1',
+    '--',
+    'sh',
+    '-c',
+    script,
+    evidencectl,
+    ...flagsOf(3),
+  );
   assert.equal(status, 3);
   assert.match(error, /The lock was lost/);
 });

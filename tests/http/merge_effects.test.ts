@@ -11,14 +11,23 @@ import { body } from './support/screening.js';
 import { verified } from './support/upgrade.js';
 
 let daemon: Daemon;
-before(async () => { daemon = await Daemon.start(); });
+before(async () => {
+  daemon = await Daemon.start();
+});
 after(() => daemon.done());
 
 test('gold that drew on a split-off study is not exported until it is reconciled again', async () => {
-  const review = await Review.ready(daemon, 3), [a, b, c] = review.studies as [string, string, string];
+  const review = await Review.ready(daemon, 3),
+    [a, b, c] = review.studies as [string, string, string];
   const submit = async (study: string, participants: number) =>
-    body((await review.member('reviewer')).post(`${review.session(study)}/complete`, review.body({ randomised: false, participants })));
-  const gold = async (query = '') => parseRecords(await answers(review, `?gold=true${query}`)).map(row => row['participants']);
+    body(
+      (await review.member('reviewer')).post(
+        `${review.session(study)}/complete`,
+        review.body({ randomised: false, participants }),
+      ),
+    );
+  const gold = async (query = '') =>
+    parseRecords(await answers(review, `?gold=true${query}`)).map((row) => row['participants']);
   await submit(a, 1);
   await submit(b, 2);
   for (const study of [b, c]) await merge(review, study, a);
@@ -36,10 +45,16 @@ test('gold that drew on a split-off study is not exported until it is reconciled
 });
 
 test('a row with identifiers of a primary and its alias matches the primary, until they are split', async () => {
-  const review = await Review.create(daemon), { admin, path } = review, row = { doi: '10.1000/a', pmid: '7' };
+  const review = await Review.create(daemon),
+    { admin, path } = review,
+    row = { doi: '10.1000/a', pmid: '7' };
   await review.addStudies([{ doi: row.doi }, { pmid: row.pmid }]);
-  const [a, b] = review.studies as [string, string], add = () => admin.post(`${path}/studies/batch`, { studies: [row] });
-  for (const [primary, alias] of [[a, b], [b, a]] as const) {
+  const [a, b] = review.studies as [string, string],
+    add = () => admin.post(`${path}/studies/batch`, { studies: [row] });
+  for (const [primary, alias] of [
+    [a, b],
+    [b, a],
+  ] as const) {
     await merge(review, alias, primary);
     assert.equal((await body(add())).rows[0].studyId, primary);
     assert.equal((await body(admin.finish(`${path}/imports`, fileOf('doi,pmid\n10.1000/a,7\n')))).counts.matched, 1);
@@ -50,10 +65,16 @@ test('a row with identifiers of a primary and its alias matches the primary, unt
 });
 
 test('a merge is refused while any form has gold on the duplicate alone', async () => {
-  const review = await Review.ready(daemon, 2, { target: 1 }), [a, b] = review.studies as [string, string];
+  const review = await Review.ready(daemon, 2, { target: 1 }),
+    [a, b] = review.studies as [string, string];
   const second = await review.addForm({ target: 1 });
   async function publish(study: string, { form, stage }: { form: string; stage: string }) {
-    await body((await review.member('reviewer')).post(`${review.session(study, form)}/complete`, review.body({ randomised: false }, { stage })));
+    await body(
+      (await review.member('reviewer')).post(
+        `${review.session(study, form)}/complete`,
+        review.body({ randomised: false }, { stage }),
+      ),
+    );
     await reconcile(review.admin, `${review.path}/studies/${study}/forms/${form}`, choose({}));
   }
   const refusal = async () => (await review.admin.post(`${review.path}/studies/${b}/merge`, { into: a })).json.detail;
@@ -67,12 +88,17 @@ test('a merge is refused while any form has gold on the duplicate alone', async 
 });
 
 test('a split with more resolutions than its event holds is refused, until another duplicate is split off', async () => {
-  const review = await Review.ready(daemon, 24, { target: 20 }), [primary, ...aliases] = review.studies as [string, string, string];
+  const review = await Review.ready(daemon, 24, { target: 20 }),
+    [primary, ...aliases] = review.studies as [string, string, string];
   const reviewers = await Promise.all(Array.from({ length: 20 }, () => review.member('reviewer')));
   for (const reviewer of reviewers)
-    for (const study of aliases) await body(reviewer.post(`${review.session(study)}/save`, review.body({ randomised: false })));
+    for (const study of aliases)
+      await body(reviewer.post(`${review.session(study)}/save`, review.body({ randomised: false })));
   for (const study of aliases) await merge(review, study, primary);
-  assert.equal((await review.admin.post(`${review.path}/studies/${aliases[0]}/split`, {})).json.outcome, 'SizeLimitExceeded');
+  assert.equal(
+    (await review.admin.post(`${review.path}/studies/${aliases[0]}/split`, {})).json.outcome,
+    'SizeLimitExceeded',
+  );
   await split(review, aliases[1]);
   await split(review, aliases[0]);
 });

@@ -15,23 +15,30 @@ const changes: Record<string, (review: Review, round: number) => Change | Promis
     body: { baseVersion: await edit(review, [...questions, { id: `q${round}`, label: 'Q', kind: 'text' }]) },
     check: async () => assert.equal((await summary(review)).evaluatedUnder.formSeq, round + 1),
   }),
-  preview: review => ({ path: `/forms/${review.form}/previews`, check: ({ result }) => assert.equal(result.impact.completed, 1) }),
+  preview: (review) => ({
+    path: `/forms/${review.form}/previews`,
+    check: ({ result }) => assert.equal(result.impact.completed, 1),
+  }),
   settings: (review, round) => ({
     path: `/stages/${review.stage}/settings`,
-    body: { baseVersion: round, capacity: { target: 1 + round % 2 }, force: true },
+    body: { baseVersion: round, capacity: { target: 1 + (round % 2) }, force: true },
     check: async () => assert.equal((await summary(review)).ready, round % 2 === 0),
   }),
-  completion: review => ({
+  completion: (review) => ({
     path: `/stages/${review.stage}/complete`,
     body: {},
-    check: () => posted(review.admin, `${review.path}/stages/${review.stage}/reopen`, { reason: 'Only a completed stage reopens' }),
+    check: () =>
+      posted(review.admin, `${review.path}/stages/${review.stage}/reopen`, {
+        reason: 'Only a completed stage reopens',
+      }),
   }),
 };
 
 for (const [name, prepare] of Object.entries(changes))
-  test(`${name} finishes after a kill at any step`, async context => {
+  test(`${name} finishes after a kill at any step`, async (context) => {
     const store = onMongoDB ? leaseDatabase() : 'embedded';
-    const daemon = await Daemon.start({ store }), review = await Review.ready(daemon);
+    const daemon = await Daemon.start({ store }),
+      review = await Review.ready(daemon);
     context.after(() => daemon.done());
     await posted(await review.member('reviewer'), `${review.session()}/complete`, review.body({ randomised: false }));
     let round = 1;
@@ -40,7 +47,13 @@ for (const [name, prepare] of Object.entries(changes))
       await daemon.kill();
       if (onMongoDB) await expireDaemons(store);
       await daemon.restart({ EVIDENCED_CRASH_AT: `commit-known:${round}` });
-      killed = await review.admin.post(review.path + path, body).then(() => settled(review)).then(() => false, () => true);
+      killed = await review.admin
+        .post(review.path + path, body)
+        .then(() => settled(review))
+        .then(
+          () => false,
+          () => true,
+        );
       await daemon.kill();
       if (onMongoDB) await expireDaemons(store);
       await daemon.restart();

@@ -16,14 +16,19 @@ import { Tab } from './support/tab.js';
 import { verified } from './support/upgrade.js';
 
 let daemon: Daemon;
-before(async () => { daemon = await Daemon.start(); });
+before(async () => {
+  daemon = await Daemon.start();
+});
 after(() => daemon.done());
 
-const read = (review: Review, person: Caller, complete = true): Promise<Schemas['Overview']> => body(person.get(`${review.path}/overview?complete=${complete}`));
+const read = (review: Review, person: Caller, complete = true): Promise<Schemas['Overview']> =>
+  body(person.get(`${review.path}/overview?complete=${complete}`));
 
 /** The state, the progress, and each kind of work as "for you+for others". */
 const line = ({ state, done, total, waiting }: Schemas['OverviewStep']) =>
-  [`${state} ${done}/${total}`, ...waiting.map(({ kind, forYou, forOthers }) => `${kind} ${forYou}+${forOthers}`)].join(', ');
+  [`${state} ${done}/${total}`, ...waiting.map(({ kind, forYou, forOthers }) => `${kind} ${forYou}+${forOthers}`)].join(
+    ', ',
+  );
 
 /** The step of this kind, or the screening of this stage. */
 async function step(review: Review, person: Caller, which: string, complete = true): Promise<string> {
@@ -35,62 +40,112 @@ const counted = (review: Review) => until('the fold', async () => (await read(re
 
 test('an empty project waits for its import', async () => {
   const review = await Review.create(daemon);
-  assert.deepEqual((await read(review, review.admin, false)).steps.map(line), ['yours 0/0, firstImport 1+0', 'later 0/0', 'later 0/0', 'later 0/0']);
+  assert.deepEqual((await read(review, review.admin, false)).steps.map(line), [
+    'yours 0/0, firstImport 1+0',
+    'later 0/0',
+    'later 0/0',
+    'later 0/0',
+  ]);
 });
 
 test('screening comes before the PDFs of an extraction that does not depend on it', async () => {
   const review = await Review.ready(daemon, 1);
   for (let count = 0; count < 4; count++) await Screening.add(review, { agreement: { mode: 'single' } });
-  assert.match((await read(review, review.admin)).steps.map(({ kind }) => kind).join(' '), /(screening ){4}fullTexts extraction/);
+  assert.match(
+    (await read(review, review.admin)).steps.map(({ kind }) => kind).join(' '),
+    /(screening ){4}fullTexts extraction/,
+  );
 });
 
 test('the steps follow a review to its end, and a correction takes the end back', async () => {
-  const chain = await Chain.ready(daemon, 2), { review, ada, ben } = chain, { admin } = review;
+  const chain = await Chain.ready(daemon, 2),
+    { review, ada, ben } = chain,
+    { admin } = review;
   const [study, other] = review.studies as [string, string];
   await chain.screen(study, 'include');
   await counted(review);
-  assert.deepEqual((await read(review, admin, false)).steps.map(each => `${each.kind}: ${line(each)}`), [
-    'import: done 2/2', 'duplicates: done 0/0', 'screening: others 1/2, votes 0+1', 'fullTexts: yours 0/1, fullTexts 1+0', 'screening: others 0/1, votes 0+1',
-    'extraction: later 0/0', 'comparison: later 0/0', 'checks: later 0/0', 'analyses: later 0/0']);
+  assert.deepEqual(
+    (await read(review, admin, false)).steps.map((each) => `${each.kind}: ${line(each)}`),
+    [
+      'import: done 2/2',
+      'duplicates: done 0/0',
+      'screening: others 1/2, votes 0+1',
+      'fullTexts: yours 0/1, fullTexts 1+0',
+      'screening: others 0/1, votes 0+1',
+      'extraction: later 0/0',
+      'comparison: later 0/0',
+      'checks: later 0/0',
+      'analyses: later 0/0',
+    ],
+  );
 
   await chain.screen(other, 'exclude');
   await body(chain.fullText.decide(ada, study, 'include'));
   await chain.extract(ada, study, 'complete');
-  assert.deepEqual([await step(review, ada, 'extraction'), await step(review, ben, 'extraction')], ['others 0/1, forms 0+1', 'yours 0/1, forms 1+0']);
+  assert.deepEqual(
+    [await step(review, ada, 'extraction'), await step(review, ben, 'extraction')],
+    ['others 0/1, forms 0+1', 'yours 0/1, forms 1+0'],
+  );
   await chain.extract(ben, study, 'complete');
   assert.equal(await step(review, admin, 'comparison', false), 'yours 0/1, comparisons 1+0');
 
   await approve(review);
-  assert.deepEqual([await step(review, admin, 'comparison', false), await step(review, admin, 'checks', false)], ['unknown 1/1', 'unknown 0/0']);
-  assert.deepEqual([await step(review, admin, 'comparison'), await step(review, admin, 'checks')], ['done 1/1', 'done 0/0']);
-  await until('the cached checks', async () => (await read(review, admin)).complete && (await read(review, admin, false)).complete);
+  assert.deepEqual(
+    [await step(review, admin, 'comparison', false), await step(review, admin, 'checks', false)],
+    ['unknown 1/1', 'unknown 0/0'],
+  );
+  assert.deepEqual(
+    [await step(review, admin, 'comparison'), await step(review, admin, 'checks')],
+    ['done 1/1', 'done 0/0'],
+  );
+  await until(
+    'the cached checks',
+    async () => (await read(review, admin)).complete && (await read(review, admin, false)).complete,
+  );
 
   const tab = new Tab(review, ada, study);
   tab.base = (await body(ada.get(review.session(study)))).versionId;
   tab.etag = (await body(ada.get(tab.at))).etag;
   await tab.put({ participants: 2 });
   assert.equal(await step(review, admin, 'comparison', false), 'unknown 1/1');
-  assert.deepEqual([await step(review, admin, 'comparison'), await step(review, admin, 'checks')], ['yours 1/1, corrections 1+0', 'yours 0/0, findings 1+0']);
+  assert.deepEqual(
+    [await step(review, admin, 'comparison'), await step(review, admin, 'checks')],
+    ['yours 1/1, corrections 1+0', 'yours 0/0, findings 1+0'],
+  );
   await verified(review);
 });
 
 test('an assigned comparison and a requested review wait for one person', async () => {
-  const chain = await Chain.ready(daemon, 1), { review, ada, ben } = chain, study = review.studies[0]!, path = taskPath(review, study);
-  const cleo = await review.member('reconciler'), dan = await review.member('reviewer');
+  const chain = await Chain.ready(daemon, 1),
+    { review, ada, ben } = chain,
+    study = review.studies[0]!,
+    path = taskPath(review, study);
+  const cleo = await review.member('reconciler'),
+    dan = await review.member('reviewer');
   await chain.include(study);
   for (const reviewer of [ada, ben]) await chain.extract(reviewer, study, 'complete');
   await counted(review);
   await body(review.admin.post(`${path}/task/assign`, { assigneeId: cleo.id }));
-  assert.deepEqual([await step(review, review.admin, 'comparison'), await step(review, cleo, 'comparison')], ['others 0/1, comparisons 0+1', 'yours 0/1, comparisons 1+0']);
+  assert.deepEqual(
+    [await step(review, review.admin, 'comparison'), await step(review, cleo, 'comparison')],
+    ['others 0/1, comparisons 0+1', 'yours 0/1, comparisons 1+0'],
+  );
   const { generation } = (await start(cleo, path)).bases;
   await body(cleo.post(`${path}/task/request-review`, { generation, reviewerId: dan.id, message: 'Please look' }));
-  assert.deepEqual([await step(review, dan, 'extraction'), await step(review, ada, 'extraction')], ['yours 0/1, unfinished 1+0', 'others 0/1, forms 0+1']);
+  assert.deepEqual(
+    [await step(review, dan, 'extraction'), await step(review, ada, 'extraction')],
+    ['yours 0/1, unfinished 1+0', 'others 0/1, forms 0+1'],
+  );
 });
 
 test('a pilot counts its own studies, and once completed keeps them from the main stage', async () => {
-  const review = await Review.ready(daemon, 20), { admin, studies } = review, ada = await review.member('reviewer'), ben = await review.member('reviewer');
+  const review = await Review.ready(daemon, 20),
+    { admin, studies } = review,
+    ada = await review.member('reviewer'),
+    ben = await review.member('reviewer');
   const pilot = await Screening.add(review, { agreement: { mode: 'dual' } });
-  const own = async (person: Caller, stage: string) => (await body(person.get(`${review.path}/stages/${stage}/progress`))).ownScreening;
+  const own = async (person: Caller, stage: string) =>
+    (await body(person.get(`${review.path}/stages/${stage}/progress`))).ownScreening;
   await body(admin.post(`${pilot.path}/batches`, { planVersion: 0, studies: studies.slice(0, 6) }));
   await counted(review);
   await body(admin.post(`${pilot.path}/batches`, { planVersion: 1, studies: [studies[6]], reviewerId: ben.id }));
@@ -98,8 +153,19 @@ test('a pilot counts its own studies, and once completed keeps them from the mai
 
   const { id: main } = await body(admin.post(`${review.path}/stages`, { name: 'Main', profileId: pilot.profile }));
   await body(pilot.decide(ada, studies[0]!, 'include'));
-  await body(ada.post(`${review.path}/stages/${main}/studies/${studies[19]}/decision`, { profileVersion: 1, decision: 'include' }));
-  assert.deepEqual([await own(ada, pilot.stage), await own(ada, main)], [{ screened: 1, left: 5, batched: true }, { screened: 2, left: 18 }]);
+  await body(
+    ada.post(`${review.path}/stages/${main}/studies/${studies[19]}/decision`, {
+      profileVersion: 1,
+      decision: 'include',
+    }),
+  );
+  assert.deepEqual(
+    [await own(ada, pilot.stage), await own(ada, main)],
+    [
+      { screened: 1, left: 5, batched: true },
+      { screened: 2, left: 18 },
+    ],
+  );
   assert.equal(await step(review, admin, pilot.stage), 'others 0/7, votes 0+7');
 
   await counted(review);
@@ -110,7 +176,8 @@ test('a pilot counts its own studies, and once completed keeps them from the mai
 });
 
 test('a finished batch is not a finished stage', async () => {
-  const review = await Review.ready(daemon, 3), screening = await Screening.add(review, { agreement: { mode: 'single' } });
+  const review = await Review.ready(daemon, 3),
+    screening = await Screening.add(review, { agreement: { mode: 'single' } });
   await body(review.admin.post(`${screening.path}/batches`, { planVersion: 0, studies: [review.studies[0]] }));
   await body(screening.decide(await review.member('reviewer'), review.studies[0]!, 'include'));
   assert.equal(await step(review, review.admin, screening.stage), 'yours 1/1, unopened 2+0');
@@ -120,7 +187,8 @@ for (const mode of ['dual', 'tieBreak'] as const)
   test(`a reviewer’s overview is the same however a colleague voted (${mode})`, async () => {
     const seen = [];
     for (const decision of ['include', 'exclude']) {
-      const chain = await Chain.ready(daemon, 1, mode), study = chain.review.studies[0]!;
+      const chain = await Chain.ready(daemon, 1, mode),
+        study = chain.review.studies[0]!;
       await chain.screen(study, 'include');
       await body(chain.fullText.decide(chain.ben, study, decision));
       await body(chain.fullText.decide(chain.ada, study, 'exclude'));
@@ -133,28 +201,41 @@ for (const mode of ['dual', 'tieBreak'] as const)
 test('with the fold off, only the complete overview counts', async () => {
   const review = await Review.ready(daemon, 3);
   await body(review.admin.finish(`${review.path}/statistics`, { body: { fold: false } }));
-  assert.deepEqual([await step(review, review.admin, 'extraction', false), await step(review, review.admin, 'extraction')], ['unknown 0/0', 'others 0/3, forms 0+3']);
+  assert.deepEqual(
+    [await step(review, review.admin, 'extraction', false), await step(review, review.admin, 'extraction')],
+    ['unknown 0/0', 'others 0/3, forms 0+3'],
+  );
 });
 
 test('duplicates wait until they are searched for, and a long queue is counted only on request', async () => {
-  const review = await Review.create(daemon), { admin, path } = review;
+  const review = await Review.create(daemon),
+    { admin, path } = review;
   const titles = Array.from({ length: 60 }, (_, n) => `Early walking after hip surgery part ${n + 1}`);
   await importCsv(review, `title\n${titles.join('\n')}\n`, '?source=A');
   assert.equal(await step(review, admin, 'duplicates'), 'optional 0/0');
   await importCsv(review, `title,year\n${titles.join(',2015\n')},2015\n`, '?source=B');
   assert.equal(await step(review, admin, 'duplicates'), 'yours 0/0, unsearched 120+0');
-  const { id } = (await body(admin.get(`${path}/checks`))).findings.find(({ kind }: Schemas['ReviewFinding']) => kind === 'duplicatesNotSearched');
+  const { id } = (await body(admin.get(`${path}/checks`))).findings.find(
+    ({ kind }: Schemas['ReviewFinding']) => kind === 'duplicatesNotSearched',
+  );
   await body(admin.post(`${path}/checks/accept`, { findingId: id, reason: 'Done elsewhere' }));
   assert.equal(await step(review, admin, 'duplicates'), 'optional 0/0');
 
   await find(review);
   assert.equal((await body(admin.get(`${path}/duplicates?limit=100`))).items.length, 60);
-  assert.deepEqual([await step(review, admin, 'duplicates', false), await step(review, admin, 'duplicates')], ['yours 0/0, pairs 50+0', 'yours 0/0, pairs 60+0']);
+  assert.deepEqual(
+    [await step(review, admin, 'duplicates', false), await step(review, admin, 'duplicates')],
+    ['yours 0/0, pairs 50+0', 'yours 0/0, pairs 60+0'],
+  );
   assert.equal((await read(review, admin, false)).complete, false);
 });
 
 test('evidencectl prints the steps', async () => {
-  const review = await Review.ready(daemon, 3), token = `${dataOf(daemon)}/admin.token`;
+  const review = await Review.ready(daemon, 3),
+    token = `${dataOf(daemon)}/admin.token`;
   writeFileSync(token, review.admin.token, { mode: 0o600 });
-  assert.match(ctl(['overview', '--project', review.project, '--server', daemon.api, '--token-file', token], 0), /^extraction .* others +0 +3 .*forms 3$/m);
+  assert.match(
+    ctl(['overview', '--project', review.project, '--server', daemon.api, '--token-file', token], 0),
+    /^extraction .* others +0 +3 .*forms 3$/m,
+  );
 });

@@ -13,14 +13,21 @@ before(async () => void (daemon = await Daemon.start()));
 after(() => daemon.done());
 
 async function pair({ consensus = true, studies = 1 } = {}) {
-  const review = await Review.ready(daemon, studies), study = review.studies[0]!;
+  const review = await Review.ready(daemon, studies),
+    study = review.studies[0]!;
   const screening = await Screening.add(review, { agreement: { mode: 'dual', consensus } });
-  const ada = await review.member('reviewer', 'admin'), ben = await review.member('reviewer', 'reconciler');
-  const vote = async (first: string, second: string, on = study) => [await body(screening.decide(ada, on, first)), await body(screening.decide(ben, on, second))];
+  const ada = await review.member('reviewer', 'admin'),
+    ben = await review.member('reviewer', 'reconciler');
+  const vote = async (first: string, second: string, on = study) => [
+    await body(screening.decide(ada, on, first)),
+    await body(screening.decide(ben, on, second)),
+  ];
   const settle = async (person: Caller, decision: string, more = {}): Promise<string> =>
     (await body(screening.adjudicate(person, await screening.read(person, study), decision, more))).decisionId;
-  const undo = (person: Caller, baseDecision: string) => person.post(`${screening.path}/studies/${study}/adjudication/withdraw`, { baseDecision });
-  const refusal = async (person: Caller, base: string) => undo(person, base).then(({ json }) => [json.outcome, json.reason].join(' ').trim());
+  const undo = (person: Caller, baseDecision: string) =>
+    person.post(`${screening.path}/studies/${study}/adjudication/withdraw`, { baseDecision });
+  const refusal = async (person: Caller, base: string) =>
+    undo(person, base).then(({ json }) => [json.outcome, json.reason].join(' ').trim());
   return { review, study, screening, ada, ben, vote, settle, undo, refusal };
 }
 
@@ -30,7 +37,14 @@ test('a partner who reconciles gets no vote, conflict or comparison before finis
   await body(screening.decide(ada, study, 'exclude', { notes: 'Hidden note' }));
   await body(ada.post(`${review.session()}/complete`, review.body({ randomised: true, remarks: 'Hidden answer' })));
   const profile = `profiles/${screening.profile}`;
-  for (const path of [`studies/${study}?details=true`, `studies/${study}/${profile}`, `studies/${study}/history`, `${profile}/conflicts`, `${profile}/agreement`, 'exports/decisions.csv']) {
+  for (const path of [
+    `studies/${study}?details=true`,
+    `studies/${study}/${profile}`,
+    `studies/${study}/history`,
+    `${profile}/conflicts`,
+    `${profile}/agreement`,
+    'exports/decisions.csv',
+  ]) {
     const { status, text } = await ben.get(`${review.path}/${path}`);
     assert.equal(status, 200, path);
     assert.doesNotMatch(text, /Hidden|exclude/, path);
@@ -45,15 +59,29 @@ test('a partner who reconciles gets no vote, conflict or comparison before finis
 test('either partner undoes a consensus, once, and the votes and the history stay', async () => {
   const { review, study, screening, ada, ben, vote, settle, undo, refusal } = await pair();
   await vote('include', 'exclude');
-  const conflicts = await screening.conflicts(), first = await settle(ada, 'exclude');
-  const outcomes = `${review.path}/exports/outcomes.csv`, cited = await ada.get(outcomes);
-  assert.deepEqual((await Promise.all([undo(ben, first), undo(ada, first)])).map(({ status }) => status).sort(), [200, 409]);
+  const conflicts = await screening.conflicts(),
+    first = await settle(ada, 'exclude');
+  const outcomes = `${review.path}/exports/outcomes.csv`,
+    cited = await ada.get(outcomes);
+  assert.deepEqual(
+    (await Promise.all([undo(ben, first), undo(ada, first)])).map(({ status }) => status).sort(),
+    [200, 409],
+  );
   assert.deepEqual(await screening.conflicts(), conflicts);
   assert.equal((await ada.get(`${outcomes}?asOf=${cited.headers.get('as-of')}`)).text, cited.text);
   const second = await settle(ben, 'include');
   assert.equal(await refusal(ada, first), 'StaleBase');
-  const { items }: Schemas['OutcomePage'] = await body(ben.get(`${review.path}/studies/${study}/profiles/${screening.profile}/history`));
-  assert.deepEqual(items.slice(2).map(({ outcome, cause }) => [outcome.finalResult, cause!.withdrawn]), [['Excluded', undefined], ['Conflict', true], ['Included', undefined]]);
+  const { items }: Schemas['OutcomePage'] = await body(
+    ben.get(`${review.path}/studies/${study}/profiles/${screening.profile}/history`),
+  );
+  assert.deepEqual(
+    items.slice(2).map(({ outcome, cause }) => [outcome.finalResult, cause!.withdrawn]),
+    [
+      ['Excluded', undefined],
+      ['Conflict', true],
+      ['Included', undefined],
+    ],
+  );
   await body(ada.finish(`${screening.path}/complete`, { body: {} }));
   assert.equal(await refusal(ben, second), 'StageCompleted');
 });
@@ -76,17 +104,28 @@ test('undo removes no overrule, and never changes a result to the opposite', asy
 
 test('the methods round a kappa of 0.625 as the console does', async () => {
   const { review, screening, ada, vote } = await pair({ studies: 12 });
-  for (const [index, study] of review.studies.entries()) await vote(index < 2 ? 'include' : 'exclude', index < 1 ? 'include' : 'exclude', study);
-  assert.equal((await body(ada.get(`${review.path}/profiles/${screening.profile}/agreement`))).pairs[0].cohenKappa, '0.625000');
+  for (const [index, study] of review.studies.entries())
+    await vote(index < 2 ? 'include' : 'exclude', index < 1 ? 'include' : 'exclude', study);
+  assert.equal(
+    (await body(ada.get(`${review.path}/profiles/${screening.profile}/agreement`))).pairs[0].cohenKappa,
+    '0.625000',
+  );
   assert.match((await ada.get(`${review.path}/exports/methods.txt`)).text, /Cohen's kappa = 0\.63\)/);
 });
 
 test('an invitation names the review and the inviter only while it is open', async () => {
-  const { admin, path } = await Review.create(daemon, 'Aspirin'), secret = randomUUID(), guest = new Caller(daemon);
+  const { admin, path } = await Review.create(daemon, 'Aspirin'),
+    secret = randomUUID(),
+    guest = new Caller(daemon);
   await body(admin.ask('PUT', '/v1/me', { body: { name: 'Ada' } }));
   const { id } = await body(admin.post(`${path}/invitations`, { secret, roles: ['reviewer'] }));
   const preview = () => body(guest.post(`${path}/join/preview`, { secret }));
-  assert.deepEqual(await preview(), { state: 'pending', projectName: 'Aspirin', inviterName: 'Ada', roles: ['reviewer'] });
+  assert.deepEqual(await preview(), {
+    state: 'pending',
+    projectName: 'Aspirin',
+    inviterName: 'Ada',
+    roles: ['reviewer'],
+  });
   await guest.refused('NotFound', 'POST', `${path}/join/preview`, { body: { secret: randomUUID() } });
   await body(admin.ask('POST', `${path}/invitations/${id}/revoke`));
   assert.deepEqual(await preview(), { state: 'revoked' });

@@ -13,20 +13,30 @@ before(async () => {
 });
 after(() => daemon.done());
 
-const member = async ({ id }: Caller) => (await body(review.admin.get(`${review.path}/members`))).items.find((one: { investigatorId: string }) => one.investigatorId === id);
-const setRoles = ({ id }: Caller, roles: string[], version?: number) => review.admin.post(`${review.path}/members`, { investigatorId: id, roles, base: version === undefined ? null : { version } });
+const member = async ({ id }: Caller) =>
+  (await body(review.admin.get(`${review.path}/members`))).items.find(
+    (one: { investigatorId: string }) => one.investigatorId === id,
+  );
+const setRoles = ({ id }: Caller, roles: string[], version?: number) =>
+  review.admin.post(`${review.path}/members`, {
+    investigatorId: id,
+    roles,
+    base: version === undefined ? null : { version },
+  });
 const join = (caller: Caller, secret: string) => caller.post(`${review.path}/join`, { secret });
 const revoke = (id: string) => review.admin.post(`${review.path}/invitations/${id}/revoke`, undefined);
 
 async function invite(role: string, by = review.admin) {
   const secret = newKey();
-  return { secret, ...await body(by.post(`${review.path}/invitations`, { secret, roles: [role] })) };
+  return { secret, ...(await body(by.post(`${review.path}/invitations`, { secret, roles: [role] }))) };
 }
 
 test('erasure removes the name and leaves roles and work as they were', async () => {
-  const ada = await review.member('reviewer'), path = `/v1/people/${ada.id}`;
+  const ada = await review.member('reviewer'),
+    path = `/v1/people/${ada.id}`;
   await body(ada.post(`${review.session()}/complete`, review.body({ randomised: false })));
-  const visible = () => Promise.all([body(ada.get('/v1/me')), member(ada), body(ada.get(review.session()))]), unnamed = await visible();
+  const visible = () => Promise.all([body(ada.get('/v1/me')), member(ada), body(ada.get(review.session()))]),
+    unnamed = await visible();
   assert.deepEqual(unnamed[0], { id: ada.id, name: null, suggestedName: null, canCreateProjects: false });
   await ada.refused('ValidationFailed', 'PUT', '/v1/me', { body: { name: ' ' } });
   await body(ada.ask('PUT', '/v1/me', { body: { name: ' <b>Åda ' } }));
@@ -40,11 +50,14 @@ test('erasure removes the name and leaves roles and work as they were', async ()
 });
 
 test('an invitation admits one of several people, once', async () => {
-  const { id, secret } = await invite('reviewer'), people = [new Caller(daemon), new Caller(daemon), new Caller(daemon)];
-  const replies = await Promise.all(people.map(person => join(person, secret)));
+  const { id, secret } = await invite('reviewer'),
+    people = [new Caller(daemon), new Caller(daemon), new Caller(daemon)];
+  const replies = await Promise.all(people.map((person) => join(person, secret)));
   assert.deepEqual(replies.map(({ status }) => status).sort(), [200, 409, 409]);
   const winner = people[replies.findIndex(({ status }) => status === 200)]!;
-  assert.deepEqual((await body(winner.get('/v1/projects'))).items, [{ id: review.project, name: 'A review', roles: ['reviewer'] }]);
+  assert.deepEqual((await body(winner.get('/v1/projects'))).items, [
+    { id: review.project, name: 'A review', roles: ['reviewer'] },
+  ]);
   assert.equal((await body(review.admin.get(`${review.path}/invitations`))).items[0].acceptedBy, winner.id);
   assert.equal((await revoke(id)).problem.outcome, 'AlreadyDecided');
   await setRoles(winner, ['observer']);
@@ -54,23 +67,35 @@ test('an invitation admits one of several people, once', async () => {
 });
 
 test('an invitation adds to existing roles, and stays unused when it adds none', async () => {
-  const { id, secret } = await invite('admin'), ada = await review.member('reviewer');
+  const { id, secret } = await invite('admin'),
+    ada = await review.member('reviewer');
   assert.equal((await join(ada, id)).status, 404);
   await body(join(review.admin, secret));
   assert.deepEqual((await body(join(ada, secret))).roles, ['admin', 'reviewer']);
 });
 
 test('revoking an invitation or removing its creator ends it', async () => {
-  const former = await review.member('admin'), first = await invite('admin'), second = await invite('admin', former);
+  const former = await review.member('admin'),
+    first = await invite('admin'),
+    second = await invite('admin', former);
   await body(revoke(first.id));
   await setRoles(former, []);
   for (const { secret } of [first, second]) assert.match((await join(new Caller(daemon), secret)).text, /been revoked/);
 });
 
 test('an invitation needs known roles and a new random secret', async () => {
-  const key = newKey(), used = await invite('observer');
-  for (const [wrong, code] of [[{ roles: [] }, 'roleMissing'], [{ roles: ['boss'] }, 'unknownRole'], ...[key, used.secret, used.id].map(secret => [{ secret }, 'weakSecret'] as const)] as const)
-    assert.equal((await review.admin.post(`${review.path}/invitations`, { secret: newKey(), roles: ['admin'], ...wrong }, key)).json.errors[0].code, code);
+  const key = newKey(),
+    used = await invite('observer');
+  for (const [wrong, code] of [
+    [{ roles: [] }, 'roleMissing'],
+    [{ roles: ['boss'] }, 'unknownRole'],
+    ...[key, used.secret, used.id].map((secret) => [{ secret }, 'weakSecret'] as const),
+  ] as const)
+    assert.equal(
+      (await review.admin.post(`${review.path}/invitations`, { secret: newKey(), roles: ['admin'], ...wrong }, key))
+        .json.errors[0].code,
+      code,
+    );
 });
 
 test('a base version keeps one administrator from overwriting another', async () => {

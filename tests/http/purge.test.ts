@@ -6,7 +6,15 @@ import { after, before, test } from 'node:test';
 import { until } from './locks/cluster.js';
 import { asOperator } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
-import { assertInTables, assertPurged, deleteProject, erasePerson, filesWith, reviewWithSecrets, SECRETS } from './support/erasure.js';
+import {
+  assertInTables,
+  assertPurged,
+  deleteProject,
+  erasePerson,
+  filesWith,
+  reviewWithSecrets,
+  SECRETS,
+} from './support/erasure.js';
 import { ctl, dataOf, evidencectl } from './support/integrity.js';
 import { Review } from './support/review.js';
 import { onMongoDB } from './support/upgrade.js';
@@ -21,12 +29,18 @@ after(() => daemon.done());
 const operate = (words: string[], status = 0) => ctl([...words, '--control', daemon.control], status);
 
 test('an erased name and a deleted project leave every file, and MongoDB is not said to be purged', async () => {
-  const review = await reviewWithSecrets(daemon), data = dataOf(daemon), index = `${data}/index/${review.project}.sqlite`;
+  const review = await reviewWithSecrets(daemon),
+    data = dataOf(daemon),
+    index = `${data}/index/${review.project}.sqlite`;
   for (const method of ['GET', 'POST']) await review.admin.refused('NotFound', method, '/v1/operator/purge');
   await until('the study index', async () => filesWith(data, SECRETS.title).includes('.sqlite'));
   if (!onMongoDB) assertInTables(daemon);
   await erasePerson(review);
-  await until('the purge', async () => (await asOperator(daemon, 'GET', '/v1/operator/purge')).json.status === (onMongoDB ? 'unsupported' : 'done'));
+  await until(
+    'the purge',
+    async () =>
+      (await asOperator(daemon, 'GET', '/v1/operator/purge')).json.status === (onMongoDB ? 'unsupported' : 'done'),
+  );
   assert.equal(filesWith(data, SECRETS.name), '');
 
   copyFileSync(filesWith(`${data}/index`, SECRETS.title).split('\n')[0]!, `${data}/left-over`);
@@ -39,7 +53,8 @@ test('an erased name and a deleted project leave every file, and MongoDB is not 
 });
 
 test('a backup right after an erasure lacks the name, and every file is private', { skip: onMongoDB }, async () => {
-  const review = await reviewWithSecrets(daemon), data = dataOf(daemon);
+  const review = await reviewWithSecrets(daemon),
+    data = dataOf(daemon);
   assertInTables(daemon);
   await erasePerson(review);
   operate(['backup', `${data}/backup`]);
@@ -48,7 +63,8 @@ test('a backup right after an erasure lacks the name, and every file is private'
 });
 
 test('a dump is private, also over a readable file', async () => {
-  const { project } = await Review.create(daemon), path = `${dataOf(daemon)}/review.evdump`;
+  const { project } = await Review.create(daemon),
+    path = `${dataOf(daemon)}/review.evdump`;
   for (const round of ['new', 'replaced']) {
     operate(['project', 'dump', '--project', project, '-o', path]);
     assert.equal(statSync(path).mode & 0o777, 0o600, round);
@@ -57,11 +73,16 @@ test('a dump is private, also over a readable file', async () => {
 });
 
 test('evidencectl copies standard input into TMPDIR, and leaves nothing there', async () => {
-  const { project, admin } = await Review.create(daemon), TMPDIR = `${dataOf(daemon)}/scratch`, token = `${TMPDIR}.token`;
+  const { project, admin } = await Review.create(daemon),
+    TMPDIR = `${dataOf(daemon)}/scratch`,
+    token = `${TMPDIR}.token`;
   writeFileSync(token, daemon.token(admin.id), { mode: 0o600 });
-  const send = () => spawnSync(evidencectl, ['import', '-', '--format', 'csv', '--project', project, '--server', daemon.api], {
-    encoding: 'utf8', input: 'title\nA trial\n', env: { TMPDIR, EVIDENCED_TOKEN_FILE: token },
-  });
+  const send = () =>
+    spawnSync(evidencectl, ['import', '-', '--format', 'csv', '--project', project, '--server', daemon.api], {
+      encoding: 'utf8',
+      input: 'title\nA trial\n',
+      env: { TMPDIR, EVIDENCED_TOKEN_FILE: token },
+    });
   assert.match(send().stderr, /A temporary file in .*scratch: No such file or directory/);
   mkdirSync(TMPDIR);
   const { status, stderr } = send();

@@ -8,10 +8,13 @@ import { body } from './support/screening.js';
 const isFound = async (caller: Caller, query: Record<string, string>) =>
   (await body(caller.get(`/v1/me/receipt?${new URLSearchParams(query)}`))).found;
 
-test('a receipt is found only by its sender, also after they have left the project', async t => {
+test('a receipt is found only by its sender, also after they have left the project', async (t) => {
   const daemon = await Daemon.start();
   t.after(() => daemon.done());
-  const review = await Review.create(daemon), ada = await review.member('admin'), key = newKey(), { project, admin } = review;
+  const review = await Review.create(daemon),
+    ada = await review.member('admin'),
+    key = newKey(),
+    { project, admin } = review;
   assert.equal(await isFound(ada, { key, project }), false);
   await body(ada.post(`${review.path}/members`, { investigatorId: ada.id, roles: [] }, key));
   assert.deepEqual([await isFound(ada, { key, project }), await isFound(admin, { key, project })], [true, false]);

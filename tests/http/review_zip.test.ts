@@ -8,40 +8,60 @@ import { Review } from './support/review.js';
 import { body, Screening } from './support/screening.js';
 
 let daemon: Daemon;
-before(async () => { daemon = await Daemon.start(); });
+before(async () => {
+  daemon = await Daemon.start();
+});
 after(() => daemon.done());
 
 test('it has criteria, stages, shared tags, frozen flows and removed records, and counts what it withholds', async () => {
-  const review = await Review.ready(daemon, 3), { admin, path } = review, ada = await review.member('reviewer');
+  const review = await Review.ready(daemon, 3),
+    { admin, path } = review,
+    ada = await review.member('reviewer');
   const screening = await Screening.add(review, { agreement: { mode: 'dual' }, criteria: 'Adults, "any" dose' });
   const [voted, removed] = review.studies as [string, string];
   await body(screening.decide(ada, voted, 'include'));
-  for (const shared of [true, false]) await body(ada.post(`${path}/studies/${voted}/tags`, { name: shared ? 'Pilot' : 'Mine', shared }));
+  for (const shared of [true, false])
+    await body(ada.post(`${path}/studies/${voted}/tags`, { name: shared ? 'Pilot' : 'Mine', shared }));
   await body(admin.post(`${path}/studies/${removed}/remove`, { reason: 'Retracted' }));
   await body(admin.post(`${path}/prisma/reports`, { name: 'Submitted' }));
   const { cells } = await archive(review);
-  assert.deepEqual(cells('criteria.csv', 'profileId', 'version', 'agreement', 'criteria'), [`${screening.profile}|1|dual|Adults, "any" dose`]);
+  assert.deepEqual(cells('criteria.csv', 'profileId', 'version', 'agreement', 'criteria'), [
+    `${screening.profile}|1|dual|Adults, "any" dose`,
+  ]);
   assert.deepEqual(cells('stages.csv', 'profileId', 'formId'), [`${screening.profile}|`, `|${review.form}`]);
   assert.deepEqual(cells('tags.csv', 'study/id', 'tag'), [`${voted}|Pilot`]);
   assert.deepEqual(cells('removed-references.csv', 'title'), ['Study 1']);
   assert.ok(cells('frozen-reports.csv', 'name', 'key', 'part', 'n').includes('Submitted|excluded_other||1'));
 
-  const withheld = async () => (await archive(review)).manifest.withheld.map(({ kind, count }: { kind: string; count?: number }) => `${kind} ${count ?? ''}`.trim());
+  const withheld = async () =>
+    (await archive(review)).manifest.withheld.map(({ kind, count }: { kind: string; count?: number }) =>
+      `${kind} ${count ?? ''}`.trim(),
+    );
   assert.deepEqual(await withheld(), ['workOnRemovedStudies 1', 'files', 'unfinishedWork', 'history']);
   await body(admin.post(`${path}/members`, { investigatorId: admin.id, roles: ['admin', 'reviewer'] }));
   assert.deepEqual((await withheld()).slice(0, 2), ['blindedVotes 1', 'blindedTags']);
   assert.deepEqual((await archive(review)).cells('tags.csv', 'tag'), []);
-  assert.doesNotMatch(JSON.stringify((await archive(review, '--format-version', '2')).manifest), /withheld|criteria|formatVersion/);
+  assert.doesNotMatch(
+    JSON.stringify((await archive(review, '--format-version', '2')).manifest),
+    /withheld|criteria|formatVersion/,
+  );
 });
 
 test('paths keep any script, and the start and extension of a long name', async () => {
   const review = await Review.ready(daemon);
   for (const name of ['Иванов 2020?.pdf', `Smith${'я'.repeat(80)}.pdf`])
     await body(upload(review, review.admin, review.studies[0]!, pdf(), `name=${encodeURIComponent(name)}`));
-  const names = async (...flags: string[]) => (await archive(review, '--files', ...flags)).cells('files.csv', 'path').map(path => path.split('/')[2]!.slice(14)).sort();
+  const names = async (...flags: string[]) =>
+    (await archive(review, '--files', ...flags))
+      .cells('files.csv', 'path')
+      .map((path) => path.split('/')[2]!.slice(14))
+      .sort();
   assert.deepEqual(await names(), [`Smith${'я'.repeat(45)}.pdf`, 'Иванов_2020_.pdf']);
   assert.deepEqual(await names('--format-version', '2'), [`${'_'.repeat(13)}2020_.pdf`, `${'_'.repeat(96)}.pdf`]);
-  const response = await fetch(`${daemon.api}${review.path}/exports/review.zip?files=true`, { headers: { Authorization: `Bearer ${review.admin.token}` } });
-  const zip = Buffer.from(await response.arrayBuffer()), header = zip.lastIndexOf('PK\x03\x04', zip.indexOf('Иванов'));
+  const response = await fetch(`${daemon.api}${review.path}/exports/review.zip?files=true`, {
+    headers: { Authorization: `Bearer ${review.admin.token}` },
+  });
+  const zip = Buffer.from(await response.arrayBuffer()),
+    header = zip.lastIndexOf('PK\x03\x04', zip.indexOf('Иванов'));
   assert.ok(zip.readUInt16LE(header + 6) & 0x800, 'the entry is flagged as UTF-8');
 });

@@ -7,25 +7,40 @@ import { Review } from './support/review.js';
 import { body, Screening } from './support/screening.js';
 
 let daemon: Daemon;
-before(async () => { daemon = await Daemon.start(); });
+before(async () => {
+  daemon = await Daemon.start();
+});
 after(() => daemon.done());
 
 async function team(studies: number, mode: 'single' | 'dual' | 'tieBreak') {
-  const review = await Review.ready(daemon, studies), screening = await Screening.add(review, { agreement: { mode } });
-  const [ada, ben, cleo] = await Promise.all([review.member('reviewer'), review.member('reviewer'), review.member('reviewer')]);
-  const counts = async (person: Caller) => Object.values((await body(person.get(`${screening.path}/progress`))).ownScreening);
-  const votes = async (person: Caller, query = '') => (await body(person.get(`${screening.path}/votes?${query}`))).items
-    .map(({ studyId }: { studyId: string }) => review.studies.indexOf(studyId));
+  const review = await Review.ready(daemon, studies),
+    screening = await Screening.add(review, { agreement: { mode } });
+  const [ada, ben, cleo] = await Promise.all([
+    review.member('reviewer'),
+    review.member('reviewer'),
+    review.member('reviewer'),
+  ]);
+  const counts = async (person: Caller) =>
+    Object.values((await body(person.get(`${screening.path}/progress`))).ownScreening);
+  const votes = async (person: Caller, query = '') =>
+    (await body(person.get(`${screening.path}/votes?${query}`))).items.map(({ studyId }: { studyId: string }) =>
+      review.studies.indexOf(studyId),
+    );
   return { review, screening, ada, ben, cleo, counts, votes };
 }
 
 test('a claim ahead is passed over while other studies are free, and gives way when none is', async () => {
   const { screening, ada, ben, cleo } = await team(4, 'single');
-  const claim = (person: Caller, study: string, tail = '') => person.post(`${screening.path}/studies/${study}/claim${tail}`, {});
+  const claim = (person: Caller, study: string, tail = '') =>
+    person.post(`${screening.path}/studies/${study}/claim${tail}`, {});
   const held = [(await screening.next(ada)).study!];
   for (let i = 0; i < 2; i++) held.push((await screening.next(ada, { ahead: true, except: held })).study!);
   assert.equal(new Set(held).size, 3);
-  assert.equal((await screening.next(ada, { ahead: true })).claim!.ahead, undefined, 'the study on screen stays firmly claimed');
+  assert.equal(
+    (await screening.next(ada, { ahead: true })).claim!.ahead,
+    undefined,
+    'the study on screen stays firmly claimed',
+  );
   assert.equal((await body(claim(ada, held[1]!, '/heartbeat'))).claim.ahead, true);
 
   const free = (await screening.next(ben)).study!;
@@ -40,7 +55,8 @@ test('a claim ahead is passed over while other studies are free, and gives way w
 });
 
 test('a skip keeps its note for its author alone, and needs no body', async () => {
-  const { review, screening, ada, ben } = await team(1, 'dual'), skip = `${screening.path}/studies/${review.studies[0]}/skip`;
+  const { review, screening, ada, ben } = await team(1, 'dual'),
+    skip = `${screening.path}/studies/${review.studies[0]}/skip`;
   await body(ada.post(skip, { notes: 'Ask about the dose' }));
   await body(ben.ask('POST', skip));
   assert.equal((await screening.next(ada, { includeSkipped: true })).claim!.skipNotes, 'Ask about the dose');
@@ -49,16 +65,27 @@ test('a skip keeps its note for its author alone, and needs no body', async () =
 });
 
 test('a Maybe counts as an Include, and is marked wherever the vote is read', async () => {
-  const { review, screening, ada, ben } = await team(2, 'dual'), [agreed, disputed] = review.studies as [string, string];
-  assert.equal((await screening.decide(ada, agreed, 'exclude', { unsure: true })).json.errors[0].code, 'unsureNotAllowed');
+  const { review, screening, ada, ben } = await team(2, 'dual'),
+    [agreed, disputed] = review.studies as [string, string];
+  assert.equal(
+    (await screening.decide(ada, agreed, 'exclude', { unsure: true })).json.errors[0].code,
+    'unsureNotAllowed',
+  );
   for (const study of review.studies) await body(screening.decide(ada, study, 'include', { unsure: true }));
   await body(screening.decide(ben, agreed, 'include'));
   await body(screening.decide(ben, disputed, 'exclude'));
   assert.equal((await screening.read(review.admin, agreed)).outcome!.finalResult, 'Included');
   assert.equal((await screening.read(ada, agreed)).own!.unsure, true);
   assert.equal((await body(ada.get(`${review.path}/studies/${agreed}`))).screening[0].own.unsure, true);
-  assert.deepEqual((await screening.conflicts())[0]!.votes!.map(({ unsure }) => unsure), [true, undefined]);
-  const lastCells = async (query: string) => (await review.admin.get(`${review.path}/exports/decisions.csv?${query}`)).text.trim().split('\r\n').map(line => line.split(',').at(-1));
+  assert.deepEqual(
+    (await screening.conflicts())[0]!.votes!.map(({ unsure }) => unsure),
+    [true, undefined],
+  );
+  const lastCells = async (query: string) =>
+    (await review.admin.get(`${review.path}/exports/decisions.csv?${query}`)).text
+      .trim()
+      .split('\r\n')
+      .map((line) => line.split(',').at(-1));
   assert.deepEqual((await lastCells('unsure=true')).sort(), ['false', 'false', 'true', 'true', 'unsure']);
   assert.equal((await lastCells(''))[0], 'decidedAt');
 });
@@ -71,12 +98,29 @@ test('my votes and my counts follow corrections, withdrawals, ties, merges and r
   const first = await body(screening.decide(ada, a, 'include'));
   await body(screening.decide(ada, b, 'exclude'));
   const third = await body(screening.decide(ada, d, 'include', { unsure: true }));
-  assert.deepEqual([await counts(ada), await counts(ben), await counts(cleo)], [[3, 2], [3, 2], [0, 4]], 'only a third reviewer has the tie left');
-  assert.deepEqual([await votes(ada, 'choice=include'), await votes(ada, 'choice=maybe'), await votes(ada, 'choice=exclude')], [[0], [3], [1]]);
+  assert.deepEqual(
+    [await counts(ada), await counts(ben), await counts(cleo)],
+    [
+      [3, 2],
+      [3, 2],
+      [0, 4],
+    ],
+    'only a third reviewer has the tie left',
+  );
+  assert.deepEqual(
+    [await votes(ada, 'choice=include'), await votes(ada, 'choice=maybe'), await votes(ada, 'choice=exclude')],
+    [[0], [3], [1]],
+  );
 
   await body(screening.decide(ada, a, 'include', { baseDecision: first.decisionId, notes: 'Checked' }));
   await body(screening.withdraw(ada, d, third.decisionId));
-  assert.deepEqual([await votes(ada), await counts(ada)], [[0, 1], [2, 3]]);
+  assert.deepEqual(
+    [await votes(ada), await counts(ada)],
+    [
+      [0, 1],
+      [2, 3],
+    ],
+  );
   await body(review.admin.finish(`${review.path}/studies/${a}/merge`, { body: { into: e } }));
   await body(review.admin.finish(`${review.path}/studies/${b}/remove`, { body: { reason: 'Retracted' } }));
   assert.deepEqual([await votes(ada), await counts(ada)], [[4], [1, 2]]);
@@ -84,7 +128,8 @@ test('my votes and my counts follow corrections, withdrawals, ties, merges and r
 });
 
 test('nothing is left for me while no vote can be given', async () => {
-  const { review, screening, ada, counts } = await team(2, 'dual'), { admin } = review;
+  const { review, screening, ada, counts } = await team(2, 'dual'),
+    { admin } = review;
   const sibling = `${review.path}/stages/${(await body(admin.post(`${review.path}/stages`, { name: 'Again', profileId: screening.profile }))).id}`;
   await body(screening.decide(ada, review.studies[0]!, 'include'));
   for (const stage of [screening.path, sibling]) {
@@ -98,12 +143,21 @@ test('nothing is left for me while no vote can be given', async () => {
 });
 
 test('highlighted terms change without a publication', async () => {
-  const { review, screening, ada } = await team(1, 'dual'), { admin } = review, path = `${review.path}/highlights`;
-  const profile = async () => (await body(admin.get(`${review.path}/profiles/${screening.profile}`))).version, version = await profile();
+  const { review, screening, ada } = await team(1, 'dual'),
+    { admin } = review,
+    path = `${review.path}/highlights`;
+  const profile = async () => (await body(admin.get(`${review.path}/profiles/${screening.profile}`))).version,
+    version = await profile();
   assert.deepEqual(await body(ada.get(path)), { version: 0, include: [], exclude: [] });
   await body(admin.post(path, { baseVersion: 0, include: ['random*'], exclude: ['mice'] }));
   assert.equal((await admin.post(path, { baseVersion: 0 })).json.outcome, 'StaleBase');
-  assert.equal((await admin.post(path, { baseVersion: 1, exclude: ['rats', ' '] })).json.errors[0].pointer, '/exclude/1');
+  assert.equal(
+    (await admin.post(path, { baseVersion: 1, exclude: ['rats', ' '] })).json.errors[0].pointer,
+    '/exclude/1',
+  );
   await body(admin.post(path, { baseVersion: 1, include: ['random*', 'trial'] }));
-  assert.deepEqual([await body(ada.get(path)), await profile()], [{ version: 2, include: ['random*', 'trial'], exclude: [] }, version]);
+  assert.deepEqual(
+    [await body(ada.get(path)), await profile()],
+    [{ version: 2, include: ['random*', 'trial'], exclude: [] }, version],
+  );
 });

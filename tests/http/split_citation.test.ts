@@ -11,25 +11,47 @@ import { Screening, body } from './support/screening.js';
 import { verified } from './support/upgrade.js';
 
 let daemon: Daemon;
-before(async () => { daemon = await Daemon.start(); });
+before(async () => {
+  daemon = await Daemon.start();
+});
 after(() => daemon.done());
 
-const FIRST = 'title,doi\nSalt,10.1/s\n', SECOND = 'title,doi,authors,pages,abstract\nSalt,10.1/s,Moe B,12,A reply\n';
+const FIRST = 'title,doi\nSalt,10.1/s\n',
+  SECOND = 'title,doi,authors,pages,abstract\nSalt,10.1/s,Moe B,12,A reply\n';
 
 async function matched(first = FIRST, second = SECOND) {
-  const review = await Review.create(daemon), screening = await Screening.add(review, { agreement: { mode: 'single' } });
+  const review = await Review.create(daemon),
+    screening = await Screening.add(review, { agreement: { mode: 'single' } });
   await importCsv(review, first, '?source=MEDLINE');
   const { id: operation } = await importCsv(review, second, '?source=Embase');
-  const study: string = (await read(review, 'studies')).items[0].id, citationId: string = (await read(review, `studies/${study}/citations`)).items[1].id;
+  const study: string = (await read(review, 'studies')).items[0].id,
+    citationId: string = (await read(review, `studies/${study}/citations`)).items[1].id;
   const path = `${review.path}/citations/split`;
-  const matchOf = async (file: string) => (await read(review, `operations/${(await importCsv(review, file, '?dryRun=true')).id}/rows`)).items[0].studyId;
-  return { review, screening, operation, study, citationId, path, matchOf, split: () => body(review.admin.post(path, { citationId })) };
+  const matchOf = async (file: string) =>
+    (await read(review, `operations/${(await importCsv(review, file, '?dryRun=true')).id}/rows`)).items[0].studyId;
+  return {
+    review,
+    screening,
+    operation,
+    study,
+    citationId,
+    path,
+    matchOf,
+    split: () => body(review.admin.post(path, { citationId })),
+  };
 }
 
 test('PRISMA counts a split record once, as unscreened, and earlier flows stay as they were', async () => {
-  const { review, screening, operation, study, split } = await matched(), seen: [string, Record<string, number>][] = [];
+  const { review, screening, operation, study, split } = await matched(),
+    seen: [string, Record<string, number>][] = [];
   async function expect(database_results: number, duplicates: number, dbr_awaiting_screening: number) {
-    const counts = { database_results, duplicates, dbr_awaiting_screening, records_screened: 1, 'database_results/MEDLINE': 1 };
+    const counts = {
+      database_results,
+      duplicates,
+      dbr_awaiting_screening,
+      records_screened: 1,
+      'database_results/MEDLINE': 1,
+    };
     await expectFlow(review, counts);
     const now = Date.now();
     while (Date.now() <= now);
@@ -49,8 +71,14 @@ test('the record takes its fields along once, and neither a search nor an import
   const { review, study, citationId, path, matchOf } = await matched();
   const responses = await Promise.all([1, 2].map(() => review.admin.post(path, { citationId })));
   assert.equal(responses.filter(({ status }) => status < 300).length, 1);
-  assert.deepEqual([(await read(review, `studies/${study}`)).abstract, (await read(review, `studies/${citationId}`)).abstract], [undefined, 'A reply']);
-  assert.deepEqual([await find(review), await matchOf(FIRST), await matchOf(SECOND)], [{ merged: 0, queued: 0 }, study, citationId]);
+  assert.deepEqual(
+    [(await read(review, `studies/${study}`)).abstract, (await read(review, `studies/${citationId}`)).abstract],
+    [undefined, 'A reply'],
+  );
+  assert.deepEqual(
+    [await find(review), await matchOf(FIRST), await matchOf(SECOND)],
+    [{ merged: 0, queued: 0 }, study, citationId],
+  );
   await review.admin.refused('Refused', 'POST', path, { body: { citationId: study } });
   await review.admin.refused('NotFound', 'POST', path, { body: { citationId: review.project } });
   await merge(review, citationId, study);
@@ -59,10 +87,19 @@ test('the record takes its fields along once, and neither a search nor an import
 });
 
 test("the import's filter and the record's second identifier lead only to the new study", async () => {
-  const { review, operation, citationId, split, matchOf } = await matched('title,pmid,doi\nSalt,7,10.1/a\n', 'title,pmid,doi\nSalt,7,10.1/b\n');
+  const { review, operation, citationId, split, matchOf } = await matched(
+    'title,pmid,doi\nSalt,7,10.1/a\n',
+    'title,pmid,doi\nSalt,7,10.1/b\n',
+  );
   await split();
-  assert.deepEqual([await matchOf('doi\n10.1/b\n'), await matchOf('title,pmid,doi\nSalt,7,10.1/b\n')], [citationId, citationId]);
-  assert.deepEqual((await read(review, `studies?import=${operation}`)).items.map(({ id }: { id: string }) => id), [citationId]);
+  assert.deepEqual(
+    [await matchOf('doi\n10.1/b\n'), await matchOf('title,pmid,doi\nSalt,7,10.1/b\n')],
+    [citationId, citationId],
+  );
+  assert.deepEqual(
+    (await read(review, `studies?import=${operation}`)).items.map(({ id }: { id: string }) => id),
+    [citationId],
+  );
   await verified(review);
 });
 
@@ -79,8 +116,15 @@ test('fields that a merge passed on leave the primary too, or come from another 
 });
 
 test('evidencectl splits a record, and then offers both studies to a doubtful row', async () => {
-  const { review, study, citationId } = await matched(), token = `${daemon.control}.token`, file = `${daemon.control}.votes.csv`;
-  const ctl = (line: string) => execFileSync(`${process.env['EVIDENCED_BIN']}/evidencectl`, [...line.split(' '), '--project', review.project, '--token-file', token, '--server', daemon.api], { encoding: 'utf8', stdio: 'pipe' });
+  const { review, study, citationId } = await matched(),
+    token = `${daemon.control}.token`,
+    file = `${daemon.control}.votes.csv`;
+  const ctl = (line: string) =>
+    execFileSync(
+      `${process.env['EVIDENCED_BIN']}/evidencectl`,
+      [...line.split(' '), '--project', review.project, '--token-file', token, '--server', daemon.api],
+      { encoding: 'utf8', stdio: 'pipe' },
+    );
   writeFileSync(token, review.admin.token, { mode: 0o600 });
   writeFileSync(file, 'Title,Decision\nSalt,yes\n');
   assert.match(ctl(`study citations --study ${study}`), new RegExp(`${citationId} +matched +Embase +2 +Salt`));

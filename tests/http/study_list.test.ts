@@ -13,30 +13,51 @@ import { body } from './support/screening.js';
 import { verified } from './support/upgrade.js';
 
 let daemon: Daemon;
-before(async () => { daemon = await Daemon.start(); });
+before(async () => {
+  daemon = await Daemon.start();
+});
 after(() => daemon.done());
 
 const file = (review: Review, type: string, filters: Record<string, string>) =>
   `${review.path}/exports/study-list.${type}?${new URLSearchParams(filters)}`;
 
 /** The last cell of each row, by study. */
-async function exported(review: Review, caller: Caller, filters: Record<string, string>): Promise<Record<string, string>> {
-  const [header, ...rows] = (await caller.get(file(review, 'csv', filters))).text.trimEnd().split('\r\n').map(row => row.split(','));
+async function exported(
+  review: Review,
+  caller: Caller,
+  filters: Record<string, string>,
+): Promise<Record<string, string>> {
+  const [header, ...rows] = (await caller.get(file(review, 'csv', filters))).text
+    .trimEnd()
+    .split('\r\n')
+    .map((row) => row.split(','));
   assert.equal(header!.at(-1), 'tags');
   assert.equal(new Set(rows.map(([id]) => id)).size, rows.length);
-  return Object.fromEntries(rows.map(row => [row[0], row.at(-1)]));
+  return Object.fromEntries(rows.map((row) => [row[0], row.at(-1)]));
 }
 
 test('an export holds every match straight after an import, and as many as the list counts', async () => {
-  const review = await Review.create(daemon), { admin } = review;
-  await review.addStudies(Array.from({ length: 330 }, (_, n) => ({ title: `𠮷 Œdema ${n} in ${n % 3 ? 'people' : 'rats'}`, customId: `ref${n}`, year: 1700 + n })));
+  const review = await Review.create(daemon),
+    { admin } = review;
+  await review.addStudies(
+    Array.from({ length: 330 }, (_, n) => ({
+      title: `𠮷 Œdema ${n} in ${n % 3 ? 'people' : 'rats'}`,
+      customId: `ref${n}`,
+      year: 1700 + n,
+    })),
+  );
   const totals = { 'oedema NOT rats': 220, '': 330, 'year:>=2020': 10, ref7: 1, absent: 0 };
-  for (const [query, total] of Object.entries(totals)) assert.equal(Object.keys(await exported(review, admin, { query })).length, total, query);
-  const page = (query: string) => body(admin.get(`${review.path}/studies?details=true&limit=1&query=${encodeURIComponent(query)}`));
+  for (const [query, total] of Object.entries(totals))
+    assert.equal(Object.keys(await exported(review, admin, { query })).length, total, query);
+  const page = (query: string) =>
+    body(admin.get(`${review.path}/studies?details=true&limit=1&query=${encodeURIComponent(query)}`));
   await until('the index is complete', async () => !(await page('')).indexing);
   for (const [query, total] of Object.entries(totals)) assert.equal((await page(query)).total, total, query);
   assert.deepEqual((await page('oed* NOT rats')).items[0].hits, [{ field: 'title', start: 3, end: 8 }]);
-  assert.match((await admin.refused('Malformed', 'GET', file(review, 'csv', { query: 'a adj3 b' }))).detail!, /character 3/);
+  assert.match(
+    (await admin.refused('Malformed', 'GET', file(review, 'csv', { query: 'a adj3 b' }))).detail!,
+    /character 3/,
+  );
   await admin.refused('NotFound', 'GET', file(review, 'csv', { stage: newKey() }));
   assert.equal((await admin.get(file(review, 'xlsx', { query: 'rats' }))).status, 200);
 });
@@ -61,15 +82,25 @@ test('many studies are tagged at once, and an export shows only the tags that th
 });
 
 test('evidencectl counts and exports matches, and says that `search` has no operators', async () => {
-  const review = await Review.create(daemon), token = `${daemon.control}.token`;
+  const review = await Review.create(daemon),
+    token = `${daemon.control}.token`;
   await review.addStudies([{ title: 'Aspirin in rats' }, { title: 'Aspirin in people' }]);
-  await until('the index is complete', async () => !(await body(review.admin.get(`${review.path}/studies?query=`))).indexing);
+  await until(
+    'the index is complete',
+    async () => !(await body(review.admin.get(`${review.path}/studies?query=`))).indexing,
+  );
   writeFileSync(token, String(review.admin.token), { mode: 0o600 });
-  const run = (...words: string[]) => spawnSync(`${process.env['EVIDENCED_BIN'] ?? 'build/test'}/evidencectl`,
-    [...words, '--server', daemon.api, '--token-file', token, '--project', review.project], { encoding: 'utf8' });
+  const run = (...words: string[]) =>
+    spawnSync(
+      `${process.env['EVIDENCED_BIN'] ?? 'build/test'}/evidencectl`,
+      [...words, '--server', daemon.api, '--token-file', token, '--project', review.project],
+      { encoding: 'utf8' },
+    );
   const found = run('study', 'find', '--query', 'aspirin NOT rats');
   assert.match(found.stdout + found.stderr, /in people\n.*Matches: 1\./);
-  assert.deepEqual(run('export', 'matches', '--ris', '--query', 'NOT rats').stdout.match(/^TI.*/gm), ['TI  - Aspirin in people']);
+  assert.deepEqual(run('export', 'matches', '--ris', '--query', 'NOT rats').stdout.match(/^TI.*/gm), [
+    'TI  - Aspirin in people',
+  ]);
   assert.match(run('study', 'find', '--query', 'a (b').stderr, /At character 3/);
   assert.match(run('search', 'aspirin NOT rats').stderr, /no operators/);
 });

@@ -15,14 +15,20 @@ const NEW_PASSWORD = 'one that Ben remembers';
 
 /** Installs a server, and returns its owner's page and a function that opens a URL in another browser profile. */
 async function install(t: TestContext) {
-  const daemon = await Daemon.start({ 'console-directory': 'web/dist' }), browser = await launch();
+  const daemon = await Daemon.start({ 'console-directory': 'web/dist' }),
+    browser = await launch();
   const proxy = await startProxy(daemon.api, dataOf(daemon), () => 'none');
-  t.after(() => browser.close().then(proxy.stop).then(() => daemon.done()));
+  t.after(() =>
+    browser
+      .close()
+      .then(proxy.stop)
+      .then(() => daemon.done()),
+  );
   await stop(daemon);
   await daemon.restart({}, { listen: new URL(daemon.api).host, 'sign-in-url': proxy.url });
   async function open(url: string) {
     const page = await browser.newPage({ ignoreHTTPSErrors: true });
-    page.on('pageerror', error => faults.push(String(error.stack)));
+    page.on('pageerror', (error) => faults.push(String(error.stack)));
     await page.goto(url);
     return page;
   }
@@ -61,41 +67,55 @@ async function join(page: Page, name: string, signInName: string): Promise<void>
   await click(page, 'Join the project');
 }
 
-test('a reviewer continues on a second browser, and gets back in after forgetting the password', { skip }, async t => {
-  const { ada, open } = await install(t), invitation = await invite(ada), desktop = await open(invitation);
-  await desktop.route('**/sign-up', route => route.fetch().then(() => desktop.context().clearCookies()).then(() => route.abort()), { times: 1 });
-  await join(desktop, 'Ben', 'ben@example.org');
-  await sees(desktop, 'did not respond');
-  await desktop.reload();
-  await join(desktop, 'Ben', 'ben@example.org');
-  const id = await idOfBen(desktop);
+test(
+  'a reviewer continues on a second browser, and gets back in after forgetting the password',
+  { skip },
+  async (t) => {
+    const { ada, open } = await install(t),
+      invitation = await invite(ada),
+      desktop = await open(invitation);
+    await desktop.route(
+      '**/sign-up',
+      (route) =>
+        route
+          .fetch()
+          .then(() => desktop.context().clearCookies())
+          .then(() => route.abort()),
+      { times: 1 },
+    );
+    await join(desktop, 'Ben', 'ben@example.org');
+    await sees(desktop, 'did not respond');
+    await desktop.reload();
+    await join(desktop, 'Ben', 'ben@example.org');
+    const id = await idOfBen(desktop);
 
-  const laptop = await open(invitation);
-  await sees(laptop, 'already been used');
-  await audit(laptop, 'used-invitation');
-  await signIn(laptop);
-  await sees(laptop, 'Asthma');
-  assert.equal(await idOfBen(laptop), id);
+    const laptop = await open(invitation);
+    await sees(laptop, 'already been used');
+    await audit(laptop, 'used-invitation');
+    await signIn(laptop);
+    await sees(laptop, 'Asthma');
+    assert.equal(await idOfBen(laptop), id);
 
-  const phone = await open(await invite(ada));
-  await join(phone, 'ben', 'ben2');
-  await sees(phone, 'is already in this project');
-  await audit(phone, 'namesake');
-  await click(phone, 'Sign in instead');
-  await signIn(phone, 'forgotten');
-  await sees(phone, 'the password is wrong');
+    const phone = await open(await invite(ada));
+    await join(phone, 'ben', 'ben2');
+    await sees(phone, 'is already in this project');
+    await audit(phone, 'namesake');
+    await click(phone, 'Sign in instead');
+    await signIn(phone, 'forgotten');
+    await sees(phone, 'the password is wrong');
 
-  await click(ada, 'Server');
-  await click(ada.getByRole('listitem').filter({ hasText: 'Ben' }), 'Recovery link');
-  await phone.goto(await ada.getByLabel('Recovery link for Ben').inputValue());
-  await click(phone, 'Sign in as Ben');
-  await click(phone, 'Choose a new password');
-  await phone.getByLabel('New password').fill(NEW_PASSWORD);
-  await audit(phone, 'new-password');
-  await click(phone, 'Change password');
-  await sees(phone, 'Your password is saved');
-  await laptop.goto(new URL(invitation).origin); // as he would type it
-  await signIn(laptop, NEW_PASSWORD);
-  assert.equal(await idOfBen(laptop), id);
-  assert.deepEqual(faults, []);
-});
+    await click(ada, 'Server');
+    await click(ada.getByRole('listitem').filter({ hasText: 'Ben' }), 'Recovery link');
+    await phone.goto(await ada.getByLabel('Recovery link for Ben').inputValue());
+    await click(phone, 'Sign in as Ben');
+    await click(phone, 'Choose a new password');
+    await phone.getByLabel('New password').fill(NEW_PASSWORD);
+    await audit(phone, 'new-password');
+    await click(phone, 'Change password');
+    await sees(phone, 'Your password is saved');
+    await laptop.goto(new URL(invitation).origin); // as he would type it
+    await signIn(laptop, NEW_PASSWORD);
+    assert.equal(await idOfBen(laptop), id);
+    assert.deepEqual(faults, []);
+  },
+);

@@ -15,7 +15,11 @@ import { startProxy, type Fault } from './proxy.js';
 const caddy = spawnSync('caddy', ['version'], { encoding: 'utf8' });
 const skip = caddy.error ? 'needs caddy: sh deploy/bootstrap check-full' : noBrowser;
 const report = pdf(3_000_000);
-let daemon: Daemon, review: Review, proxy: Awaited<ReturnType<typeof startProxy>>, file: string, fault: Fault = 'none';
+let daemon: Daemon,
+  review: Review,
+  proxy: Awaited<ReturnType<typeof startProxy>>,
+  file: string,
+  fault: Fault = 'none';
 
 before(async () => {
   if (skip) return;
@@ -30,12 +34,32 @@ after(() => {
 });
 
 test('evidencectl saves a whole download, and nothing of a cut or damaged one', { skip }, async () => {
-  const output = `${dataOf(daemon)}/output`, token = `${dataOf(daemon)}/token`;
+  const output = `${dataOf(daemon)}/output`,
+    token = `${dataOf(daemon)}/token`;
   writeFileSync(token, review.admin.token, { mode: 0o600 });
-  const save = (verb: string) => promisify(execFile)(evidencectl,
-    [...verb.split(' '), '--server', proxy.url, '--ca-file', proxy.certificate, '--token-file', token, '--project', review.project, '-o', output], { env: {} });
+  const save = (verb: string) =>
+    promisify(execFile)(
+      evidencectl,
+      [
+        ...verb.split(' '),
+        '--server',
+        proxy.url,
+        '--ca-file',
+        proxy.certificate,
+        '--token-file',
+        token,
+        '--project',
+        review.project,
+        '-o',
+        output,
+      ],
+      { env: {} },
+    );
   const references = Buffer.from((await review.admin.get(`${review.path}/exports/references.csv`)).text);
-  for (const [verb, expected] of [['export references', references], [`files download ${file}`, report]] as const) {
+  for (const [verb, expected] of [
+    ['export references', references],
+    [`files download ${file}`, report],
+  ] as const) {
     fault = 'none';
     await save(verb);
     assert.ok(readFileSync(output).equals(expected));
@@ -44,13 +68,15 @@ test('evidencectl saves a whole download, and nothing of a cut or damaged one', 
     await assert.rejects(save(verb), { code: 1, stderr: /cut short/ });
     assert.ok(!existsSync(output));
   }
-  if (/^v?2\.[0-7]\./.test(caddy.stdout)) await assert.rejects(save('export references'), { stderr: /end mark is missing/ });
+  if (/^v?2\.[0-7]\./.test(caddy.stdout))
+    await assert.rejects(save('export references'), { stderr: /end mark is missing/ });
   fault = 'flip';
   await assert.rejects(save(`files download ${file}`), { code: 1, stderr: /SHA-256/ });
 });
 
-test('the console saves a whole download, and reports a cut or damaged one', { skip }, async t => {
-  const browser = await launch(), page = await browser.newPage({ ignoreHTTPSErrors: true });
+test('the console saves a whole download, and reports a cut or damaged one', { skip }, async (t) => {
+  const browser = await launch(),
+    page = await browser.newPage({ ignoreHTTPSErrors: true });
   t.after(() => browser.close());
   page.setDefaultTimeout(60_000);
   let saved = 0;
@@ -58,8 +84,11 @@ test('the console saves a whole download, and reports a cut or damaged one', { s
   const project = `${proxy.url}/app/#/projects/${review.project}`;
   fault = 'none';
   await page.goto(`${project}/studies/${review.studies[0]}?token=${review.admin.token}`);
-  assert.ok(await download(page, page, 'Download') === report.toString());
-  for (const [kind, message] of [['cut', 'The download was cut short'], ['flip', 'trial.pdf is damaged']] as const) {
+  assert.ok((await download(page, page, 'Download')) === report.toString());
+  for (const [kind, message] of [
+    ['cut', 'The download was cut short'],
+    ['flip', 'trial.pdf is damaged'],
+  ] as const) {
     fault = kind;
     await click(page, 'Download');
     await sees(page, message);

@@ -16,21 +16,25 @@ async function listen(server: Server): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-const relayTo = (upstream: string, fault: () => Fault) => createServer((incoming, outgoing) => {
-  const { method, headers, url = '' } = incoming;
-  incoming.pipe(request(upstream + url, { method, headers }, response => {
-    outgoing.writeHead(response.statusCode!, response.headers);
-    if (fault() === 'none' || !/\/(exports|files)\//.test(url)) return void response.pipe(outgoing);
-    void buffer(response).then(bytes => {
-      const middle = bytes.length >> 1;
-      if (fault() === 'cut') outgoing.write(bytes.subarray(0, middle), () => outgoing.socket?.end());
-      else outgoing.end(bytes.fill(bytes[middle]! ^ 1, middle, middle + 1));
-    });
-  }).on('error', () => outgoing.destroy()));
-});
+const relayTo = (upstream: string, fault: () => Fault) =>
+  createServer((incoming, outgoing) => {
+    const { method, headers, url = '' } = incoming;
+    incoming.pipe(
+      request(upstream + url, { method, headers }, (response) => {
+        outgoing.writeHead(response.statusCode!, response.headers);
+        if (fault() === 'none' || !/\/(exports|files)\//.test(url)) return void response.pipe(outgoing);
+        void buffer(response).then((bytes) => {
+          const middle = bytes.length >> 1;
+          if (fault() === 'cut') outgoing.write(bytes.subarray(0, middle), () => outgoing.socket?.end());
+          else outgoing.end(bytes.fill(bytes[middle]! ^ 1, middle, middle + 1));
+        });
+      }).on('error', () => outgoing.destroy()),
+    );
+  });
 
 function shippedSite(port: number, relayPort: number): string {
-  const site = readFileSync('deploy/Caddyfile', 'utf8').replace('{$UPSTREAM}', `127.0.0.1:${relayPort}`)
+  const site = readFileSync('deploy/Caddyfile', 'utf8')
+    .replace('{$UPSTREAM}', `127.0.0.1:${relayPort}`)
     .replace('{$SITE} {', `https://127.0.0.1:${port} {\nbind 127.0.0.1\ntls certificate.pem key.pem`);
   assert.doesNotMatch(site, /\{\$/);
   return site;
@@ -47,16 +51,26 @@ ${shippedSite(port, relayPort)}`;
 
 /** Caddy keeps all its files in `directory`. */
 export async function startProxy(upstream: string, directory: string, fault: () => Fault) {
-  const relay = relayTo(upstream, fault), probe = createServer(), relayPort = await listen(relay), port = await listen(probe);
-  const certify = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=test -addext subjectAltName=IP:127.0.0.1 -keyout key.pem -out certificate.pem';
+  const relay = relayTo(upstream, fault),
+    probe = createServer(),
+    relayPort = await listen(relay),
+    port = await listen(probe);
+  const certify =
+    'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=test -addext subjectAltName=IP:127.0.0.1 -keyout key.pem -out certificate.pem';
   execFileSync('openssl', certify.split(' '), { cwd: directory, stdio: 'pipe' });
   writeFileSync(join(directory, 'Caddyfile'), caddyfile(port, relayPort));
   await once(probe.close(), 'close');
-  const caddy = spawn('caddy', ['run', '--config', 'Caddyfile'], { cwd: directory, env: { PATH: process.env['PATH'], HOME: directory } });
+  const caddy = spawn('caddy', ['run', '--config', 'Caddyfile'], {
+    cwd: directory,
+    env: { PATH: process.env['PATH'], HOME: directory },
+  });
   process.on('exit', () => caddy.kill('SIGKILL'));
   await new Promise((resolve, reject) => {
     let last = '';
-    createInterface(caddy.stderr).on('line', line => (last = line).includes('serving initial configuration') && resolve(null));
+    createInterface(caddy.stderr).on(
+      'line',
+      (line) => (last = line).includes('serving initial configuration') && resolve(null),
+    );
     caddy.on('close', () => reject(new Error(`Caddy ended: ${last}`)));
   });
   const stop = () => {

@@ -10,7 +10,8 @@ import { open, story } from '../stories.js';
 import { countActions } from '../tables.js';
 
 const listed = (page: Page, author: string) => page.locator('.analysis-study', { hasText: `${author} 2020` });
-const choose = (page: Page, name: string, label: string) => page.getByRole('combobox', { name }).selectOption({ label });
+const choose = (page: Page, name: string, label: string) =>
+  page.getByRole('combobox', { name }).selectOption({ label });
 const tick = (scope: Page | Locator, name: string) => scope.getByRole('checkbox', { name }).check();
 const trials = (length: number, trial: (at: number) => Trial) =>
   Object.fromEntries(Array.from({ length }, (_, at) => [`Author${at + 1}`, trial(at)]));
@@ -31,11 +32,17 @@ story('sixty names are sorted in a few steps, which survive a reload and a colle
   await visit(page, 'Analyses');
   await sees(page, 'There are no results to pool yet');
   await audit(page, 'analyses-empty');
-  const spelt = (names: string[], at: number) => `${names[at % 5]} ${['tablets', 'gel', 'capsules', 'group', 'arm', 'syrup'][at % 6]}`;
-  await add(trials(30, at => ({ arms: {
-    [spelt(['Ibuprofen', 'IBU', 'Brufen', 'Advil', 'Ибупрофен'], at)]: 30, ...at === 0 && { Sham: 2 },
-    [spelt(['Placebo', 'Dummy', 'Vehicle', 'Inert', 'Control'], at)]: 40,
-  } })));
+  const spelt = (names: string[], at: number) =>
+    `${names[at % 5]} ${['tablets', 'gel', 'capsules', 'group', 'arm', 'syrup'][at % 6]}`;
+  await add(
+    trials(30, (at) => ({
+      arms: {
+        [spelt(['Ibuprofen', 'IBU', 'Brufen', 'Advil', 'Ибупрофен'], at)]: 30,
+        ...(at === 0 && { Sham: 2 }),
+        [spelt(['Placebo', 'Dummy', 'Vehicle', 'Inert', 'Control'], at)]: 40,
+      },
+    })),
+  );
   await page.reload();
   await click(page, 'Sort the arms');
   await sees(page, '61 names');
@@ -61,7 +68,11 @@ story('sixty names are sorted in a few steps, which survive a reload and a colle
   await page.reload();
   await sees(page, '5 changes to save');
 
-  const sorting = { version: 0, interventions: [{ id: 'i1', name: 'Heat' }], arms: [{ arm: 'Hot packs', interventionId: 'i1' }] };
+  const sorting = {
+    version: 0,
+    interventions: [{ id: 'i1', name: 'Heat' }],
+    arms: [{ arm: 'Hot packs', interventionId: 'i1' }],
+  };
   await body(review.admin.post(`${review.path}/interventions`, { sorting }));
   await click(page, 'Save');
   await click(page, 'Add my changes to theirs');
@@ -69,7 +80,12 @@ story('sixty names are sorted in a few steps, which survive a reload and a colle
   await click(page, 'Save');
   await click(page, 'Create the forest plot');
   await pooled(page, /−10\.00.*29 studies/);
-  assert.deepEqual((await stored()).sorting.interventions.map(({ name }) => name).sort(), ['Heat', 'Morphine', `NSAID ${MARKUP}`, 'Placebo']);
+  assert.deepEqual((await stored()).sorting.interventions.map(({ name }) => name).sort(), [
+    'Heat',
+    'Morphine',
+    `NSAID ${MARKUP}`,
+    'Placebo',
+  ]);
   await audit(page, 'analysis-29');
 
   await click(page, 'Sort the arms');
@@ -98,7 +114,11 @@ story('each study that waits has its remedy beside it, and a late name is not so
   await audit(page, 'analysis-remedies');
   await enter(listed(page, 'Chen'), 'Intervention for', 'ibuprofen');
   await pooled(page, '3 studies');
-  assert.deepEqual((await stored()).sorting.arms.map(({ arm }) => arm).sort(), ['Ibuprofen', 'Ibuprofen 600 mg', 'Placebo']);
+  assert.deepEqual((await stored()).sorting.arms.map(({ arm }) => arm).sort(), [
+    'Ibuprofen',
+    'Ibuprofen 600 mg',
+    'Placebo',
+  ]);
   await click(page, 'Also pool “2 months”');
   await pooled(page, '4 studies');
   await enter(page, 'How many “mm” make one “cm”?', 'ten');
@@ -144,7 +164,13 @@ story('a finding leads to the study in its analysis', async () => {
 
 story('an analysis is defined, viewed, downloaded, copied, edited beside a colleague, and deleted', async () => {
   const { review, page, add, stored } = await analysedReview({ questions: judged.slice(0, 2) });
-  await add(trials(13, at => ({ arms: { Ibuprofen: 22 + at * 7 % 19, Placebo: 40 }, n: 20 + at * 11, study: { blinding: 'a', overall: at % 4 ? 'a' : 'b' } })));
+  await add(
+    trials(13, (at) => ({
+      arms: { Ibuprofen: 22 + ((at * 7) % 19), Placebo: 40 },
+      n: 20 + at * 11,
+      study: { blinding: 'a', overall: at % 4 ? 'a' : 'b' },
+    })),
+  );
   await visit(page, 'Analyses');
   await sees(page, 'Which arms are the same');
   await audit(page, 'analysis-proposals');
@@ -160,12 +186,22 @@ story('an analysis is defined, viewed, downloaded, copied, edited beside a colle
   await click(page, 'Save and show the plot');
   await click(page, 'Use Hartung-Knapp');
   await sees(card(page, 'For your paper'), 'Knapp');
-  for (const [view, text] of [['Table', 'Subgroup differences'], ['Leave one out', 'With all studies'], ['Funnel plot', 'lopsided']] as const) {
+  for (const [view, text] of [
+    ['Table', 'Subgroup differences'],
+    ['Leave one out', 'With all studies'],
+    ['Funnel plot', 'lopsided'],
+  ] as const) {
     await click(page, view);
     await sees(page, text);
     await audit(page, `analysis-${view.split(' ')[0]!.toLowerCase()}`);
   }
-  for (const [name, content] of Object.entries({ 'Forest plot (SVG)': /Author13/, 'Funnel plot (SVG)': /Egger/, 'Numbers (CSV)': /Author13/, 'Methods (TXT)': /Knapp/, 'metafor script (R)': /rma/ }))
+  for (const [name, content] of Object.entries({
+    'Forest plot (SVG)': /Author13/,
+    'Funnel plot (SVG)': /Egger/,
+    'Numbers (CSV)': /Author13/,
+    'Methods (TXT)': /Knapp/,
+    'metafor script (R)': /rma/,
+  }))
     assert.match(await download(page, page, name), content);
   const [png] = await Promise.all([page.waitForEvent('download'), click(page, 'Forest plot (PNG)')]);
   assert.equal(png.suggestedFilename(), 'Pain - Forest plot.png');
@@ -180,13 +216,22 @@ story('an analysis is defined, viewed, downloaded, copied, edited beside a colle
   await click(page, 'Edit');
   await textbox(page, 'Title').fill('Low risk only');
   const { id, definition } = (await stored()).items[1]!;
-  await body(review.admin.post(`${review.path}/analyses/${id}`, { baseVersion: 1, definition: { ...definition, name: 'Theirs', model: 'derSimonianLaird' } }));
+  await body(
+    review.admin.post(`${review.path}/analyses/${id}`, {
+      baseVersion: 1,
+      definition: { ...definition, name: 'Theirs', model: 'derSimonianLaird' },
+    }),
+  );
   await click(page, 'Save and show the plot');
   await sees(page, 'changed: Title, Model. Your input is kept. It would replace theirs for: Title.');
   await click(page, 'Add my changes to theirs');
   await click(page, 'Save and show the plot');
   await pooled(page, '9 studies');
-  assert.deepEqual((await stored()).items[1]!.definition, { ...definition, name: 'Low risk only', model: 'derSimonianLaird' });
+  assert.deepEqual((await stored()).items[1]!.definition, {
+    ...definition,
+    name: 'Low risk only',
+    model: 'derSimonianLaird',
+  });
 
   await visit(page, 'Analyses');
   await pooled(page, '13 studies');
@@ -199,44 +244,47 @@ story('an analysis is defined, viewed, downloaded, copied, edited beside a colle
   await sees(page, 'Create the forest plot');
 });
 
-story('a team of two corrects a number in a completed stage, and the keyboard reaches a study without a PDF', async () => {
-  const { review, page, add, addMisread } = await analysedReview({ target: 2, consensus: false });
-  await addMisread('Abbott');
-  await add({ Baker: {} });
-  await body(review.admin.finish(`${review.path}/stages/${review.stage}/complete`, { body: {} }));
-  await firstPlot(page);
-  await question(page, 'Forest plot').focus();
-  for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
-  await sees(page, 'Nobody quoted a passage');
-  await sees(page, 'No full text is attached');
-  await audit(page, 'sources-without-pdf');
-  const colleague = await open(await review.member('reconciler'), page.url().split(/[#?]/)[1]!);
-  await click(colleague, 'Change');
-  await sees(colleague, 'Send an administrator');
-  assert.equal(await colleague.getByText('raise a query').count(), 0, 'a completed stage would refuse it');
-  await click(page, 'Back to the plot');
-  await plotRow(page, 'Baker').and(page.locator(':focus')).waitFor();
+story(
+  'a team of two corrects a number in a completed stage, and the keyboard reaches a study without a PDF',
+  async () => {
+    const { review, page, add, addMisread } = await analysedReview({ target: 2, consensus: false });
+    await addMisread('Abbott');
+    await add({ Baker: {} });
+    await body(review.admin.finish(`${review.path}/stages/${review.stage}/complete`, { body: {} }));
+    await firstPlot(page);
+    await question(page, 'Forest plot').focus();
+    for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
+    await sees(page, 'Nobody quoted a passage');
+    await sees(page, 'No full text is attached');
+    await audit(page, 'sources-without-pdf');
+    const colleague = await open(await review.member('reconciler'), page.url().split(/[#?]/)[1]!);
+    await click(colleague, 'Change');
+    await sees(colleague, 'Send an administrator');
+    assert.equal(await colleague.getByText('raise a query').count(), 0, 'a completed stage would refuse it');
+    await click(page, 'Back to the plot');
+    await plotRow(page, 'Baker').and(page.locator(':focus')).waitFor();
 
-  await plotRow(page, 'Abbott').getByText('40', { exact: true }).click();
-  await page.locator('[data-page-number="3"] .pdf-marks.shown > div').waitFor();
-  await audit(page, 'sources');
-  await click(question(page, 'Ibuprofen 400 mg: Mean'), 'Change');
-  await click(page, 'Reopen and correct');
-  await click(page, 'Turn on consensus and correct');
-  await page.locator('[data-page-number="2"] .pdf-marks.shown > div').waitFor();
-  await page.keyboard.type('23');
-  await audit(page, 'sources-correction');
-  await click(page, 'Finalise');
-  await plotRow(page, 'Abbott', '−17.00').getByText('23', { exact: true }).click();
-  await sees(question(page, 'Ibuprofen 400 mg: Mean'), 'Mean pain was 23 mm');
+    await plotRow(page, 'Abbott').getByText('40', { exact: true }).click();
+    await page.locator('[data-page-number="3"] .pdf-marks.shown > div').waitFor();
+    await audit(page, 'sources');
+    await click(question(page, 'Ibuprofen 400 mg: Mean'), 'Change');
+    await click(page, 'Reopen and correct');
+    await click(page, 'Turn on consensus and correct');
+    await page.locator('[data-page-number="2"] .pdf-marks.shown > div').waitFor();
+    await page.keyboard.type('23');
+    await audit(page, 'sources-correction');
+    await click(page, 'Finalise');
+    await plotRow(page, 'Abbott', '−17.00').getByText('23', { exact: true }).click();
+    await sees(question(page, 'Ibuprofen 400 mg: Mean'), 'Mean pain was 23 mm');
 
-  await click(question(page, 'Placebo: SD'), 'Change');
-  await question(page, 'Pain, 6 weeks, Placebo: SD').locator('input:focus').waitFor();
-  await click(page, 'Back to the plot');
-  await pooled(page, /−13\.50.*2 studies/);
-  const completion = await body(review.admin.finish(`${review.path}/stages/${review.stage}/complete`, { body: {} }));
-  assert.equal(completion.status, 'succeeded', 'looking at the comparison leaves no work open');
-});
+    await click(question(page, 'Placebo: SD'), 'Change');
+    await question(page, 'Pain, 6 weeks, Placebo: SD').locator('input:focus').waitFor();
+    await click(page, 'Back to the plot');
+    await pooled(page, /−13\.50.*2 studies/);
+    const completion = await body(review.admin.finish(`${review.path}/stages/${review.stage}/complete`, { body: {} }));
+    assert.equal(completion.status, 'succeeded', 'looking at the comparison leaves no work open');
+  },
+);
 
 story('somebody who may not correct a study queries it, which takes it out of the plot', async () => {
   const { page, add } = await analysedReview({ consensus: false });

@@ -4,14 +4,16 @@ import { test } from 'node:test';
 import { Daemon } from '../../http/support/daemon.js';
 import { audit, faults, launch, newProfile, skip } from '../browser.js';
 
-test('the reference is searchable, works offline and cannot reach the console', { skip }, async t => {
+test('the reference is searchable, works offline and cannot reach the console', { skip }, async (t) => {
   const daemon = await Daemon.start({ 'console-directory': 'web/dist' });
   t.after(() => daemon.done());
   const browser = await launch();
   t.after(() => browser.close());
-  const page = await newProfile(browser), origins = new Set<string>(), menu = page.locator('nav').first();
+  const page = await newProfile(browser),
+    origins = new Set<string>(),
+    menu = page.locator('nav').first();
   const item = (name: string) => menu.locator('[data-action=navigate]', { has: page.getByText(name, { exact: true }) });
-  page.on('request', request => origins.add(new URL(request.url()).origin));
+  page.on('request', (request) => origins.add(new URL(request.url()).origin));
 
   await page.goto(`${daemon.api}/app/reference.html`);
   await page.getByRole('heading', { name: 'The core' }).waitFor();
@@ -21,7 +23,11 @@ test('the reference is searchable, works offline and cannot reach the console', 
   assert.deepEqual(example.answers, [{ question: 'randomised', value: true, baseRevision: null }]);
   await page.getByText('409', { exact: true }).click();
   await page.getByText('Never substitute the base automatically').scrollIntoViewIfNeeded();
-  await page.getByRole('button', { name: 'schema' }).or(page.getByRole('tab', { name: 'schema' })).first().click();
+  await page
+    .getByRole('button', { name: 'schema' })
+    .or(page.getByRole('tab', { name: 'schema' }))
+    .first()
+    .click();
   await audit(page, 'reference-save');
 
   await item('Outcomes').click();

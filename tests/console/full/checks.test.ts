@@ -11,15 +11,32 @@ import { body, Screening } from '../../http/support/screening.js';
 import { audit, card, click, faults, launch, MARKUP, newProfile, sees, skip, visit } from '../browser.js';
 
 async function extracted(daemon: Daemon): Promise<Review> {
-  const review = await Review.create(daemon), ada = await review.member('reviewer');
+  const review = await Review.create(daemon),
+    ada = await review.member('reviewer');
   const screening = await Screening.add(review, { agreement: { mode: 'single' } });
   await review.addForm({ target: 1 }, questions);
-  await body(review.admin.finish(`${review.path}/stages/${review.stage}/settings`, { body: { baseVersion: 1, requiresInclude: screening.profile } }));
-  await review.addStudies(['Møller', 'Baker', 'Chen'].map((authors, at) => ({ title: `${at === 1 ? 'RETRACTED: ' : ''}Early walking after hip surgery, trial ${at + 1}`, authors, year: 2020 })));
+  await body(
+    review.admin.finish(`${review.path}/stages/${review.stage}/settings`, {
+      body: { baseVersion: 1, requiresInclude: screening.profile },
+    }),
+  );
+  await review.addStudies(
+    ['Møller', 'Baker', 'Chen'].map((authors, at) => ({
+      title: `${at === 1 ? 'RETRACTED: ' : ''}Early walking after hip surgery, trial ${at + 1}`,
+      authors,
+      year: 2020,
+    })),
+  );
   const quotes = [{ sha256: 'a'.repeat(64), page: 1, text: '27/138 and 31/138 patients died' }];
   for (const [at, deaths] of [72, 27].entries()) {
-    const instances = [{ arm: 'Walking', control: false, n: 138, deaths }, { arm: 'Rest', control: true, n: 138, deaths: 31 }];
-    const answers = flatten({ blinding: 'a', overall: 'b', arm: { instances } }).map(answer => ({ ...answer, quotes }));
+    const instances = [
+      { arm: 'Walking', control: false, n: 138, deaths },
+      { arm: 'Rest', control: true, n: 138, deaths: 31 },
+    ];
+    const answers = flatten({ blinding: 'a', overall: 'b', arm: { instances } }).map((answer) => ({
+      ...answer,
+      quotes,
+    }));
     await body(screening.decide(ada, review.studies[at]!, 'include'));
     await body(ada.post(`${review.session(review.studies[at])}/complete`, review.body({}, { answers })));
   }
@@ -27,10 +44,12 @@ async function extracted(daemon: Daemon): Promise<Review> {
   return review;
 }
 
-test('findings lead to their remedy, and the paper’s files say which were accepted', { skip }, async t => {
-  const daemon = await Daemon.start({ 'console-directory': 'web/dist' }), browser = await launch();
+test('findings lead to their remedy, and the paper’s files say which were accepted', { skip }, async (t) => {
+  const daemon = await Daemon.start({ 'console-directory': 'web/dist' }),
+    browser = await launch();
   t.after(() => Promise.all([browser.close(), daemon.done()]));
-  const review = await extracted(daemon), page = await newProfile(browser);
+  const review = await extracted(daemon),
+    page = await newProfile(browser);
   async function paper() {
     const [file] = await Promise.all([page.waitForEvent('download'), click(page, 'Download everything')]);
     return unzipSync(readFileSync(await file.path()));
@@ -53,12 +72,19 @@ test('findings lead to their remedy, and the paper’s files say which were acce
   await visit(page, 'Exports');
   await sees(page, '2 findings to settle');
   await audit(page, 'paper');
-  const files = await paper(), file = (name: string) => files[Object.keys(files).find(path => path.endsWith(name))!]!;
-  assert.match(strFromU8(file('README.txt')), /2 open findings.*72 is not in.*Accepted: .*Baker 2020.*Reason: For a sensitivity/s);
+  const files = await paper(),
+    file = (name: string) => files[Object.keys(files).find((path) => path.endsWith(name))!]!;
+  assert.match(
+    strFromU8(file('README.txt')),
+    /2 open findings.*72 is not in.*Accepted: .*Baker 2020.*Reason: For a sensitivity/s,
+  );
   const { name } = await body(review.admin.get(`${review.path}/forms/${review.form}`));
   const { findings } = await body(review.admin.get(`${review.path}/checks`));
   const { title, effect } = findings.find(({ kind }: { kind: string }) => kind === 'notInQuote');
-  assert.ok(strFromU8(file('README.txt')).includes(`OPEN: ${title} (${name})\n  ${effect}\n  Møller 2020`), 'with its form and its effect');
+  assert.ok(
+    strFromU8(file('README.txt')).includes(`OPEN: ${title} (${name})\n  ${effect}\n  Møller 2020`),
+    'with its form and its effect',
+  );
   assert.deepEqual(cells(strFromU8(file('for-R/effects.csv')), 'study', 'ai'), ['Baker 2020|27', 'Møller 2020|72']);
   assert.match(strFromU8(unzipSync(file('effects.xlsx'))['xl/worksheets/sheet1.xml']!), /Møller 2020.*<v>72<\/v>/);
   const png = Buffer.from(file('prisma.png'));

@@ -8,46 +8,58 @@ import { Review } from '../../http/support/review.js';
 import { body } from '../../http/support/screening.js';
 import { audit, click, launch, newProfile, sees, skip, visit } from '../browser.js';
 
-test('an administrator who extracted allows consensus, separates instances, publishes and retracts', { skip }, async t => {
-  const daemon = await Daemon.start({ 'console-directory': 'web/dist' }), browser = await launch();
-  t.after(() => Promise.all([browser.close(), daemon.done()]));
-  const review = await Review.create(daemon);
-  await review.addForm({ target: 2 }, [{ id: 'outcome', label: 'Outcome', kind: 'unit' }]);
-  await review.addStudies([{ title: 'A trial' }]);
-  const ada = await review.member('admin', 'reviewer');
-  for (const person of [ada, await review.member('reviewer')]) {
-    const answers = [{ question: 'outcome', path: [{ question: 'outcome', element: randomUUID() }], value: 'Pain', baseRevision: null }];
-    await body(person.post(`${review.session()}/complete`, review.body({}, { answers })));
-  }
-  const page = await newProfile(browser);
-  await page.goto(`${daemon.api}/app/#/projects/${review.project}/conflicts?token=${ada.token}`);
-  await Promise.all([page.waitForResponse('**/consensus'), page.getByText('Settle by consensus').click()]);
-  await click(page, 'Compare');
-  await page.getByText('Change the pairing').click();
-  await page.getByRole('button', { name: /^Separate (your|your partner’s) “Pain”$/ }).click();
-  await sees(page, '2 differences left');
-  await click(page, 'Undo separating');
-  await sees(page, 'No differences left');
-  await click(page, 'Finalise');
-  await sees(page, 'No extractions are waiting');
-  assert.equal((await body(ada.get(`${taskPath(review)}/gold`))).consensus, true);
+test(
+  'an administrator who extracted allows consensus, separates instances, publishes and retracts',
+  { skip },
+  async (t) => {
+    const daemon = await Daemon.start({ 'console-directory': 'web/dist' }),
+      browser = await launch();
+    t.after(() => Promise.all([browser.close(), daemon.done()]));
+    const review = await Review.create(daemon);
+    await review.addForm({ target: 2 }, [{ id: 'outcome', label: 'Outcome', kind: 'unit' }]);
+    await review.addStudies([{ title: 'A trial' }]);
+    const ada = await review.member('admin', 'reviewer');
+    for (const person of [ada, await review.member('reviewer')]) {
+      const answers = [
+        {
+          question: 'outcome',
+          path: [{ question: 'outcome', element: randomUUID() }],
+          value: 'Pain',
+          baseRevision: null,
+        },
+      ];
+      await body(person.post(`${review.session()}/complete`, review.body({}, { answers })));
+    }
+    const page = await newProfile(browser);
+    await page.goto(`${daemon.api}/app/#/projects/${review.project}/conflicts?token=${ada.token}`);
+    await Promise.all([page.waitForResponse('**/consensus'), page.getByText('Settle by consensus').click()]);
+    await click(page, 'Compare');
+    await page.getByText('Change the pairing').click();
+    await page.getByRole('button', { name: /^Separate (your|your partner’s) “Pain”$/ }).click();
+    await sees(page, '2 differences left');
+    await click(page, 'Undo separating');
+    await sees(page, 'No differences left');
+    await click(page, 'Finalise');
+    await sees(page, 'No extractions are waiting');
+    assert.equal((await body(ada.get(`${taskPath(review)}/gold`))).consensus, true);
 
-  await visit(page, 'Studies');
-  await click(page, 'A trial');
-  await sees(page, 'The final answers are up to date.');
-  await sees(page, 'Compare again');
-  await page.locator('.badge.good', { hasText: 'Final answers' }).waitFor();
+    await visit(page, 'Studies');
+    await click(page, 'A trial');
+    await sees(page, 'The final answers are up to date.');
+    await sees(page, 'Compare again');
+    await page.locator('.badge.good', { hasText: 'Final answers' }).waitFor();
 
-  const { versionId } = await body(ada.get(review.session()));
-  await body(ada.post(`${review.session()}/withdraw`, { stage: review.stage, baseVersion: versionId, draft: null }));
-  await page.reload();
-  await sees(page, 'Too few forms are completed to compare again');
-  assert.equal(await page.getByRole('link', { name: 'Compare again' }).count(), 0);
-  await page.locator('.badge.warn', { hasText: 'Answers out of date' }).waitFor();
-  await audit(page, 'final-answers-without-forms');
-  await page.getByText('Retract the final answers').click();
-  await page.getByLabel('Reason').fill('Wrong paper');
-  await click(page, 'Retract');
-  await page.getByText('The final answers are out of date').waitFor({ state: 'detached' });
-  await ada.refused('NotFound', 'GET', `${taskPath(review)}/gold`);
-});
+    const { versionId } = await body(ada.get(review.session()));
+    await body(ada.post(`${review.session()}/withdraw`, { stage: review.stage, baseVersion: versionId, draft: null }));
+    await page.reload();
+    await sees(page, 'Too few forms are completed to compare again');
+    assert.equal(await page.getByRole('link', { name: 'Compare again' }).count(), 0);
+    await page.locator('.badge.warn', { hasText: 'Answers out of date' }).waitFor();
+    await audit(page, 'final-answers-without-forms');
+    await page.getByText('Retract the final answers').click();
+    await page.getByLabel('Reason').fill('Wrong paper');
+    await click(page, 'Retract');
+    await page.getByText('The final answers are out of date').waitFor({ state: 'detached' });
+    await ada.refused('NotFound', 'GET', `${taskPath(review)}/gold`);
+  },
+);

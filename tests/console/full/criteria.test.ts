@@ -10,10 +10,15 @@ const HALF = 'A change is published for “Title and abstract”, but not yet fo
 const text = (page: Page, name = 'Screening criteria') => card(page, name).getByLabel('Eligibility criteria');
 
 async function editing() {
-  const started = await startedReview(page => page.getByLabel('Eligibility criteria').fill('Adults')), { review, lead, abstracts, fullTexts } = started;
+  const started = await startedReview((page) => page.getByLabel('Eligibility criteria').fill('Adults')),
+    { review, lead, abstracts, fullTexts } = started;
   await visit(lead, 'Forms and criteria');
-  const profiles = () => Promise.all([abstracts, fullTexts].map(({ profileId }) => body(review.admin.get(`${review.path}/profiles/${profileId}`))));
-  const published = async () => (await profiles()).map(({ publishedVersion, definition }) => `${publishedVersion} ${definition.criteria}`);
+  const profiles = () =>
+    Promise.all(
+      [abstracts, fullTexts].map(({ profileId }) => body(review.admin.get(`${review.path}/profiles/${profileId}`))),
+    );
+  const published = async () =>
+    (await profiles()).map(({ publishedVersion, definition }) => `${publishedVersion} ${definition.criteria}`);
   return { ...started, profiles, published };
 }
 
@@ -23,7 +28,8 @@ async function publish(page: Page) {
 }
 
 story('one edit changes both stages despite a late vote, and an open screening page says so', async () => {
-  const { review, lead, ben, abstracts, fullTexts, include, show, profiles, published } = await editing(), chen = review.studies[2]!;
+  const { review, lead, ben, abstracts, fullTexts, include, show, profiles, published } = await editing(),
+    chen = review.studies[2]!;
   await include(abstracts, chen);
   await review.addStudies([{ title: 'A fourth trial' }]);
   const desks = [await show(ben, 'next', abstracts.id), await show(ben, 'screen', abstracts.id, chen)];
@@ -43,8 +49,17 @@ story('one edit changes both stages despite a late vote, and an open screening p
   await include(fullTexts, chen);
   await publish(lead);
   assert.deepEqual(await published(), [`2 Children ${MARKUP}`, `2 Children ${MARKUP}`]);
-  assert.deepEqual((await profiles()).map(({ definition, policies }) => [definition.exclusionReasons.at(-1).label, Boolean(definition.reasonRequired), policies[0].completed]),
-    [['Too short', false, 'keepCounted'], ['Too short', true, 'needsUpdating']]);
+  assert.deepEqual(
+    (await profiles()).map(({ definition, policies }) => [
+      definition.exclusionReasons.at(-1).label,
+      Boolean(definition.reasonRequired),
+      policies[0].completed,
+    ]),
+    [
+      ['Too short', false, 'keepCounted'],
+      ['Too short', true, 'needsUpdating'],
+    ],
+  );
   await lead.getByText('Discard my changes').waitFor({ state: 'detached' });
   for (const desk of desks) {
     await desk.clock.fastForward(30_000);

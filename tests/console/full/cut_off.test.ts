@@ -12,7 +12,8 @@ import { daemon, open, story } from '../stories.js';
 const manage = (review: Review, path: string) => open(review.admin, `/projects/${review.project}/${path}`);
 
 async function screened() {
-  const review = await Review.ready(daemon, 1), exclusionReasons = [{ id: 'design', label: 'Wrong design' }];
+  const review = await Review.ready(daemon, 1),
+    exclusionReasons = [{ id: 'design', label: 'Wrong design' }];
   return { review, screening: await Screening.add(review, { agreement: { mode: 'dual' }, exclusionReasons }) };
 }
 
@@ -23,10 +24,16 @@ async function secondTab(page: Page, { admin }: Review): Promise<Page> {
   return tab;
 }
 
-for (const [route, button, next] of [['extract', 'Complete', 'Nothing to review'], ['reconcile', 'Finalise', 'No extractions are waiting']] as const)
+for (const [route, button, next] of [
+  ['extract', 'Complete', 'Nothing to review'],
+  ['reconcile', 'Finalise', 'No extractions are waiting'],
+] as const)
   story(`${button} stays listed after a reload before its draft was sent`, async () => {
     const { review, pair } = await Extraction.done(daemon, 1);
-    const page = await open(route === 'extract' ? pair[0] : review.admin, `/projects/${review.project}/${route}/${review.stage}/${review.studies[0]}`);
+    const page = await open(
+      route === 'extract' ? pair[0] : review.admin,
+      `/projects/${review.project}/${route}/${review.stage}/${review.studies[0]}`,
+    );
     await textbox(page, 'Participants').waitFor();
     await failRequests(page, '/v1/');
     await textbox(page, 'Participants').fill('44');
@@ -40,7 +47,9 @@ for (const [route, button, next] of [['extract', 'Complete', 'Nothing to review'
   });
 
 story('criteria keep their text and a reason that another tab has published', async () => {
-  const { review, screening } = await screened(), page = await manage(review, 'forms'), other = await secondTab(page, review);
+  const { review, screening } = await screened(),
+    page = await manage(review, 'forms'),
+    other = await secondTab(page, review);
   async function publish(tab: Page, version: number) {
     await click(tab, 'Preview the change');
     await click(tab, 'Publish');
@@ -64,9 +73,14 @@ story('criteria keep their text and a reason that another tab has published', as
 });
 
 story('the builder keeps the questions of a closed tab when another tab saves', async () => {
-  const review = await Review.ready(daemon, 1), page = await manage(review, `forms/${review.form}`), other = await secondTab(page, review);
+  const review = await Review.ready(daemon, 1),
+    page = await manage(review, `forms/${review.form}`),
+    other = await secondTab(page, review);
   await sees(page, 'Add a question');
-  for (const [tab, label] of [[other, 'Country'], [page, 'Funder']] as const) {
+  for (const [tab, label] of [
+    [other, 'Country'],
+    [page, 'Funder'],
+  ] as const) {
     await click(tab, 'Add a question');
     await tab.keyboard.type(label);
   }
@@ -79,7 +93,8 @@ story('the builder keeps the questions of a closed tab when another tab saves', 
 });
 
 story('a new stage arrives with its criteria, and a stale tab does not rename it', async () => {
-  const review = await Review.create(daemon), page = await manage(review, 'new-stage');
+  const review = await Review.create(daemon),
+    page = await manage(review, 'new-stage');
   await page.getByLabel('Name of the stage').fill('Second look');
   await reloadDuring(page, 'Add the stage', /\/v1\/projects/);
   const [stage] = (await read(review, 'stages')).items;
@@ -93,7 +108,8 @@ story('a new stage arrives with its criteria, and a stale tab does not rename it
 });
 
 story('a change of team size that was cut off is listed, and can be repeated', async () => {
-  const { review, screening } = await screened(), page = await manage(review, `stages/${screening.stage}`);
+  const { review, screening } = await screened(),
+    page = await manage(review, `stages/${screening.stage}`);
   await page.getByLabel('One person').check();
   await reloadDuring(page, 'Change the team size', /\/draft$/);
   await sees(page, 'Change the team size: not finished');
@@ -106,7 +122,10 @@ story('undoing a link says that earlier links are still to be restored', async (
   const review = await Review.create(daemon);
   await review.addStudies([paper(1), { ...paper(1), year: 2019 }, paper(2), paper(3)]);
   await find(review);
-  for (const at of [0, 1]) await body(review.admin.post(`${review.path}/studies/${review.studies[at + 2]}/link`, { mainReportId: review.studies[at] }));
+  for (const at of [0, 1])
+    await body(
+      review.admin.post(`${review.path}/studies/${review.studies[at + 2]}/link`, { mainReportId: review.studies[at] }),
+    );
   const page = await manage(review, 'duplicates');
   await click(page, 'Another report of the same study');
   await click(page, 'Record A');
@@ -124,7 +143,12 @@ story('a project whose response was lost leads to the list of projects', async (
 });
 
 story('a vote with a stale base is not offered for sending again', async () => {
-  const made = await Extraction.done(daemon, 1), { review, abstracts, pair: [ada] } = made;
+  const made = await Extraction.done(daemon, 1),
+    {
+      review,
+      abstracts,
+      pair: [ada],
+    } = made;
   const page = await open(ada, `/projects/${review.project}/screen/${abstracts.stage}/${review.studies[0]}`);
   await sees(page, 'A new vote replaces it');
   await failRequests(page, '/decision');

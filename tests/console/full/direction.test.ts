@@ -5,9 +5,12 @@ import { story } from '../stories.js';
 import { cell, listing, nameArms, submit, trial } from '../tables.js';
 
 story('a reviewer who enters another scale is asked for its direction', async () => {
-  const { ada, ben, show, effects } = await trial(listing({ Pain: { type: 'meanSd', unit: 'mm', direction: 'lower', times: ['4 weeks'] } }));
+  const { ada, ben, show, effects } = await trial(
+    listing({ Pain: { type: 'meanSd', unit: 'mm', direction: 'lower', times: ['4 weeks'] } }),
+  );
   for (const person of [ada, ben]) {
-    const page = await show(person, 'extract'), direction = page.getByRole('combobox', { name: 'Direction of benefit' });
+    const page = await show(person, 'extract'),
+      direction = page.getByRole('combobox', { name: 'Direction of benefit' });
     await page.getByRole('radio', { name: 'Parallel groups' }).check();
     await nameArms(page, 'Aspirin', 'Placebo');
     await page.getByRole('checkbox', { name: 'Pain' }).check();

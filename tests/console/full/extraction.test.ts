@@ -6,50 +6,55 @@ import { body } from '../../http/support/screening.js';
 import { audit, click, sees, visit } from '../browser.js';
 import { daemon, open, story } from '../stories.js';
 
-story('a lead runs an extraction: what an export leaves out, an assignment, a query and a late correction', async () => {
-  const review = await Review.create(daemon), { admin } = review, ben = await review.member('reviewer');
-  await review.addForm({ target: 1 }, [{ id: 'size', label: 'Participants', kind: 'integer' }]);
-  await review.addStudies([{ title: 'Naps' }, { title: 'Shifts' }]);
-  await body(ben.post(`${review.session()}/complete`, review.body({ size: 40 })));
-  const page = await open(admin, `/projects/${review.project}/checks`);
-  await sees(page, 'The study has no final answers yet.');
-  await audit(page, 'leading-checks');
-  await click(page, 'Compare or approve them');
-  await click(page, 'Assign');
-  await click(page, 'Assign it');
-  await sees(page, 'Assigned to');
-  await click(page, 'Release');
-  await page.getByText('Assigned to').waitFor({ state: 'detached' });
-  await click(page, 'Approve all');
-  await sees(page, 'Accepted 1 study');
+story(
+  'a lead runs an extraction: what an export leaves out, an assignment, a query and a late correction',
+  async () => {
+    const review = await Review.create(daemon),
+      { admin } = review,
+      ben = await review.member('reviewer');
+    await review.addForm({ target: 1 }, [{ id: 'size', label: 'Participants', kind: 'integer' }]);
+    await review.addStudies([{ title: 'Naps' }, { title: 'Shifts' }]);
+    await body(ben.post(`${review.session()}/complete`, review.body({ size: 40 })));
+    const page = await open(admin, `/projects/${review.project}/checks`);
+    await sees(page, 'The study has no final answers yet.');
+    await audit(page, 'leading-checks');
+    await click(page, 'Compare or approve them');
+    await click(page, 'Assign');
+    await click(page, 'Assign it');
+    await sees(page, 'Assigned to');
+    await click(page, 'Release');
+    await page.getByText('Assigned to').waitFor({ state: 'detached' });
+    await click(page, 'Approve all');
+    await sees(page, 'Accepted 1 study');
 
-  const bens = await open(ben, `/projects/${review.project}/queries/${review.stage}/${review.studies[0]}`);
-  await click(bens, 'Query');
-  await bens.getByLabel('What seems wrong?').fill('Table 1 says 41');
-  await click(bens, 'Send the query');
-  await sees(bens, '“Table 1 says 41”');
-  await visit(page, 'Inbox');
-  await click(page, 'Queries');
-  await click(page, 'Answer');
-  await page.getByLabel('Your reply').fill('One withdrew');
-  await sees(page, 'Participants: 40');
-  await audit(page, 'leading-queries');
-  await click(page, 'The answer stands');
-  await sees(page, 'Reply: One withdrew');
-  assert.equal((await body(admin.get(`${taskPath(review)}/gold`))).state, 'current');
+    const bens = await open(ben, `/projects/${review.project}/queries/${review.stage}/${review.studies[0]}`);
+    await click(bens, 'Query');
+    await bens.getByLabel('What seems wrong?').fill('Table 1 says 41');
+    await click(bens, 'Send the query');
+    await sees(bens, '“Table 1 says 41”');
+    await visit(page, 'Inbox');
+    await click(page, 'Queries');
+    await click(page, 'Answer');
+    await page.getByLabel('Your reply').fill('One withdrew');
+    await sees(page, 'Participants: 40');
+    await audit(page, 'leading-queries');
+    await click(page, 'The answer stands');
+    await sees(page, 'Reply: One withdrew');
+    assert.equal((await body(admin.get(`${taskPath(review)}/gold`))).state, 'current');
 
-  await body(admin.finish(`${review.path}/stages/${review.stage}/complete`, { body: {} }));
-  await bens.goto(`${daemon.api}/app/#/projects/${review.project}/extract/${review.stage}/${review.studies[0]}`);
-  await bens.getByRole('textbox', { name: 'Participants' }).fill('41');
-  await sees(bens, 'Draft saved');
-  await click(bens, 'Complete');
-  await click(bens, 'Request a change');
-  await sees(bens, 'Participants: 41');
-  await bens.getByLabel('Why is it needed?').fill('An erratum');
-  await click(bens, 'Send the request');
-  await sees(bens, '“An erratum”');
-  await click(page, 'Change requests');
-  await click(page, 'Approve');
-  await sees(page, /^Approved$/);
-  assert.equal((await body(ben.get(review.session()))).answers[0].value, 41);
-});
+    await body(admin.finish(`${review.path}/stages/${review.stage}/complete`, { body: {} }));
+    await bens.goto(`${daemon.api}/app/#/projects/${review.project}/extract/${review.stage}/${review.studies[0]}`);
+    await bens.getByRole('textbox', { name: 'Participants' }).fill('41');
+    await sees(bens, 'Draft saved');
+    await click(bens, 'Complete');
+    await click(bens, 'Request a change');
+    await sees(bens, 'Participants: 41');
+    await bens.getByLabel('Why is it needed?').fill('An erratum');
+    await click(bens, 'Send the request');
+    await sees(bens, '“An erratum”');
+    await click(page, 'Change requests');
+    await click(page, 'Approve');
+    await sees(page, /^Approved$/);
+    assert.equal((await body(ben.get(review.session()))).answers[0].value, 41);
+  },
+);

@@ -15,10 +15,12 @@ story('a pair sets up a review, moves in from Rayyan and Covidence, maps columns
   await audit(page, 'leading-set-up');
   await click(page, 'Create project');
   await sees(page, 'Screen studies');
-  const path = `/v1/projects/${/projects\/([\w-]+)/.exec(page.url())![1]}`, ben = randomUUID();
+  const path = `/v1/projects/${/projects\/([\w-]+)/.exec(page.url())![1]}`,
+    ben = randomUUID();
   await body(admin.post(`${path}/members`, { investigatorId: ben, roles: ['reviewer'] }));
 
-  const record = (title: string, ada: string, other: string) => `TY  - JOUR\nTI  - ${title}\nDO  - 10.5555/${title}\nN1  - RAYYAN-INCLUSION: {"ada"=>"${ada}", "ben"=>"${other}"}\nER  - \n`;
+  const record = (title: string, ada: string, other: string) =>
+    `TY  - JOUR\nTI  - ${title}\nDO  - 10.5555/${title}\nN1  - RAYYAN-INCLUSION: {"ada"=>"${ada}", "ben"=>"${other}"}\nER  - \n`;
   const moveIn = async (stage: string) => {
     await visit(page, 'Import');
     await click(page, 'Move in');
@@ -32,7 +34,13 @@ story('a pair sets up a review, moves in from Rayyan and Covidence, maps columns
     await sees(page, 'This stage is open for work');
   };
   await moveIn('Title and abstract');
-  await attach(page, 'rayyan.ris', record('Naps', 'Included', 'Included') + record('Shifts', 'Included', 'Excluded') + record('Mice', 'Excluded', 'Excluded'));
+  await attach(
+    page,
+    'rayyan.ris',
+    record('Naps', 'Included', 'Included') +
+      record('Shifts', 'Included', 'Excluded') +
+      record('Mice', 'Excluded', 'Excluded'),
+  );
   await page.locator('[name="member:ada"]').selectOption(admin.id);
   await click(page, 'Check the file');
   await click(page, 'Import 3 records and continue');
@@ -80,7 +88,8 @@ story('a pair sets up a review, moves in from Rayyan and Covidence, maps columns
   await click(page, 'Add to the diagram');
   await sees(page, 'before importing: 12');
   await audit(page, 'leading-steps');
-  const counts = async () => Object.fromEntries((await body(admin.get(`${path}/prisma`))).flow.counts.map(({ key, n }: any) => [key, n]));
+  const counts = async () =>
+    Object.fromEntries((await body(admin.get(`${path}/prisma`))).flow.counts.map(({ key, n }: any) => [key, n]));
   const { database_results, duplicates, records_excluded, new_studies } = await counts();
   assert.deepEqual([database_results, duplicates, records_excluded, new_studies], [16, 12, 1, 1]);
   await click(page, 'Remove');
@@ -104,11 +113,18 @@ story('a pair sets up a review, moves in from Rayyan and Covidence, maps columns
 });
 
 story('a lead runs a screening stage: a merge conflict, retrieval, a batch and a change request', async () => {
-  const review = await Review.create(daemon), { admin } = review, ben = await review.member('reviewer');
-  await review.addStudies(['Naps', `Naps again ${MARKUP}`, 'Shifts', 'Mice'].map(title => ({ title })));
+  const review = await Review.create(daemon),
+    { admin } = review,
+    ben = await review.member('reviewer');
+  await review.addStudies(['Naps', `Naps again ${MARKUP}`, 'Shifts', 'Mice'].map((title) => ({ title })));
   const [naps, again, shifts] = review.studies as [string, string, string];
   const screening = await Screening.add(review, { agreement: { mode: 'single' } });
-  for (const [study, vote] of [[naps, 'include'], [again, 'exclude'], [shifts, 'include']] as const) await body(screening.decide(ben, study, vote));
+  for (const [study, vote] of [
+    [naps, 'include'],
+    [again, 'exclude'],
+    [shifts, 'include'],
+  ] as const)
+    await body(screening.decide(ben, study, vote));
   await body(admin.finish(`${review.path}/studies/${again}/merge`, { body: { into: naps } }));
   const page = await open(admin, `/projects/${review.project}/conflicts`);
   await sees(page, 'Merged with a duplicate that was excluded');
@@ -120,7 +136,10 @@ story('a lead runs a screening stage: a merge conflict, retrieval, a batch and a
   await card(page, 'Full text').waitFor();
   await visit(page, 'PRISMA');
   await click(page, 'Retrieval');
-  await Promise.all([page.waitForResponse('**/retrieval'), page.getByRole('group', { name: 'Full text of Shifts' }).getByText('Not retrieved').click()]);
+  await Promise.all([
+    page.waitForResponse('**/retrieval'),
+    page.getByRole('group', { name: 'Full text of Shifts' }).getByText('Not retrieved').click(),
+  ]);
   assert.equal((await body(admin.get(`${review.path}/studies/${shifts}`))).retrieval, 'notRetrieved');
   await audit(page, 'leading-retrieval');
 
@@ -155,40 +174,46 @@ story('a lead runs a screening stage: a merge conflict, retrieval, a batch and a
   assert.equal((await screening.read(admin, shifts)).outcome!.finalResult, 'Excluded');
 });
 
-story('one person moves a spreadsheet of coded decisions into a stage that is in use, after undoing a wrong load', async () => {
-  const review = await Review.create(daemon), ada = await review.member('admin', 'reviewer');
-  await review.addStudies(['Naps', 'Shifts', 'Mice'].map(title => ({ title, doi: `10.5555/${title}` })));
-  const screening = await Screening.add(review, { agreement: { mode: 'single' } });
-  await body(screening.decide(ada, review.studies[0]!, 'include'));
-  const page = await open(ada, `/projects/${review.project}/move-in`);
-  await click(page, 'Move in here');
-  await sees(page, 'Move in: Screening (moved in)');
-  await page.getByLabel('The work was done in').selectOption('A spreadsheet');
-  await attach(page, 'mine.csv', 'Title,DOI,Verdict\nShifts,10.5555/Shifts,A\nMice,10.5555/Mice,B\n');
-  await page.getByLabel('Whose work is it?').selectOption(ada.id);
-  await click(page, 'Check the file');
-  await page.locator('[name="column:Verdict"]').selectOption('decision');
-  await audit(page, 'leading-spreadsheet');
-  const load = async (codes: Record<string, string>) => {
-    for (const [code, meaning] of Object.entries(codes)) {
-      await page.getByLabel('A code for a decision').fill(code);
-      await page.keyboard.press('Enter');
-      await page.locator(`[name="coding:${code}"]`).selectOption(meaning);
-    }
+story(
+  'one person moves a spreadsheet of coded decisions into a stage that is in use, after undoing a wrong load',
+  async () => {
+    const review = await Review.create(daemon),
+      ada = await review.member('admin', 'reviewer');
+    await review.addStudies(['Naps', 'Shifts', 'Mice'].map((title) => ({ title, doi: `10.5555/${title}` })));
+    const screening = await Screening.add(review, { agreement: { mode: 'single' } });
+    await body(screening.decide(ada, review.studies[0]!, 'include'));
+    const page = await open(ada, `/projects/${review.project}/move-in`);
+    await click(page, 'Move in here');
+    await sees(page, 'Move in: Screening (moved in)');
+    await page.getByLabel('The work was done in').selectOption('A spreadsheet');
+    await attach(page, 'mine.csv', 'Title,DOI,Verdict\nShifts,10.5555/Shifts,A\nMice,10.5555/Mice,B\n');
+    await page.getByLabel('Whose work is it?').selectOption(ada.id);
     await click(page, 'Check the file');
-    await click(page, 'Load the work on 2 studies');
-    await card(page, 'Finished').waitFor();
-  };
-  await load({ A: 'exclude', B: 'include' });
-  await click(page, 'Undo');
-  await sees(page, /^Undone$/);
-  await load({ A: 'include', B: 'exclude' });
-  await click(page, 'Show the totals');
-  await click(page, 'Finish moving in');
-  await sees(page, 'This stage is open for work');
-  const results = await Promise.all(review.studies.map(async study => (await screening.read(ada, study)).outcome!.finalResult));
-  assert.deepEqual(results, ['Included', 'Included', 'Excluded']);
-});
+    await page.locator('[name="column:Verdict"]').selectOption('decision');
+    await audit(page, 'leading-spreadsheet');
+    const load = async (codes: Record<string, string>) => {
+      for (const [code, meaning] of Object.entries(codes)) {
+        await page.getByLabel('A code for a decision').fill(code);
+        await page.keyboard.press('Enter');
+        await page.locator(`[name="coding:${code}"]`).selectOption(meaning);
+      }
+      await click(page, 'Check the file');
+      await click(page, 'Load the work on 2 studies');
+      await card(page, 'Finished').waitFor();
+    };
+    await load({ A: 'exclude', B: 'include' });
+    await click(page, 'Undo');
+    await sees(page, /^Undone$/);
+    await load({ A: 'include', B: 'exclude' });
+    await click(page, 'Show the totals');
+    await click(page, 'Finish moving in');
+    await sees(page, 'This stage is open for work');
+    const results = await Promise.all(
+      review.studies.map(async (study) => (await screening.read(ada, study)).outcome!.finalResult),
+    );
+    assert.deepEqual(results, ['Included', 'Included', 'Excluded']);
+  },
+);
 
 story('a stage opens again when moving in is finished without a file', async () => {
   const review = await Review.create(daemon);
@@ -198,29 +223,42 @@ story('a stage opens again when moving in is finished without a file', async () 
   await sees(page, 'This stage is open for work');
 });
 
-story('moving in asks about names and doubtful rows, and a bulk update warns before it reverts a correction', async () => {
-  const review = await Review.create(daemon), { admin } = review;
-  await review.addStudies([{ title: 'Naps' }, { title: 'Editorial', year: 2018 }, { title: 'Editorial', year: 2019 }]);
-  const { stage } = await Screening.add(review, { agreement: { mode: 'single' } }, { source: 'external' });
-  const page = await open(admin, `/projects/${review.project}/move-in/${stage}`);
-  await page.getByLabel('The work was done in').selectOption('ASReview');
-  await attach(page, 'team.csv', 'title,asreview_label,asreview_user_name\nNaps,1,Ada\nEditorial,0,Ada\n');
-  await click(page, 'Check the file');
-  await sees(page, 'It is not clear whose work this is');
-  await page.getByLabel('A reviewer’s name, as the file spells it').fill('Ada');
-  await page.keyboard.press('Enter');
-  await page.locator('[name="member:Ada"]').selectOption(admin.id);
-  await click(page, 'Check the file');
-  await sees(page, 'Row 3: Editorial');
-  await sees(page, 'Several studies may be meant');
-  await audit(page, 'leading-doubtful-rows');
+story(
+  'moving in asks about names and doubtful rows, and a bulk update warns before it reverts a correction',
+  async () => {
+    const review = await Review.create(daemon),
+      { admin } = review;
+    await review.addStudies([
+      { title: 'Naps' },
+      { title: 'Editorial', year: 2018 },
+      { title: 'Editorial', year: 2019 },
+    ]);
+    const { stage } = await Screening.add(review, { agreement: { mode: 'single' } }, { source: 'external' });
+    const page = await open(admin, `/projects/${review.project}/move-in/${stage}`);
+    await page.getByLabel('The work was done in').selectOption('ASReview');
+    await attach(page, 'team.csv', 'title,asreview_label,asreview_user_name\nNaps,1,Ada\nEditorial,0,Ada\n');
+    await click(page, 'Check the file');
+    await sees(page, 'It is not clear whose work this is');
+    await page.getByLabel('A reviewer’s name, as the file spells it').fill('Ada');
+    await page.keyboard.press('Enter');
+    await page.locator('[name="member:Ada"]').selectOption(admin.id);
+    await click(page, 'Check the file');
+    await sees(page, 'Row 3: Editorial');
+    await sees(page, 'Several studies may be meant');
+    await audit(page, 'leading-doubtful-rows');
 
-  await body(admin.post(`${review.path}/studies/${review.studies[0]}/correction`, { metadataVersion: 0, set: { title: 'Naps at noon' } }));
-  await visit(page, 'Import');
-  await click(page, 'Bulk update');
-  await sees(page, 'Either every study');
-  await attach(page, 'old.csv', `studyId,title\n${review.studies[0]},Naps\n`);
-  await click(page, 'Check the file');
-  await sees(page, 'Overwrites a correction');
-  await audit(page, 'leading-old-export');
-});
+    await body(
+      admin.post(`${review.path}/studies/${review.studies[0]}/correction`, {
+        metadataVersion: 0,
+        set: { title: 'Naps at noon' },
+      }),
+    );
+    await visit(page, 'Import');
+    await click(page, 'Bulk update');
+    await sees(page, 'Either every study');
+    await attach(page, 'old.csv', `studyId,title\n${review.studies[0]},Naps\n`);
+    await click(page, 'Check the file');
+    await sees(page, 'Overwrites a correction');
+    await audit(page, 'leading-old-export');
+  },
+);

@@ -13,20 +13,28 @@ const ADA_OF_EARLIER_RELEASES = '6b39d944-3733-8913-930e-0e8b9f2c9c26';
 
 /** The ids in Ada's and Ben's sign-in links. */
 async function peopleOf(directory: string): Promise<string[]> {
-  const child = spawn('bin/evidenced-local', [directory, '0'], { env, stdio: ['ignore', 'pipe', 'inherit'] }), exited = once(child, 'exit');
+  const child = spawn('bin/evidenced-local', [directory, '0'], { env, stdio: ['ignore', 'pipe', 'inherit'] }),
+    exited = once(child, 'exit');
   const ids: string[] = [];
-  for await (const line of createInterface(child.stdout)) if (ids.push(...line.match(/(?<=#\/sign-in\/)[^.]+/) ?? []) === 2) break;
+  for await (const line of createInterface(child.stdout))
+    if (ids.push(...(line.match(/(?<=#\/sign-in\/)[^.]+/) ?? [])) === 2) break;
   child.kill();
   await exited;
   return ids;
 }
 
-test('each new directory has its own people, and an earlier one keeps the shared id', async t => {
+test('each new directory has its own people, and an earlier one keeps the shared id', async (t) => {
   const root = mkdtempSync(join(tmpdir(), 'evidenced-local-'));
   t.after(() => rmSync(root, { recursive: true }));
   mkdirSync(`${root}/earlier`);
-  execFileSync('evidencectl', ['key', 'new', '--key', `${root}/earlier/key.json`, '--jwks', `${root}/earlier/jwks.json`], { env });
-  const first = await peopleOf(`${root}/first`), second = await peopleOf(`${root}/second`), earlier = await peopleOf(`${root}/earlier`);
+  execFileSync(
+    'evidencectl',
+    ['key', 'new', '--key', `${root}/earlier/key.json`, '--jwks', `${root}/earlier/jwks.json`],
+    { env },
+  );
+  const first = await peopleOf(`${root}/first`),
+    second = await peopleOf(`${root}/second`),
+    earlier = await peopleOf(`${root}/earlier`);
   assert.equal(new Set([...first, ...second, ...earlier]).size, 6);
   assert.equal(earlier[0], ADA_OF_EARLIER_RELEASES);
   assert.deepEqual(await peopleOf(`${root}/first`), first);

@@ -16,21 +16,28 @@ async function named(person: Caller, name: string): Promise<Caller> {
   return person;
 }
 
-test('after a move, everybody continues their own work and nobody votes twice', { skip }, async t => {
-  const laptop = await Daemon.start(), server = await Daemon.start({ 'console-directory': 'web/dist', 'sign-in-url': 'loopback' }), browser = await launch();
+test('after a move, everybody continues their own work and nobody votes twice', { skip }, async (t) => {
+  const laptop = await Daemon.start(),
+    server = await Daemon.start({ 'console-directory': 'web/dist', 'sign-in-url': 'loopback' }),
+    browser = await launch();
   t.after(() => browser.close().then(() => Promise.all([laptop.done(), server.done()])));
-  const review = await Review.ready(laptop, 2), [disputed, halfDone] = review.studies as [string, string];
+  const review = await Review.ready(laptop, 2),
+    [disputed, halfDone] = review.studies as [string, string];
   const screening = await Screening.add(review, { agreement: { mode: 'dual', consensus: true } });
-  const oldAda = await named(review.admin, 'Ada'), oldBen = await named(await review.member('reviewer', 'reconciler'), 'Ben');
+  const oldAda = await named(review.admin, 'Ada'),
+    oldBen = await named(await review.member('reviewer', 'reconciler'), 'Ben');
   const oldCy = await named(await review.member('reviewer'), `Cy ${MARKUP}`);
   for (const study of [disputed, halfDone]) await body(screening.decide(oldBen, study, 'include'));
   await body(screening.decide(oldCy, disputed, 'exclude'));
   await new Tab(review, oldCy).put({ participants: 41 });
 
-  const owner = JSON.parse(ctl(['sign-in-link', '--json', '--control', server.control])), bensAccount = await named(new Caller(server), 'Benjamin');
+  const owner = JSON.parse(ctl(['sign-in-link', '--json', '--control', server.control])),
+    bensAccount = await named(new Caller(server), 'Benjamin');
   load(server, dump(review), 0, '--keep-members', '--member', `${oldAda.id}=${owner.investigatorId}`);
   const project = `${server.api}/app/#/projects/${review.project}`;
-  const ada = await newProfile(browser), ben = await newProfile(browser), cy = await newProfile(browser);
+  const ada = await newProfile(browser),
+    ben = await newProfile(browser),
+    cy = await newProfile(browser);
   await ada.goto(owner.url);
   await click(ada, 'Sign in');
   await click(ada, 'A review');
@@ -39,10 +46,15 @@ test('after a move, everybody continues their own work and nobody votes twice', 
   await sees(row('Ben'), 'No account linked');
   await sees(ada, 'Who is the link for?');
   assert.equal(await ada.getByRole('button', { name: 'Create a link' }).count(), 0);
-  assert.deepEqual(await row('linked by the operator').getByRole('button').allInnerTexts(), ['Change roles'], 'her own row');
+  assert.deepEqual(
+    await row('linked by the operator').getByRole('button').allInnerTexts(),
+    ['Change roles'],
+    'her own row',
+  );
   await ada.getByLabel('Ben, to continue their work').check();
   await click(ada, 'Create a link');
-  const bensLink = await ada.getByLabel('Send it to Ben only').inputValue(), inProject = ['--project', review.project, '--control', server.control];
+  const bensLink = await ada.getByLabel('Send it to Ben only').inputValue(),
+    inProject = ['--project', review.project, '--control', server.control];
   const cysLink = server.api + ctl(['invitation', 'create', 'reviewer', '--member', oldCy.id, ...inProject]).trim();
   await ada.getByLabel('never worked on this review').check();
   await ada.getByLabel('Invitation link').waitFor({ state: 'detached' });
@@ -67,8 +79,10 @@ test('after a move, everybody continues their own work and nobody votes twice', 
   await ben.reload();
   await sees(ben, bensAccount.id);
   await audit(ben, 'move-waiting');
-  const outsider = JSON.parse(ctl(['sign-in-link', '--new-account', '--json', '--control', server.control])), eve = await newProfile(browser);
-  for (const { investigatorId } of [owner, outsider]) ctl(['person', 'grant', investigatorId, 'administrator', '--control', server.control]);
+  const outsider = JSON.parse(ctl(['sign-in-link', '--new-account', '--json', '--control', server.control])),
+    eve = await newProfile(browser);
+  for (const { investigatorId } of [owner, outsider])
+    ctl(['person', 'grant', investigatorId, 'administrator', '--control', server.control]);
   await ada.reload();
   await sees(row('Ben'), 'Waiting for confirmation');
   await audit(ada, 'move-team-waiting');
@@ -82,7 +96,10 @@ test('after a move, everybody continues their own work and nobody votes twice', 
   await sees(eve, 'Benjamin asks to continue the work of Ben');
   await audit(eve, 'move-server');
   await eve.setViewportSize({ width: 375, height: 700 });
-  assert.ok(await eve.locator('header a').evaluateAll(links => links.every(link => link.scrollWidth <= link.clientWidth)), 'no link is cut');
+  assert.ok(
+    await eve.locator('header a').evaluateAll((links) => links.every((link) => link.scrollWidth <= link.clientWidth)),
+    'no link is cut',
+  );
   await click(eve, 'Confirm');
   await sees(eve, 'Benjamin now continues the work of Ben');
   await click(ben, 'Check again');

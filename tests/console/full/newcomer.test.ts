@@ -7,13 +7,25 @@ import { story } from '../stories.js';
 import { nameArms } from '../tables.js';
 
 story('a conflict that nobody may settle is announced, and two people become a pair', async () => {
-  const { review, lead, ben, cleo, abstracts, fullTexts, show } = await startedReview(page => page.getByLabel('I will screen and extract too').check());
-  for (const [person, decision] of [[review.admin, 'include'], [ben, 'exclude']] as const)
-    await body(person.post(`${review.path}/stages/${abstracts.id}/studies/${review.studies[2]}/decision`, { profileVersion: 1, decision }));
+  const { review, lead, ben, cleo, abstracts, fullTexts, show } = await startedReview((page) =>
+    page.getByLabel('I will screen and extract too').check(),
+  );
+  for (const [person, decision] of [
+    [review.admin, 'include'],
+    [ben, 'exclude'],
+  ] as const)
+    await body(
+      person.post(`${review.path}/stages/${abstracts.id}/studies/${review.studies[2]}/decision`, {
+        profileVersion: 1,
+        decision,
+      }),
+    );
   await lead.reload();
   await sees(lead, 'Nobody can settle the studies that you reviewed');
 
-  await body(review.admin.post(`${review.path}/members`, { investigatorId: cleo.id, roles: ['observer'], base: { version: 1 } }));
+  await body(
+    review.admin.post(`${review.path}/members`, { investigatorId: cleo.id, roles: ['observer'], base: { version: 1 } }),
+  );
   await lead.reload();
   await sees(lead, 'expects a third person');
   await audit(lead, 'no-third-person');
@@ -21,13 +33,18 @@ story('a conflict that nobody may settle is announced, and two people become a p
   await lead.getByText('expects a third person').waitFor({ state: 'detached' });
   await sees(lead, 'For you: 1 conflict to resolve');
   await sees(card(lead, 'Full text'), '2 of 2 decided');
-  assert.equal((await body(ben.get(`${review.path}/profiles/${fullTexts.profileId}`))).definition.agreement.consensus, true);
+  assert.equal(
+    (await body(ben.get(`${review.path}/profiles/${fullTexts.profileId}`))).definition.agreement.consensus,
+    true,
+  );
   assert.equal((await body(ben.get(`${review.path}/forms/${review.form}`))).consensus, true);
   await sees(await show(ben, 'conflicts'), 'Record our consensus');
 });
 
 story('Complete asks about an empty table, but not about one that says NR', async () => {
-  const { review, ben, show } = await startedReview(page => textbox(page, 'Outcome').pressSequentially('Death\nStroke\nBleeding'));
+  const { review, ben, show } = await startedReview((page) =>
+    textbox(page, 'Outcome').pressSequentially('Death\nStroke\nBleeding'),
+  );
   const page = await show(ben, 'extract', review.stage, review.studies[0]!);
   await page.getByLabel('Parallel groups').check();
   await nameArms(page, 'Drug', 'Placebo');
@@ -45,7 +62,11 @@ story('Complete asks about an empty table, but not about one that says NR', asyn
 });
 
 story('a mistyped unit is replaced by listing the outcome again', async () => {
-  const { review, lead } = await startedReview(page => textbox(page, 'Outcome').fill('Pain').then(() => textbox(page, 'Unit or scale').fill('nm')));
+  const { review, lead } = await startedReview((page) =>
+    textbox(page, 'Outcome')
+      .fill('Pain')
+      .then(() => textbox(page, 'Unit or scale').fill('nm')),
+  );
   await visit(lead, 'Forms and criteria');
   await click(lead, 'Edit the form');
   await click(lead, 'Remove');
@@ -56,12 +77,13 @@ story('a mistyped unit is replaced by listing the outcome again', async () => {
   await click(lead.getByRole('dialog'), 'Publish');
   await lead.getByRole('dialog').waitFor({ state: 'detached' });
   await sees(lead, 'Version 2');
-  const form = `${review.path}/forms/${review.form}`, { publishedVersionId } = await body(review.admin.get(form));
+  const form = `${review.path}/forms/${review.form}`,
+    { publishedVersionId } = await body(review.admin.get(form));
   assert.match(JSON.stringify(await body(review.admin.get(`${form}/versions/${publishedVersionId}`))), /"unit":"mm"/);
 });
 
 story('a review without a meta-analysis has no step for one', async () => {
-  const { lead } = await startedReview(page => page.getByLabel('No meta-analysis').check());
+  const { lead } = await startedReview((page) => page.getByLabel('No meta-analysis').check());
   await card(lead, 'Checks').waitFor();
   await card(lead, 'Analyses').waitFor({ state: 'detached' });
 });

@@ -7,10 +7,12 @@ import { Review } from '../../http/support/review.js';
 import { body } from '../../http/support/screening.js';
 import { audit, click, faults, launch, newProfile, sees, skip } from '../browser.js';
 
-test('a lead adds outcome tables to a form in use, lists outcomes and edits them later', { skip }, async t => {
-  const daemon = await Daemon.start({ 'console-directory': 'web/dist' }), browser = await launch();
+test('a lead adds outcome tables to a form in use, lists outcomes and edits them later', { skip }, async (t) => {
+  const daemon = await Daemon.start({ 'console-directory': 'web/dist' }),
+    browser = await launch();
   t.after(() => Promise.all([browser.close(), daemon.done()]));
-  const review = await Review.create(daemon), page = await newProfile(browser);
+  const review = await Review.create(daemon),
+    page = await newProfile(browser);
   await review.addForm({ target: 1 }, [{ id: 'design', label: 'Setting', kind: 'text' }]);
   const field = (row: number, label: string) => page.getByRole('group', { name: `Outcome ${row}` }).getByLabel(label);
   await page.goto(`${daemon.api}/app/#/projects/${review.project}/forms/${review.form}?token=${review.admin.token}`);
@@ -26,7 +28,10 @@ test('a lead adds outcome tables to a form in use, lists outcomes and edits them
   await field(2, 'Move up').click();
   await audit(page, 'outcome-list');
   await click(page, 'Review and publish');
-  await page.getByRole('dialog').getByRole('button', { name: /^Publish/ }).click();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Publish/ })
+    .click();
   await page.getByRole('dialog').waitFor({ state: 'detached' });
 
   await field(1, 'Unit or scale').fill('cm');
@@ -35,7 +40,12 @@ test('a lead adds outcome tables to a form in use, lists outcomes and edits them
   await sees(page, 'Removed “Death”. “Pain” has another unit or direction of benefit, also in earlier results.');
   const { draft }: Schemas['FormView'] = await body(review.admin.get(`${review.path}/forms/${review.form}`));
   assert.deepEqual(draft?.find(({ measures }) => measures === 'listedOutcome')?.options, [
-    { id: 'pain', label: 'Pain', outcome: { type: 'meanSd', unit: 'cm', direction: 'lower', times: ['6 weeks', '1,5 years'] } },
-    { id: 'other', label: 'Another outcome' }]);
+    {
+      id: 'pain',
+      label: 'Pain',
+      outcome: { type: 'meanSd', unit: 'cm', direction: 'lower', times: ['6 weeks', '1,5 years'] },
+    },
+    { id: 'other', label: 'Another outcome' },
+  ]);
   assert.deepEqual(faults, []);
 });

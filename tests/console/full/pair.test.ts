@@ -12,19 +12,23 @@ import { daemon, open, story } from '../stories.js';
 import { cell, listing, nameArms, submit, trial } from '../tables.js';
 
 story('the partner gets the role in one click, settles a conflict and undoes it', async () => {
-  const review = await Review.create(daemon, 'Aspirin'), project = `/projects/${review.project}`;
+  const review = await Review.create(daemon, 'Aspirin'),
+    project = `/projects/${review.project}`;
   await review.addStudies([{ title: 'First trial' }, { title: 'Second trial' }]);
   const screening = await Screening.add(review, { agreement: { mode: 'dual', consensus: true } });
-  const ada = await review.member('admin', 'reviewer'), lead = await open(ada, `${project}/team`);
+  const ada = await review.member('admin', 'reviewer'),
+    lead = await open(ada, `${project}/team`);
   await body(ada.ask('PUT', '/v1/me', { body: { name: 'Ada' } }));
   await click(lead, 'Create a link');
   const link = await lead.getByLabel('Invitation link').inputValue();
   await audit(lead, 'pair-team');
-  const ben = await review.member('reviewer'), page = await open(ben, link.split('#')[1]!);
+  const ben = await review.member('reviewer'),
+    page = await open(ben, link.split('#')[1]!);
   await sees(page, 'Ada has invited you to “Aspirin” as reviewer and reconciler.');
   await audit(page, 'pair-invitation');
   for (const [index, study] of review.studies.entries())
-    for (const person of index ? [ada, ben] : [ben, ada]) await body(screening.decide(person, study, person === ada ? 'include' : 'exclude'));
+    for (const person of index ? [ada, ben] : [ben, ada])
+      await body(screening.decide(person, study, person === ada ? 'include' : 'exclude'));
 
   await page.goto(`${daemon.api}/app/#${project}/conflicts`);
   await sees(page, 'This page needs the Administrator or Reconciler role. Your role is Reviewer.');
@@ -62,12 +66,23 @@ story('the partner gets the role in one click, settles a conflict and undoes it'
 });
 
 story('a corrected answer is changed or kept by name, and the study’s page has the paper and the history', async () => {
-  const work = await Trial.extracted(daemon, [{ total: 40, dose: '1.5' }, { total: 44, dose: '2' }]), { review } = work;
-  const [study] = review.studies as [string], project = `/projects/${review.project}`, pdf = readFileSync('tests/console/pdfs/text.pdf');
+  const work = await Trial.extracted(daemon, [
+      { total: 40, dose: '1.5' },
+      { total: 44, dose: '2' },
+    ]),
+    { review } = work;
+  const [study] = review.studies as [string],
+    project = `/projects/${review.project}`,
+    pdf = readFileSync('tests/console/pdfs/text.pdf');
   await body(upload(review, review.admin, study, pdf, 'name=paper.pdf'));
   const quotes = [{ sha256: sha256(pdf), page: 1, text: 'A passage' }];
-  await work.send('complete', { answers: choose({ total: 40, dose: '1.5' }).answers.map(answer => ({ ...answer, quotes })) });
-  for (const [total, button] of [[41, 'Keep 40'], [45, 'Change to 45']] as const) {
+  await work.send('complete', {
+    answers: choose({ total: 40, dose: '1.5' }).answers.map((answer) => ({ ...answer, quotes })),
+  });
+  for (const [total, button] of [
+    [41, 'Keep 40'],
+    [45, 'Change to 45'],
+  ] as const) {
     for (const who of [0, 1]) await work.enter(who, { total, dose: '1.50' });
     const page = await open(review.admin, `${project}/reconcile/${review.stage}/${study}`);
     await sees(question(page, 'Dose'), 'Reviewers agree');
@@ -77,10 +92,16 @@ story('a corrected answer is changed or kept by name, and the study’s page has
     await submit(page, 'Finalise');
     assert.deepEqual(await work.published('total'), [Number(button.slice(-2))]);
   }
-  await body(review.admin.finish(`${review.path}/bulk-updates`, { text: `studyId,year\n${study},2001\n`, headers: { 'Content-Type': 'text/csv' } }));
+  await body(
+    review.admin.finish(`${review.path}/bulk-updates`, {
+      text: `studyId,year\n${study},2001\n`,
+      headers: { 'Content-Type': 'text/csv' },
+    }),
+  );
 
   const page = await open(work.reviewers[0]!, `${project}/studies/${study}`);
-  for (const text of ['Bulk update: Year', 'Randomised: 40 → 45', 'with the same values']) await sees(card(page, 'History'), text);
+  for (const text of ['Bulk update: Year', 'Randomised: 40 → 45', 'with the same values'])
+    await sees(card(page, 'History'), text);
   await click(page, 'Show your saved answers');
   await sees(page.locator('section', { hasText: 'Your answers:' }), '1.50');
   await page.getByText('Quotes for 1 answer').click();
@@ -90,19 +111,29 @@ story('a corrected answer is changed or kept by name, and the study’s page has
 });
 
 story('on a phone, every number of a table is on the screen', async () => {
-  const { ada, ben, show } = await trial(listing({ Pain: { type: 'meanSd', unit: 'mm', direction: 'lower', times: ['4 weeks'] } }), 'tests/console/pdfs/text.pdf');
+  const { ada, ben, show } = await trial(
+    listing({ Pain: { type: 'meanSd', unit: 'mm', direction: 'lower', times: ['4 weeks'] } }),
+    'tests/console/pdfs/text.pdf',
+  );
   async function check(page: Page, name: string) {
     await page.getByRole('table', { name: 'Pain' }).waitFor();
     await audit(page, name);
     await page.setViewportSize({ width: 375, height: 720 });
-    assert.deepEqual(await page.locator('.answer-table').evaluateAll(tables => tables.map(table => table.scrollWidth - table.clientWidth)), [0, 0]);
+    assert.deepEqual(
+      await page
+        .locator('.answer-table')
+        .evaluateAll((tables) => tables.map((table) => table.scrollWidth - table.clientWidth)),
+      [0, 0],
+    );
   }
   for (const person of [ada, ben]) {
     const page = await show(person, 'extract');
     await page.getByRole('radio', { name: 'Parallel groups' }).check();
     await nameArms(page, 'Aspirin', 'Placebo');
     await page.getByRole('checkbox', { name: 'Pain' }).check();
-    await cell(page, 'Pain, 4 weeks, Aspirin: Mean').pressSequentially(`12.1\n3.4\n${person === ada ? 40 : 44}\n15.2\n3.9\n41`);
+    await cell(page, 'Pain, 4 weeks, Aspirin: Mean').pressSequentially(
+      `12.1\n3.4\n${person === ada ? 40 : 44}\n15.2\n3.9\n41`,
+    );
     if (person === ada) await check(page, 'phone-extract');
     await submit(page, 'Complete');
   }

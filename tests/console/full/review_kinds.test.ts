@@ -10,11 +10,16 @@ import { analysisRows, biasFigure, judgeAll, ROB_LOW, startedReview } from '../n
 import { open, story } from '../stories.js';
 import { listing, nameArms, submit, trial } from '../tables.js';
 
-const unclear = ({ prefix, domains }: Tool) => Object.fromEntries(Object.keys(domains).map(id => [`${prefix}.${id}`, 'unclear']));
+const unclear = ({ prefix, domains }: Tool) =>
+  Object.fromEntries(Object.keys(domains).map((id) => [`${prefix}.${id}`, 'unclear']));
 const outcomeName = (page: Page, number: number) => question(page, `Outcome ${number}`).getByLabel('Outcome');
 
-async function extractBoth({ review, lead, ben, cleo }: Awaited<ReturnType<typeof startedReview>>, answers: () => Tree) {
-  for (const person of [ben, cleo]) for (const study of review.studies.slice(0, 2)) await complete(review, person, study, answers());
+async function extractBoth(
+  { review, lead, ben, cleo }: Awaited<ReturnType<typeof startedReview>>,
+  answers: () => Tree,
+) {
+  for (const person of [ben, cleo])
+    for (const study of review.studies.slice(0, 2)) await complete(review, person, study, answers());
   await visit(lead, 'Conflicts');
   await click(lead, 'Accept all that agree');
   await sees(lead, 'Accepted 2 studies');
@@ -27,14 +32,15 @@ async function publishForm(lead: Page) {
 }
 
 story('outcomes are listed once, and a reviewer copies only the missing judgements', async () => {
-  const { review, ben, show } = await startedReview(async page => {
+  const { review, ben, show } = await startedReview(async (page) => {
     await outcomeName(page, 1).pressSequentially('Death\ndeath \n');
     await click(page, 'Create project');
     await sees(page, '“death” is listed twice');
     await outcomeName(page, 2).fill('Stroke');
     await audit(page, 'kinds-new-project');
   });
-  const page = await show(ben, 'extract', review.stage, review.studies[0]!), stroke = question(page, 'Stroke: risk of bias');
+  const page = await show(ben, 'extract', review.stage, review.studies[0]!),
+    stroke = question(page, 'Stroke: risk of bias');
   await nameArms(page, 'Drug', 'Placebo');
   for (const name of ['Death', 'Stroke']) await page.getByRole('checkbox', { name }).check();
   await judgeAll(page, 'Death', 'Low');
@@ -43,19 +49,36 @@ story('outcomes are listed once, and a reviewer copies only the missing judgemen
   await stroke.getByRole('combobox').nth(2).selectOption({ label: 'High' });
   await click(stroke, 'Copy missing judgements from “Death”');
   await sees(stroke, 'This is milder than “High”');
-  assert.deepEqual(await stroke.locator('option:checked').allTextContents(), ['Low', 'Low', 'High', 'Low', 'Low', 'Low']);
-  assert.equal(await stroke.getByRole('textbox').evaluateAll(boxes => boxes.map((box: any) => box.value).join('|')), 'Central|||||');
+  assert.deepEqual(await stroke.locator('option:checked').allTextContents(), [
+    'Low',
+    'Low',
+    'High',
+    'Low',
+    'Low',
+    'Low',
+  ]);
+  assert.equal(
+    await stroke.getByRole('textbox').evaluateAll((boxes) => boxes.map((box: any) => box.value).join('|')),
+    'Central|||||',
+  );
   await audit(page, 'kinds-extraction');
 });
 
 story('a renamed outcome keeps its judgements, in the exports and the analysis', async () => {
-  const started = await startedReview(page => outcomeName(page, 1).fill('Death')), { review, lead } = started, row = { events: 5, participants: 50 };
-  await extractBoth(started, () => outcomeTables([[{ outcome: 'Death', listed: 'outcome_1', format: 'events', ...ROB_LOW }, row, row]]));
+  const started = await startedReview((page) => outcomeName(page, 1).fill('Death')),
+    { review, lead } = started,
+    row = { events: 5, participants: 50 };
+  await extractBoth(started, () =>
+    outcomeTables([[{ outcome: 'Death', listed: 'outcome_1', format: 'events', ...ROB_LOW }, row, row]]),
+  );
   await visit(lead, 'Forms and criteria');
   await click(lead, 'Edit the form');
   await outcomeName(lead, 1).fill('Mortality');
   await publishForm(lead);
-  assert.deepEqual(cells(await exported(review, 'risk-of-bias.csv'), 'Study', 'Overall'), ['Abbott 2020 (Mortality)|Low', 'Baker 2020 (Mortality)|Low']);
+  assert.deepEqual(cells(await exported(review, 'risk-of-bias.csv'), 'Study', 'Overall'), [
+    'Abbott 2020 (Mortality)|Low',
+    'Baker 2020 (Mortality)|Low',
+  ]);
   await visit(lead, 'Analyses');
   await click(lead, 'Create the forest plot');
   await pooled(lead, '2 studies');
@@ -63,11 +86,28 @@ story('a renamed outcome keeps its judgements, in the exports and the analysis',
 });
 
 story('an outcome that a study has twice gets the worse judgement', async () => {
-  const started = await startedReview(page => outcomeName(page, 1).fill('Death')), { review, lead, ben, cleo } = started, row = { events: 5, participants: 50 };
-  const death = (outcome: string, isHigh: boolean) => ({ outcome, listed: 'outcome_1', format: 'events', ...ROB_LOW, 'rob.overall': isHigh ? 'high' : 'low' });
+  const started = await startedReview((page) => outcomeName(page, 1).fill('Death')),
+    { review, lead, ben, cleo } = started,
+    row = { events: 5, participants: 50 };
+  const death = (outcome: string, isHigh: boolean) => ({
+    outcome,
+    listed: 'outcome_1',
+    format: 'events',
+    ...ROB_LOW,
+    'rob.overall': isHigh ? 'high' : 'low',
+  });
   const ids = [randomUUID(), randomUUID()];
-  for (const at of [0, 1]) for (const person of [ben, cleo])
-    await complete(review, person, review.studies[at]!, outcomeTables([[{ ...death('Death', at === 0), $id: ids[0]! }, row, row], [{ ...death('Died', at === 1), $id: ids[1]! }]]));
+  for (const at of [0, 1])
+    for (const person of [ben, cleo])
+      await complete(
+        review,
+        person,
+        review.studies[at]!,
+        outcomeTables([
+          [{ ...death('Death', at === 0), $id: ids[0]! }, row, row],
+          [{ ...death('Died', at === 1), $id: ids[1]! }],
+        ]),
+      );
   await visit(lead, 'Conflicts');
   await click(lead, 'Accept all that agree');
   await sees(lead, 'Accepted 2 studies');
@@ -77,21 +117,48 @@ story('an outcome that a study has twice gets the worse judgement', async () => 
 });
 
 story('differing judgements are settled below their outcome', async () => {
-  const { review, ben, cleo, show } = await startedReview(), study = review.studies[0]!, row = { events: 5, participants: 50 };
-  for (const [person, overall] of [[ben, 'low'], [cleo, 'high']] as const)
-    await complete(review, person, study, outcomeTables([[{ format: 'events', ...ROB_LOW, 'rob.overall': overall, 'rob.overall.support': `It seems ${overall} to me, after reading the protocol.` }, row, row]]));
+  const { review, ben, cleo, show } = await startedReview(),
+    study = review.studies[0]!,
+    row = { events: 5, participants: 50 };
+  for (const [person, overall] of [
+    [ben, 'low'],
+    [cleo, 'high'],
+  ] as const)
+    await complete(
+      review,
+      person,
+      study,
+      outcomeTables([
+        [
+          {
+            format: 'events',
+            ...ROB_LOW,
+            'rob.overall': overall,
+            'rob.overall.support': `It seems ${overall} to me, after reading the protocol.`,
+          },
+          row,
+          row,
+        ],
+      ]),
+    );
   const page = await show(review.admin, 'reconcile', review.stage, study);
   await sees(page, '2 differences left');
   await audit(page, 'kinds-comparison');
-  for (const name of ['Overall', 'Overall: reasons']) await question(page, name).getByRole('button', { name: 'High' }).click();
+  for (const name of ['Overall', 'Overall: reasons'])
+    await question(page, name).getByRole('button', { name: 'High' }).click();
   await submit(page, 'Finalise');
   assert.deepEqual(cells(await exported(review, 'risk-of-bias.csv'), 'Study', 'Overall'), ['Abbott 2020 (Pain)|High']);
 });
 
 story('a review of animal studies gives a forest plot and a bias figure', async () => {
-  const started = await startedReview(page => page.getByLabel('Animal studies').check()), { lead } = started;
-  await extractBoth(started, () => outcomeTables([[{ format: 'meanSe' }, { mean: '20', se: '3', participants: 9 }, { mean: '30', se: '3', participants: 9 }]],
-    { species: 'Rat', ...unclear(SYRCLE) }));
+  const started = await startedReview((page) => page.getByLabel('Animal studies').check()),
+    { lead } = started;
+  await extractBoth(started, () =>
+    outcomeTables(
+      [[{ format: 'meanSe' }, { mean: '20', se: '3', participants: 9 }, { mean: '30', se: '3', participants: 9 }]],
+      { species: 'Rat', ...unclear(SYRCLE) },
+    ),
+  );
   await visit(lead, 'Analyses');
   await click(lead, 'Create the forest plot');
   await pooled(lead, '−10.00 (95% CI −15.88 to −4.12), 2 studies'); // each variance is 18
@@ -99,7 +166,7 @@ story('a review of animal studies gives a forest plot and a bias figure', async 
 });
 
 story('a review without a meta-analysis gives a bias figure', async () => {
-  const started = await startedReview(page => page.getByLabel('No meta-analysis').check());
+  const started = await startedReview((page) => page.getByLabel('No meta-analysis').check());
   await extractBoth(started, () => ({ studyType: 'cohort', findings: 'Less pain.', ...unclear(ANY_DESIGN) }));
   assert.match(await biasFigure(started.lead), /Baker 2020.*Selection of participants/s);
 });

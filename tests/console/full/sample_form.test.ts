@@ -19,12 +19,18 @@ story('with outcome tables, the sample form asks for design, arms and outcomes o
   await question(lead, 'Outcome 1').getByLabel('Outcome').fill('Death');
   await question(lead, 'Outcome 1').getByLabel('Usual time points').fill('1 year');
   await click(lead, 'Review and publish');
-  await lead.getByRole('dialog').getByRole('button', { name: /^Publish/ }).click();
+  await lead
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Publish/ })
+    .click();
   await lead.getByRole('dialog').waitFor({ state: 'detached' });
-  const form = `${review.path}/forms/${review.form}`, { versionIds } = await body(ada.get(form));
+  const form = `${review.path}/forms/${review.form}`,
+    { versionIds } = await body(ada.get(form));
   const questions: Question[] = (await body(ada.get(`${form}/versions/${versionIds[1]}`))).questions;
-  assert.deepEqual(questions.map(({ label }) => label).filter(label => /design|arms|outcomes/i.test(label)),
-    ['Study design', 'Arrangement of the arms', 'Study arms', 'Reported outcomes']);
+  assert.deepEqual(
+    questions.map(({ label }) => label).filter((label) => /design|arms|outcomes/i.test(label)),
+    ['Study design', 'Arrangement of the arms', 'Study arms', 'Reported outcomes'],
+  );
 
   for (const person of [ada, ben]) {
     const page = await show(person, 'extract');
@@ -44,10 +50,16 @@ story('with outcome tables, the sample form asks for design, arms and outcomes o
 });
 
 story('a form that was completed before the tables returns to its reviewer, with its results named', async () => {
-  const { review, ada, show } = await trial(SAMPLE_QUESTIONS), arm = randomUUID();
-  await complete(review, ada, review.studies[0]!, { design: 'cohort', participants: 9, arm: { instances: [{ $id: arm, arm: 'Aspirin' }] },
-    outcome: { instances: [{ outcome: 'Weight', outcomeArm: [arm] }] } });
-  const lead = await open(review.admin, `/projects/${review.project}/forms/${review.form}`), dialog = lead.getByRole('dialog', { name: /^Publish/ });
+  const { review, ada, show } = await trial(SAMPLE_QUESTIONS),
+    arm = randomUUID();
+  await complete(review, ada, review.studies[0]!, {
+    design: 'cohort',
+    participants: 9,
+    arm: { instances: [{ $id: arm, arm: 'Aspirin' }] },
+    outcome: { instances: [{ outcome: 'Weight', outcomeArm: [arm] }] },
+  });
+  const lead = await open(review.admin, `/projects/${review.project}/forms/${review.form}`),
+    dialog = lead.getByRole('dialog', { name: /^Publish/ });
   await click(lead, 'Add outcome tables');
   await click(lead, 'Review and publish');
   assert.match(await dialog.getByRole('row').nth(1).innerText(), /Removed/);
@@ -62,5 +74,8 @@ story('a form that was completed before the tables returns to its reviewer, with
 test('outcome tables replace no question that the lead has added', () => {
   const own = [...SAMPLE_QUESTIONS, { id: 'tool', label: 'Instrument', kind: 'text', unit: 'outcome' }] as Question[];
   const kept = withOutcomeTables(own).map(({ id }) => id);
-  assert.deepEqual(own.filter(({ id }) => !kept.includes(id)), []);
+  assert.deepEqual(
+    own.filter(({ id }) => !kept.includes(id)),
+    [],
+  );
 });

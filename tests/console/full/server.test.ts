@@ -12,11 +12,14 @@ import { body } from '../../http/support/screening.js';
 import { onMongoDB } from '../../http/support/upgrade.js';
 import { audit, click, faults, launch, MARKUP, newProfile, sees, skip } from '../browser.js';
 
-test('a colleague uses a token, is signed out, returns by a recovery link and is disabled', { skip }, async t => {
-  const daemon = await Daemon.start({ 'console-directory': 'web/dist', 'sign-in-url': 'loopback' }), browser = await launch();
+test('a colleague uses a token, is signed out, returns by a recovery link and is disabled', { skip }, async (t) => {
+  const daemon = await Daemon.start({ 'console-directory': 'web/dist', 'sign-in-url': 'loopback' }),
+    browser = await launch();
   t.after(() => browser.close().then(() => daemon.done()));
   const control = (...words: string[]) => JSON.parse(ctl([...words, '--json', '--control', daemon.control]));
-  const ada = await newProfile(browser), ben = await newProfile(browser), owner = control('sign-in-link');
+  const ada = await newProfile(browser),
+    ben = await newProfile(browser),
+    owner = control('sign-in-link');
   control('person', 'grant', owner.investigatorId, 'administrator');
   await ada.goto(owner.url);
   await click(ada, 'Sign in');
@@ -35,10 +38,16 @@ test('a colleague uses a token, is signed out, returns by a recovery link and is
   await click(ben, 'Create token');
   const headers = { Authorization: `Bearer ${await ben.getByLabel('Your new token').inputValue()}` };
   assert.equal((await fetch(`${daemon.api}/v1/me`, { headers })).status, 200);
-  for (const [language, program, flag] of [['curl', 'sh', '-c'], ['R', 'Rscript', '-e'], ['Python', 'python3', '-c']] as const) {
-    const line = await ben.getByLabel(`Line for ${language}`).inputValue(), env = { PATH: process.env['PATH'] };
-    await t.test(language, { skip: spawnSync(program, ['--version']).error !== undefined && `needs ${program}` },
-      () => assert.match(execFileSync(program, [flag, line], { env, encoding: 'utf8' }), /^{["']items["']: ?\[\]/));
+  for (const [language, program, flag] of [
+    ['curl', 'sh', '-c'],
+    ['R', 'Rscript', '-e'],
+    ['Python', 'python3', '-c'],
+  ] as const) {
+    const line = await ben.getByLabel(`Line for ${language}`).inputValue(),
+      env = { PATH: process.env['PATH'] };
+    await t.test(language, { skip: spawnSync(program, ['--version']).error !== undefined && `needs ${program}` }, () =>
+      assert.match(execFileSync(program, [flag, line], { env, encoding: 'utf8' }), /^{["']items["']: ?\[\]/),
+    );
   }
   await audit(ben, 'tokens');
   await click(ben, 'Revoke');
@@ -65,7 +74,8 @@ test('a colleague uses a token, is signed out, returns by a recovery link and is
   await sees(row, 'No access since');
   await click(laptop, 'Asthma');
   await sees(laptop, 'You were signed out');
-  const cy = new Caller(daemon), external = ada.getByRole('listitem').filter({ hasText: 'Cy' });
+  const cy = new Caller(daemon),
+    external = ada.getByRole('listitem').filter({ hasText: 'Cy' });
   await cy.ask('PUT', '/v1/me', { body: { name: 'Cy' } });
   await ada.reload();
   await click(external, 'Disable');
@@ -78,25 +88,40 @@ test('a colleague uses a token, is signed out, returns by a recovery link and is
   assert.deepEqual(faults, []);
 });
 
-test('a failed backup and a lost full text are shown beside the last good backup', { skip: skip || onMongoDB }, async t => {
-  const daemon = await Daemon.start({ 'console-directory': 'web/dist', 'sign-in-url': 'loopback' }), browser = await launch();
-  t.after(() => browser.close().then(() => daemon.done()));
-  const control = ['--control', daemon.control], data = dataOf(daemon), review = await Review.ready(daemon);
-  const ada = await newProfile(browser), owner = JSON.parse(ctl(['sign-in-link', '--json', ...control]));
-  ctl(['person', 'grant', owner.investigatorId, 'administrator', ...control]);
-  await body(upload(review, review.admin, review.studies[0]!, 'x'.repeat(1 << 20), 'name=paper.txt'));
-  ctl(['backup', `${data}/good`, ...control]);
-  await ada.goto(owner.url);
-  await click(ada, 'Sign in');
-  await click(ada, 'Server');
-  await sees(ada, 'Last good backup');
-  assert.equal(await ada.getByText(/failed|damaged/).count(), 0);
+test(
+  'a failed backup and a lost full text are shown beside the last good backup',
+  { skip: skip || onMongoDB },
+  async (t) => {
+    const daemon = await Daemon.start({ 'console-directory': 'web/dist', 'sign-in-url': 'loopback' }),
+      browser = await launch();
+    t.after(() => browser.close().then(() => daemon.done()));
+    const control = ['--control', daemon.control],
+      data = dataOf(daemon),
+      review = await Review.ready(daemon);
+    const ada = await newProfile(browser),
+      owner = JSON.parse(ctl(['sign-in-link', '--json', ...control]));
+    ctl(['person', 'grant', owner.investigatorId, 'administrator', ...control]);
+    await body(upload(review, review.admin, review.studies[0]!, 'x'.repeat(1 << 20), 'name=paper.txt'));
+    ctl(['backup', `${data}/good`, ...control]);
+    await ada.goto(owner.url);
+    await click(ada, 'Sign in');
+    await click(ada, 'Server');
+    await sees(ada, 'Last good backup');
+    assert.equal(await ada.getByText(/failed|damaged/).count(), 0);
 
-  const [lost] = readdirSync(`${data}/store/files`);
-  rmSync(`${data}/store/files/${lost}`);
-  ctl(['backup', `${data}/bad`, ...control]);
-  await ada.reload();
-  for (const text of ['Last good backup', 'may share the damage', /The backup of .* failed/, '1 stored file is damaged or missing', lost!]) await sees(ada, text);
-  await audit(ada, 'server-damage');
-  assert.deepEqual(faults, []);
-});
+    const [lost] = readdirSync(`${data}/store/files`);
+    rmSync(`${data}/store/files/${lost}`);
+    ctl(['backup', `${data}/bad`, ...control]);
+    await ada.reload();
+    for (const text of [
+      'Last good backup',
+      'may share the damage',
+      /The backup of .* failed/,
+      '1 stored file is damaged or missing',
+      lost!,
+    ])
+      await sees(ada, text);
+    await audit(ada, 'server-damage');
+    assert.deepEqual(faults, []);
+  },
+);

@@ -7,7 +7,8 @@ import { attach, audit, click, sees } from '../browser.js';
 import { daemon, open, story } from '../stories.js';
 
 story('a row that resembles a study is moved in once the lead says that it is another', async () => {
-  const review = await Review.create(daemon), ada = await review.member('reviewer');
+  const review = await Review.create(daemon),
+    ada = await review.member('reviewer');
   await review.addStudies([{ title: 'Walking after hip surgery', authors: 'Lund, A', year: 2020 }]);
   const { stage } = await Screening.add(review, { agreement: { mode: 'single' } }, { source: 'external' });
   const page = await open(review.admin, `/projects/${review.project}/move-in/${stage}`);
@@ -24,12 +25,24 @@ story('a row that resembles a study is moved in once the lead says that it is an
 });
 
 story('the lead picks a study for one doubtful row, and adds another', async () => {
-  const review = await Review.create(daemon), ada = await review.member('reviewer');
-  await review.addStudies([2019, 2020].map(year => ({ title: 'Walking after hip surgery', authors: 'Lund, A', year, journal: 'Gait Research' })));
+  const review = await Review.create(daemon),
+    ada = await review.member('reviewer');
+  await review.addStudies(
+    [2019, 2020].map((year) => ({
+      title: 'Walking after hip surgery',
+      authors: 'Lund, A',
+      year,
+      journal: 'Gait Research',
+    })),
+  );
   const { stage } = await Screening.add(review, { agreement: { mode: 'single' } }, { source: 'external' });
   const page = await open(review.admin, `/projects/${review.project}/move-in/${stage}`);
   await page.getByLabel('The work was done in').selectOption('A spreadsheet');
-  await attach(page, 'votes.csv', 'Study ID,Title,Decision\n,Walking after hip surgery,no\nLund 2020,Sleep and shift work,yes\n');
+  await attach(
+    page,
+    'votes.csv',
+    'Study ID,Title,Decision\n,Walking after hip surgery,no\nLund 2020,Sleep and shift work,yes\n',
+  );
   await page.getByLabel('Whose work is it?').selectOption(ada.id);
   await click(page, 'Check the file');
   await page.getByRole('group', { name: 'Row 2: Walking' }).getByLabel('2019').check();
@@ -42,8 +55,12 @@ story('the lead picks a study for one doubtful row, and adds another', async () 
 });
 
 story('the lead leaves out a row that has found a namesake', async () => {
-  const review = await Review.create(daemon), ada = await review.member('reviewer');
-  await review.addStudies([{ title: 'Walking after hip surgery', authors: 'Wang, X', year: 2020 }, { title: 'Sleep and shift work', authors: 'Moe, B', year: 2019 }]);
+  const review = await Review.create(daemon),
+    ada = await review.member('reviewer');
+  await review.addStudies([
+    { title: 'Walking after hip surgery', authors: 'Wang, X', year: 2020 },
+    { title: 'Sleep and shift work', authors: 'Moe, B', year: 2019 },
+  ]);
   const { stage } = await Screening.add(review, { agreement: { mode: 'single' } }, { source: 'external' });
   const page = await open(review.admin, `/projects/${review.project}/move-in/${stage}`);
   await page.getByLabel('The work was done in').selectOption('A spreadsheet');
@@ -63,8 +80,15 @@ story('the lead leaves out a row that has found a namesake', async () => {
 story("a record that an import matched is split off on the study's page", async () => {
   const review = await Review.create(daemon);
   await Screening.add(review, { agreement: { mode: 'single' } });
-  await importCsv(review, 'title,doi\nWalking after hip surgery,10.1/w\nWalking after hip surgery: costs,10.1/w\n', '?source=Embase');
-  const page = await open(review.admin, `/projects/${review.project}/studies/${(await read(review, 'studies')).items[0].id}`);
+  await importCsv(
+    review,
+    'title,doi\nWalking after hip surgery,10.1/w\nWalking after hip surgery: costs,10.1/w\n',
+    '?source=Embase',
+  );
+  const page = await open(
+    review.admin,
+    `/projects/${review.project}/studies/${(await read(review, 'studies')).items[0].id}`,
+  );
   await page.getByText('Is it another publication?').click();
   await audit(page, 'split-record');
   await click(page, 'Split off record B');

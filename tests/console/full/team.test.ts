@@ -3,7 +3,22 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { Daemon } from '../../http/support/daemon.js';
-import { attach, audit, card, click, download, faults, launch, MARKUP, newProfile, question, sees, skip, textbox, visit } from '../browser.js';
+import {
+  attach,
+  audit,
+  card,
+  click,
+  download,
+  faults,
+  launch,
+  MARKUP,
+  newProfile,
+  question,
+  sees,
+  skip,
+  textbox,
+  visit,
+} from '../browser.js';
 import { voteByKeys } from '../keyboard.js';
 import { unfoldExports } from '../exports.js';
 import { TestProvider } from '../provider.js';
@@ -16,7 +31,12 @@ const RIS = [
   ['Breathing exercises in asthma: a cohort study', 'Dunfield, S', 2018],
   ['Airway inflammation after allergen exposure in laboratory mice', 'Okoro, T', 2020],
   ['Airway inflammation after allergen exposure in laboratory mice.', 'Okoro, T', 2021],
-].map(([title, author, year]) => `TY  - JOUR\nTI  - ${title}\nAU  - ${author}\nPY  - ${year}\nAB  - We measured lung function for twelve weeks.\nER  - \n`).join('\n');
+]
+  .map(
+    ([title, author, year]) =>
+      `TY  - JOUR\nTI  - ${title}\nAU  - ${author}\nPY  - ${year}\nAB  - We measured lung function for twelve weeks.\nER  - \n`,
+  )
+  .join('\n');
 
 const provider = new TestProvider();
 let daemon: Daemon, ada: Page, ben: Page, cleo: Page;
@@ -40,7 +60,7 @@ async function createProject() {
   assert.equal(await ada.getByLabel('Your name').inputValue(), 'ada');
   await audit(ada, 'new-project');
   // The form of an older project, which has every type of question.
-  await ada.evaluate(questions => {
+  await ada.evaluate((questions) => {
     const send = window.fetch;
     window.fetch = (url, options) => {
       if (options?.method !== 'POST' || !String(url).endsWith('/v1/projects')) return send(url, options);
@@ -57,9 +77,12 @@ async function createProject() {
 async function inviteReviewers() {
   await visit(ada, 'Team');
   let link = '';
-  for (const [page, name] of [[ben, 'Ben'], [cleo, 'Cleo']] as const) {
+  for (const [page, name] of [
+    [ben, 'Ben'],
+    [cleo, 'Cleo'],
+  ] as const) {
     await click(ada, 'Create a link');
-    await page.goto(link = await ada.getByLabel('Invitation link').inputValue());
+    await page.goto((link = await ada.getByLabel('Invitation link').inputValue()));
     await signIn(page, name);
     await page.getByLabel('Your name').fill(`${name} ${MARKUP}`);
     await click(page, 'Join the project');
@@ -212,7 +235,7 @@ async function takeOverInSecondTab() {
   await click(second, 'Sign in');
   assert.equal(await textbox(second, 'Population and setting').inputValue(), POPULATION);
   // The first tab types without a connection while the second takes over.
-  await ben.route('**/v1/**', route => route.abort());
+  await ben.route('**/v1/**', (route) => route.abort());
   await textbox(ben, 'Registration number').fill('ISRCTN2');
   await click(second, 'Edit here instead');
   await sees(second, 'Draft saved');
@@ -252,7 +275,8 @@ async function correctErrors() {
 }
 
 async function reconcile() {
-  const pick = (label: string, name: string) => question(ada, label).locator('.candidates').getByRole('button', { name }).click();
+  const pick = (label: string, name: string) =>
+    question(ada, label).locator('.candidates').getByRole('button', { name }).click();
   await visit(ada, 'Inbox');
   await ada.getByRole('heading', { name: 'Inbox' }).waitFor();
   await ada.goBack();
@@ -292,17 +316,37 @@ async function drawPrisma() {
   await card(ada, 'Submission').waitFor();
   await audit(ada, 'prisma');
   const lines = (await download(ada, ada, 'Download CSV')).split(/\r?\n/);
-  const expected = { database_results: 4, duplicates: 1, records_screened: 3, records_excluded: 1, dbr_assessed: 2, new_studies: 1 };
-  for (const [key, n] of Object.entries(expected)) assert.equal(lines.find(line => line.startsWith(`${key},`))?.split(',').at(-1), String(n), key);
-  assert.match(await ada.locator('table').textContent() ?? '', /Wrong study design: 1/);
+  const expected = {
+    database_results: 4,
+    duplicates: 1,
+    records_screened: 3,
+    records_excluded: 1,
+    dbr_assessed: 2,
+    new_studies: 1,
+  };
+  for (const [key, n] of Object.entries(expected))
+    assert.equal(
+      lines
+        .find((line) => line.startsWith(`${key},`))
+        ?.split(',')
+        .at(-1),
+      String(n),
+      key,
+    );
+  assert.match((await ada.locator('table').textContent()) ?? '', /Wrong study design: 1/);
 }
 
 async function publishNewVersions() {
   await visit(ada, 'Forms and criteria');
-  const criteria = card(ada, 'Full text'), dialog = ada.getByRole('dialog');
+  const criteria = card(ada, 'Full text'),
+    dialog = ada.getByRole('dialog');
   await click(card(ada, 'Data extraction'), 'Edit the form');
   const { questions } = JSON.parse(await download(ada, ada, 'Download'));
-  await attach(ada, 'form.json', JSON.stringify({ questions: [...questions, { id: 'country', label: 'Country', kind: 'text' }] }));
+  await attach(
+    ada,
+    'form.json',
+    JSON.stringify({ questions: [...questions, { id: 'country', label: 'Country', kind: 'text' }] }),
+  );
   await textbox(ada, 'Country').waitFor();
   await click(ada, 'Review and publish');
   await sees(dialog, 'Completed forms2');
@@ -319,7 +363,10 @@ async function publishNewVersions() {
   await sees(criteria, 'Version 2');
   await ben.reload();
   await sees(ben, 'newer version');
-  assert.deepEqual([await textbox(ben, 'Number of participants').inputValue(), await textbox(ben, 'Country').count()], ['648', 0]);
+  assert.deepEqual(
+    [await textbox(ben, 'Number of participants').inputValue(), await textbox(ben, 'Country').count()],
+    ['648', 0],
+  );
   await click(ben, 'Use version 2');
   await textbox(ben, 'Country').waitFor();
 }
@@ -358,24 +405,42 @@ async function readInboxAndSignOut() {
 }
 
 const STEPS = [
-  createProject, inviteReviewers, importReferences, mergeDuplicates, searchAndUpdate, screenAndAdjudicate, typeThroughCrashAndKeyRotation,
-  takeOverInSecondTab, correctErrors, reconcile, exportResults, drawPrisma, publishNewVersions, completeStage, readInboxAndSignOut,
+  createProject,
+  inviteReviewers,
+  importReferences,
+  mergeDuplicates,
+  searchAndUpdate,
+  screenAndAdjudicate,
+  typeThroughCrashAndKeyRotation,
+  takeOverInSecondTab,
+  correctErrors,
+  reconcile,
+  exportResults,
+  drawPrisma,
+  publishNewVersions,
+  completeStage,
+  readInboxAndSignOut,
 ];
 
-test('a team takes a RIS file to a PRISMA diagram, through a crash and a key rotation', { skip }, async t => {
+test('a team takes a RIS file to a PRISMA diagram, through a crash and a key rotation', { skip }, async (t) => {
   const browser = await launch();
   t.after(() => Promise.all([browser.close(), daemon?.done(), provider.close()]));
   await provider.start();
   daemon = await Daemon.start({
-    'token-jwks': 'discover', 'token-issuer': provider.issuer, 'token-audience': 'evidenced', 'token-creator-claim': 'roles',
-    'console-directory': 'web/dist', 'console-client-id': 'console', 'console-auth-parameters': 'resource=urn:evidenced',
+    'token-jwks': 'discover',
+    'token-issuer': provider.issuer,
+    'token-audience': 'evidenced',
+    'token-creator-claim': 'roles',
+    'console-directory': 'web/dist',
+    'console-client-id': 'console',
+    'console-auth-parameters': 'resource=urn:evidenced',
   });
   provider.register(`${daemon.api}/app/`);
   [ada, ben, cleo] = await Promise.all([newProfile(browser), newProfile(browser), newProfile(browser)]);
   for (const step of STEPS) {
-    await step().catch(async error => {
-      const screens = await Promise.all([ada, ben, cleo].map(page => page.locator('body').innerText()));
-      assert.fail([step.name, error.stack, ...faults, ...screens.map(text => text.replace(/\s+/g, ' '))].join('\n'));
+    await step().catch(async (error) => {
+      const screens = await Promise.all([ada, ben, cleo].map((page) => page.locator('body').innerText()));
+      assert.fail([step.name, error.stack, ...faults, ...screens.map((text) => text.replace(/\s+/g, ' '))].join('\n'));
     });
   }
   assert.deepEqual(faults, []);

@@ -6,7 +6,8 @@ import { click, sees, visit } from '../browser.js';
 import { daemon, open, story } from '../stories.js';
 
 story('the Outcomes template shares no answers with the default form', async () => {
-  const { admin } = await Review.create(daemon), page = await open(admin, '/new');
+  const { admin } = await Review.create(daemon),
+    page = await open(admin, '/new');
   await page.getByLabel('Title of the review').fill('Sleep');
   await page.getByLabel('Your name').fill('Ada');
   await page.getByLabel('Two, by consensus').check();

@@ -5,7 +5,8 @@ import { audit, click, sees } from '../browser.js';
 import { daemon, open, story } from '../stories.js';
 
 story('the checks lead to a second account, whose work the lead withdraws', async () => {
-  const review = await Review.ready(daemon, 3), stage = await Screening.add(review, { agreement: { mode: 'dual' } });
+  const review = await Review.ready(daemon, 3),
+    stage = await Screening.add(review, { agreement: { mode: 'dual' } });
   for (const name of ['Ada Röß', 'ada ross']) {
     const person = await review.member('reviewer');
     await body(person.ask('PUT', '/v1/me', { body: { name } }));

@@ -15,11 +15,18 @@ const TITLE = 'Nurse-led education for adults with asthma';
 
 /** The line of a page that starts with these words. */
 const documented = (page: string, start: string) =>
-  readFileSync(page, 'utf8').split('\n').find(line => line.startsWith(`    ${start}`))?.trim().replace('reviews.example.org', SITE) ?? assert.fail(`${page} lacks ${start}`);
-const install = documented('README.md', 'sudo apt install'), setUp = documented('README.md', 'sudo evidenced-setup');
+  readFileSync(page, 'utf8')
+    .split('\n')
+    .find((line) => line.startsWith(`    ${start}`))
+    ?.trim()
+    .replace('reviews.example.org', SITE) ?? assert.fail(`${page} lacks ${start}`);
+const install = documented('README.md', 'sudo apt install'),
+  setUp = documented('README.md', 'sudo evidenced-setup');
 
 let machine: Machine, browser: Browser | undefined, link: string;
-before(async () => { machine = await Machine.boot(); });
+before(async () => {
+  machine = await Machine.boot();
+});
 after(async () => {
   await browser?.close();
   await machine.halt();
@@ -29,7 +36,8 @@ const configuration = () => machine.output('find /etc/caddy /etc/evidenced -type
 const daemonPid = () => machine.output('systemctl show -P MainPID evidenced');
 
 function refused(command: string, message: RegExp): void {
-  const earlier = configuration(), { status, stdout, stderr } = machine.run(command);
+  const earlier = configuration(),
+    { status, stdout, stderr } = machine.run(command);
   assert.deepEqual([status, stdout], [1, ''], stderr);
   assert.match(stderr, message);
   assert.equal(configuration(), earlier);
@@ -38,26 +46,36 @@ function refused(command: string, message: RegExp): void {
 async function open(url: string): Promise<Page> {
   const context = await browser!.newContext({ ignoreHTTPSErrors: true }); // curl checks the certificate
   context.setDefaultTimeout(60_000);
-  context.on('weberror', failure => faults.push(String(failure.error().stack)));
+  context.on('weberror', (failure) => faults.push(String(failure.error().stack)));
   const page = await context.newPage();
   await page.goto(url);
   return page;
 }
 
 test('the package installs, and starts nothing of its own', () => {
-  assert.deepEqual(['sudo apt install', 'sudo evidenced-setup'].map(start => documented('docs/operating/hosting.md', start)), [install, setUp]);
+  assert.deepEqual(
+    ['sudo apt install', 'sudo evidenced-setup'].map((start) => documented('docs/operating/hosting.md', start)),
+    [install, setUp],
+  );
   machine.output(install);
-  assert.equal(machine.run('systemctl is-active evidenced evidenced-backup.timer caddy').stdout, 'inactive\ninactive\nactive\n');
+  assert.equal(
+    machine.run('systemctl is-active evidenced evidenced-backup.timer caddy').stdout,
+    'inactive\ninactive\nactive\n',
+  );
 });
 
 test('a set-up that cannot succeed names the cause and changes nothing', () => {
   refused("evidenced-setup 'reviews.localhost {'", /is not a host name/);
   refused(`sudo -u nobody evidenced-setup ${SITE}`, /as root/);
 
-  machine.output(`printf 'other.localhost {\\n respond "Another site"\\n}\\n' >>/etc/caddy/Caddyfile && systemctl reload caddy`);
+  machine.output(
+    `printf 'other.localhost {\\n respond "Another site"\\n}\\n' >>/etc/caddy/Caddyfile && systemctl reload caddy`,
+  );
   refused('evidenced-setup other.localhost', /Caddy rejects .*other\.localhost/);
 
-  machine.output('systemd-run --unit=squatter -p Type=notify -E EVIDENCED_DATA=/tmp/squatter evidenced --drain-seconds 0');
+  machine.output(
+    'systemd-run --unit=squatter -p Type=notify -E EVIDENCED_DATA=/tmp/squatter evidenced --drain-seconds 0',
+  );
   refused(setUp, /in use[^]*evidenced.service did not start/);
   refused(`${setUp}:8080`, /in use[^]*another web server/);
   machine.output('systemctl stop squatter');
@@ -72,7 +90,10 @@ test('one command serves HTTPS and prints a link, beside the sites that Caddy ha
   machine.output(`${curl} https://${SITE}/readyz`);
   assert.equal(machine.output(`${curl} https://other.localhost`), 'Another site');
   assert.equal(machine.output(`${curl} -w '%{redirect_url}' http://${SITE}/app/`), `https://${SITE}/app/`);
-  assert.equal(machine.output('systemctl is-enabled evidenced evidenced-backup.timer caddy'), 'enabled\nenabled\nenabled');
+  assert.equal(
+    machine.output('systemctl is-enabled evidenced evidenced-backup.timer caddy'),
+    'enabled\nenabled\nenabled',
+  );
 });
 
 test('three people join and vote', { skip }, async () => {
@@ -86,7 +107,13 @@ test('three people join and vote', { skip }, async () => {
   await ada.getByLabel('Your name').fill('Ada');
   await click(ada, 'Create project');
   await visit(ada, 'Import');
-  await attach(ada, 'search.ris', [TITLE, 'Breathing exercises: a cohort study', 'Airway inflammation in mice'].map(title => `TY  - JOUR\nTI  - ${title}\nER  - \n`).join('\n'));
+  await attach(
+    ada,
+    'search.ris',
+    [TITLE, 'Breathing exercises: a cohort study', 'Airway inflammation in mice']
+      .map((title) => `TY  - JOUR\nTI  - ${title}\nER  - \n`)
+      .join('\n'),
+  );
   await click(ada, 'Check the file');
   await click(ada, 'Import 3 records');
   await card(ada, 'Finished').waitFor();
@@ -118,7 +145,10 @@ test('three people join and vote', { skip }, async () => {
     await visit(page, 'Overview');
     await click(card(page, 'Title and abstract'), 'Screen studies');
     const title = await page.locator('article h2').innerText();
-    const [vote] = await Promise.all([page.waitForResponse(response => response.url().endsWith('/decision')), voteByKeys(page, 'i')]);
+    const [vote] = await Promise.all([
+      page.waitForResponse((response) => response.url().endsWith('/decision')),
+      voteByKeys(page, 'i'),
+    ]);
     assert.ok(vote.ok(), await vote.text());
     await page.getByText(title).waitFor({ state: 'detached' });
   }
@@ -138,15 +168,22 @@ test('running it again prints a new link, and keeps the configuration and its ed
   assert.equal(configuration(), edited);
   refused('evidenced-setup moved.localhost', /set up for https:\/\/reviews.localhost.*--replace/);
 
-  assert.match(machine.output('evidenced-setup --replace --local-certificate reviews.test:8443'), /^https:\/\/reviews\.test:8443\/app\//);
+  assert.match(
+    machine.output('evidenced-setup --replace --local-certificate reviews.test:8443'),
+    /^https:\/\/reviews\.test:8443\/app\//,
+  );
   assert.equal(machine.output("grep -l '# mine' /etc/caddy/* | wc -l"), '1');
 });
 
 test('the timer backs up, keeps 14 days, and the backup restores', { skip }, () => {
   assert.match(machine.output('systemctl list-timers'), /evidenced-backup\.timer +evidenced-backup\.service/);
-  const old = Array.from({ length: 15 }, (_, day) => `2020-01-${day + 10}T030000.000Z`), sameDay = '2020-01-24T120000.000Z';
-  machine.output(`sudo -u evidenced mkdir -p ${[...old, sameDay, `${sameDay}.tmp`, 'mine'].map(name => `${BACKUPS}/${name}`).join(' ')}`);
-  const backups = () => machine.output(`ls ${BACKUPS}`).split('\n'), earlier = backups();
+  const old = Array.from({ length: 15 }, (_, day) => `2020-01-${day + 10}T030000.000Z`),
+    sameDay = '2020-01-24T120000.000Z';
+  machine.output(
+    `sudo -u evidenced mkdir -p ${[...old, sameDay, `${sameDay}.tmp`, 'mine'].map((name) => `${BACKUPS}/${name}`).join(' ')}`,
+  );
+  const backups = () => machine.output(`ls ${BACKUPS}`).split('\n'),
+    earlier = backups();
 
   machine.output('systemctl stop evidenced');
   assert.notEqual(machine.run('systemctl start evidenced-backup').status, 0); // evidencectl retries for 60 seconds
@@ -164,6 +201,9 @@ test('the timer backs up, keeps 14 days, and the backup restores', { skip }, () 
 
 test('removing the package stops its units and keeps the data', () => {
   machine.output('apt remove evidenced');
-  assert.equal(machine.run('systemctl is-active evidenced evidenced-backup.timer caddy').stdout, 'inactive\ninactive\nactive\n');
+  assert.equal(
+    machine.run('systemctl is-active evidenced evidenced-backup.timer caddy').stdout,
+    'inactive\ninactive\nactive\n',
+  );
   machine.output('test -e /var/lib/evidenced/store/CURRENT');
 });

@@ -9,11 +9,13 @@ import { ReplicaSet, runCommand, skipWithout } from '../support/mongodb.js';
 import { Review } from '../support/review.js';
 import { recount, work } from '../support/workload.js';
 
-const reviewerCount = 8, studyCount = 30;
+const reviewerCount = 8,
+  studyCount = 30;
 
 /** The public SYNERGY file if it is available, else a generated one. */
 function references() {
-  const name = 'synergy/van_de_Schoot_2018.csv', { path, skip } = testData(name);
+  const name = 'synergy/van_de_Schoot_2018.csv',
+    { path, skip } = testData(name);
   if (!skip) return { name, text: readFileSync(path, 'utf8'), added: 4544, matched: 342, refused: 1339 };
   const rows = Array.from({ length: 4500 }, (_, row) => `10.1000/${row % 4000}\n`);
   return { name: 'a generated file', text: `doi\n${rows.join('')}`, added: 4000, matched: 500, refused: 0 };
@@ -27,20 +29,23 @@ async function retry(send: () => Promise<Reply>): Promise<Reply> {
   }
 }
 
-test('a three-member replica set', { skip: skipWithout('mongod') }, async suite => {
-  const set = await ReplicaSet.start('rs0', 3), daemons: Daemon[] = [];
-  suite.after(() => Promise.all([set.kill(), ...daemons.map(daemon => daemon.done())]));
+test('a three-member replica set', { skip: skipWithout('mongod') }, async (suite) => {
+  const set = await ReplicaSet.start('rs0', 3),
+    daemons: Daemon[] = [];
+  suite.after(() => Promise.all([set.kill(), ...daemons.map((daemon) => daemon.done())]));
   const stepDown = () => runCommand(set.uri(), { replSetStepDown: 11, secondaryCatchUpPeriodSecs: 10, force: true });
 
   await suite.test('a first start needs no more members than a commit does', async () => {
-    const primary = await set.primary(), secondary = set.members.find(member => member !== primary)!;
+    const primary = await set.primary(),
+      secondary = set.members.find((member) => member !== primary)!;
     await secondary.kill();
     daemons.push(await Daemon.start({ store: set.uri('evidenced') }));
     await secondary.start();
     await set.awaitReplication();
   });
 
-  const survivor = daemons[0]!, file = references();
+  const survivor = daemons[0]!,
+    file = references();
   const review = await Review.create(survivor);
   await review.addForm({ target: reviewerCount });
   const reviewers = await Promise.all(Array.from({ length: reviewerCount }, () => review.member('reviewer')));
@@ -53,29 +58,48 @@ test('a three-member replica set', { skip: skipWithout('mongod') }, async suite 
     for (const daemon of [...daemons].reverse()) {
       review.admin.moveTo(daemon);
       const { json, text } = await retry(() => review.admin.finish(`${review.path}/imports?skipRefused=true`, request));
-      assert.deepEqual([json.status, json.counts.added, json.counts.matched, json.counts.refused], ['succeeded', file.added, file.matched, file.refused], text);
+      assert.deepEqual(
+        [json.status, json.counts.added, json.counts.matched, json.counts.refused],
+        ['succeeded', file.added, file.matched, file.refused],
+        text,
+      );
     }
   });
 
-  await suite.test('eight reviewers lose and double nothing through a step-down and kill -9 of a daemon and the primary', async () => {
-    const page = await retry(() => review.admin.get(`${review.path}/studies?limit=${studyCount}`));
-    const studies = (page.json.items as { id: string }[]).map(({ id }) => id);
-    const faults: (() => Promise<unknown>)[] = [stepDown, () => daemons[1]!.kill(), async () => (await set.primary()).kill()];
-    let receipts = 0, injected: Promise<unknown> = Promise.resolve();
-    const onReceipt = () => {
-      if (++receipts % 100 === 0) injected = injected.then(faults.shift());
-    };
-    const done = await Promise.all(reviewers.map((reviewer, at) => {
-      reviewer.moveTo(daemons[at % 3]!);
-      const reconnect = () => Promise.resolve(reviewer.moveTo(survivor));
-      return work(review, reviewer, at % 2 === 0 ? studies : [...studies].reverse(), at + 1, reconnect, onReceipt);
-    }));
-    await injected;
-    assert.equal(faults.length, 0);
-    for (const reviewer of reviewers) reviewer.moveTo(daemons[2]!);
-    await recount(review, reviewers, done);
-    const { text } = await review.admin.get(`${review.path}/verification`);
-    const { summary } = JSON.parse(text.trim().split('\n').at(-1)!), sessions = reviewerCount * studyCount;
-    assert.deepEqual([summary.findings, summary.studies, summary.sessions, summary.versions], [0, file.added, sessions, 2 * sessions], text);
-  });
+  await suite.test(
+    'eight reviewers lose and double nothing through a step-down and kill -9 of a daemon and the primary',
+    async () => {
+      const page = await retry(() => review.admin.get(`${review.path}/studies?limit=${studyCount}`));
+      const studies = (page.json.items as { id: string }[]).map(({ id }) => id);
+      const faults: (() => Promise<unknown>)[] = [
+        stepDown,
+        () => daemons[1]!.kill(),
+        async () => (await set.primary()).kill(),
+      ];
+      let receipts = 0,
+        injected: Promise<unknown> = Promise.resolve();
+      const onReceipt = () => {
+        if (++receipts % 100 === 0) injected = injected.then(faults.shift());
+      };
+      const done = await Promise.all(
+        reviewers.map((reviewer, at) => {
+          reviewer.moveTo(daemons[at % 3]!);
+          const reconnect = () => Promise.resolve(reviewer.moveTo(survivor));
+          return work(review, reviewer, at % 2 === 0 ? studies : [...studies].reverse(), at + 1, reconnect, onReceipt);
+        }),
+      );
+      await injected;
+      assert.equal(faults.length, 0);
+      for (const reviewer of reviewers) reviewer.moveTo(daemons[2]!);
+      await recount(review, reviewers, done);
+      const { text } = await review.admin.get(`${review.path}/verification`);
+      const { summary } = JSON.parse(text.trim().split('\n').at(-1)!),
+        sessions = reviewerCount * studyCount;
+      assert.deepEqual(
+        [summary.findings, summary.studies, summary.sessions, summary.versions],
+        [0, file.added, sessions, 2 * sessions],
+        text,
+      );
+    },
+  );
 });

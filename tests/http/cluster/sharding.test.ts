@@ -11,7 +11,11 @@ import { Review } from '../support/review.js';
 /** Runs the manual's mongosh script. The server package has no mongosh, so its commands are collected and then sent. */
 async function shardAsDocumented(uri: string): Promise<void> {
   const script = /```js\n([^`]*shardCollection[^`]*)```/.exec(readFileSync('docs/operating/mongodb.md', 'utf8'))![1]!;
-  const { cursor } = await runCommand<{ cursor: { firstBatch: { name: string }[] } }>(uri, { listCollections: 1, nameOnly: true }, 'evidenced');
+  const { cursor } = await runCommand<{ cursor: { firstBatch: { name: string }[] } }>(
+    uri,
+    { listCollections: 1, nameOnly: true },
+    'evidenced',
+  );
   const commands: [object, string][] = [];
   const getSiblingDB = (database: string) => ({
     getCollectionNames: () => cursor.firstBatch.map(({ name }) => name),
@@ -21,22 +25,38 @@ async function shardAsDocumented(uri: string): Promise<void> {
   for (const [command, database] of commands) await runCommand(uri, command, database);
 }
 
-test('a sharded cluster', { skip: skipWithout('mongos') }, async suite => {
-  const [config, shard] = await Promise.all([ReplicaSet.start('config', 1, '--configsvr'), ReplicaSet.start('other', 1, '--shardsvr')]);
-  const routers = await Promise.all([0, 1].map(() => new Server(['mongos', '--configdb', `config/${config.hosts}`]).start()));
-  const home = await ReplicaSet.start('home', 1, '--shardsvr'), daemons: Daemon[] = [];
-  suite.after(() => Promise.all([...[config, shard, home, ...routers].map(server => server.kill()), ...daemons.map(daemon => daemon.done())]));
+test('a sharded cluster', { skip: skipWithout('mongos') }, async (suite) => {
+  const [config, shard] = await Promise.all([
+    ReplicaSet.start('config', 1, '--configsvr'),
+    ReplicaSet.start('other', 1, '--shardsvr'),
+  ]);
+  const routers = await Promise.all(
+    [0, 1].map(() => new Server(['mongos', '--configdb', `config/${config.hosts}`]).start()),
+  );
+  const home = await ReplicaSet.start('home', 1, '--shardsvr'),
+    daemons: Daemon[] = [];
+  suite.after(() =>
+    Promise.all([
+      ...[config, shard, home, ...routers].map((server) => server.kill()),
+      ...daemons.map((daemon) => daemon.done()),
+    ]),
+  );
   const [first, second] = routers.map(({ host }) => `mongodb://${host}/evidenced`) as [string, string];
   for (const { name, hosts } of [home, shard]) await runCommand(first, { addShard: `${name}/${hosts}` });
   await runCommand(first, { enableSharding: 'evidenced', primaryShard: 'home' });
   daemons.push(await Daemon.start({ store: first }));
-  const review = await Review.ready(daemons[0]!), reviewer = await review.member('reviewer');
+  const review = await Review.ready(daemons[0]!),
+    reviewer = await review.member('reviewer');
 
   await suite.test('the documented script shards a database that is in use', async () => {
     await shardAsDocumented(first);
     const min = { projectId: { $minKey: 1 }, _id: { $minKey: 1 } };
     await runCommand(first, { moveRange: 'evidenced.study', min, toShard: 'other' });
-    const { n } = await runCommand<{ n: number }>(first, { count: 'chunks', query: { shard: 'other', 'min.projectId': { $exists: true } } }, 'config');
+    const { n } = await runCommand<{ n: number }>(
+      first,
+      { count: 'chunks', query: { shard: 'other', 'min.projectId': { $exists: true } } },
+      'config',
+    );
     assert.equal(n, 1, 'a Save now spans both shards');
   });
 
@@ -45,8 +65,13 @@ test('a sharded cluster', { skip: skipWithout('mongos') }, async suite => {
     let saved: Reply | undefined;
     for (let turn = 0; turn < 40; turn++) {
       reviewer.moveTo(daemons[turn % 2]!);
-      const answers = [{ question: 'participants', value: turn + 1, baseRevision: saved?.json.answers[0].revision ?? null }];
-      saved = await reviewer.post(`${review.session()}/save`, review.body({}, { baseVersion: saved?.json.versionId ?? null, answers }));
+      const answers = [
+        { question: 'participants', value: turn + 1, baseRevision: saved?.json.answers[0].revision ?? null },
+      ];
+      saved = await reviewer.post(
+        `${review.session()}/save`,
+        review.body({}, { baseVersion: saved?.json.versionId ?? null, answers }),
+      );
       assert.equal(saved.status, 200, saved.text);
     }
     for (let turn = 0; turn < 10; turn++) {

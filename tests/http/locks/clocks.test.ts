@@ -6,7 +6,8 @@ import { Review } from '../support/review.js';
 import { until } from './cluster.js';
 
 test('a daemon whose clock is off refuses writes only beside one with a better clock', async () => {
-  const ahead = await Daemon.start({}, { EVIDENCED_CLOCK_OFFSET_MS: '20000' }), { admin, path, form } = await Review.ready(ahead);
+  const ahead = await Daemon.start({}, { EVIDENCED_CLOCK_OFFSET_MS: '20000' }),
+    { admin, path, form } = await Review.ready(ahead);
   const readiness = async () => (await fetch(`${ahead.admin}/readyz`)).text();
   const write = async (daemon: Daemon) => {
     admin.moveTo(daemon);
@@ -16,10 +17,10 @@ test('a daemon whose clock is off refuses writes only beside one with a better c
   await until('the skew to be noticed', async () => (await readiness()).includes('ClockDrift'));
   assert.equal(await write(ahead), 'ClockDrift');
   assert.equal((await admin.get(path)).status, 200);
-  await until('the other daemon to write', async () => await write(right) === 'OK');
+  await until('the other daemon to write', async () => (await write(right)) === 'OK');
   right.signal('SIGTERM');
   await right.ended();
-  await until('writes to resume', async () => await write(ahead) === 'OK');
+  await until('writes to resume', async () => (await write(ahead)) === 'OK');
   await right.done();
   await ahead.done();
 });

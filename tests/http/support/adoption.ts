@@ -12,20 +12,25 @@ export async function idle(review: Review): Promise<void> {
 export class External {
   readonly path: string;
 
-  constructor(readonly review: Review, readonly stage: string) {
+  constructor(
+    readonly review: Review,
+    readonly stage: string,
+  ) {
     this.path = `${review.path}/stages/${stage}`;
   }
 
   /** A further stage for a published form. */
   static async ofForm(review: Review, formId = review.form): Promise<External> {
-    const { id } = await body(review.admin.post(`${review.path}/stages`, { name: 'External', source: 'external', formId }));
+    const { id } = await body(
+      review.admin.post(`${review.path}/stages`, { name: 'External', source: 'external', formId }),
+    );
     await idle(review);
     return new External(review, id);
   }
 
   /** Each parameter is NAME=VALUE. */
   loadPath(...parameters: string[]): string {
-    return `${this.path}/external-data?${parameters.map(pair => encodeURIComponent(pair).replace('%3D', '=')).join('&')}`;
+    return `${this.path}/external-data?${parameters.map((pair) => encodeURIComponent(pair).replace('%3D', '=')).join('&')}`;
   }
 
   load(lines: string[], ...parameters: string[]) {

@@ -3,13 +3,24 @@ import type { Schemas } from './caller.js';
 import type { Review } from './review.js';
 import { body } from './screening.js';
 
-export const proposed = (review: Review): Promise<Schemas['AnalysisProposals']> => body(review.admin.get(`${review.path}/analysis-proposals`));
+export const proposed = (review: Review): Promise<Schemas['AnalysisProposals']> =>
+  body(review.admin.get(`${review.path}/analysis-proposals`));
 
 /** Also checks that every study has either rows or a reason, and that cached data give the same plot. */
 export async function pooled(review: Review, id: string, query = ''): Promise<Schemas['AnalysisResult']> {
-  const result: Schemas['AnalysisResult'] = await body(review.admin.get(`${review.path}/analyses/${id}/result${query}`));
-  for (const study of result.studies) assert.equal(result.rows.some(row => row.studyId === study.id), study.reason === undefined, study.label);
-  assert.equal((await review.admin.get(`${review.path}/analyses/${id}/exports/forest.svg${query}`)).text, result.forestSvg);
+  const result: Schemas['AnalysisResult'] = await body(
+    review.admin.get(`${review.path}/analyses/${id}/result${query}`),
+  );
+  for (const study of result.studies)
+    assert.equal(
+      result.rows.some((row) => row.studyId === study.id),
+      study.reason === undefined,
+      study.label,
+    );
+  assert.equal(
+    (await review.admin.get(`${review.path}/analyses/${id}/exports/forest.svg${query}`)).text,
+    result.forestSvg,
+  );
   return result;
 }
 
@@ -18,6 +29,9 @@ export async function confirm(review: Review, changes: object = {}): Promise<str
   const { proposals, sorting } = await proposed(review);
   // Proposals with equally many studies come in the order of the arms' random ids.
   const sham = sorting.interventions.find(({ name }) => name === 'Sham');
-  const { definition } = proposals.find(proposal => !sham || proposal.definition.interventionId !== sham.id) ?? proposals[0]!;
-  return (await body(review.admin.post(`${review.path}/analyses`, { definition: { ...definition, ...changes }, sorting }))).id;
+  const { definition } =
+    proposals.find((proposal) => !sham || proposal.definition.interventionId !== sham.id) ?? proposals[0]!;
+  return (
+    await body(review.admin.post(`${review.path}/analyses`, { definition: { ...definition, ...changes }, sorting }))
+  ).id;
 }

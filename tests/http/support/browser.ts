@@ -21,13 +21,20 @@ export class Browser {
   /** With the cookie, and the token once there is one. */
   async ask(method: string, path: string, sent?: object, headers: Record<string, string | null> = {}): Promise<Reply> {
     const all = {
-      Origin: ORIGIN, Cookie: `theme=dark; ${this.cookie}`, Authorization: this.token ? `Bearer ${this.token}` : null,
-      'Content-Type': sent ? 'application/json' : null, 'Idempotency-Key': randomUUID(), ...headers,
+      Origin: ORIGIN,
+      Cookie: `theme=dark; ${this.cookie}`,
+      Authorization: this.token ? `Bearer ${this.token}` : null,
+      'Content-Type': sent ? 'application/json' : null,
+      'Idempotency-Key': randomUUID(),
+      ...headers,
     };
     const response = await fetch(this.daemon.api + path, {
-      method, body: sent ? JSON.stringify(sent) : null, headers: Object.entries(all).filter((entry): entry is [string, string] => entry[1] !== null),
+      method,
+      body: sent ? JSON.stringify(sent) : null,
+      headers: Object.entries(all).filter((entry): entry is [string, string] => entry[1] !== null),
     });
-    const answer = { status: response.status, headers: response.headers, text: await response.text() }, json = JSON.parse(answer.text);
+    const answer = { status: response.status, headers: response.headers, text: await response.text() },
+      json = JSON.parse(answer.text);
     checkAnswer(operationOf(method, path), answer);
     this.cookie = response.headers.get('set-cookie')?.split(';')[0] ?? this.cookie;
     return { ...answer, json, problem: json };
@@ -44,7 +51,8 @@ export class Browser {
   }
 
   static async signedIn(daemon: Daemon, secret: string): Promise<Browser> {
-    const browser = new Browser(daemon), { investigatorId } = await body(browser.useLink(secret));
+    const browser = new Browser(daemon),
+      { investigatorId } = await body(browser.useLink(secret));
     assert.equal((await body(browser.fetchToken())).investigatorId, investigatorId);
     return browser;
   }

@@ -7,16 +7,35 @@ import { Screening, body } from './screening.js';
 type Mode = Schemas['ProfileDefinitionInput']['agreement']['mode'];
 
 export class Chain {
-  private constructor(readonly review: Review, readonly abstracts: Screening, readonly fullText: Screening,
-    readonly ada: Caller, readonly ben: Caller) {}
+  private constructor(
+    readonly review: Review,
+    readonly abstracts: Screening,
+    readonly fullText: Screening,
+    readonly ada: Caller,
+    readonly ben: Caller,
+  ) {}
 
   /** Abstracts need one vote. `settings` are the extraction stage's. */
   static async ready(daemon: Daemon, studies: number, fullTextMode: Mode = 'single', settings = {}): Promise<Chain> {
     const review = await Review.ready(daemon, studies);
     const abstracts = await Screening.add(review, { agreement: { mode: 'single' } });
-    const fullText = await Screening.add(review, { agreement: { mode: fullTextMode } }, { requiresInclude: abstracts.profile });
-    const chain = new Chain(review, abstracts, fullText, await review.member('reviewer'), await review.member('reviewer'));
-    await body(review.admin.finish(`${chain.extraction}/settings`, { body: { baseVersion: 1, requiresInclude: fullText.profile, ...settings } }));
+    const fullText = await Screening.add(
+      review,
+      { agreement: { mode: fullTextMode } },
+      { requiresInclude: abstracts.profile },
+    );
+    const chain = new Chain(
+      review,
+      abstracts,
+      fullText,
+      await review.member('reviewer'),
+      await review.member('reviewer'),
+    );
+    await body(
+      review.admin.finish(`${chain.extraction}/settings`, {
+        body: { baseVersion: 1, requiresInclude: fullText.profile, ...settings },
+      }),
+    );
     return chain;
   }
 

@@ -8,7 +8,12 @@ import { Review } from './review.js';
 import { body } from './screening.js';
 import { stop } from './upgrade.js';
 
-export const SECRETS = { name: 'qzvjxkwpfhgybmdq', project: 'xwqkzjvbgpfyhmcx', title: 'jqxzvkwgbyfpmhtj', kept: 'vkqjzxwhypgfbmrv' };
+export const SECRETS = {
+  name: 'qzvjxkwpfhgybmdq',
+  project: 'xwqkzjvbgpfyhmcx',
+  title: 'jqxzvkwgbyfpmhtj',
+  kept: 'vkqjzxwhypgfbmrv',
+};
 
 /** The paths that hold the secret. Its ends may be part of a compressed match. */
 export function filesWith(directory: string, secret: string): string {
@@ -20,7 +25,8 @@ export function filesWith(directory: string, secret: string): string {
 /** Stores the secrets, and restarts the daemon so that they are in tables. */
 export async function reviewWithSecrets(daemon: Daemon): Promise<Review> {
   await Review.create(daemon, SECRETS.kept);
-  const review = await Review.create(daemon, SECRETS.project), { admin } = review;
+  const review = await Review.create(daemon, SECRETS.project),
+    { admin } = review;
   await body(admin.ask('PUT', '/v1/me', { body: { name: SECRETS.name } }));
   await review.addStudies([{ title: SECRETS.title }]);
   await body(upload(review, admin, review.studies[0]!, Buffer.from(`%PDF-1.7\n${SECRETS.title}`)));
@@ -32,7 +38,11 @@ export async function reviewWithSecrets(daemon: Daemon): Promise<Review> {
 export const erasePerson = ({ admin }: Review) => body(admin.ask('DELETE', `/v1/people/${admin.id}`));
 
 export function deleteProject({ daemon, project }: Review): void {
-  for (const words of [['archive', '--project', project], ['delete', project]]) ctl(['project', ...words, '--control', daemon.control]);
+  for (const words of [
+    ['archive', '--project', project],
+    ['delete', project],
+  ])
+    ctl(['project', ...words, '--control', daemon.control]);
 }
 
 export function assertInTables(daemon: Daemon): void {

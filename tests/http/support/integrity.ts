@@ -30,7 +30,9 @@ export function restore(daemon: Daemon, backup: string): string {
 /** The name of the largest table of a store or a backup. It holds records. */
 export function largestTable(directory: string): string {
   const size = (name: string) => statSync(`${directory}/${name}`).size;
-  return readdirSync(directory).filter(name => name.endsWith('.sst')).sort((a, b) => size(b) - size(a))[0]!;
+  return readdirSync(directory)
+    .filter((name) => name.endsWith('.sst'))
+    .sort((a, b) => size(b) - size(a))[0]!;
 }
 
 export async function checked(review: Review): Promise<Schemas['IntegrityView']> {
@@ -39,5 +41,9 @@ export async function checked(review: Review): Promise<Schemas['IntegrityView']>
   return read();
 }
 
-export const oneProjectIs = (daemon: Daemon, state: string) => until(`one ${state} project`, async () =>
-  (await (await fetch(`${daemon.admin}/metrics`)).text()).includes(`evidenced_integrity_projects{state="${state}"} 1\n`));
+export const oneProjectIs = (daemon: Daemon, state: string) =>
+  until(`one ${state} project`, async () =>
+    (await (await fetch(`${daemon.admin}/metrics`)).text()).includes(
+      `evidenced_integrity_projects{state="${state}"} 1\n`,
+    ),
+  );

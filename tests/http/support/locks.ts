@@ -13,7 +13,10 @@ export const evidencectl = resolve(process.env['EVIDENCED_BIN'] ?? 'build/test',
 export const singleNode: Record<string, string> =
   process.env['EVIDENCED_TEST_STORE'] === 'mongodb' ? { 'lock-node': 'a', 'lock-homes': 'a=127.0.0.1:1' } : {};
 
-export async function ctl(daemon: Daemon, ...words: string[]): Promise<{ status: number | null; out: string; error: string }> {
+export async function ctl(
+  daemon: Daemon,
+  ...words: string[]
+): Promise<{ status: number | null; out: string; error: string }> {
   const child = spawn(evidencectl, words, { env: { ...process.env, EVIDENCED_CONTROL: daemon.control } });
   const [out, error] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'exit')]);
   return { status: child.exitCode, out: out.trim(), error };
@@ -26,12 +29,27 @@ export async function lock(caller: Caller, study: string, options: object = {}):
   return (reply.json as { token: string }).token;
 }
 
-export function retitle(caller: Caller, study: string, token: string, metadataVersion: number, title: string, key = newKey()): Promise<Reply> {
-  return caller.ask('POST', `${study}/correction`, { key, headers: { 'Lock-Token': token }, body: { metadataVersion, set: { title } } });
+export function retitle(
+  caller: Caller,
+  study: string,
+  token: string,
+  metadataVersion: number,
+  title: string,
+  key = newKey(),
+): Promise<Reply> {
+  return caller.ask('POST', `${study}/correction`, {
+    key,
+    headers: { 'Lock-Token': token },
+    body: { metadataVersion, set: { title } },
+  });
 }
 
 /** The sum of the series that start with `name`, over all the daemons. */
 export async function metric(daemons: Daemon[], name: string): Promise<number> {
-  const pages = await Promise.all(daemons.map(async daemon => (await fetch(`${daemon.admin}/metrics`)).text()));
-  return pages.join('').split('\n').filter(line => line.startsWith(name)).reduce((sum, line) => sum + Number(line.split(' ').pop()), 0);
+  const pages = await Promise.all(daemons.map(async (daemon) => (await fetch(`${daemon.admin}/metrics`)).text()));
+  return pages
+    .join('')
+    .split('\n')
+    .filter((line) => line.startsWith(name))
+    .reduce((sum, line) => sum + Number(line.split(' ').pop()), 0);
 }

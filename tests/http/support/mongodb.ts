@@ -12,12 +12,16 @@ const script = 'tests/support/mongodb-server';
 export const leaseDatabase = () => execFileSync(tool, ['lease', String(process.pid)], { encoding: 'utf8' }).trim();
 
 /** The `skip` option of a test that starts this program. */
-export const skipWithout = (program: string) => process.env['EVIDENCED_TEST_REQUIRE_MONGODB'] === undefined
-  && spawnSync(program, ['--version']).error !== undefined && `${program} is not on the PATH`;
+export const skipWithout = (program: string) =>
+  process.env['EVIDENCED_TEST_REQUIRE_MONGODB'] === undefined &&
+  spawnSync(program, ['--version']).error !== undefined &&
+  `${program} is not on the PATH`;
 
 /** Waits for a primary, runs the command and returns the reply. */
 export async function runCommand<Reply>(uri: string, command: object, database = 'admin'): Promise<Reply> {
-  const { stdout } = await execute(tool, ['run', database, JSON.stringify(command)], { env: { ...process.env, MONGODB_URI: uri } });
+  const { stdout } = await execute(tool, ['run', database, JSON.stringify(command)], {
+    env: { ...process.env, MONGODB_URI: uri },
+  });
   return JSON.parse(stdout) as Reply;
 }
 
@@ -43,10 +47,17 @@ export class Server {
 }
 
 export class ReplicaSet {
-  private constructor(readonly name: string, readonly members: Server[]) {}
+  private constructor(
+    readonly name: string,
+    readonly members: Server[],
+  ) {}
 
   static async start(name: string, size: number, ...flags: string[]): Promise<ReplicaSet> {
-    const servers = await Promise.all(Array.from({ length: size }, () => new Server(['mongod', '--replSet', name, '--oplogSize', '256', ...flags]).start()));
+    const servers = await Promise.all(
+      Array.from({ length: size }, () =>
+        new Server(['mongod', '--replSet', name, '--oplogSize', '256', ...flags]).start(),
+      ),
+    );
     const members = servers.map(({ host }, _id) => ({ _id, host }));
     await runCommand(`mongodb://${servers[0]!.host}/?directConnection=true`, {
       replSetInitiate: { _id: name, members, settings: { electionTimeoutMillis: 5000, heartbeatIntervalMillis: 500 } },
@@ -65,7 +76,11 @@ export class ReplicaSet {
   }
 
   async awaitReplication(): Promise<void> {
-    await runCommand(this.uri(), { appendOplogNote: 1, data: { note: 'test' }, writeConcern: { w: this.members.length } });
+    await runCommand(this.uri(), {
+      appendOplogNote: 1,
+      data: { note: 'test' },
+      writeConcern: { w: this.members.length },
+    });
   }
 
   async primary(): Promise<Server> {
@@ -74,6 +89,6 @@ export class ReplicaSet {
   }
 
   async kill(): Promise<void> {
-    await Promise.all(this.members.map(member => member.kill()));
+    await Promise.all(this.members.map((member) => member.kill()));
   }
 }

@@ -9,7 +9,8 @@ export async function posted(caller: Caller, path: string, body?: unknown): Prom
   return json;
 }
 
-export const read = async (review: Review, path: string): Promise<any> => (await review.admin.get(review.path + path)).json;
+export const read = async (review: Review, path: string): Promise<any> =>
+  (await review.admin.get(review.path + path)).json;
 
 /** The newest operation, once none is running. */
 export async function settled(review: Review): Promise<any> {
@@ -22,22 +23,40 @@ export async function settled(review: Review): Promise<any> {
 /** Returns the form's new `version`. */
 export async function edit(review: Review, questions: Schemas['QuestionInput'][], form = review.form): Promise<number> {
   const { version } = await read(review, `/forms/${form}`);
-  return (await posted(review.admin, `${review.path}/forms/${form}/draft`, { baseVersion: version, questions })).version;
+  return (await posted(review.admin, `${review.path}/forms/${form}/draft`, { baseVersion: version, questions }))
+    .version;
 }
 
-export async function republish(review: Review, questions: Schemas['QuestionInput'][], options = {}, form = review.form): Promise<any> {
+export async function republish(
+  review: Review,
+  questions: Schemas['QuestionInput'][],
+  options = {},
+  form = review.form,
+): Promise<any> {
   const baseVersion = await edit(review, questions, form);
   const receipt = await posted(review.admin, `${review.path}/forms/${form}/publications`, { baseVersion, ...options });
   assert.equal((await settled(review)).status, 'succeeded');
   return receipt;
 }
 
-export const summary = async (review: Review, study = 0): Promise<any> => (await read(review, `/studies/${review.studies[study]}`)).forms[0];
+export const summary = async (review: Review, study = 0): Promise<any> =>
+  (await read(review, `/studies/${review.studies[study]}`)).forms[0];
 
 /** Earlier votes keep counting. */
-export async function republishProfile(review: Review, profile: string, definition: Schemas['ProfileDefinitionInput']): Promise<void> {
-  const path = `/profiles/${profile}`, { version } = await read(review, path);
-  const { version: baseVersion } = await posted(review.admin, `${review.path}${path}/draft`, { baseVersion: version, definition });
-  await posted(review.admin, `${review.path}${path}/publications`, { baseVersion, policy: { completed: 'keepCounted' } });
+export async function republishProfile(
+  review: Review,
+  profile: string,
+  definition: Schemas['ProfileDefinitionInput'],
+): Promise<void> {
+  const path = `/profiles/${profile}`,
+    { version } = await read(review, path);
+  const { version: baseVersion } = await posted(review.admin, `${review.path}${path}/draft`, {
+    baseVersion: version,
+    definition,
+  });
+  await posted(review.admin, `${review.path}${path}/publications`, {
+    baseVersion,
+    policy: { completed: 'keepCounted' },
+  });
   assert.equal((await settled(review)).status, 'succeeded');
 }

@@ -14,15 +14,24 @@ export async function ranked({ review, path }: Screening, query = ''): Promise<S
 }
 
 /** Retries while it is Fenced, because the pool can open, and outdate the ranking, just after `ranked`. */
-export async function closeScreening({ review, path }: Screening, request: Schemas['CloseScreeningRequest']): Promise<void> {
-  await body(until('a current ranking', async () => {
-    const reply = await review.admin.finish(`${path}/ranking/close`, { body: request });
-    return reply.problem.outcome === 'Fenced' ? undefined : reply;
-  }));
+export async function closeScreening(
+  { review, path }: Screening,
+  request: Schemas['CloseScreeningRequest'],
+): Promise<void> {
+  await body(
+    until('a current ranking', async () => {
+      const reply = await review.admin.finish(`${path}/ranking/close`, { body: request });
+      return reply.problem.outcome === 'Fenced' ? undefined : reply;
+    }),
+  );
 }
 
 /** Votes on the study that Next offers, and returns it. */
-export async function screenNext(screening: Screening, reviewer: Caller, includes: (study: string) => boolean): Promise<string> {
+export async function screenNext(
+  screening: Screening,
+  reviewer: Caller,
+  includes: (study: string) => boolean,
+): Promise<string> {
   const { study, reason } = await screening.next(reviewer);
   if (study === null) throw new Error(`no study: ${reason}`);
   await body(screening.decide(reviewer, study, includes(study) ? 'include' : 'exclude'));

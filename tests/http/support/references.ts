@@ -2,7 +2,12 @@ import type { Review } from './review.js';
 import { body } from './screening.js';
 
 export const importText = (review: Review, text: string) =>
-  body(review.admin.ask('POST', `${review.path}/imports`, { text, headers: { 'Content-Type': 'application/octet-stream', Prefer: 'wait=30' } }));
+  body(
+    review.admin.ask('POST', `${review.path}/imports`, {
+      text,
+      headers: { 'Content-Type': 'application/octet-stream', Prefer: 'wait=30' },
+    }),
+  );
 
 /** In order of title. */
 export async function studiesOf(review: Review): Promise<Record<string, unknown>[]> {
@@ -10,4 +15,5 @@ export async function studiesOf(review: Review): Promise<Record<string, unknown>
   return items.sort((a: { title: string }, b: { title: string }) => a.title.localeCompare(b.title));
 }
 
-export const risOf = async (review: Review, query = '') => (await review.admin.get(`${review.path}/exports/references.ris${query}`)).text;
+export const risOf = async (review: Review, query = '') =>
+  (await review.admin.get(`${review.path}/exports/references.ris${query}`)).text;

@@ -3,7 +3,11 @@ import type { Schemas } from './caller.js';
 
 type QuestionInput = Schemas['QuestionInput'];
 const options = (labels: Record<string, string>) => Object.entries(labels).map(([id, label]) => ({ id, label }));
-const template = (name: string, description: string, questions: QuestionInput[]) => ({ name, description, definition: { name, questions } });
+const template = (name: string, description: string, questions: QuestionInput[]) => ({
+  name,
+  description,
+  definition: { name, questions },
+});
 
 type Ids = { arm: string; control: string; outcome: string; time: string };
 

@@ -10,7 +10,10 @@ import { body } from './screening.js';
 export type Tree = { [question: string]: Schemas['AnswerValue'] | { instances: Tree[] } };
 type Change = Schemas['SaveRequest']['answers'];
 
-const scale = [{ id: 'a', label: 'Low risk' }, { id: 'b', label: 'High risk' }];
+const scale = [
+  { id: 'a', label: 'Low risk' },
+  { id: 'b', label: 'High risk' },
+];
 /** A form that every export for analysis can be made of. */
 export const questions: Schemas['QuestionInput'][] = [
   { id: 'blinding', label: 'Blinding <b> & co', kind: 'choice', options: scale, measures: 'biasDomain' },
@@ -25,8 +28,11 @@ export const questions: Schemas['QuestionInput'][] = [
 export function flatten(tree: Tree, path: Schemas['PathStep'][] = []): NonNullable<Change> {
   return Object.entries(tree).flatMap(([question, value]) =>
     typeof value === 'object' && 'instances' in value
-      ? value.instances.flatMap(({ $id = randomUUID(), ...instance }) => flatten(instance, [...path, { question, element: $id as string }]))
-      : [{ question, path, value, baseRevision: null }]);
+      ? value.instances.flatMap(({ $id = randomUUID(), ...instance }) =>
+          flatten(instance, [...path, { question, element: $id as string }]),
+        )
+      : [{ question, path, value, baseRevision: null }],
+  );
 }
 
 /** For the outcomes template: an outcome's own answers, and its rows. Two rows are those of Drug and Placebo. */
@@ -34,9 +40,13 @@ export type OutcomeTable = [outcome: Tree, ...rows: Tree[]];
 
 export function outcomeTables(tables: OutcomeTable[], study: Tree = {}): Tree {
   const arms = ['Drug', 'Placebo'].map((arm, at) => ({ $id: randomUUID(), arm, control: at === 1 }));
-  const results = (rows: Tree[]) => rows.map((row, at) => ({ result: 'Result', ...rows.length === 2 && { resultArm: [arms[at]!.$id] }, ...row }));
-  const instances = tables.map(([outcome, ...rows]) =>
-    ({ outcome: 'Pain', ...outcome, time: { instances: [{ time: '1 year', result: { instances: results(rows) } }] } }));
+  const results = (rows: Tree[]) =>
+    rows.map((row, at) => ({ result: 'Result', ...(rows.length === 2 && { resultArm: [arms[at]!.$id] }), ...row }));
+  const instances = tables.map(([outcome, ...rows]) => ({
+    outcome: 'Pain',
+    ...outcome,
+    time: { instances: [{ time: '1 year', result: { instances: results(rows) } }] },
+  }));
   return { design: 'parallel', arm: { instances: arms }, outcome: { instances }, ...study };
 }
 
@@ -51,4 +61,5 @@ export async function exported(review: Review, name: string, query = ''): Promis
 }
 
 /** These columns of each row, joined by `|`. */
-export const cells = (csv: string, ...columns: string[]) => parseRecords(csv).map(row => columns.map(name => row[name]).join('|'));
+export const cells = (csv: string, ...columns: string[]) =>
+  parseRecords(csv).map((row) => columns.map((name) => row[name]).join('|'));

@@ -11,9 +11,17 @@ export async function body(request: Promise<Reply>): Promise<Reply['json']> {
 }
 
 export class Screening {
-  private constructor(readonly review: Review, readonly profile: string, readonly stage: string) {}
+  private constructor(
+    readonly review: Review,
+    readonly profile: string,
+    readonly stage: string,
+  ) {}
 
-  static async add(review: Review, definition: Schemas['ProfileDefinitionInput'], settings: object = {}): Promise<Screening> {
+  static async add(
+    review: Review,
+    definition: Schemas['ProfileDefinitionInput'],
+    settings: object = {},
+  ): Promise<Screening> {
     const { admin, path } = review;
     const profile = await body(admin.post(`${path}/profiles`, { name: 'Criteria', definition }));
     await body(admin.post(`${path}/profiles/${profile.id}/publications`, { baseVersion: 1 }));
@@ -34,7 +42,12 @@ export class Screening {
   }
 
   adjudicate(person: Caller, conflict: Schemas['ScreeningView'], decision: string, more: object = {}): Promise<Reply> {
-    return person.post(`${this.path}/studies/${conflict.studyId}/adjudication`, { profileVersion: 1, decision, inputs: conflict.outcome!.inputs, ...more });
+    return person.post(`${this.path}/studies/${conflict.studyId}/adjudication`, {
+      profileVersion: 1,
+      decision,
+      inputs: conflict.outcome!.inputs,
+      ...more,
+    });
   }
 
   withdraw(reviewer: Caller, study: string, baseDecision: string): Promise<Reply> {

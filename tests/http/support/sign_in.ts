@@ -14,14 +14,16 @@ export async function start(context: TestContext, options: Record<string, string
 }
 
 export async function startTeam(context: TestContext) {
-  const daemon = await start(context), ada = await Browser.signedIn(daemon, await operatorLink(daemon));
+  const daemon = await start(context),
+    ada = await Browser.signedIn(daemon, await operatorLink(daemon));
   const project = `/v1/projects/${(await body(ada.ask('POST', '/v1/projects', { name: 'Asthma' }))).id}`;
   async function invite() {
     const secret = randomUUID();
     await body(ada.ask('POST', `${project}/invitations`, { secret, roles: ['reviewer'] }));
     return secret;
   }
-  const signUp = (browser: Browser, secret: string, details = {}) => browser.ask('POST', `${project}/sign-up`, { secret, device: 'Phone of Bob', ...details });
+  const signUp = (browser: Browser, secret: string, details = {}) =>
+    browser.ask('POST', `${project}/sign-up`, { secret, device: 'Phone of Bob', ...details });
   return { daemon, ada, project, invite, signUp };
 }
 

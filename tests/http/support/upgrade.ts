@@ -19,15 +19,21 @@ type Start = { daemon: Daemon; release: Release; database: string; context: Test
 type Options = { from?: readonly Release[]; skip?: boolean; timeout?: number };
 
 /** Defines one test for each release in `from`, by default all. UPGRADE_FROM narrows them for a run. */
-export function testUpgrade(name: string, { from = releases, skip = false, ...options }: Options, run: (start: Start) => Promise<void>): void {
+export function testUpgrade(
+  name: string,
+  { from = releases, skip = false, ...options }: Options,
+  run: (start: Start) => Promise<void>,
+): void {
   const chosen: readonly string[] = process.env['UPGRADE_FROM']?.split(' ') ?? releases;
-  for (const release of from.filter(one => chosen.includes(one))) {
+  for (const release of from.filter((one) => chosen.includes(one))) {
     const directory = join(process.env['RELEASES_DIR'] ?? 'build/released', release);
     const missing = !existsSync(join(directory, 'evidenced')) && `release ${release} is not built`;
-    test(`${name} (from ${release})`, { ...options, skip: skip || missing }, async context => {
+    test(`${name} (from ${release})`, { ...options, skip: skip || missing }, async (context) => {
       // No other test has used this database, so it has none of this build's indexes.
       const database = `${process.env['EVIDENCED_TEST_MONGODB_PREFIX'] ?? ''}${randomUUID()}`;
-      const store = onMongoDB ? process.env['MONGODB_URI']!.replace(/^([^/]*\/\/[^/?]*)[^?]*/, `$1/${database}`) : 'embedded';
+      const store = onMongoDB
+        ? process.env['MONGODB_URI']!.replace(/^([^/]*\/\/[^/?]*)[^?]*/, `$1/${database}`)
+        : 'embedded';
       const daemon = await Daemon.start({ store }, {}, directory);
       context.after(() => daemon.done());
       await run({ daemon, release, database, context });
@@ -42,7 +48,11 @@ export async function stop(daemon: Daemon): Promise<void> {
 
 /** The documented step before a new daemon starts on MongoDB. A start's own build has a time limit, which a slow disk exceeds. */
 export function buildIndexes({ store }: Daemon): void {
-  ctl(['indexes', 'build'], 0, { PATH: process.env['EVIDENCED_BIN']!, EVIDENCED_STORE: store, MONGOC_DISABLE_SHM: '1' });
+  ctl(['indexes', 'build'], 0, {
+    PATH: process.env['EVIDENCED_BIN']!,
+    EVIDENCED_STORE: store,
+    MONGOC_DISABLE_SHM: '1',
+  });
 }
 
 /** Stops the daemon and starts this build on its data. Existing callers follow it. */

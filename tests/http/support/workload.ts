@@ -6,7 +6,13 @@ import type { Review } from './review.js';
 export const retries = { conflicts: 0 };
 
 /** Send it until there is an answer that is not "again later": what every client does. Never with another key. */
-async function sendUntilAnswered(person: Caller, path: string, body: unknown, key: string, whenGone: () => Promise<void>): Promise<Reply> {
+async function sendUntilAnswered(
+  person: Caller,
+  path: string,
+  body: unknown,
+  key: string,
+  whenGone: () => Promise<void>,
+): Promise<Reply> {
   for (;;) {
     let reply: Reply;
     try {
@@ -24,7 +30,14 @@ async function sendUntilAnswered(person: Caller, path: string, body: unknown, ke
 type Sent = { key: string; receipt: Schemas['SessionReceipt'] };
 
 /** One reviewer's way through the studies: a Save, then a Complete. All receipts. */
-export async function work(review: Review, person: Caller, studies: string[], value: number, whenGone: () => Promise<void>, onReceipt: () => void = () => {}): Promise<Map<string, Sent[]>> {
+export async function work(
+  review: Review,
+  person: Caller,
+  studies: string[],
+  value: number,
+  whenGone: () => Promise<void>,
+  onReceipt: () => void = () => {},
+): Promise<Map<string, Sent[]>> {
   const done = new Map<string, Sent[]>();
   for (const study of studies) {
     const steps: [string, Schemas['SaveRequest']][] = [
@@ -35,7 +48,13 @@ export async function work(review: Review, person: Caller, studies: string[], va
     for (const [verb, body] of steps) {
       const key = newKey();
       const base = receipts.at(-1)?.receipt.versionId ?? null;
-      const reply = await sendUntilAnswered(person, `${review.session(study)}/${verb}`, { ...body, baseVersion: base }, key, whenGone);
+      const reply = await sendUntilAnswered(
+        person,
+        `${review.session(study)}/${verb}`,
+        { ...body, baseVersion: base },
+        key,
+        whenGone,
+      );
       assert.equal(reply.status, 200, reply.text);
       receipts.push({ key, receipt: reply.json });
       onReceipt();
@@ -49,20 +68,35 @@ export async function work(review: Review, person: Caller, studies: string[], va
 export async function recount(review: Review, people: Caller[], all: Map<string, Sent[]>[]): Promise<void> {
   for (const [at, person] of people.entries())
     for (const [study, sent] of all[at]!) {
-      const versions = (await person.get(`${review.session(study)}/versions`)).json.items as Schemas['SessionVersionRow'][];
-      assert.deepEqual(versions.map(one => [one.versionId, one.commandId, one.kind]),
-        [[sent[0]!.receipt.versionId, sent[0]!.key, 'Save'], [sent[1]!.receipt.versionId, sent[1]!.key, 'Complete']]);
+      const versions = (await person.get(`${review.session(study)}/versions`)).json
+        .items as Schemas['SessionVersionRow'][];
+      assert.deepEqual(
+        versions.map((one) => [one.versionId, one.commandId, one.kind]),
+        [
+          [sent[0]!.receipt.versionId, sent[0]!.key, 'Save'],
+          [sent[1]!.receipt.versionId, sent[1]!.key, 'Complete'],
+        ],
+      );
       const session = (await person.get(review.session(study))).json as Schemas['SessionView'];
-      const values = Object.fromEntries(session.answers.map(answer => [answer.question, answer.value]));
+      const values = Object.fromEntries(session.answers.map((answer) => [answer.question, answer.value]));
       assert.deepEqual(values, { randomised: true, participants: at + 1, blinding: 'double', remarks: `by ${at + 1}` });
     }
   for (const study of all[0]!.keys()) {
     const entry = ((await review.admin.get(`${review.path}/studies/${study}`)).json as Schemas['StudyView']).forms[0]!;
-    assert.deepEqual([entry.places, entry.completed, entry.qualifying, entry.ready], [people.length, people.length, people.length, true]);
-    assert.deepEqual(entry.members!.map(one => one.reviewerId).sort(), people.map(one => one.id).sort());
-    const stamps = all.flatMap(one => one.get(study)!.map(({ receipt }) => receipt.stamp));
+    assert.deepEqual(
+      [entry.places, entry.completed, entry.qualifying, entry.ready],
+      [people.length, people.length, people.length, true],
+    );
+    assert.deepEqual(entry.members!.map((one) => one.reviewerId).sort(), people.map((one) => one.id).sort());
+    const stamps = all.flatMap((one) => one.get(study)!.map(({ receipt }) => receipt.stamp));
     assert.equal(new Set(stamps).size, stamps.length, 'no two commands on a study have one stamp');
-    const studyVersions = all.flatMap(one => one.get(study)!.map(({ receipt }) => receipt.studyVersion)).sort((a, b) => a - b);
-    assert.deepEqual(studyVersions, Array.from({ length: 2 * people.length }, (_, i) => i + 2), 'each command moved the study by one');
+    const studyVersions = all
+      .flatMap((one) => one.get(study)!.map(({ receipt }) => receipt.studyVersion))
+      .sort((a, b) => a - b);
+    assert.deepEqual(
+      studyVersions,
+      Array.from({ length: 2 * people.length }, (_, i) => i + 2),
+      'each command moved the study by one',
+    );
   }
 }

@@ -6,7 +6,8 @@ import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
 testUpgrade('answers are adopted beside a session of a release', {}, async ({ daemon }) => {
   const review = await Review.ready(daemon);
-  const ada = await review.member('reviewer'), ben = await review.member('reviewer');
+  const ada = await review.member('reviewer'),
+    ben = await review.member('reviewer');
   await body(ada.post(`${review.session()}/complete`, review.body({ randomised: false })));
   await upgrade(daemon);
   const external = await External.ofForm(review);

@@ -8,26 +8,35 @@ import { onMongoDB, stop, testUpgrade } from '../support/upgrade.js';
 
 /** As if the table had been damaged before the backup. In a running store, a compaction could rewrite it from the cache. */
 function damageWithInventory(backup: string, table: string): void {
-  const digest = () => sha256(readFileSync(`${backup}/${table}`)), before = digest(), inventory = `${backup}/INVENTORY`;
+  const digest = () => sha256(readFileSync(`${backup}/${table}`)),
+    before = digest(),
+    inventory = `${backup}/INVENTORY`;
   flipBit(`${backup}/${table}`, 10);
   writeFileSync(inventory, readFileSync(inventory, 'utf8').replace(before, digest()));
 }
 
-testUpgrade('a backup is checked and restored, and one made of a damaged table is refused', { from: ['0.4.0'], skip: onMongoDB }, async ({ daemon }) => {
-  const review = await Review.ready(daemon, 50), study = review.studies[0]!, bytes = pdf(), data = dataOf(daemon);
-  await body(upload(review, review.admin, study, bytes));
-  ctl(['backup', `${data}/good`, '--control', daemon.control]);
-  const table = largestTable(`${data}/good`);
-  cpSync(`${data}/good`, `${data}/bad`, { recursive: true });
-  damageWithInventory(`${data}/bad`, table);
-  await stop(daemon);
-  assert.match(ctl(['store', 'check', `${data}/bad`], 6), new RegExp(`checksum mismatch.* ${table}`));
-  assert.match(ctl(['restore', `${data}/bad`, '--data', `${data}/refused`], 1), new RegExp(table));
+testUpgrade(
+  'a backup is checked and restored, and one made of a damaged table is refused',
+  { from: ['0.4.0'], skip: onMongoDB },
+  async ({ daemon }) => {
+    const review = await Review.ready(daemon, 50),
+      study = review.studies[0]!,
+      bytes = pdf(),
+      data = dataOf(daemon);
+    await body(upload(review, review.admin, study, bytes));
+    ctl(['backup', `${data}/good`, '--control', daemon.control]);
+    const table = largestTable(`${data}/good`);
+    cpSync(`${data}/good`, `${data}/bad`, { recursive: true });
+    damageWithInventory(`${data}/bad`, table);
+    await stop(daemon);
+    assert.match(ctl(['store', 'check', `${data}/bad`], 6), new RegExp(`checksum mismatch.* ${table}`));
+    assert.match(ctl(['restore', `${data}/bad`, '--data', `${data}/refused`], 1), new RegExp(table));
 
-  assert.equal(ctl(['store', 'check', `${data}/good`]), 'The backup is whole.\n');
-  restore(daemon, 'good');
-  daemon.released = null;
-  await daemon.restart();
-  assert.equal((await checked(review)).findings, 0);
-  await assertHolds(review, study, bytes);
-});
+    assert.equal(ctl(['store', 'check', `${data}/good`]), 'The backup is whole.\n');
+    restore(daemon, 'good');
+    daemon.released = null;
+    await daemon.restart();
+    assert.equal((await checked(review)).findings, 0);
+    await assertHolds(review, study, bytes);
+  },
+);

@@ -9,7 +9,8 @@ import { onMongoDB, stop, testUpgrade, upgrade, verified } from '../support/upgr
 
 /** Objects may have gained members. Everything else must be equal. */
 function assertContains(actual: any, expected: any, where: string): void {
-  if (expected === null || typeof expected !== 'object') return assert.equal(actual, expected, `${where}: ${actual}, was ${expected}`);
+  if (expected === null || typeof expected !== 'object')
+    return assert.equal(actual, expected, `${where}: ${actual}, was ${expected}`);
   if (Array.isArray(expected)) assert.equal(actual?.length, expected.length, `${where}.length`);
   for (const name of Object.keys(expected)) {
     if (name !== 'leaseExpiresAt') assertContains(actual?.[name], expected[name], `${where}.${name}`); // depends on the time
@@ -18,19 +19,33 @@ function assertContains(actual: any, expected: any, where: string): void {
 
 testUpgrade('reads, exports, receipts and unfinished work survive the upgrade', {}, async ({ daemon }) => {
   const review = await Review.ready(daemon, 200);
-  const ada = await review.member('reviewer'), ben = await review.member('reviewer');
+  const ada = await review.member('reviewer'),
+    ben = await review.member('reviewer');
   const { tab, ids } = await review.worked(ada, { screening: false });
   const key = newKey();
-  const complete = () => ben.post(`${review.session()}/complete`, review.body({ randomised: false, remarks: 'Åse, "µg"' }), key);
+  const complete = () =>
+    ben.post(`${review.session()}/complete`, review.body({ randomised: false, remarks: 'Åse, "µg"' }), key);
   const receipt = await complete();
   assert.equal(receipt.status, 200, receipt.text);
   const identified = [{ title: 'A trial of aspirin', doi: '10.5555/aspirin' }];
   await review.addStudies(identified);
   const paths = [
-    '', '/members', '/forms', '/forms/{form}', '/forms/{form}/versions/{version}', '/stages', '/studies',
-    '/studies?stage={stage}&state=inProgress', '/studies/{study}', '/studies/{study}/history', '/operations',
-    '/operations/{operation}/rows', '/sessions/{session}', '/sessions/{session}/versions',
-    '/forms/{form}/exports/answers.csv', '/forms/{form}/exports/answers.ndjson',
+    '',
+    '/members',
+    '/forms',
+    '/forms/{form}',
+    '/forms/{form}/versions/{version}',
+    '/stages',
+    '/studies',
+    '/studies?stage={stage}&state=inProgress',
+    '/studies/{study}',
+    '/studies/{study}/history',
+    '/operations',
+    '/operations/{operation}/rows',
+    '/sessions/{session}',
+    '/sessions/{session}/versions',
+    '/forms/{form}/exports/answers.csv',
+    '/forms/{form}/exports/answers.ndjson',
   ];
   const readAll = async () => {
     const bodies: Record<string, unknown> = {};
@@ -39,7 +54,8 @@ testUpgrade('reads, exports, receipts and unfinished work survive the upgrade', 
       assert.equal(response.status, 200, `${path}: ${response.text}`);
       bodies[path] = response.json ?? response.text;
     }
-    const draft = await ada.get(tab.at), copy = await ada.get(`${tab.at}/conflicts/${ids['copy']}`);
+    const draft = await ada.get(tab.at),
+      copy = await ada.get(`${tab.at}/conflicts/${ids['copy']}`);
     assert.deepEqual([draft.status, copy.status], [200, 200]);
     return { ...bodies, draft: draft.json.content, copy: copy.json };
   };
@@ -51,32 +67,42 @@ testUpgrade('reads, exports, receipts and unfinished work survive the upgrade', 
   assert.equal((await complete()).text, receipt.text);
   await review.addStudies(identified); // a duplicate: the count below must not include it
   await tab.put({ randomised: false });
-  const finished = await ada.post(`${review.session()}/complete`, review.body({ randomised: false }, { baseVersion: tab.base, draft: tab.named }));
+  const finished = await ada.post(
+    `${review.session()}/complete`,
+    review.body({ randomised: false }, { baseVersion: tab.base, draft: tab.named }),
+  );
   assert.equal(finished.json.versionSeq, 2, finished.text);
   assertContains(await verified(review), { studies: 202, sessions: 2, versions: 3 }, 'verification');
 });
 
 if (!onMongoDB) {
-  testUpgrade('the store of a killed release is upgraded, and the release then refuses to open it', {}, async ({ daemon, release }) => {
-    const review = await Review.ready(daemon, 200);
-    const { released } = daemon;
-    await daemon.kill();
-    daemon.released = null;
-    await Promise.all([daemon.restart(), release === '0.1.0' && daemon.logged('index-built')]);
-    assert.equal((await verified(review))['studies'], 200);
-    await stop(daemon);
-    daemon.released = released;
-    await assert.rejects(daemon.restart(), /written by a newer version/);
-  });
+  testUpgrade(
+    'the store of a killed release is upgraded, and the release then refuses to open it',
+    {},
+    async ({ daemon, release }) => {
+      const review = await Review.ready(daemon, 200);
+      const { released } = daemon;
+      await daemon.kill();
+      daemon.released = null;
+      await Promise.all([daemon.restart(), release === '0.1.0' && daemon.logged('index-built')]);
+      assert.equal((await verified(review))['studies'], 200);
+      await stop(daemon);
+      daemon.released = released;
+      await assert.rejects(daemon.restart(), /written by a newer version/);
+    },
+  );
 
   testUpgrade('this build restores a backup made by the release', {}, async ({ daemon }) => {
     const review = await Review.ready(daemon, 3);
-    const data = dirname(daemon.control), directory = join(data, 'backup');
+    const data = dirname(daemon.control),
+      directory = join(data, 'backup');
     assert.equal((await asOperator(daemon, 'POST', '/v1/operator/backup', { directory })).status, 200);
     await review.addStudies([{ title: 'Added after the backup' }]);
     await stop(daemon);
     rmSync(join(data, 'store'), { recursive: true });
-    execFileSync(join(process.env['EVIDENCED_BIN']!, 'evidencectl'), ['restore', directory, '--data', data], { env: {} });
+    execFileSync(join(process.env['EVIDENCED_BIN']!, 'evidencectl'), ['restore', directory, '--data', data], {
+      env: {},
+    });
     daemon.released = null;
     await daemon.restart();
     assert.equal((await verified(review))['studies'], 3);

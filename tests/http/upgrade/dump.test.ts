@@ -8,31 +8,44 @@ import { linked } from '../support/members.js';
 import { body } from '../support/screening.js';
 import { testUpgrade, upgrade } from '../support/upgrade.js';
 
-testUpgrade('a project is dumped and loaded, and its review.zip keeps its files in format 2', { from: ['0.3.0', '0.4.0'] }, async ({ daemon }) => {
-  const chain = await Chain.ready(daemon, 2), { review } = chain, study = review.studies[0]!, report = pdf(400_000);
-  await body(upload(review, review.admin, study, report, 'name=M%C3%BCller.pdf'));
-  await chain.include(study);
-  await chain.extract(chain.ada, study, 'complete');
-  const flags = ['--files', '--format-version', '2', '--as-of', (await archive(review)).manifest.cut.asOf];
-  const { manifest } = await archive(review, ...flags);
-  await upgrade(daemon);
-  const file = dump(review);
-  deleteProject(review);
-  load(daemon, file, 0, '--keep-members');
-  assert.deepEqual((await archive(review, ...flags)).manifest, manifest);
-  await assertHolds(review, study, report);
-  await chain.extract(chain.ben, study, 'complete');
-});
+testUpgrade(
+  'a project is dumped and loaded, and its review.zip keeps its files in format 2',
+  { from: ['0.3.0', '0.4.0'] },
+  async ({ daemon }) => {
+    const chain = await Chain.ready(daemon, 2),
+      { review } = chain,
+      study = review.studies[0]!,
+      report = pdf(400_000);
+    await body(upload(review, review.admin, study, report, 'name=M%C3%BCller.pdf'));
+    await chain.include(study);
+    await chain.extract(chain.ada, study, 'complete');
+    const flags = ['--files', '--format-version', '2', '--as-of', (await archive(review)).manifest.cut.asOf];
+    const { manifest } = await archive(review, ...flags);
+    await upgrade(daemon);
+    const file = dump(review);
+    deleteProject(review);
+    load(daemon, file, 0, '--keep-members');
+    assert.deepEqual((await archive(review, ...flags)).manifest, manifest);
+    await assertHolds(review, study, report);
+    await chain.extract(chain.ben, study, 'complete');
+  },
+);
 
-testUpgrade('accounts are linked in an old project, and while loading an old dump', { from: ['0.4.0'] }, async ({ daemon }) => {
-  const chain = await Chain.ready(daemon, 1), { review, ada } = chain;
-  await chain.include(review.studies[0]!);
-  await chain.extract(ada, review.studies[0]!, 'complete');
-  const file = dump(review), account = new Caller(daemon);
-  await upgrade(daemon);
-  const session = await body(ada.get(review.session()));
-  assert.deepEqual(await body((await linked(review, ada)).get(review.session())), session);
-  deleteProject(review);
-  load(daemon, file, 0, '--member', `${ada.id}=${account.id}`);
-  assert.deepEqual(await body(account.get(review.session())), session);
-});
+testUpgrade(
+  'accounts are linked in an old project, and while loading an old dump',
+  { from: ['0.4.0'] },
+  async ({ daemon }) => {
+    const chain = await Chain.ready(daemon, 1),
+      { review, ada } = chain;
+    await chain.include(review.studies[0]!);
+    await chain.extract(ada, review.studies[0]!, 'complete');
+    const file = dump(review),
+      account = new Caller(daemon);
+    await upgrade(daemon);
+    const session = await body(ada.get(review.session()));
+    assert.deepEqual(await body((await linked(review, ada)).get(review.session())), session);
+    deleteProject(review);
+    load(daemon, file, 0, '--member', `${ada.id}=${account.id}`);
+    assert.deepEqual(await body(account.get(review.session())), session);
+  },
+);

@@ -6,7 +6,9 @@ import { body } from '../support/screening.js';
 import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
 testUpgrade('a person joins a project of a release and finds its studies', {}, async ({ daemon }) => {
-  const review = await Review.ready(daemon), ada = new Caller(daemon), secret = newKey();
+  const review = await Review.ready(daemon),
+    ada = new Caller(daemon),
+    secret = newKey();
   await review.addStudies(Array.from({ length: 250 }, (_, i) => ({ title: `Aspirin ${i}`, doi: `10.1/x${i}` })));
   await upgrade(daemon);
   await body(review.admin.post(`${review.path}/invitations`, { secret, roles: ['reviewer'] }));

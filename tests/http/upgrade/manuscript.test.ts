@@ -6,25 +6,44 @@ import { cells, exported } from '../support/results.js';
 import { body } from '../support/screening.js';
 import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
-testUpgrade('a review of a release gives the lists, characteristics and methods, and can be updated', { from: ['0.2.0', '0.3.0', '0.4.0'], timeout: 120_000 }, async ({ daemon }) => {
-  const made = await Extraction.done(daemon, 3), { review } = made;
-  const file = async (name: string) => (await review.admin.get(`${review.path}/exports/${name}`)).text;
-  await approve(review);
-  await made.vote(2, 'exclude', made.fullTexts);
-  await importCsv(review, 'title\nUnscreened\n', '?source=Embase');
-  const report = await body(review.admin.post(`${review.path}/prisma/reports`, { name: 'Published' }));
-  await upgrade(daemon);
-  await expectFlow(review, { dbr_included: 2, dbr_excluded: 1 });
-  assert.deepEqual(cells(await file('included-studies.csv'), 'Study', 'Report'), ['0 n.d.|Main', '1 n.d.|Main']);
-  assert.deepEqual(cells(await file('excluded-studies.csv'), 'Study', 'Reports'), ['2 n.d.|1']);
-  assert.deepEqual(cells(await exported(review, 'characteristics.csv'), 'Study', 'Participants', 'To check'), ['0 n.d.|100|', '1 n.d.|100|']);
-  assert.match(await file('methods.txt'),
-    /Embase \(n = 1; imported on.*screened by one reviewer \(n = 3\).*assessed by one reviewer \(n = 3\).*by two reviewers \(n = 2\).*await a decision \(n = 1\)/s);
-  assert.deepEqual(cells(await file(`excluded-studies.csv?previous=${report.id}`), 'Study'), []);
-  assert.match(await file(`methods.txt?previous=${report.id}`), /carried over from the earlier version of the review \(n = 2\)/);
-  const checks = () => body(review.admin.get(`${review.path}/checks`)), { findings } = await checks();
-  assert.deepEqual(findings.map(({ kind }: { kind: string }) => kind), ['duplicatesNotSearched', 'undecided', 'leftOut']);
-  await body(review.admin.post(`${review.path}/checks/accept`, { findingId: findings[2].id, reason: 'Excluded late' }));
-  assert.equal((await checks()).open, 2);
-  await verified(review);
-});
+testUpgrade(
+  'a review of a release gives the lists, characteristics and methods, and can be updated',
+  { from: ['0.2.0', '0.3.0', '0.4.0'], timeout: 120_000 },
+  async ({ daemon }) => {
+    const made = await Extraction.done(daemon, 3),
+      { review } = made;
+    const file = async (name: string) => (await review.admin.get(`${review.path}/exports/${name}`)).text;
+    await approve(review);
+    await made.vote(2, 'exclude', made.fullTexts);
+    await importCsv(review, 'title\nUnscreened\n', '?source=Embase');
+    const report = await body(review.admin.post(`${review.path}/prisma/reports`, { name: 'Published' }));
+    await upgrade(daemon);
+    await expectFlow(review, { dbr_included: 2, dbr_excluded: 1 });
+    assert.deepEqual(cells(await file('included-studies.csv'), 'Study', 'Report'), ['0 n.d.|Main', '1 n.d.|Main']);
+    assert.deepEqual(cells(await file('excluded-studies.csv'), 'Study', 'Reports'), ['2 n.d.|1']);
+    assert.deepEqual(cells(await exported(review, 'characteristics.csv'), 'Study', 'Participants', 'To check'), [
+      '0 n.d.|100|',
+      '1 n.d.|100|',
+    ]);
+    assert.match(
+      await file('methods.txt'),
+      /Embase \(n = 1; imported on.*screened by one reviewer \(n = 3\).*assessed by one reviewer \(n = 3\).*by two reviewers \(n = 2\).*await a decision \(n = 1\)/s,
+    );
+    assert.deepEqual(cells(await file(`excluded-studies.csv?previous=${report.id}`), 'Study'), []);
+    assert.match(
+      await file(`methods.txt?previous=${report.id}`),
+      /carried over from the earlier version of the review \(n = 2\)/,
+    );
+    const checks = () => body(review.admin.get(`${review.path}/checks`)),
+      { findings } = await checks();
+    assert.deepEqual(
+      findings.map(({ kind }: { kind: string }) => kind),
+      ['duplicatesNotSearched', 'undecided', 'leftOut'],
+    );
+    await body(
+      review.admin.post(`${review.path}/checks/accept`, { findingId: findings[2].id, reason: 'Excluded late' }),
+    );
+    assert.equal((await checks()).open, 2);
+    await verified(review);
+  },
+);

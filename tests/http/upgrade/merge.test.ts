@@ -6,9 +6,13 @@ import { body } from '../support/screening.js';
 import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
 testUpgrade('studies of a release can be deduplicated, merged and split', { timeout: 120_000 }, async ({ daemon }) => {
-  const review = await Review.ready(daemon, 2), [a, b] = review.studies as [string, string];
+  const review = await Review.ready(daemon, 2),
+    [a, b] = review.studies as [string, string];
   await review.addStudies([paper(1), paper(1)]);
-  for (const study of [a, b]) await body((await review.member('reviewer')).post(`${review.session(study)}/complete`, review.body({ randomised: false })));
+  for (const study of [a, b])
+    await body(
+      (await review.member('reviewer')).post(`${review.session(study)}/complete`, review.body({ randomised: false })),
+    );
   await upgrade(daemon);
   const original = await answers(review);
   assert.deepEqual(await find(review), { merged: 1, queued: 0 });
@@ -27,19 +31,30 @@ Melatonin 15 mg for sleep after surgery,Lund A,2020,Sleep Notes,7,Suppl 1,S5,10.
 Naps on night shifts,"Müller, Bo; Berg, C",2020,Sleep Notes,7,Suppl 1,S9,10.5555/s1
 `;
 
-testUpgrade('the wrong merges of a release are listed, and can be undone', { from: ['0.3.0'], timeout: 120_000 }, async ({ daemon }) => {
-  const review = await Review.create(daemon);
-  await review.addStudies([paper(1), paper(1)]);
-  assert.equal((await importCsv(review, WRONGLY_MERGED, '')).counts.matched, 1);
-  assert.equal((await find(review))!.merged, 2);
-  await upgrade(daemon);
-  const findings = async () => (await read(review, 'checks')).findings.filter(({ kind }: { kind: string }) => kind === 'doubtfulMerge').length;
-  const { items: [merged, matched], total } = await read(review, 'doubtful-merges');
-  assert.deepEqual([total, await findings(), matched.hidden.pages, matched.aliasId], [2, 2, 'S5', undefined]);
-  await split(review, merged.aliasId);
-  await review.addStudies([matched.hidden]);
-  await body(review.admin.post(`${review.path}/doubtful-merges/approval`, { mergeId: matched.id }));
-  assert.equal((await importCsv(review, WRONGLY_MERGED, '')).counts.matched, 5);
-  assert.deepEqual([(await find(review))!.merged, (await read(review, 'studies')).items.length, await findings()], [0, 6, 0]);
-  await verified(review);
-});
+testUpgrade(
+  'the wrong merges of a release are listed, and can be undone',
+  { from: ['0.3.0'], timeout: 120_000 },
+  async ({ daemon }) => {
+    const review = await Review.create(daemon);
+    await review.addStudies([paper(1), paper(1)]);
+    assert.equal((await importCsv(review, WRONGLY_MERGED, '')).counts.matched, 1);
+    assert.equal((await find(review))!.merged, 2);
+    await upgrade(daemon);
+    const findings = async () =>
+      (await read(review, 'checks')).findings.filter(({ kind }: { kind: string }) => kind === 'doubtfulMerge').length;
+    const {
+      items: [merged, matched],
+      total,
+    } = await read(review, 'doubtful-merges');
+    assert.deepEqual([total, await findings(), matched.hidden.pages, matched.aliasId], [2, 2, 'S5', undefined]);
+    await split(review, merged.aliasId);
+    await review.addStudies([matched.hidden]);
+    await body(review.admin.post(`${review.path}/doubtful-merges/approval`, { mergeId: matched.id }));
+    assert.equal((await importCsv(review, WRONGLY_MERGED, '')).counts.matched, 5);
+    assert.deepEqual(
+      [(await find(review))!.merged, (await read(review, 'studies')).items.length, await findings()],
+      [0, 6, 0],
+    );
+    await verified(review);
+  },
+);

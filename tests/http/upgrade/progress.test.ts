@@ -8,7 +8,8 @@ import { stop, testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
 testUpgrade('the progress of a project of a release is counted without a request for it', {}, async ({ daemon }) => {
   const review = await Review.ready(daemon, 600, { target: 1 });
-  const ada = await review.member('reviewer'), answers = review.body({ randomised: false });
+  const ada = await review.member('reviewer'),
+    answers = review.body({ randomised: false });
   await body(ada.post(`${review.session()}/complete`, answers));
   await upgrade(daemon);
   await body(ada.post(`${review.session(review.studies[1])}/save`, answers));
@@ -19,16 +20,23 @@ testUpgrade('the progress of a project of a release is counted without a request
   const overview = () => body(review.admin.get(`${review.path}/overview`));
   await until('the stored totals', async () => (await overview()).complete);
   const { steps } = await overview();
-  assert.deepEqual(steps.slice(3, 5).map(({ waiting }: { waiting: unknown[] }) => waiting[0]),
-    [{ kind: 'forms', forYou: 0, forOthers: 599 }, { kind: 'comparisons', forYou: 1, forOthers: 0 }]);
+  assert.deepEqual(
+    steps.slice(3, 5).map(({ waiting }: { waiting: unknown[] }) => waiting[0]),
+    [
+      { kind: 'forms', forYou: 0, forOthers: 599 },
+      { kind: 'comparisons', forYou: 1, forOthers: 0 },
+    ],
+  );
   await verified(review);
 });
 
-test('the rollback procedure keeps progress exact: fold off, replace the daemon, fold on', async context => {
+test('the rollback procedure keeps progress exact: fold off, replace the daemon, fold on', async (context) => {
   const daemon = await Daemon.start();
   context.after(() => daemon.done());
-  const review = await Review.ready(daemon, 3, { target: 1 }), ada = await review.member('reviewer');
-  const complete = (i: number) => body(ada.post(`${review.session(review.studies[i])}/complete`, review.body({ randomised: false })));
+  const review = await Review.ready(daemon, 3, { target: 1 }),
+    ada = await review.member('reviewer');
+  const complete = (i: number) =>
+    body(ada.post(`${review.session(review.studies[i])}/complete`, review.body({ randomised: false })));
   const setFold = (fold: boolean) => body(review.admin.finish(`${review.path}/statistics`, { body: { fold } }));
   const progress = () => body(ada.get(`${review.path}/stages/${review.stage}/progress`));
   await complete(0);

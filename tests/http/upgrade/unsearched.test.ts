@@ -6,7 +6,8 @@ import { paperIn, unsearchedFinding } from '../support/unsearched.js';
 import { testUpgrade, upgrade } from '../support/upgrade.js';
 
 testUpgrade('the duplicate searches of a release count', { from: ['0.3.0', '0.4.0'] }, async ({ daemon }) => {
-  const searched = await Review.create(daemon), unsearched = await Review.create(daemon);
+  const searched = await Review.create(daemon),
+    unsearched = await Review.create(daemon);
   for (const review of [searched, unsearched])
     for (const journal of ['Gait Research', 'Gait Res']) await importCsv(review, paperIn(journal));
   await find(searched);

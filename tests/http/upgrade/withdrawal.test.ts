@@ -5,10 +5,13 @@ import { operate } from '../support/merging.js';
 import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
 testUpgrade('work that a release stored can be withdrawn', { from: ['0.3.0', '0.4.0'] }, async ({ daemon }) => {
-  const made = await Extraction.done(daemon, 1), { review } = made;
+  const made = await Extraction.done(daemon, 1),
+    { review } = made;
   await approve(review);
   await upgrade(daemon);
-  const { withdrawal } = await operate(review, `members/${made.pair[0].id}/withdraw-work`, { reason: 'Second account' });
+  const { withdrawal } = await operate(review, `members/${made.pair[0].id}/withdraw-work`, {
+    reason: 'Second account',
+  });
   assert.deepEqual(withdrawal, { studies: 1, votes: 2, adjudications: 0, forms: 1, outcomes: 2, gold: 1 });
   assert.deepEqual(await made.states(), []);
   await verified(review);

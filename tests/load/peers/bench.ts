@@ -28,36 +28,94 @@ function rateIn(output: string, pattern: RegExp): number {
 }
 
 /** A row of `make bench`, on a new store. The environment puts a MongoDB's data on the same disk as the others'. */
-const evidenced = (row: string, daemon = join(build, 'evidenced'), wrapper: string[] = []): Side => async () => {
-  const out = join(directory, 'round.json');
-  if (!existsSync(daemon)) return NaN;
-  const output = await run([...wrapper, join(build, 'tests/load/bench'), 'measure', '--daemon', daemon, '--directory', directory,
-    '--out', out, '--seconds', seconds, '--rounds', '1', '--only', row], { MONGODB_URI: '', TMPDIR: directory });
-  if (output.startsWith('skipped:')) return NaN;
-  const { rows } = JSON.parse(readFileSync(out, 'utf8')) as { rows: { name: string; value: number }[] };
-  rmSync(out);
-  return rows.find(({ name }) => name === row)!.value;
-};
+const evidenced =
+  (row: string, daemon = join(build, 'evidenced'), wrapper: string[] = []): Side =>
+  async () => {
+    const out = join(directory, 'round.json');
+    if (!existsSync(daemon)) return NaN;
+    const output = await run(
+      [
+        ...wrapper,
+        join(build, 'tests/load/bench'),
+        'measure',
+        '--daemon',
+        daemon,
+        '--directory',
+        directory,
+        '--out',
+        out,
+        '--seconds',
+        seconds,
+        '--rounds',
+        '1',
+        '--only',
+        row,
+      ],
+      { MONGODB_URI: '', TMPDIR: directory },
+    );
+    if (output.startsWith('skipped:')) return NaN;
+    const { rows } = JSON.parse(readFileSync(out, 'utf8')) as { rows: { name: string; value: number }[] };
+    rmSync(out);
+    return rows.find(({ name }) => name === row)!.value;
+  };
 
-const nodeService = (processes: number): Side => () => withDatabase(async () => {
-  const workers = Array.from({ length: processes }, () => cluster.fork({ NODE_ENV: 'production' }));
-  const ports = await Promise.all(workers.map(async worker => (await once(worker, 'listening'))[0].port as number));
-  const load = (duration: string): Promise<string> =>
-    run(['wrk', '-t1', '-c10', `-d${duration}s`, '-s', 'save.lua', `http://127.0.0.1:${ports[0]}/save`, '--', String(randomInt(2 ** 31))]);
-  await load(WARM_UP_SECONDS);
-  const output = await load(seconds);
-  await Promise.all(workers.map(worker => { worker.process.kill(); return once(worker, 'exit'); }));
-  if (/Non-2xx|Socket errors/.test(output)) throw new Error(output);
-  return rateIn(output, /Requests\/sec: *([\d.]+)/);
-});
+const nodeService =
+  (processes: number): Side =>
+  () =>
+    withDatabase(async () => {
+      const workers = Array.from({ length: processes }, () => cluster.fork({ NODE_ENV: 'production' }));
+      const ports = await Promise.all(
+        workers.map(async (worker) => (await once(worker, 'listening'))[0].port as number),
+      );
+      const load = (duration: string): Promise<string> =>
+        run([
+          'wrk',
+          '-t1',
+          '-c10',
+          `-d${duration}s`,
+          '-s',
+          'save.lua',
+          `http://127.0.0.1:${ports[0]}/save`,
+          '--',
+          String(randomInt(2 ** 31)),
+        ]);
+      await load(WARM_UP_SECONDS);
+      const output = await load(seconds);
+      await Promise.all(
+        workers.map((worker) => {
+          worker.process.kill();
+          return once(worker, 'exit');
+        }),
+      );
+      if (/Non-2xx|Socket errors/.test(output)) throw new Error(output);
+      return rateIn(output, /Requests\/sec: *([\d.]+)/);
+    });
 
-const postgresAlone = (lock: boolean): Side => () => withDatabase(async () => {
-  const answers = JSON.stringify(Array.from({ length: 10 }, () => ({ value: randomBytes(8).toString('hex') })));
-  const load = (duration: string): Promise<string> => run(['pgbench', '-n', '-M', 'prepared', '-c10', '-j2', `-T${duration}`,
-    '--max-tries=20', '-f', 'one-study.pgbench', '-D', `answers=${answers}`, '-D', `lock=${lock}`]);
-  await load(WARM_UP_SECONDS);
-  return rateIn(await load(seconds), /^tps = ([\d.]+)/m);
-});
+const postgresAlone =
+  (lock: boolean): Side =>
+  () =>
+    withDatabase(async () => {
+      const answers = JSON.stringify(Array.from({ length: 10 }, () => ({ value: randomBytes(8).toString('hex') })));
+      const load = (duration: string): Promise<string> =>
+        run([
+          'pgbench',
+          '-n',
+          '-M',
+          'prepared',
+          '-c10',
+          '-j2',
+          `-T${duration}`,
+          '--max-tries=20',
+          '-f',
+          'one-study.pgbench',
+          '-D',
+          `answers=${answers}`,
+          '-D',
+          `lock=${lock}`,
+        ]);
+      await load(WARM_UP_SECONDS);
+      return rateIn(await load(seconds), /^tps = ([\d.]+)/m);
+    });
 
 const sides = {
   'save-many': evidenced('save-many-10'),
@@ -67,7 +125,7 @@ const sides = {
   'save-one': evidenced('save-one-10'),
   'postgres-row-lock': postgresAlone(true),
   'postgres-optimistic': postgresAlone(false),
-  'complete': evidenced('complete-many-10'),
+  complete: evidenced('complete-many-10'),
   'complete-released': evidenced('complete-many-10', released),
 };
 type SideName = keyof typeof sides;
@@ -86,7 +144,7 @@ function median(values: number[]): number {
 
 /** Measures the sides in turn. Every other round reverses the order, so that a drift of the machine favours none. */
 async function alternate(names: SideName[]): Promise<Map<SideName, number[]>> {
-  const rates = new Map(names.map(name => [name, [] as number[]]));
+  const rates = new Map(names.map((name) => [name, [] as number[]]));
   for (let round = 1; round <= Number(rounds); round++) {
     for (const name of round % 2 === 1 ? names : [...names].reverse()) {
       const rate = await sides[name]();
@@ -99,12 +157,15 @@ async function alternate(names: SideName[]): Promise<Map<SideName, number[]>> {
 
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(1));
 cluster.setupPrimary({ exec: fileURLToPath(new URL('server.js', import.meta.url)) });
-const wanted = comparisons.filter(({ name }) => only.split(',').some(prefix => name.startsWith(prefix)));
+const wanted = comparisons.filter(({ name }) => only.split(',').some((prefix) => name.startsWith(prefix)));
 if (wanted.some(({ name }) => name.startsWith('peer-'))) startPostgres(directory);
 const rates = await alternate([...new Set(wanted.flatMap(({ ours, peers }) => [ours, ...peers]))]);
 const rows = wanted.map(({ name, ours, peers }) => {
-  const value = median(rates.get(ours)!), floor = Math.max(...peers.map(peer => median(rates.get(peer)!)));
-  console.log(`${name.padEnd(20)}${value.toFixed(0).padStart(6)}/s against ${floor.toFixed(0).padStart(5)}/s: ${(value / floor).toFixed(2)}`);
+  const value = median(rates.get(ours)!),
+    floor = Math.max(...peers.map((peer) => median(rates.get(peer)!)));
+  console.log(
+    `${name.padEnd(20)}${value.toFixed(0).padStart(6)}/s against ${floor.toFixed(0).padStart(5)}/s: ${(value / floor).toFixed(2)}`,
+  );
   return { name, value, unit: '1/s', floor, ratio: value / floor };
 });
 writeFileSync(join(directory, 'peers.json'), JSON.stringify({ rows, rounds: Object.fromEntries(rates) }, null, 1));

@@ -14,13 +14,19 @@ function psql(database: string, ...options: string[]): string {
 export function startPostgres(parent: string): void {
   if (!existsSync(DEBIAN_VERSIONS)) throw new Error('PostgreSQL is missing. Run: sh deploy/bootstrap bench');
   const version = Math.max(...readdirSync(DEBIAN_VERSIONS).map(Number));
-  const data = mkdtempSync(join(parent, 'postgres.')), socket = mkdtempSync(join(tmpdir(), 'postgres.'));
+  const data = mkdtempSync(join(parent, 'postgres.')),
+    socket = mkdtempSync(join(tmpdir(), 'postgres.'));
   Object.assign(process.env, {
     PATH: `${DEBIAN_VERSIONS}/${version}/bin:${process.env.PATH}`,
-    PGDATA: data, PGHOST: socket, PGPORT: '5432', PGUSER: 'postgres', PGDATABASE: 'bench',
+    PGDATA: data,
+    PGHOST: socket,
+    PGPORT: '5432',
+    PGUSER: 'postgres',
+    PGDATABASE: 'bench',
   });
   // PostgreSQL refuses to run as root.
-  const id = (flag: string): number => Number(execFileSync('id', process.getuid?.() === 0 ? [flag, 'postgres'] : [flag]));
+  const id = (flag: string): number =>
+    Number(execFileSync('id', process.getuid?.() === 0 ? [flag, 'postgres'] : [flag]));
   const owner = { uid: id('-u'), gid: id('-g') };
   const control = (...options: string[]): Buffer => execFileSync('pg_ctl', options, { ...owner, cwd: socket });
   process.on('exit', () => {
@@ -37,7 +43,8 @@ export function startPostgres(parent: string): void {
 /** Runs `work` on a fresh copy of the seed, and checks that each Save was stored whole and once. */
 export async function withDatabase(work: () => Promise<number>): Promise<number> {
   psql('postgres', '-c', 'create database bench template seed strategy file_copy');
-  const rate = await work(), broken = psql('bench', '-f', 'check.sql');
+  const rate = await work(),
+    broken = psql('bench', '-f', 'check.sql');
   if (broken !== '') throw new Error(`PostgreSQL's rows do not add up:\n${broken}`);
   // Dropping it also keeps its autovacuum and checkpoints out of the next measurement.
   psql('postgres', '-c', 'drop database bench with (force)');

@@ -25,7 +25,8 @@ const SQL = {
   updateStudy: 'update study set version = version + 1, summary = $2 where id = $1',
   insertCommand: 'insert into command values ($1, $2, $3, $4)',
   insertVersion: 'insert into session_version values ($1, $2, $3, $4, $5, $6)',
-  insertPins: 'insert into pin_map select session_id, $2, pins || $4::jsonb from pin_map where session_id = $1 and version = $3',
+  insertPins:
+    'insert into pin_map select session_id, $2, pins || $4::jsonb from pin_map where session_id = $1 and version = $3',
   insertRevisions: `insert into answer_revision
     select r.id, $1, r.question, $2, r.previous, $3, $4, $5, r.answer
       from jsonb_to_recordset($6::jsonb) r(id uuid, question int, previous uuid, answer jsonb)`,
@@ -40,7 +41,10 @@ function refusal(statusCode: number, message: string): Error {
   return Object.assign(new Error(message), { statusCode });
 }
 
-async function transact(client: PoolClient, { commandId, studyId, sessionId, userId, formVersion, answers }: Save): Promise<object> {
+async function transact(
+  client: PoolClient,
+  { commandId, studyId, sessionId, userId, formVersion, answers }: Save,
+): Promise<object> {
   const run = async (name: keyof typeof SQL, ...values: unknown[]): Promise<QueryResultRow[]> =>
     (await client.query({ name, text: SQL[name], values })).rows;
 
@@ -53,24 +57,48 @@ async function transact(client: PoolClient, { commandId, studyId, sessionId, use
   const [form] = await run('form', PROJECT);
   const [stage] = await run('stage', PROJECT, STAGE);
   const [session] = await run('session', sessionId);
-  if (!member || !session || Number(session.study_id) !== studyId || Number(session.user_id) !== userId) throw refusal(403, 'forbidden');
+  if (!member || !session || Number(session.study_id) !== studyId || Number(session.user_id) !== userId)
+    throw refusal(403, 'forbidden');
   if (stage?.state !== 'open' || session.state !== 'open') throw refusal(409, 'closed');
   if (form?.version !== formVersion || stage.form_version !== formVersion) throw refusal(409, 'outdated form');
   if (answers.some(({ question }) => question > form.questions)) throw refusal(400, 'no such question');
-  const heads = new Map((await run('heads', sessionId, answers.map(one => one.question))).map(row => [row.question, row.revision_id]));
+  const heads = new Map(
+    (
+      await run(
+        'heads',
+        sessionId,
+        answers.map((one) => one.question),
+      )
+    ).map((row) => [row.question, row.revision_id]),
+  );
 
-  const now = new Date(), version = session.version + 1, pins: Record<string, string> = {};
-  const revisions = answers.map(({ question, answer }) => ({ id: randomUUID(), question, previous: heads.get(question) ?? null, answer }));
+  const now = new Date(),
+    version = session.version + 1,
+    pins: Record<string, string> = {};
+  const revisions = answers.map(({ question, answer }) => ({
+    id: randomUUID(),
+    question,
+    previous: heads.get(question) ?? null,
+    answer,
+  }));
   for (const { id, question } of revisions) {
     const name = `q${String(question).padStart(3, '0')}`;
     pins[name] = id.slice(0, 8);
     study.summary.questions[name] = { s: 'open', r: pins[name] };
   }
   const receipt = {
-    command: commandId, session: sessionId, version, study: studyId, studyVersion: Number(study.version) + 1, savedAt: now,
-    author: userId, outcome: 'saved', answers: revisions.map(({ id, question }) => ({ question, revision: id })),
+    command: commandId,
+    session: sessionId,
+    version,
+    study: studyId,
+    studyVersion: Number(study.version) + 1,
+    savedAt: now,
+    author: userId,
+    outcome: 'saved',
+    answers: revisions.map(({ id, question }) => ({ question, revision: id })),
   };
-  const changes = revisions.map(({ id, question, previous }) => ({ q: question, to: id, from: previous })), rows = JSON.stringify(revisions);
+  const changes = revisions.map(({ id, question, previous }) => ({ q: question, to: id, from: previous })),
+    rows = JSON.stringify(revisions);
 
   await run('updateStudy', studyId, study.summary);
   await run('insertCommand', PROJECT, commandId, now, receipt);

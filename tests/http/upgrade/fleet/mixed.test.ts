@@ -7,7 +7,9 @@ import { Review } from '../../support/review.js';
 import { buildIndexes, stop, testUpgrade, verified } from '../../support/upgrade.js';
 
 const levels = { '0.1.0': 1, '0.2.0': 2, '0.3.0': 3, '0.4.0': 4 };
-const writerFloor = Number(/EVD_RECORDS_FLOOR = (\d+)/.exec(readFileSync('include/evidenced/records/level.h', 'utf8'))![1]);
+const writerFloor = Number(
+  /EVD_RECORDS_FLOOR = (\d+)/.exec(readFileSync('include/evidenced/records/level.h', 'utf8'))![1],
+);
 
 function mongodb(database: string, command: object): any {
   const tool = join(process.env['EVIDENCED_BIN']!, 'tests/support/mongodb');
@@ -26,36 +28,46 @@ testUpgrade('a Study that the release replaces keeps the fields it does not know
   assert.deepEqual(study().newer, newer);
 });
 
-testUpgrade('a rolling upgrade keeps every Save and respects the writer floor', {}, async ({ daemon: released, release, context }) => {
-  const review = await Review.ready(released);
-  const ada = await review.member('reviewer'), ben = await review.member('reviewer');
-  buildIndexes(released);
-  const current = await released.beside();
-  context.after(() => current.done());
-  const path = `${review.session()}/save`, body = review.body({ participants: 1 });
+testUpgrade(
+  'a rolling upgrade keeps every Save and respects the writer floor',
+  {},
+  async ({ daemon: released, release, context }) => {
+    const review = await Review.ready(released);
+    const ada = await review.member('reviewer'),
+      ben = await review.member('reviewer');
+    buildIndexes(released);
+    const current = await released.beside();
+    context.after(() => current.done());
+    const path = `${review.session()}/save`,
+      body = review.body({ participants: 1 });
 
-  const saved = await ada.post(path, body);
-  assert.equal(saved.status, 200, saved.text);
-  for (const caller of [ada, ben, review.admin]) caller.moveTo(current);
-  assert.equal((await ada.get(review.session())).json.versionId, saved.json.versionId);
+    const saved = await ada.post(path, body);
+    assert.equal(saved.status, 200, saved.text);
+    for (const caller of [ada, ben, review.admin]) caller.moveTo(current);
+    assert.equal((await ada.get(review.session())).json.versionId, saved.json.versionId);
 
-  if (writerFloor > levels[release]) {
-    assert.equal((await ben.refused('Refused', 'POST', path, { body }))['reason'], 'writerFloor');
-    await Promise.all([current.logged('instance-serving'), stop(released)]);
-    await Promise.all([released.restart(), released.logged('instance-too-old')]);
-    assert.equal((await fetch(`${released.admin}/readyz`)).status, 503);
-  }
-  assert.equal((await ben.post(path, body)).status, 200);
-  assert.equal((await verified(review))['versions'], 2);
+    if (writerFloor > levels[release]) {
+      assert.equal((await ben.refused('Refused', 'POST', path, { body }))['reason'], 'writerFloor');
+      await Promise.all([current.logged('instance-serving'), stop(released)]);
+      await Promise.all([released.restart(), released.logged('instance-too-old')]);
+      assert.equal((await fetch(`${released.admin}/readyz`)).status, 503);
+    }
+    assert.equal((await ben.post(path, body)).status, 200);
+    assert.equal((await verified(review))['versions'], 2);
 
-  if (levels[release] >= 3) return;
-  // The release, no longer ready, still serves the requests that reach it. It knows no revision packs and must not show less.
-  const baseVersion = (await ben.get(review.session())).json.versionId;
-  const { versionId } = (await ben.post(`${review.session()}/complete`, review.body({ randomised: false }, { baseVersion }))).json;
-  for (const caller of [ben, review.admin]) caller.moveTo(released);
-  for (const read of ['', `/versions/${versionId}`, `/versions/${versionId}/changes`]) {
-    await ben.refused('StoreCorrupt', 'GET', review.session() + read);
-  }
-  const exported = await review.admin.get(`${review.path}/forms/${review.form}/exports/answers.csv`).catch(() => null);
-  assert.notEqual(exported?.status, 200); // null: the download was broken off
-});
+    if (levels[release] >= 3) return;
+    // The release, no longer ready, still serves the requests that reach it. It knows no revision packs and must not show less.
+    const baseVersion = (await ben.get(review.session())).json.versionId;
+    const { versionId } = (
+      await ben.post(`${review.session()}/complete`, review.body({ randomised: false }, { baseVersion }))
+    ).json;
+    for (const caller of [ben, review.admin]) caller.moveTo(released);
+    for (const read of ['', `/versions/${versionId}`, `/versions/${versionId}/changes`]) {
+      await ben.refused('StoreCorrupt', 'GET', review.session() + read);
+    }
+    const exported = await review.admin
+      .get(`${review.path}/forms/${review.form}/exports/answers.csv`)
+      .catch(() => null);
+    assert.notEqual(exported?.status, 200); // null: the download was broken off
+  },
+);
