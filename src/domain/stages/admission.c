@@ -6,24 +6,8 @@
 #include "evidenced/domain/stages/claim.h"
 #include "evidenced/domain/stages/position.h"
 #include "evidenced/domain/stages/summary.h"
-#include "evidenced/domain/studies/link.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/records/list.h"
-
-const struct evd_stage_rules *evd_workflow_stage(const struct evd_workflow *workflow, evd_uuid stage) {
-    for (size_t i = 0; i < workflow->count; i++)
-        if (evd_uuid_equal(workflow->stages[i].stage->base.id, stage)) return &workflow->stages[i];
-    return NULL;
-}
-
-bool evd_workflow_is_fenced(const struct evd_workflow *workflow) {
-    for (size_t i = 0; i < workflow->count; i++) {
-        const struct evd_stage_rules *rules = &workflow->stages[i];
-        if (rules->stage->fence != NULL || (rules->form != NULL && rules->form->fence != NULL) ||
-            (rules->profile != NULL && rules->profile->fence != NULL))
-            return true;
-    }
-    return false;
-}
 
 evd_uuid evd_slot_scope(struct evd_slot slot) {
     const struct evd_form *form = slot.rules->form;
@@ -54,10 +38,6 @@ static struct evd_uuids reviewers_in(evd_uuid stage, const struct evd_stage_revi
 struct evd_uuids evd_stage_grantees(const struct evd_study *study, evd_uuid stage, struct evd_arena *arena) {
     const struct evd_canonical_summary *summary = evd_summary_of(study);
     return reviewers_in(stage, summary->grants.items, summary->grants.count, arena);
-}
-
-bool evd_stage_is_batched(const struct evd_stage_rules *rules) {
-    return rules->pool != NULL && rules->pool->batch_seq > rules->pool->all_opened_seq;
 }
 
 static bool is_open_to_all(const struct evd_stage_rules *rules, const struct evd_study *study) {

@@ -2,7 +2,6 @@
 
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/stages/summary.h"
-#include "evidenced/domain/studies/link.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/list.h"
 

@@ -1,4 +1,5 @@
 #include "evidenced/domain/stages/waiting.h"
+#include "evidenced/domain/stages/admission.h"
 
 #include "evidenced/records/list.h"
 

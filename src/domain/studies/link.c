@@ -4,12 +4,6 @@
 #include "evidenced/domain/references/study_identity.h"
 #include "evidenced/domain/stages/position.h"
 
-evd_uuid evd_link_main_at(const struct evd_study *study, evd_stamp stamp) {
-    for (size_t i = study->link_changes.count; i-- > 0;)
-        if (study->link_changes.items[i].stamp <= stamp) return study->link_changes.items[i].main;
-    return evd_uuid_nil();
-}
-
 struct evd_outcome evd_link_admit(const struct evd_study *report, const struct evd_study *main,
                                   struct evd_arena *arena) {
     bool swaps = evd_uuid_equal(evd_link_main(main), report->base.id);

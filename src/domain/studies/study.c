@@ -3,6 +3,12 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 
+evd_uuid evd_link_main_at(const struct evd_study *study, evd_stamp stamp) {
+    for (size_t i = study->link_changes.count; i-- > 0;)
+        if (study->link_changes.items[i].stamp <= stamp) return study->link_changes.items[i].main;
+    return evd_uuid_nil();
+}
+
 struct evd_outcome evd_study_not_found(const struct evd_study *study, struct evd_arena *arena) {
     struct evd_outcome outcome = evd_outcome_of(EVD_NOT_FOUND);
     if (evd_study_is_merged(study)) {

@@ -6,36 +6,13 @@
 #define EVIDENCED_DOMAIN_ADMISSION_H
 
 #include "evidenced/domain/outcome.h"
-#include "evidenced/records/dictionary.h"
-
-/* A stage with the definitions in force. All but the first three may be NULL. */
-struct evd_stage_rules {
-    const struct evd_workflow *workflow; /* that it is part of */
-    const struct evd_stage *stage;
-    const struct evd_settings_version *settings;
-    const struct evd_form *form;
-    const struct evd_profile *profile;
-    const struct evd_profile *required; /* must have included the study */
-    const struct evd_stage_pool *pool;
-};
-
-/* Every stage of a project. */
-struct evd_workflow {
-    struct evd_stage_rules *stages;
-    size_t count;
-};
+#include "evidenced/domain/stages/stage_rules.h"
 
 /* The slots of one stage's form, or of its profile. */
 struct evd_slot {
     const struct evd_stage_rules *rules;
     enum evd_slot_kind kind;
 };
-
-/** NULL when the project has no such stage. */
-const struct evd_stage_rules *evd_workflow_stage(const struct evd_workflow *workflow, evd_uuid stage);
-
-/** Is any stage fenced, or its form or profile? */
-bool evd_workflow_is_fenced(const struct evd_workflow *workflow);
 
 /** The id of the form or profile; nil when the stage has none that is published. */
 evd_uuid evd_slot_scope(struct evd_slot slot);
@@ -56,9 +33,6 @@ bool evd_work_is_dormant(const struct evd_stage_rules *rules, const struct evd_s
 /** Is the reviewer's session dormant in every stage that uses the form? True when no stage does. */
 bool evd_session_is_dormant(const struct evd_workflow *workflow, evd_uuid form, const struct evd_study *study,
                             evd_uuid reviewer, struct evd_arena *arena);
-
-/** Does the stage offer only the studies that a batch or grant names? */
-bool evd_stage_is_batched(const struct evd_stage_rules *rules);
 
 /** The reviewers who were personally granted the study in that stage. */
 struct evd_uuids evd_stage_grantees(const struct evd_study *study, evd_uuid stage, struct evd_arena *arena);

@@ -11,7 +11,7 @@
 #ifndef EVIDENCED_DOMAIN_POSITION_H
 #define EVIDENCED_DOMAIN_POSITION_H
 
-#include "evidenced/domain/stages/admission.h"
+#include "evidenced/domain/stages/stage_rules.h"
 
 /* The first that applies. Later ones are nearer to the stage, so positions compare. */
 enum evd_position {

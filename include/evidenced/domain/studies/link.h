@@ -5,23 +5,8 @@
 #ifndef EVIDENCED_DOMAIN_LINK_H
 #define EVIDENCED_DOMAIN_LINK_H
 
-#include "evidenced/domain/stages/admission.h"
-
-/** The main report that the record was linked to at the stamp (UINT64_MAX: now), or nil. */
-evd_uuid evd_link_main_at(const struct evd_study *study, evd_stamp stamp);
-
-static inline evd_uuid evd_link_main(const struct evd_study *study) {
-    return evd_link_main_at(study, UINT64_MAX);
-}
-
-static inline bool evd_link_exists(const struct evd_study *study) {
-    return !evd_uuid_is_nil(evd_link_main(study));
-}
-
-/** The id of the main report of the record's study, which may be its own. */
-static inline evd_uuid evd_link_group(const struct evd_study *study) {
-    return evd_link_exists(study) ? evd_link_main(study) : study->base.id;
-}
+#include "evidenced/domain/stages/stage_rules.h"
+#include "evidenced/domain/studies/study.h"
 
 /** May `report` and its own linked reports be linked to `main`? That may be one of them, which then takes its role. */
 struct evd_outcome evd_link_admit(const struct evd_study *report, const struct evd_study *main,

@@ -22,6 +22,22 @@ static inline bool evd_study_is_merged(const struct evd_study *study) {
     return study != NULL && study->removed != NULL && !evd_uuid_is_nil(study->removed->merged_into);
 }
 
+/** The main report that the record was linked to at the stamp (UINT64_MAX: now), or nil. */
+evd_uuid evd_link_main_at(const struct evd_study *study, evd_stamp stamp);
+
+static inline evd_uuid evd_link_main(const struct evd_study *study) {
+    return evd_link_main_at(study, UINT64_MAX);
+}
+
+static inline bool evd_link_exists(const struct evd_study *study) {
+    return !evd_uuid_is_nil(evd_link_main(study));
+}
+
+/** The id of the main report of the record's study, which may be its own. */
+static inline evd_uuid evd_link_group(const struct evd_study *study) {
+    return evd_link_exists(study) ? evd_link_main(study) : study->base.id;
+}
+
 /** NotFound, with a detail if the study (NULL is fine) was merged or removed. */
 struct evd_outcome evd_study_not_found(const struct evd_study *study, struct evd_arena *arena);
 
