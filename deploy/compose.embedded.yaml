@@ -7,7 +7,7 @@ name: evidenced-embedded
 
 services:
   evidenced:
-    image: evidenced:0.5.0
+    image: evidenced:0.6.0
     build:
       context: ..
       dockerfile: deploy/Dockerfile

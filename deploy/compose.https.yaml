@@ -6,7 +6,7 @@
 name: evidenced-https
 
 x-evidenced: &evidenced
-  image: evidenced:0.5.0
+  image: evidenced:0.6.0
   restart: unless-stopped
   read_only: true
   cap_drop: [ALL]

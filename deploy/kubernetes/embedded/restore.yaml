@@ -23,7 +23,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: restore
-          image: evidenced:0.5.0
+          image: evidenced:0.6.0
           envFrom:
             - configMapRef:
                 name: evidenced

@@ -11,8 +11,9 @@ import type { Review } from './review.js';
 export const onMongoDB = process.env['EVIDENCED_TEST_STORE'] === 'mongodb';
 
 /** mk/upgrade.mk builds these. */
-export const releases = ['0.1.0', '0.2.0', '0.3.0', '0.4.0'] as const;
+export const releases = ['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0'] as const;
 export type Release = (typeof releases)[number];
+export const since = (first: Release) => releases.slice(releases.indexOf(first));
 
 /** `daemon` runs `release` on an empty store; on MongoDB that is `database`. */
 type Start = { daemon: Daemon; release: Release; database: string; context: TestContext };

@@ -3,11 +3,11 @@ import { confirm, pooled } from '../support/analyses.js';
 import { approve } from '../support/gold.js';
 import { complete, exported, questions } from '../support/results.js';
 import { Review } from '../support/review.js';
-import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
+import { since, testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
 testUpgrade(
   'gold of a release is pooled without extracting again',
-  { from: ['0.3.0', '0.4.0'], timeout: 120_000 },
+  { from: since('0.3.0'), timeout: 120_000 },
   async ({ daemon }) => {
     const review = await Review.create(daemon);
     await review.addForm({ target: 1 }, questions);

@@ -4,7 +4,7 @@ import { assertHolds, flipBit, pdf, sha256, upload } from '../support/full_texts
 import { checked, ctl, dataOf, largestTable, restore } from '../support/integrity.js';
 import { Review } from '../support/review.js';
 import { body } from '../support/screening.js';
-import { onMongoDB, stop, testUpgrade } from '../support/upgrade.js';
+import { onMongoDB, since, stop, testUpgrade } from '../support/upgrade.js';
 
 /** As if the table had been damaged before the backup. In a running store, a compaction could rewrite it from the cache. */
 function damageWithInventory(backup: string, table: string): void {
@@ -17,7 +17,7 @@ function damageWithInventory(backup: string, table: string): void {
 
 testUpgrade(
   'a backup is checked and restored, and one made of a damaged table is refused',
-  { from: ['0.4.0'], skip: onMongoDB },
+  { from: since('0.4.0'), skip: onMongoDB },
   async ({ daemon }) => {
     const review = await Review.ready(daemon, 50),
       study = review.studies[0]!,

@@ -6,11 +6,11 @@ import { deleteProject, dump, load } from '../support/dump.js';
 import { assertHolds, pdf, upload } from '../support/full_texts.js';
 import { linked } from '../support/members.js';
 import { body } from '../support/screening.js';
-import { testUpgrade, upgrade } from '../support/upgrade.js';
+import { since, testUpgrade, upgrade } from '../support/upgrade.js';
 
 testUpgrade(
   'a project is dumped and loaded, and its review.zip keeps its files in format 2',
-  { from: ['0.3.0', '0.4.0'] },
+  { from: since('0.3.0') },
   async ({ daemon }) => {
     const chain = await Chain.ready(daemon, 2),
       { review } = chain,
@@ -33,7 +33,7 @@ testUpgrade(
 
 testUpgrade(
   'accounts are linked in an old project, and while loading an old dump',
-  { from: ['0.4.0'] },
+  { from: since('0.4.0') },
   async ({ daemon }) => {
     const chain = await Chain.ready(daemon, 1),
       { review, ada } = chain;

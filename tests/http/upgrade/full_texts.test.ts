@@ -4,7 +4,7 @@ import { assertHolds, flipBit, pdf, upload } from '../support/full_texts.js';
 import { ctl, dataOf, restore } from '../support/integrity.js';
 import { Review } from '../support/review.js';
 import { body } from '../support/screening.js';
-import { onMongoDB, stop, testUpgrade, upgrade, verified } from '../support/upgrade.js';
+import { onMongoDB, since, stop, testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
 testUpgrade('a study of an earlier release is matched by its path and takes a report', {}, async ({ daemon }) => {
   const review = await Review.ready(daemon),
@@ -34,7 +34,7 @@ function copiesOf(store: string, bytes: Buffer) {
     .filter(({ offset }) => offset >= 0);
 }
 
-testUpgrade('files stay readable and counted', { from: ['0.3.0', '0.4.0'] }, async ({ daemon }) => {
+testUpgrade('files stay readable and counted', { from: since('0.3.0') }, async ({ daemon }) => {
   const review = await Review.ready(daemon),
     study = review.studies[0]!,
     [kept, added] = [pdf(300_000), pdf(500)];

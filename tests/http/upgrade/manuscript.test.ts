@@ -4,11 +4,11 @@ import { expectFlow, importCsv } from '../support/flow.js';
 import { approve } from '../support/gold.js';
 import { cells, exported } from '../support/results.js';
 import { body } from '../support/screening.js';
-import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
+import { since, testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
 testUpgrade(
   'a review of a release gives the lists, characteristics and methods, and can be updated',
-  { from: ['0.2.0', '0.3.0', '0.4.0'], timeout: 120_000 },
+  { from: since('0.2.0'), timeout: 120_000 },
   async ({ daemon }) => {
     const made = await Extraction.done(daemon, 3),
       { review } = made;

@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { Browser, operatorLink, ORIGIN } from '../support/browser.js';
 import { body } from '../support/screening.js';
-import { stop, testUpgrade, upgrade } from '../support/upgrade.js';
+import { since, stop, testUpgrade, upgrade } from '../support/upgrade.js';
 
 testUpgrade(
   'cookies, links and invitations keep working, and their accounts take passwords',
-  { from: ['0.3.0', '0.4.0'] },
+  { from: since('0.3.0') },
   async ({ daemon }) => {
     const offerSignIn = () => stop(daemon).then(() => daemon.restart({}, { 'sign-in-url': ORIGIN }));
     await offerSignIn();

@@ -4,11 +4,11 @@ import { expectFlow } from '../support/flow.js';
 import { closeScreening, ranked, screenNext } from '../support/ranking.js';
 import { Review } from '../support/review.js';
 import { Screening, body } from '../support/screening.js';
-import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
+import { since, testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
 testUpgrade(
   'a stage of a release is ranked by its votes, which are no evidence for stopping',
-  { from: ['0.2.0', '0.3.0', '0.4.0'] },
+  { from: since('0.2.0') },
   async ({ daemon }) => {
     const review = await Review.create(daemon, 'Trials'),
       { admin } = review,

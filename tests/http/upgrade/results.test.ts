@@ -4,7 +4,7 @@ import { approve } from '../support/gold.js';
 import { republish } from '../support/publishing.js';
 import { cells, complete, exported } from '../support/results.js';
 import { Review } from '../support/review.js';
-import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
+import { since, testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
 const questions: Schemas['QuestionInput'][] = [
   { id: 'arm', label: 'Arms', kind: 'unit', measures: 'arm' },
@@ -15,7 +15,7 @@ const questions: Schemas['QuestionInput'][] = [
 
 testUpgrade(
   'gold of a release gives an effect table once its form has measures',
-  { from: ['0.2.0', '0.3.0', '0.4.0'], timeout: 120_000 },
+  { from: since('0.2.0'), timeout: 120_000 },
   async ({ daemon }) => {
     const review = await Review.create(daemon);
     await review.addForm(

@@ -4,11 +4,11 @@ import { Chain } from '../support/chain.js';
 import { read } from '../support/merging.js';
 import { runCommand } from '../support/mongodb.js';
 import { body } from '../support/screening.js';
-import { onMongoDB, testUpgrade, upgrade, verified } from '../support/upgrade.js';
+import { onMongoDB, since, testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
 testUpgrade(
   'older studies are filtered, tagged and found by their abstracts',
-  { from: ['0.2.0', '0.3.0', '0.4.0'] },
+  { from: since('0.2.0') },
   async ({ daemon, database, release }) => {
     const chain = await Chain.ready(daemon, 1),
       { review, fullText } = chain;
@@ -17,7 +17,7 @@ testUpgrade(
     await until('the index of titles', async () => !(await read(review, 'search?q=zinc')).indexing);
     const stored = async (count: string) =>
       (await runCommand<{ n: number }>(daemon.store, { count, query: { _id: { $exists: true } } }, database)).n;
-    if (onMongoDB && release !== '0.4.0')
+    if (onMongoDB && !since('0.4.0').includes(release))
       await until('the old index records', async () => (await stored('searchEntry')) > 0);
     await upgrade(daemon);
     if (onMongoDB)

@@ -3,9 +3,9 @@ import { importCsv } from '../support/flow.js';
 import { find } from '../support/merging.js';
 import { Review } from '../support/review.js';
 import { paperIn, unsearchedFinding } from '../support/unsearched.js';
-import { testUpgrade, upgrade } from '../support/upgrade.js';
+import { since, testUpgrade, upgrade } from '../support/upgrade.js';
 
-testUpgrade('the duplicate searches of a release count', { from: ['0.3.0', '0.4.0'] }, async ({ daemon }) => {
+testUpgrade('the duplicate searches of a release count', { from: since('0.3.0') }, async ({ daemon }) => {
   const searched = await Review.create(daemon),
     unsearched = await Review.create(daemon);
   for (const review of [searched, unsearched])

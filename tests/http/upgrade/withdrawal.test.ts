@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { Extraction } from '../support/extraction.js';
 import { approve } from '../support/gold.js';
 import { operate } from '../support/merging.js';
-import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
+import { since, testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
-testUpgrade('work that a release stored can be withdrawn', { from: ['0.3.0', '0.4.0'] }, async ({ daemon }) => {
+testUpgrade('work that a release stored can be withdrawn', { from: since('0.3.0') }, async ({ daemon }) => {
   const made = await Extraction.done(daemon, 1),
     { review } = made;
   await approve(review);

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { Review } from '../../support/review.js';
 import { buildIndexes, stop, testUpgrade, verified } from '../../support/upgrade.js';
 
-const levels = { '0.1.0': 1, '0.2.0': 2, '0.3.0': 3, '0.4.0': 4 };
+const levels = { '0.1.0': 1, '0.2.0': 2, '0.3.0': 3, '0.4.0': 4, '0.5.0': 5 };
 const writerFloor = Number(
   /EVD_RECORDS_FLOOR = (\d+)/.exec(readFileSync('include/evidenced/records/level.h', 'utf8'))![1],
 );
