@@ -113,10 +113,11 @@ programs: $(PROGRAMS)
 tests: $(TESTS) $(PROGRAM_TESTS)
 
 # Every object depends on this stamp, whose content is the profile's flags: change a flag and all is rebuilt.
+# -Werror changes no object, so the checks reuse what `make demo` has built.
+STAMPED_FLAGS := $(subst ','\'',$(filter-out -Werror,$(CC) $(CPPFLAGS) $(ALL_CFLAGS) $(ALL_LDFLAGS)))
 $(O)/flags.stamp: FORCE
 	@mkdir -p $(@D)
-	@printf '%s\n' '$(subst ','\'',$(CC) $(CPPFLAGS) $(ALL_CFLAGS) $(ALL_LDFLAGS))' | cmp -s - $@ || \
-	    printf '%s\n' '$(subst ','\'',$(CC) $(CPPFLAGS) $(ALL_CFLAGS) $(ALL_LDFLAGS))' > $@
+	@printf '%s\n' '$(STAMPED_FLAGS)' | cmp -s - $@ || printf '%s\n' '$(STAMPED_FLAGS)' > $@
 
 $(O)/%.o: %.c $(O)/flags.stamp
 	@mkdir -p $(@D) && echo '  CC $(PROFILE) $<' && $(CCACHE) $(CC) $(CPPFLAGS) $(ALL_CFLAGS) -MMD -MP -c -o $@ $<

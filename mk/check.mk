@@ -2,17 +2,18 @@
 # prerequisites and write to files of its own.
 
 FAST_STAGES    = arch-check dictionary-check check-unit
-CHECK_STAGES   = programs check-client check-console check-upgrade check-programs check-mongodb-store check-demo check-tutorial \
+CORE_STAGES    = programs check-unit check-programs-core check-http-core check-example check-sim-short check-demo
+REST_STAGES    = check-client check-console check-upgrade check-programs-rest check-mongodb-store check-tutorial \
                  check-sim check-sim-workflow check-sim-chain check-sim-store mutations-check \
                  api lint-api console-types example-types manual options-check dictionary-check check-links \
                  arch-check format-check tools-check headers-check pure-check \
-                 lint-cppcheck lint-eslint lint-prettier lint-shellcheck lint-tidy \
+                 lint-eslint lint-prettier lint-shellcheck lint-tidy \
                  check-unit@asan check-commands@asan
-FULL_STAGES    = check-unit check-console-full check-caddy check-metafor check-kappa check-replay check-load peers-types \
+FULL_STAGES    = check-console-full check-caddy check-metafor check-kappa check-replay check-load peers-types \
                  check-mongodb check-upgrade-mongodb check-mixed-fleet check-mongodb-cluster check-locks-cluster \
                  check-sim-chain-embedded check-sim-chain-mongodb \
                  check-programs@asan check-threads@tsan check-planted-race@tsan check-fuzz@fuzz
-RELEASE_STAGES = lint-clang-analyzer lint-analyzer check-mutations check-older-releases check-sim-chain-upgrade \
+RELEASE_STAGES = lint-cppcheck lint-clang-analyzer lint-analyzer check-mutations check-older-releases check-sim-chain-upgrade \
                  check-sim-more check-sim-workflow-more check-sim-chain-more check-mongodb-7 check-mongodb-bench \
                  check-replay-mongodb check-load-scripts check-console-firefox check-deploy check-package \
                  check-sim@asan check-mongodb-store@asan \
@@ -21,7 +22,7 @@ RELEASE_STAGES = lint-clang-analyzer lint-analyzer check-mutations check-older-r
 JOBS ?= $(shell nproc)
 
 # A killed test would leave libmongoc's counters in /dev/shm, and the next process with its number would print a warning.
-check check-fast check-full check-release: export MONGOC_DISABLE_SHM = 1
+check check-fast check-rest check-full check-release: export MONGOC_DISABLE_SHM = 1
 
 # The tests of commands on one thread. Under the sanitizers they run on the simulated store, which is there at once; that
 # a command and RocksDB get on is seen by the programs' tests.
@@ -40,28 +41,33 @@ $(TIMED_STAGES:%=passed-%): passed-%: %
 	@touch $(BUILD)/totals/$*@$(PROFILE).passed
 endif
 
-run-stages = tools/stages -j $(JOBS) -t $(BUILD)/totals $(or $(STAGES),$1) -- $(MAKE_COMMAND) WERROR=-Werror $(MAKEOVERRIDES)
+# $(call run-stages,STAGES,ADVICE)
+run-stages = tools/stages -j $(JOBS) -t $(BUILD)/totals $(if $2,-a '$2') $(or $(STAGES),$1) -- $(MAKE_COMMAND) WERROR=-Werror $(MAKEOVERRIDES)
 RUN = EVIDENCED_BIN=$(abspath $(O)) tests/support/run -j $(JOBS) -t $(BUILD)/totals/$@@$(PROFILE)
 RUN_NODE = NODE=$(NODE) EVIDENCED_BIN=$(abspath $(O)) tests/http/run -t $(BUILD)/totals/$@@$(PROFILE)
 
-.PHONY: check check-fast check-full check-release check-unit check-commands check-threads check-programs check-planted-race format format-check \
-        arch-check pure-check tools-check headers-check
+.PHONY: check check-fast check-rest check-full check-release check-unit check-commands check-threads check-programs \
+        check-programs-core check-programs-rest check-planted-race format format-check arch-check pure-check tools-check headers-check
 
 ## make check-fast      the unit, store and command tests
 check-fast:
 	@$(call run-stages,$(FAST_STAGES))
 
-## make check           what CI runs: linters and each suite once. STAGES='lint check-unit@asan' runs only those
+## make check           all unit tests and the core of every other layer. STAGES='lint check-unit@asan' runs those instead
 check:
-	@$(call run-stages,$(CHECK_STAGES))
+	@$(call run-stages,$(CORE_STAGES),$(if $(STAGES),,For the linters and the other suites: sh deploy/bootstrap check-rest && make check-rest))
 
-## make check-full      also the thread sanitizer, the suites on MongoDB, long browser stories, metafor, fuzzing and load
+## make check-rest      what CI runs after make check: linters, types, the other suites, sanitizers, an upgrade and MongoDB
+check-rest:
+	@$(call run-stages,$(REST_STAGES))
+
+## make check-full      both, and the thread sanitizer, the suites on MongoDB, long browser stories, metafor, fuzzing and load
 check-full:
-	@$(call run-stages,$(CHECK_STAGES) $(FULL_STAGES))
+	@$(call run-stages,$(CORE_STAGES) $(REST_STAGES) $(FULL_STAGES))
 
-## make check-release   also analyzers, mutations, older releases, MongoDB 7, Firefox, packages and deployment files
+## make check-release   also cppcheck, analyzers, mutations, older releases, MongoDB 7, Firefox, packages and deployment files
 check-release:
-	@$(call run-stages,$(CHECK_STAGES) $(FULL_STAGES) $(RELEASE_STAGES))
+	@$(call run-stages,$(CORE_STAGES) $(REST_STAGES) $(FULL_STAGES) $(RELEASE_STAGES))
 
 # check-unit: the unit, store and command tests of one PROFILE
 check-unit: $(UNIT_TESTS) $(FAULTFS)
@@ -75,9 +81,14 @@ check-commands: $(CALM_TESTS)
 check-threads: $(TSAN_TESTS) $(FAULTFS)
 	@$(RUN) $(TSAN_TESTS)
 
-# check-programs: the tests that start evidenced itself
-check-programs: $(PROGRAM_TESTS) $(PROGRAMS) $(FAULTFS)
-	@$(RUN) $(PROGRAM_TESTS)
+CORE_PROGRAM_TESTS = $(addprefix $(O)/tests/,http/test_daemon http/test_ctl crash/test_kill)
+
+# check-programs: the tests that start evidenced itself; check-programs-core and check-programs-rest divide them
+check-programs: $(PROGRAM_TESTS)
+check-programs-core: $(CORE_PROGRAM_TESTS)
+check-programs-rest: $(filter-out $(CORE_PROGRAM_TESTS),$(PROGRAM_TESTS))
+check-programs check-programs-core check-programs-rest: $(PROGRAMS) $(FAULTFS)
+	@$(RUN) $(filter $(PROGRAM_TESTS),$^)
 
 # check-planted-race: does the thread sanitizer see a race that is there? (PROFILE=tsan)
 check-planted-race: $(PLANTED_RACE)

@@ -3,7 +3,8 @@
 CONSOLE       = web/dist
 CONSOLE_CHECK = $(BUILD)/console
 CONSOLE_SRCS  = $(wildcard web/public/* web/src/*/*.* web/src/*/*/*.* web/src/*/*/*/*.* api/client/src/*.ts api/client/src/*/*.ts)
-CONSOLE_TESTS = $(wildcard tests/console/*.test.ts)
+EXAMPLE_STORY = tests/console/example.test.ts
+CONSOLE_TESTS = $(filter-out $(EXAMPLE_STORY),$(wildcard tests/console/*.test.ts))
 MAIN_STORY    = tests/console/review.test.ts
 ESBUILD       = node_modules/.bin/esbuild --bundle --format=esm --log-level=warning --alias:@evidenced/client=./api/client/src/index.ts
 # As named in docs/guide/README.md.
@@ -11,7 +12,7 @@ BROWSERS      = chrome125,edge125,firefox128,safari18
 PDFJS         = node_modules/pdfjs-dist
 PDFJS_LICENSES = $(addprefix pdfjs-dist/,cmaps/LICENSE standard_fonts/LICENSE_FOXIT wasm/LICENSE_*JBIG2 wasm/LICENSE_*OPENJPEG)
 
-.PHONY: console console-if-possible console-types check-console check-console-full check-console-firefox check-caddy guide-pictures
+.PHONY: console console-if-possible console-types check-example check-console check-console-full check-console-firefox check-caddy guide-pictures
 
 ## make console         build the web console into web/dist
 console: $(CONSOLE)/index.html
@@ -47,10 +48,13 @@ console-types: client $(NPM_PACKAGES)
 	@echo '  TSC web'
 	@$(call check-types,web,$(CONSOLE_CHECK))
 
+# check-example: the example review in Chromium
 # check-console: a whole review in Chromium; SCREENSHOTS=DIRECTORY saves every page at two widths
 # check-console-full: the longer browser stories
 # check-console-firefox: the main story in Firefox
 # check-caddy: downloads that break off behind Caddy
+check-example: CONSOLE_TESTS = $(EXAMPLE_STORY)
+check-example: CONSOLE_CHECK = $(BUILD)/console-example
 check-caddy: CONSOLE_TESTS = $(wildcard tests/console/caddy/*.test.ts)
 check-caddy: CONSOLE_CHECK = $(BUILD)/console-caddy
 check-console-firefox: CONSOLE_TESTS = $(MAIN_STORY)
@@ -58,7 +62,7 @@ check-console-firefox: CONSOLE_CHECK = $(BUILD)/console-firefox
 check-console-firefox: export CONSOLE_BROWSER = firefox
 check-console-full: CONSOLE_TESTS = $(wildcard tests/console/full/*.test.ts)
 check-console-full: CONSOLE_CHECK = $(BUILD)/console-full
-check-console check-console-full check-console-firefox check-caddy: console $(PROGRAMS) $(NPM_PACKAGES)
+check-example check-console check-console-full check-console-firefox check-caddy: console $(PROGRAMS) $(NPM_PACKAGES)
 	@rm -rf $(CONSOLE_CHECK)/tests
 	@$(ESBUILD) --platform=node --packages=external --sourcemap --outdir=$(CONSOLE_CHECK)/tests $(CONSOLE_TESTS)
 	@$(RUN_NODE) $(CONSOLE_CHECK)/tests

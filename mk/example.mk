@@ -6,7 +6,7 @@ EXAMPLE = examples/review/dist
 
 example: $(EXAMPLE)/project.json
 console-if-possible: $(if $(BUILDS_CONSOLE),example)
-check-console check-console-full: example
+check-example check-console check-console-full: example
 
 $(EXAMPLE)/project.json: $(wildcard examples/review/*.ts web/src/templates/*.ts web/src/rules/*.ts) $(NPM_PACKAGES)
 	@echo '  GEN $(@D)'

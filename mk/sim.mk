@@ -15,7 +15,7 @@ SIM_STORE_TESTS = $(filter $(addprefix $(O)/tests/store/test_,port writes isolat
 SIM_PROFILE = $(if $(filter file,$(origin PROFILE)),test,$(PROFILE))
 SIM_RUNS    = sim sim-long
 
-.PHONY: $(SIM_RUNS) $(SIM_RUNS:%=run-%) check-sim check-sim-more check-sim-store
+.PHONY: $(SIM_RUNS) $(SIM_RUNS:%=run-%) check-sim-short check-sim check-sim-more check-sim-store
 
 # sim: simulated schedules: SEED=1 SCHEDULES=2000 STEPS=1500
 # sim-long: 100,000 of them
@@ -28,8 +28,12 @@ run-sim: $(SIM)
 run-sim-long: $(SIM)
 	@$(SIM) --seed $(SEED) --schedules 100000 --steps $(STEPS) --jobs $(JOBS)
 
-# `make check` runs the first SHORT_SCHEDULES seeds and `make check-release` the rest.
+# `make check` runs the first CORE_SCHEDULES seeds, CI the first SHORT_SCHEDULES, and `make check-release` the rest.
+CORE_SCHEDULES  = 40
 SHORT_SCHEDULES = 300
+
+check-sim-short: $(SIM)
+	@$(SIM) --schedules $(CORE_SCHEDULES) --steps $(STEPS) --jobs $(JOBS)
 
 check-sim-more: $(SIM)
 	@$(SIM) --seed $$(($(SHORT_SCHEDULES) + 1)) --schedules $$(($(SCHEDULES) - $(SHORT_SCHEDULES))) --steps $(STEPS) --jobs $(JOBS)

@@ -4,7 +4,7 @@
 CLIENT      = $(BUILD)/http
 CLIENT_SRCS = $(wildcard tests/http/*.ts tests/http/*/*.ts tests/http/*/*/*.ts)
 
-.PHONY: check-client
+.PHONY: check-client check-http-core
 
 # Tests are not type-checked, so it is enough to strip their types.
 STRIP_TYPES = node_modules/.bin/esbuild --format=esm --target=es2022 --sourcemap --log-level=warning
@@ -24,6 +24,13 @@ check-client check-frontend check-mongodb: export PATH := $(PATH):$(abspath $(BU
 # check-client: the API by a generated client, and the front end's client, against the real daemon (PROFILE=test)
 check-client: $(CLIENT)/compiled $(PROGRAMS)
 	@$(RUN_NODE) $(CLIENT) $(FRONTEND_TESTS)
+
+# check-client runs these again, because it also checks that the suite provokes every response.
+HTTP_CORE = drafts exports gold refusals screening sessions stages
+
+# check-http-core: the main path through the API (PROFILE=test)
+check-http-core: $(CLIENT)/compiled $(PROGRAMS)
+	@$(RUN_NODE) -f '$(HTTP_CORE)' $(CLIENT)
 
 # The replay of a larger published review. The smaller one runs with the other HTTP tests.
 
