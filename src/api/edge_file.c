@@ -2,6 +2,7 @@
 #include "edge_private.h"
 
 #include "evidenced/base/buffer.h"
+#include "evidenced/base/printable.h"
 
 #include <ctype.h>
 #include <inttypes.h>
@@ -30,7 +31,8 @@ void evd_edge_take_download(struct evd_edge_request *request) {
 }
 
 /* RFC 6266: the name in UTF-8, and in ASCII for clients such as curl. */
-static struct evd_text disposition_of(struct evd_text name, struct evd_arena *arena) {
+static struct evd_text disposition_of(struct evd_text given, struct evd_arena *arena) {
+    const struct evd_text name = evd_printable_line(given, arena);
     struct evd_buffer plain, encoded;
     evd_buffer_init(&plain, arena, name.size_bytes + 1);
     evd_buffer_init(&encoded, arena, 3 * name.size_bytes + 1);

@@ -1,42 +1,21 @@
 #include "say.h"
 
 #include "evidenced/base/buffer.h"
+#include "evidenced/base/printable.h"
 
 #include <errno.h>
 #include <stdarg.h>
 
-/* Bytes of the character at `at`, all of it continuation bytes too; what is no UTF-8 comes byte by byte. */
-static size_t character_bytes(struct evd_text text, size_t at) {
-    size_t size_bytes = 1;
-    while (at + size_bytes < text.size_bytes && ((unsigned char)text.bytes[at + size_bytes] & 0xc0) == 0x80)
-        size_bytes++;
-    return size_bytes;
-}
-
-/* C0, DEL, C1, and the marks that turn the direction of the line around. */
-static bool is_harmless(struct evd_text character) {
-    const unsigned char *bytes = (const unsigned char *)character.bytes;
-    if (!evd_text_is_utf8(character) || bytes[0] < 0x20 || bytes[0] == 0x7f) return false;
-    if (character.size_bytes == 2 && bytes[0] == 0xc2 && bytes[1] < 0xa0) return false;
-    bool is_general = character.size_bytes == 3 && bytes[0] == 0xe2;
-    bool is_override = is_general && bytes[1] == 0x80 && bytes[2] >= 0xaa && bytes[2] <= 0xae;
-    return !is_override && !(is_general && bytes[1] == 0x81 && bytes[2] >= 0xa6 && bytes[2] <= 0xa9);
-}
-
-static void put_character(FILE *to, struct evd_text character, bool lines) {
-    if (character.bytes[0] == '\n' || character.bytes[0] == '\t' || character.bytes[0] == '\r')
-        (void)fputc(lines && character.bytes[0] == '\n' ? '\n' : ' ', to);
-    else if (is_harmless(character))
-        (void)fwrite(character.bytes, 1, character.size_bytes, to);
-    else
-        (void)fputc('?', to);
-}
-
 void evd_ctl_put(FILE *to, struct evd_text text, bool lines) {
     for (size_t at = 0; at < text.size_bytes;) {
-        struct evd_text character = {text.bytes + at, character_bytes(text, at)};
-        put_character(to, character, lines);
-        at += character.size_bytes;
+        struct evd_character next = evd_character_at(text, at);
+        if (next.code == '\n' || next.code == '\t' || next.code == '\r')
+            (void)fputc(lines && next.code == '\n' ? '\n' : ' ', to);
+        else if (evd_character_is_printable(next.code))
+            (void)fwrite(text.bytes + at, 1, next.size_bytes, to);
+        else
+            (void)fputc('?', to);
+        at += next.size_bytes;
     }
 }
 

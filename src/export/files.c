@@ -2,6 +2,7 @@
  * The reports and supplements in review.zip, a piece in each run. Their table, files.csv, is collected meanwhile and
  * follows them, so that it lists exactly what was sent.
  */
+#include "evidenced/base/printable.h"
 #include "evidenced/domain/studies/file.h"
 #include "evidenced/workflow/file.h"
 #include "export/stream.h"
@@ -80,7 +81,7 @@ static struct evd_text shortened(struct evd_text name, struct evd_arena *arena) 
 /* Unique, and valid on every file system. Formats 1 and 2 keep only ASCII, and the end of a long name. */
 static struct evd_text path_of(const struct evd_study_file *file, bool is_old_format, struct evd_arena *arena) {
     char study[EVD_UUID_TEXT_BYTES + 1], id[EVD_UUID_TEXT_BYTES + 1], name[NAME_BYTES + 1] = "";
-    struct evd_text given = is_old_format ? file->name : shortened(file->name, arena);
+    struct evd_text given = is_old_format ? file->name : shortened(evd_printable_line(file->name, arena), arena);
     size_t start = given.size_bytes > NAME_BYTES ? given.size_bytes - NAME_BYTES : 0;
     evd_uuid_format(file->study, study);
     evd_uuid_format(file->base.id, id);

@@ -80,7 +80,7 @@ static struct evd_outcome list_refuse(struct evd_call *call, struct evd_export_s
 
 static bool list_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
     const struct listing *state = call->state;
-    struct evd_sheet_writer writer = evd_sheet_writer(&stream->sheet, out);
+    struct evd_sheet_writer writer = evd_sheet_paper_writer(&stream->sheet, out);
     if (state->batch.first == 0) evd_sheet_start(&stream->sheet, out);
     if (stream->part.source == &evd_source_included_ris)
         evd_list_write_ris(&state->batch, out);

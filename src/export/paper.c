@@ -81,7 +81,7 @@ static void add_list(struct evd_paper *paper, const struct evd_report_list *list
         batch = evd_list_batch_read(paper->call, paper->report, list, batch.first + batch.count);
         for (size_t i = 0; i < file_count; i++) {
             struct evd_buffer out = empty_buffer(paper);
-            struct evd_sheet_writer writer = evd_sheet_writer(sheets[i], &out);
+            struct evd_sheet_writer writer = evd_sheet_paper_writer(sheets[i], &out);
             if (i == REFERENCES)
                 evd_list_write_ris(&batch, &out);
             else

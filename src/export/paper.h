@@ -38,6 +38,6 @@ void evd_paper_close(struct evd_paper *paper, struct evd_paper_file file, struct
 void evd_paper_finish(struct evd_paper *paper, const struct evd_review_checks *checks);
 
 /** Up to 50 characters of a name, without what a file system forbids. May be empty. In the arena, and terminated. */
-struct evd_text evd_paper_safe_name(struct evd_text name, struct evd_arena *arena);
+struct evd_text evd_paper_safe_name(struct evd_text given, struct evd_arena *arena);
 
 #endif

@@ -1,5 +1,6 @@
 /* The entries of paper.zip, and its README. */
 #include "evidenced/base/clock.h"
+#include "evidenced/base/printable.h"
 #include "export/paper.h"
 #include "export/report_checks.h"
 
@@ -7,12 +8,13 @@
 
 enum { NAME_CHARACTERS = 50 };
 
-struct evd_text evd_paper_safe_name(struct evd_text name, struct evd_arena *arena) {
+struct evd_text evd_paper_safe_name(struct evd_text given, struct evd_arena *arena) {
+    const struct evd_text name = evd_printable_line(given, arena);
     char *safe = evd_arena_alloc(arena, name.size_bytes + 1);
     size_t size_bytes = 0;
     for (size_t at = 0, characters = 0; at < name.size_bytes; at++) {
         uint8_t byte = (uint8_t)name.bytes[at];
-        if (byte < ' ' || strchr("\\/:*?\"<>|\x7F", byte) != NULL) byte = ' ';
+        if (strchr("\\/:*?\"<>|", byte) != NULL) byte = ' ';
         if (byte == ' ' && (size_bytes == 0 || safe[size_bytes - 1] == ' ')) continue;
         if ((byte & 0xC0) != 0x80 && ++characters > NAME_CHARACTERS) break;
         safe[size_bytes++] = (char)byte;
@@ -133,6 +135,7 @@ void evd_paper_finish(struct evd_paper *paper, const struct evd_review_checks *c
     write_checks(paper->report, checks, &out);
     evd_buffer_print(&out, "\nThe files:\n\n");
     evd_buffer_add_text(&out, evd_buffer_text(&paper->contents));
+    evd_printable_rewrite(&out, 0);
     paper->folder = EVD_TEXT("");
     evd_paper_add(paper, (struct evd_paper_file){.name = "README.txt", .about = "", .has_bom = true},
                   evd_buffer_text(&out));

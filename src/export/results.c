@@ -38,7 +38,7 @@ bool evd_results_add(struct evd_results *results, const struct evd_result_study 
                      const struct evd_export_sheet *sheet, struct evd_buffer *out) {
     const struct evd_result_format *format = results->format;
     struct evd_results_page page = {
-        .results = results, .form = results->form, .arena = out->arena, .writer = evd_sheet_writer(sheet, out)};
+        .results = results, .form = results->form, .arena = out->arena, .writer = evd_sheet_paper_writer(sheet, out)};
     if (!results->has_header && format->header != NULL) {
         evd_sheet_start(sheet, out);
         format->header(&page);

@@ -1,6 +1,7 @@
 #include "export/sheet.h"
 
 #include "evidenced/base/clock.h"
+#include "evidenced/base/printable.h"
 #include "evidenced/domain/results/dataset.h"
 #include "evidenced/runtime/temporary.h"
 
@@ -58,6 +59,12 @@ struct evd_sheet_writer evd_sheet_writer(const struct evd_export_sheet *sheet, s
     return writer;
 }
 
+struct evd_sheet_writer evd_sheet_paper_writer(const struct evd_export_sheet *sheet, struct evd_buffer *out) {
+    struct evd_sheet_writer writer = evd_sheet_writer(sheet, out);
+    writer.csv.is_printable = !sheet->is_raw;
+    return writer;
+}
+
 /* Escapes what libxlsxwriter passes through: its own marker for rich text, `_x0041_`, and characters that XML forbids.
  */
 static void stage_cell(struct evd_buffer *out, uint8_t kind, struct evd_text text) {
@@ -80,8 +87,9 @@ static void stage_cell(struct evd_buffer *out, uint8_t kind, struct evd_text tex
 }
 
 void evd_sheet_text(struct evd_sheet_writer *writer, struct evd_text text) {
+    struct evd_buffer *out = writer->csv.buffer;
     if (writer->is_xlsx)
-        stage_cell(writer->csv.buffer, STAGED_TEXT, text);
+        stage_cell(out, STAGED_TEXT, writer->csv.is_printable ? evd_printable_text(text, out->arena) : text);
     else
         evd_csv_write_cell(&writer->csv, text);
 }

@@ -48,6 +48,10 @@ void evd_sheet_discard(struct evd_export_sheet *sheet);
 void evd_sheet_start(const struct evd_export_sheet *sheet, struct evd_buffer *out);
 
 struct evd_sheet_writer evd_sheet_writer(const struct evd_export_sheet *sheet, struct evd_buffer *out);
+
+/** For a table that goes into a paper or a plot: its text is made printable, unless the sheet is raw. */
+struct evd_sheet_writer evd_sheet_paper_writer(const struct evd_export_sheet *sheet, struct evd_buffer *out);
+
 void evd_sheet_text(struct evd_sheet_writer *writer, struct evd_text text);
 
 /** The start of the text that fits in one cell beside `reserved` more characters. All of it in CSV. */

@@ -1,6 +1,7 @@
 #include "evidenced/formats/csv_write.h"
 
 #include "evidenced/base/buffer.h"
+#include "evidenced/base/printable.h"
 #include "formats/scan.h"
 
 void evd_csv_writer_init(struct evd_csv_writer *writer, struct evd_buffer *buffer, bool as_shown) {
@@ -116,6 +117,7 @@ struct evd_text evd_csv_unescape(struct evd_text cell, struct evd_buffer *storag
 
 void evd_csv_write_cell(struct evd_csv_writer *writer, struct evd_text cell) {
     struct evd_buffer *out = writer->buffer;
+    if (writer->is_printable) cell = evd_printable_text(cell, out->arena);
     if (writer->cells > 0) evd_buffer_add_byte(out, ',');
     writer->only_empty = writer->cells++ == 0 && cell.size_bytes == 0;
     bool is_quoted = needs_quotes(cell);

@@ -106,6 +106,7 @@ void evd_flow_write_csv(const struct evd_flow *flow, bool has_meta_analysis, str
     struct evd_csv_writer writer;
     evd_buffer_add_text(out, EVD_TEXT("data,node,box,description,boxtext,tooltips,url,n\r\n"));
     evd_csv_writer_init(&writer, out, true);
+    writer.is_printable = true;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
         write_row(flow, has_meta_analysis, &rows[i], &writer);
     for (size_t i = 0; i < sizeof extra_rows / sizeof *extra_rows; i++)

@@ -1,23 +1,10 @@
 #include "formats/svg_text.h"
 
+#include "evidenced/base/printable.h"
+
 #include <utf8proc.h>
 
 enum { EM = 100, HANGING_INDENT = 8 };
-
-struct character {
-    int32_t code;
-    size_t size_bytes;
-};
-
-/* What XML forbids, and other control characters, read as spaces. */
-static struct character character_at(struct evd_text text, size_t at) {
-    int32_t code;
-    utf8proc_ssize_t size =
-        utf8proc_iterate((const uint8_t *)text.bytes + at, (utf8proc_ssize_t)(text.size_bytes - at), &code);
-    if (size < 1) return (struct character){' ', 1};
-    if (utf8proc_category(code) == UTF8PROC_CATEGORY_CC || code == 0xFFFE || code == 0xFFFF) code = ' ';
-    return (struct character){code, (size_t)size};
-}
 
 /* An estimate on the wide side for Arial and its usual fallbacks, in hundredths of an em. */
 static int width_of(int32_t code) {
@@ -38,7 +25,7 @@ static int width_of(int32_t code) {
 static size_t line_end(struct evd_text text, size_t start, int *room) {
     size_t last_break = start;
     for (size_t at = start; at < text.size_bytes;) {
-        struct character next = character_at(text, at);
+        struct evd_character next = evd_character_at(text, at);
         if (utf8proc_charwidth(next.code) == 2 && utf8proc_category(next.code) == UTF8PROC_CATEGORY_LO) last_break = at;
         if (next.code == ' ') last_break = at + next.size_bytes;
         *room -= width_of(next.code);
@@ -49,16 +36,15 @@ static size_t line_end(struct evd_text text, size_t start, int *room) {
 }
 
 void evd_svg_escape(struct evd_text text, struct evd_buffer *out) {
+    text = evd_printable_line(text, out->arena);
     bool is_right_to_left = false;
     for (size_t at = 0; at < text.size_bytes;) {
-        struct character next = character_at(text, at);
+        struct evd_character next = evd_character_at(text, at);
         int direction = utf8proc_get_property(next.code)->bidi_class;
         is_right_to_left |= direction == UTF8PROC_BIDI_CLASS_R || direction == UTF8PROC_BIDI_CLASS_AL;
         if (next.code == '<' || next.code == '>' || next.code == '&')
             evd_buffer_print(out, "&%s;", next.code == '<' ? "lt" : next.code == '>' ? "gt" : "amp");
-        else if (next.code == ' ')
-            evd_buffer_add_byte(out, ' ');
-        else if (direction != UTF8PROC_BIDI_CLASS_RLO) /* it would reverse the digits of the suffix */
+        else
             evd_buffer_add(out, text.bytes + at, next.size_bytes);
         at += next.size_bytes;
     }
@@ -66,6 +52,7 @@ void evd_svg_escape(struct evd_text text, struct evd_buffer *out) {
 }
 
 void evd_svg_paragraph(struct evd_svg_block *block, int indent, struct evd_text text, const char *suffix) {
+    text = evd_printable_line(text, block->markup.arena);
     int suffix_width = 0;
     for (const char *at = suffix; *at != '\0'; at++)
         suffix_width += width_of(*at);
@@ -86,8 +73,8 @@ void evd_svg_paragraph(struct evd_svg_block *block, int indent, struct evd_text 
 int evd_svg_text_width(struct evd_text text) {
     int width = 0;
     for (size_t at = 0; at < text.size_bytes;) {
-        struct character next = character_at(text, at);
-        width += width_of(next.code);
+        struct evd_character next = evd_character_at(text, at);
+        width += width_of(evd_character_is_printable(next.code) ? next.code : ' ');
         at += next.size_bytes;
     }
     return (width * EVD_SVG_FONT_SIZE + EM - 1) / EM;

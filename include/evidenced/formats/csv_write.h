@@ -24,6 +24,7 @@ struct evd_csv_writer {
      */
     bool as_shown;
     bool is_reversible; /* also escape text that looks escaped already, so that evd_csv_unescape restores every cell */
+    bool is_printable;  /* cells pass through evd_printable_text: for tables that go into a paper or a plot */
     size_t cells;       /* of the row being written */
     bool only_empty;    /* it has one, without bytes */
 };

@@ -1,5 +1,6 @@
 #include "evidenced/domain/results/methods.h"
 
+#include "evidenced/base/printable.h"
 #include "evidenced/base/rounding.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/records/list.h"
@@ -274,10 +275,12 @@ static void write_gaps(struct evd_buffer *out, const struct evd_methods *methods
 
 void evd_methods_write(const struct evd_methods *methods, struct evd_buffer *out) {
     assert(methods->flow->counts.count == EVD_FLOW_NONE);
+    size_t start = out->size_bytes;
     write_sources(out, methods);
     for (size_t i = 0; i < methods->screening_count; i++)
         write_screening(out, &methods->screenings[i]);
     for (size_t i = 0; i < methods->form_count; i++)
         write_form(out, &methods->forms[i]);
     write_gaps(out, methods);
+    evd_printable_rewrite(out, start);
 }
