@@ -18,10 +18,6 @@ const char *evd_meta_name(struct evd_text text, const char *fallback, struct evd
     return name;
 }
 
-const char *evd_meta_title(const struct evd_meta_report *report, struct evd_arena *arena) {
-    return evd_meta_name(report->title.size_bytes > 0 ? report->title : report->outcome, "Meta-analysis", arena);
-}
-
 const char *evd_meta_axis_title(const struct evd_meta_report *report, struct evd_arena *arena) {
     enum evd_meta_measure measure = report->result->settings.measure;
     const char *heading = evd_meta_measure_info(measure)->heading;

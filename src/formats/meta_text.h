@@ -9,8 +9,15 @@
 /** A user's text on one line, shortened if it is very long. `fallback` if it is empty. */
 const char *evd_meta_name(struct evd_text text, const char *fallback, struct evd_arena *arena);
 
-/** The title, or else the outcome. */
-const char *evd_meta_title(const struct evd_meta_report *report, struct evd_arena *arena);
+/** The times of the estimable rows: "8 weeks", "36 weeks to 3 years" or "1 year or discharge". Empty if none is stated.
+ */
+const char *evd_meta_pooled_times(const struct evd_meta_report *report, struct evd_arena *arena);
+
+/** The same for one row. */
+const char *evd_meta_row_times(const struct evd_meta_report *report, size_t row, struct evd_arena *arena);
+
+/** Whether the rows have several times. A row without one differs from a row with one. */
+bool evd_meta_times_differ(const struct evd_meta_report *report, bool is_estimable_only);
 
 /** "Mean difference (mmHg)" */
 const char *evd_meta_axis_title(const struct evd_meta_report *report, struct evd_arena *arena);

@@ -12,6 +12,31 @@ struct evd_meta_omission {
     struct evd_text label, reason;
 };
 
+/* A time as the review names it, such as "8 weeks". */
+struct evd_meta_time {
+    struct evd_text name;
+    bool has_days; /* false for a name that is no duration, such as "end of treatment" */
+    double days;
+};
+
+/* What the files say about a row, apart from its numbers. */
+struct evd_meta_row_detail {
+    const struct evd_meta_time *times; /* of its results: none if unstated, several if its experiments differ */
+    size_t time_count;
+    int year;               /* of publication, or 0 */
+    bool is_change_negated; /* the paper gives the change with the opposite sign */
+    bool shares_control;    /* another row of its study has the same, undivided control group */
+};
+
+/* Effects and years ascend, weights descend. Rows without the value come last, and ties keep their given order. */
+enum evd_meta_order { EVD_META_ORDER_GIVEN, EVD_META_ORDER_YEAR, EVD_META_ORDER_EFFECT, EVD_META_ORDER_WEIGHT };
+
+/* On the natural scale. An end is ignored if the axis cannot show it, such as a ratio of 0. */
+struct evd_meta_axis_ends {
+    bool has_lower, has_upper;
+    double lower, upper;
+};
+
 /* Borrows everything. Any text may be empty. */
 struct evd_meta_report {
     const struct evd_meta_result *result;
@@ -24,7 +49,26 @@ struct evd_meta_report {
     size_t omission_count;
     const struct evd_meta_omission *notes; /* footnotes on studies that do have a row */
     size_t note_count;
+    const struct evd_meta_row_detail *details; /* one for each row, or NULL */
+    const struct evd_text *listed_times;       /* those that the definition asks for, one of which the title may name */
+    size_t listed_time_count;
+    bool has_overlap;        /* some participants are in several subgroups, which rules out a total */
+    size_t excess_row_count; /* if there are more rows than EVD_LIMIT_ANALYSIS_ROWS, how many in all; else 0 */
+    enum evd_meta_order order;
+    const struct evd_text *subgroup_order; /* names that come first; the other subgroups keep the result's order */
+    size_t subgroup_order_count;
+    struct evd_meta_axis_ends axis;
 };
+
+/** The title of the plots. An "at 3 years" in it gives way to the times that were pooled, or their range is added. */
+const char *evd_meta_title(const struct evd_meta_report *report, struct evd_arena *arena);
+
+/** Indexes of the result's subgroups, and of its rows, from the top of the forest plot to its bottom. */
+const size_t *evd_meta_subgroup_order(const struct evd_meta_report *report, struct evd_arena *arena);
+const size_t *evd_meta_row_order(const struct evd_meta_report *report, struct evd_arena *arena);
+
+/** Sentences on why the result is fragile, with the other model's numbers. Empty if it is not. */
+void evd_meta_write_cautions(const struct evd_meta_report *report, struct evd_buffer *out);
 
 /**
  * The forest plot as standalone SVG, without styles, scripts or ids.
@@ -36,6 +80,12 @@ void evd_meta_write_forest(const struct evd_meta_report *report, struct evd_buff
 
 /** The funnel plot, whose points have data-row too. Unless the result has_funnel, it only says why there is none. */
 void evd_meta_write_funnel(const struct evd_meta_report *report, struct evd_buffer *out);
+
+/** Whether a meta-regression was fitted with a numeric moderator, which the bubble plot needs. */
+bool evd_meta_has_bubble(const struct evd_meta_report *report);
+
+/** The effects against the first numeric moderator, with the fitted line. Its points have data-row too. */
+void evd_meta_write_bubble(const struct evd_meta_report *report, struct evd_buffer *out);
 
 /** CSV with a line for each row, each experiment of a combined row, each omitted study and each note. */
 void evd_meta_write_csv(const struct evd_meta_report *report, struct evd_buffer *out);

@@ -1,0 +1,112 @@
+/* The times of an analysis's rows in words, and the title that names them. */
+#include "formats/meta_text.h"
+
+#include <assert.h>
+
+enum { MOST_NAMED_TIMES = 3 };
+
+/* Durations are reduced to their range. Other times can only be listed. */
+struct time_set {
+    const struct evd_meta_time *earliest, *latest, *named[MOST_NAMED_TIMES];
+    size_t named_count;
+    bool has_more_names, has_unstated;
+};
+
+static void add_time(struct time_set *set, const struct evd_meta_time *time) {
+    if (time->has_days) {
+        if (set->earliest == NULL || time->days < set->earliest->days) set->earliest = time;
+        if (set->latest == NULL || time->days > set->latest->days) set->latest = time;
+        return;
+    }
+    for (size_t i = 0; i < set->named_count; i++)
+        if (evd_text_equal_ignoring_case(set->named[i]->name, time->name)) return;
+    if (set->named_count < MOST_NAMED_TIMES)
+        set->named[set->named_count++] = time;
+    else
+        set->has_more_names = true;
+}
+
+static void add_row(struct time_set *set, const struct evd_meta_row_detail *row) {
+    set->has_unstated |= row->time_count == 0;
+    for (size_t i = 0; i < row->time_count; i++)
+        add_time(set, &row->times[i]);
+}
+
+static struct time_set times_of(const struct evd_meta_report *report, bool is_estimable_only) {
+    struct time_set set = {0};
+    for (size_t i = 0; report->details != NULL && i < report->result->row_count; i++)
+        if (!is_estimable_only || report->result->row_results[i].effect.estimability == EVD_META_ESTIMABLE)
+            add_row(&set, &report->details[i]);
+    return set;
+}
+
+bool evd_meta_times_differ(const struct evd_meta_report *report, bool is_estimable_only) {
+    const struct time_set set = times_of(report, is_estimable_only);
+    return set.earliest != set.latest || (set.earliest != NULL) + set.named_count + set.has_unstated > 1;
+}
+
+static const char *describe(const struct time_set *set, struct evd_arena *arena) {
+    const char *parts[MOST_NAMED_TIMES + 3], *text = "";
+    size_t count = 0;
+    if (set->earliest != NULL) parts[count++] = evd_meta_name(set->earliest->name, "", arena);
+    if (set->earliest != set->latest)
+        parts[0] = EVD_META_PRINT(arena, "%s to %s", parts[0], evd_meta_name(set->latest->name, "", arena));
+    for (size_t i = 0; i < set->named_count; i++)
+        parts[count++] = evd_meta_name(set->named[i]->name, "", arena);
+    if (set->has_more_names) parts[count++] = "other times";
+    if (set->has_unstated && count > 0) parts[count++] = "an unstated time";
+    for (size_t i = 0; i < count; i++)
+        text = EVD_META_PRINT(arena, "%s%s%s", text, i == 0 ? "" : i + 1 < count ? ", " : " or ", parts[i]);
+    return text;
+}
+
+const char *evd_meta_pooled_times(const struct evd_meta_report *report, struct evd_arena *arena) {
+    const struct time_set set = times_of(report, true);
+    return describe(&set, arena);
+}
+
+const char *evd_meta_row_times(const struct evd_meta_report *report, size_t row, struct evd_arena *arena) {
+    assert(row < report->result->row_count);
+    struct time_set set = {0};
+    if (report->details != NULL) add_row(&set, &report->details[row]);
+    return describe(&set, arena);
+}
+
+/* Where the title says " at TIME", and the time is no part of a longer phrase such as "at 1 year or later". */
+static const char *find_time(const char *title, struct evd_text time) {
+    for (const char *at = strstr(title, " at "); at != NULL; at = strstr(at + 1, " at ")) {
+        const char *start = at + strlen(" at ");
+        if (time.size_bytes == 0 || strlen(start) < time.size_bytes) continue;
+        const char *end = start + time.size_bytes;
+        bool is_whole = *end == '\0' || strchr(",;:)", *end) != NULL || strncmp(end, " (", 2) == 0;
+        if (is_whole && evd_text_equal_ignoring_case((struct evd_text){start, time.size_bytes}, time)) return start;
+    }
+    return NULL;
+}
+
+/* The part of the title that names a time of the definition or of a row. Empty if there is none. */
+static struct evd_text time_in(const char *title, const struct evd_meta_report *report) {
+    for (size_t i = 0; i < report->listed_time_count; i++) {
+        const char *found = find_time(title, report->listed_times[i]);
+        if (found != NULL) return (struct evd_text){found, report->listed_times[i].size_bytes};
+    }
+    for (size_t row = 0; report->details != NULL && row < report->result->row_count; row++)
+        for (size_t i = 0; i < report->details[row].time_count; i++) {
+            const struct evd_text name = report->details[row].times[i].name;
+            const char *found = find_time(title, name);
+            if (found != NULL) return (struct evd_text){found, name.size_bytes};
+        }
+    return EVD_TEXT("");
+}
+
+const char *evd_meta_title(const struct evd_meta_report *report, struct evd_arena *arena) {
+    const char *title =
+        evd_meta_name(report->title.size_bytes > 0 ? report->title : report->outcome, "Meta-analysis", arena);
+    const char *times = evd_meta_pooled_times(report, arena);
+    if (times[0] == '\0' || find_time(title, evd_text_from(times)) != NULL) return title;
+    const struct evd_text named = time_in(title, report);
+    if (named.size_bytes > 0)
+        return EVD_META_PRINT(arena, "%.*s%s%s", (int)(named.bytes - title), title, times,
+                              named.bytes + named.size_bytes);
+    return evd_meta_times_differ(report, true) ? EVD_META_PRINT(arena, "%s (results at %s)", title, times) : title;
+}
