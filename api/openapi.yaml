@@ -29922,6 +29922,15 @@ paths:
                     - arm: Placebo
                       interventionId: placebo
                     - arm: Sham
+                outcomeSorting:
+                  version: 0
+                  outcomes:
+                    - name: Death
+                      sortedAs: Mortality
+                    - name: Cost
+                  times:
+                    - name: Week 6
+                      sortedAs: 6 weeks
         "304":
           $ref: "#/components/responses/NotModified"
         "400":
@@ -30449,6 +30458,127 @@ paths:
         default:
           $ref: "#/components/responses/Transport"
       x-command: SortArms
+      x-capability: export
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/outcome-sorting:
+    post:
+      operationId: sortOutcomes
+      tags:
+        - Analyses
+      summary: Sort the reported outcomes and times into the review's own
+      description: |-
+        Replaces this sorting for all analyses. The receipt has its new version.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SortOutcomesRequest"
+            example:
+              outcomeSorting:
+                version: 0
+                outcomes:
+                  - name: Death
+                    sortedAs: Mortality
+                  - name: Cost
+                times:
+                  - name: Week 6
+                    sortedAs: 6 weeks
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: The content is not valid.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: SortOutcomes
       x-capability: export
       x-max-bytes: 1048576
       x-outcomes:
@@ -37670,6 +37800,17 @@ paths:
                     - arm: Sham
                 arms: []
                 forms: []
+                outcomeSorting:
+                  version: 0
+                  outcomes:
+                    - name: Death
+                      sortedAs: Mortality
+                    - name: Cost
+                  times:
+                    - name: Week 6
+                      sortedAs: 6 weeks
+                outcomes: []
+                times: []
         "304":
           $ref: "#/components/responses/NotModified"
         "400":
@@ -37795,6 +37936,10 @@ paths:
                 rows: []
                 subgroups: []
                 suggestsHartungKnapp: false
+                title: Pain at 6 weeks
+                measureName: Mean difference
+                testsEffect: true
+                totals: all
                 methods: No study could be pooled.
                 forestSvg: <svg xmlns="http://www.w3.org/2000/svg"/>
         "304":
@@ -39539,6 +39684,7 @@ components:
         - outcomes
         - questions
         - biasResults
+        - moderators
       properties:
         id:
           type: string
@@ -39578,6 +39724,12 @@ components:
           items:
             $ref: "#/components/schemas/ReportedName"
           description: The results whose risk of bias it judges.
+        moderators:
+          type: array
+          maxItems: 5000
+          items:
+            $ref: "#/components/schemas/ModeratorQuestion"
+          description: Its numeric, choice and yes-or-no questions about the study, the experiment or the arm.
     Analysis:
       type: object
       description: A stored analysis.
@@ -39676,6 +39828,39 @@ components:
             x-max-bytes: 2000
           description: From the study's `options`. Several must be subgroups that share no participant.
       additionalProperties: false
+    AnalysisCoefficient:
+      type: object
+      description: A term of a meta-regression, on the scale of the model. For a ratio that is the logarithm.
+      required:
+        - name
+        - estimate
+        - se
+        - interval
+        - p
+      properties:
+        name:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The intercept, a numeric question, or one answer to a choice question, compared with the first answer.
+        estimate:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The coefficient.
+        se:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: Its standard error.
+        interval:
+          $ref: "#/components/schemas/AnalysisInterval"
+          description: Its confidence interval.
+        p:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: Its two-sided p value.
     AnalysisDefinition:
       type: object
       description: What one meta-analysis pools, and how.
@@ -39720,7 +39905,8 @@ components:
             type: string
             maxLength: 2000
             x-max-bytes: 2000
-          description: The times that count, in order of preference. An empty string stands for results without a time.
+          description: The times that count, in order of preference. An empty string stands for results without a time. May be
+            empty beside a window.
         measure:
           $ref: "#/components/schemas/EffectMeasure"
           description: The effect measure.
@@ -39754,7 +39940,7 @@ components:
           type: string
           maxLength: 100
           x-max-bytes: 100
-          description: Form subgroups by this question about the study.
+          description: Form subgroups by this choice question about the study, the experiment or the arm.
         subgroupsByBias:
           type: boolean
           description: Form subgroups by the overall risk of bias.
@@ -39785,6 +39971,72 @@ components:
           items:
             $ref: "#/components/schemas/AnalysisChoice"
           description: Settles studies with several results for the same participants.
+        window:
+          $ref: "#/components/schemas/TimeWindow"
+          description: Further times that count, after those in `times`.
+        changes:
+          type: array
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/ChangeDirection"
+          description: A mean difference needs these before changes join final scores.
+        peto:
+          type: boolean
+          description: Use Peto's odds ratio. Needs the measure `OR`. Its usual model is `inverseVariance`, which is then the
+            default.
+        ratioOfMeans:
+          type: boolean
+          description: Pool the ratio of the means instead of their difference. Needs the measure `MD` or `SMD`.
+        mantelHaenszelRandom:
+          type: boolean
+          description: Take Q around the Mantel-Haenszel estimate, which RevMan calls "M-H, Random". Needs the model
+            `derSimonianLaird`.
+        threeLevel:
+          type: boolean
+          description: Nest the rows within their studies. Needs the model `reml` and `experimentsApart`.
+        conventions:
+          $ref: "#/components/schemas/PoolingConventions"
+          description: By default `metafor`.
+        moderators:
+          type: array
+          maxItems: 5
+          items:
+            type: string
+            maxLength: 100
+            x-max-bytes: 100
+          description: Adds a meta-regression on these questions, from the form's `moderators`.
+        subgroupsWithin:
+          $ref: "#/components/schemas/SubgroupKind"
+          description: Form subgroups within the studies, so that one study may have a row in each.
+        subgroups:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/ListedSubgroup"
+          description: The subgroups that come first, in this order. Others follow under their own names.
+        onlyListedSubgroups:
+          type: boolean
+          description: Leave out the subgroups that `subgroups` does not list.
+        totals:
+          $ref: "#/components/schemas/AnalysisTotals"
+          description: By default, a total is drawn if no participant can be in it twice. With subgroups of participants, `all`
+            declares that they share nobody.
+        sharedControl:
+          $ref: "#/components/schemas/SharedControl"
+          description: For a control that several subgroups share. By default each has all of it, and there is no total.
+        order:
+          $ref: "#/components/schemas/RowOrder"
+          description: The order of the rows in each subgroup. By default `label`.
+        axisFrom:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The left end of the forest plot's axis, as a decimal. A ratio is given as a ratio.
+        axisTo:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: Its right end.
     AnalysisDefinitionInput:
       type: object
       description: What one meta-analysis pools, and how.
@@ -39833,7 +40085,8 @@ components:
             type: string
             maxLength: 2000
             x-max-bytes: 2000
-          description: The times that count, in order of preference. An empty string stands for results without a time.
+          description: The times that count, in order of preference. An empty string stands for results without a time. May be
+            empty beside a window.
         measure:
           $ref: "#/components/schemas/EffectMeasure"
           description: The effect measure.
@@ -39877,7 +40130,7 @@ components:
             - "null"
           maxLength: 100
           x-max-bytes: 100
-          description: Form subgroups by this question about the study.
+          description: Form subgroups by this choice question about the study, the experiment or the arm.
         subgroupsByBias:
           type:
             - boolean
@@ -39920,6 +40173,92 @@ components:
           items:
             $ref: "#/components/schemas/AnalysisChoiceInput"
           description: Settles studies with several results for the same participants.
+        window:
+          $ref: "#/components/schemas/TimeWindowInputOrNull"
+          description: Further times that count, after those in `times`.
+        changes:
+          type:
+            - array
+            - "null"
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/ChangeDirectionInput"
+          description: A mean difference needs these before changes join final scores.
+        peto:
+          type:
+            - boolean
+            - "null"
+          description: Use Peto's odds ratio. Needs the measure `OR`. Its usual model is `inverseVariance`, which is then the
+            default.
+        ratioOfMeans:
+          type:
+            - boolean
+            - "null"
+          description: Pool the ratio of the means instead of their difference. Needs the measure `MD` or `SMD`.
+        mantelHaenszelRandom:
+          type:
+            - boolean
+            - "null"
+          description: Take Q around the Mantel-Haenszel estimate, which RevMan calls "M-H, Random". Needs the model
+            `derSimonianLaird`.
+        threeLevel:
+          type:
+            - boolean
+            - "null"
+          description: Nest the rows within their studies. Needs the model `reml` and `experimentsApart`.
+        conventions:
+          $ref: "#/components/schemas/PoolingConventionsOrNull"
+          description: By default `metafor`.
+        moderators:
+          type:
+            - array
+            - "null"
+          maxItems: 5
+          items:
+            type: string
+            maxLength: 100
+            x-max-bytes: 100
+          description: Adds a meta-regression on these questions, from the form's `moderators`.
+        subgroupsWithin:
+          $ref: "#/components/schemas/SubgroupKindOrNull"
+          description: Form subgroups within the studies, so that one study may have a row in each.
+        subgroups:
+          type:
+            - array
+            - "null"
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/ListedSubgroupInput"
+          description: The subgroups that come first, in this order. Others follow under their own names.
+        onlyListedSubgroups:
+          type:
+            - boolean
+            - "null"
+          description: Leave out the subgroups that `subgroups` does not list.
+        totals:
+          $ref: "#/components/schemas/AnalysisTotalsOrNull"
+          description: By default, a total is drawn if no participant can be in it twice. With subgroups of participants, `all`
+            declares that they share nobody.
+        sharedControl:
+          $ref: "#/components/schemas/SharedControlOrNull"
+          description: For a control that several subgroups share. By default each has all of it, and there is no total.
+        order:
+          $ref: "#/components/schemas/RowOrderOrNull"
+          description: The order of the rows in each subgroup. By default `label`.
+        axisFrom:
+          type:
+            - string
+            - "null"
+          maxLength: 40
+          x-max-bytes: 40
+          description: The left end of the forest plot's axis, as a decimal. A ratio is given as a ratio.
+        axisTo:
+          type:
+            - string
+            - "null"
+          maxLength: 40
+          x-max-bytes: 40
+          description: Its right end.
       additionalProperties: false
     AnalysisExclusion:
       type: object
@@ -39987,7 +40326,7 @@ components:
           type: string
           maxLength: 40
           x-max-bytes: 40
-          description: Its two-sided p value.
+          description: Its two-sided p value. Ignore it unless the result has `testsEffect`.
         heterogeneity:
           $ref: "#/components/schemas/AnalysisTest"
           description: Cochran's Q, from two rows.
@@ -40007,6 +40346,16 @@ components:
         prediction:
           $ref: "#/components/schemas/AnalysisInterval"
           description: The prediction interval, for random effects.
+        tau2Between:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: With three levels, the part of `tau2` between studies.
+        tau2Within:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The part between the experiments of a study.
     AnalysisInterval:
       type: object
       description: A 95 % interval.
@@ -40030,6 +40379,7 @@ components:
       required:
         - items
         - sorting
+        - outcomeSorting
       properties:
         items:
           type: array
@@ -40040,6 +40390,9 @@ components:
         sorting:
           $ref: "#/components/schemas/ArmSorting"
           description: The interventions that they compare.
+        outcomeSorting:
+          $ref: "#/components/schemas/OutcomeSorting"
+          description: The sorted outcomes and times.
     AnalysisNumber:
       type: object
       description: One final answer that a row uses.
@@ -40088,12 +40441,13 @@ components:
           type: string
           maxLength: 40
           x-max-bytes: 40
-          description: "`unsortedArm`, `otherTime`, `otherUnit` or `unknownDirection`."
+          description: "`unsortedArm`, `unsortedOutcome`, `unsortedTime`, `otherTime`, `otherUnit`, `unknownDirection` or
+            `unknownChange`. Later releases may add reasons."
         name:
           type: string
           maxLength: 2000
           x-max-bytes: 2000
-          description: The arm, time or unit. Empty where the study states none.
+          description: The arm, outcome, time or unit. Empty where the study states none.
     AnalysisProposal:
       type: object
       description: An analysis that the data allow, and that is not stored yet.
@@ -40116,7 +40470,8 @@ components:
           maxItems: 100000
           items:
             $ref: "#/components/schemas/ReportedName"
-          description: All times of these results. The definition has the first.
+          description: All times of these results, the most frequent first. The definition has the most frequent follow-up, and
+            similar ones.
         units:
           type: array
           maxItems: 100000
@@ -40131,6 +40486,9 @@ components:
         - sorting
         - arms
         - forms
+        - outcomeSorting
+        - outcomes
+        - times
       properties:
         proposals:
           type: array
@@ -40153,6 +40511,64 @@ components:
           items:
             $ref: "#/components/schemas/AnalysedForm"
           description: The forms that have included studies and ask for results or judgements.
+        outcomeSorting:
+          $ref: "#/components/schemas/OutcomeSorting"
+          description: The stored sorting of outcomes and times.
+        outcomes:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/SortableName"
+          description: The outcomes' names, the most frequent first.
+        times:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/SortableName"
+          description: The times' names, likewise.
+    AnalysisRegression:
+      type: object
+      description: A meta-regression on the definition's moderators.
+      required:
+        - rowCount
+        - lacking
+        - coefficients
+      properties:
+        rowCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The rows that it uses.
+        lacking:
+          type: array
+          maxItems: 1000
+          items:
+            type: string
+            maxLength: 2000
+            x-max-bytes: 2000
+          description: The labels of the rows that it leaves out, because they lack a value.
+        coefficients:
+          type: array
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/AnalysisCoefficient"
+          description: The intercept, then the moderators' terms. Empty if it cannot be fitted.
+        test:
+          $ref: "#/components/schemas/AnalysisTest"
+          description: The joint test of the moderators' terms.
+        heterogeneity:
+          $ref: "#/components/schemas/AnalysisTest"
+          description: The test for residual heterogeneity.
+        tau2:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The residual variance, for random effects.
+        warning:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Why it cannot be fitted, or that it has too few studies.
     AnalysisResult:
       type: object
       description: An analysis, derived from the final answers.
@@ -40164,6 +40580,10 @@ components:
         - suggestsHartungKnapp
         - methods
         - forestSvg
+        - title
+        - measureName
+        - testsEffect
+        - totals
       properties:
         analysis:
           $ref: "#/components/schemas/Analysis"
@@ -40192,13 +40612,13 @@ components:
           description: The rows, numbered from 0 by the plots' `data-row`.
         pooled:
           $ref: "#/components/schemas/AnalysisFit"
-          description: Absent if nothing can be pooled.
+          description: Absent if nothing can be pooled, or if `totals` is not `all`.
         subgroups:
           type: array
           maxItems: 1000
           items:
             $ref: "#/components/schemas/AnalysisSubgroup"
-          description: The subgroups, if the definition asks for them.
+          description: The subgroups in the order of the plot, if the definition asks for them.
         subgroupTest:
           $ref: "#/components/schemas/AnalysisTest"
           description: The test for differences between them.
@@ -40228,6 +40648,41 @@ components:
           maxLength: 67108864
           x-max-bytes: 67108864
           description: The funnel plot, from ten studies.
+        title:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The title of the plots. It is the definition's name, with the times that were pooled.
+        measureName:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The measure in words, such as "Ratio of means".
+        testsEffect:
+          type: boolean
+          description: The p values test for no effect. A proportion or a rate in one group has no such value.
+        totals:
+          $ref: "#/components/schemas/AnalysisTotals"
+          description: What is drawn. It may be less than the definition asks for.
+        overlap:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: "Why there is no total: `control` (set `sharedControl`), `undeclared` (set `totals` to `all` if the
+            subgroups share nobody) or `participants` (some are in several subgroups)."
+        cautions:
+          type: string
+          maxLength: 1048576
+          x-max-bytes: 1048576
+          description: Why the result is fragile, with the numbers of the other model.
+        regression:
+          $ref: "#/components/schemas/AnalysisRegression"
+          description: The meta-regression, if the definition has moderators.
+        bubbleSvg:
+          type: string
+          maxLength: 67108864
+          x-max-bytes: 67108864
+          description: The bubble plot, for a regression with a numeric moderator.
     AnalysisRow:
       type: object
       description: A row of the forest plot.
@@ -40235,6 +40690,7 @@ components:
         - studyId
         - label
         - sources
+        - position
       properties:
         studyId:
           type: string
@@ -40288,6 +40744,22 @@ components:
           items:
             $ref: "#/components/schemas/AnalysisSource"
           description: Where its numbers come from.
+        time:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The time or times of its results.
+        change:
+          type: boolean
+          description: It uses changes from baseline.
+        reversed:
+          type: boolean
+          description: Its numbers run in the other direction, so its effect has the opposite sign.
+        position:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Its place in the forest plot, from 0 at the top.
     AnalysisScale:
       type: object
       description: How results in one unit or scale join the analysis.
@@ -40412,7 +40884,7 @@ components:
           type: string
           maxLength: 2000
           x-max-bytes: 2000
-          description: The answer or judgement that its studies share.
+          description: What its rows share, or its name in the definition.
         pooled:
           $ref: "#/components/schemas/AnalysisFit"
           description: Its subtotal.
@@ -40439,6 +40911,23 @@ components:
           maxLength: 40
           x-max-bytes: 40
           description: The p value.
+    AnalysisTotals:
+      type: string
+      description: A total and the subgroups' subtotals, only the subtotals, or neither.
+      enum:
+        - all
+        - subtotals
+        - none
+    AnalysisTotalsOrNull:
+      type:
+        - string
+        - "null"
+      description: A total and the subgroups' subtotals, only the subtotals, or neither.
+      enum:
+        - all
+        - subtotals
+        - none
+        - null
     AnswerChange:
       type: object
       description: One changed answer.
@@ -40918,7 +41407,7 @@ components:
       additionalProperties: false
     ArmStudy:
       type: object
-      description: A study that has an arm of this name.
+      description: A study that uses a name.
       required:
         - id
         - label
@@ -41892,6 +42381,35 @@ components:
           format: int64
           minimum: 0
           description: Answers and ids that were added or removed.
+    ChangeDirection:
+      type: object
+      description: The direction of changes from baseline, as they were entered.
+      required:
+        - better
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: The study. Absent for all studies without an entry.
+        better:
+          $ref: "#/components/schemas/BenefitDirection"
+          description: "`lower` if less pain is printed as −8, and `higher` if it is printed as an improvement of 8."
+    ChangeDirectionInput:
+      type: object
+      description: The direction of changes from baseline, as they were entered.
+      required:
+        - better
+      properties:
+        studyId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The study. Absent for all studies without an entry.
+        better:
+          $ref: "#/components/schemas/BenefitDirection"
+          description: "`lower` if less pain is printed as −8, and `higher` if it is printed as an improvement of 8."
+      additionalProperties: false
     ChangeRequestDetails:
       type: object
       description: A change request with its change.
@@ -48264,6 +48782,53 @@ components:
             x-max-bytes: 400
           description: Its usual time points.
       additionalProperties: false
+    ListedSubgroup:
+      type: object
+      description: A subgroup that the definition names.
+      required:
+        - name
+      properties:
+        name:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its heading. It holds the answer, time, arm, scale or participants of this name.
+        includes:
+          type: array
+          maxItems: 500
+          items:
+            type: string
+            maxLength: 2000
+            x-max-bytes: 2000
+          description: Further such names that it holds.
+        window:
+          $ref: "#/components/schemas/TimeWindow"
+          description: For subgroups by time, the times that it holds.
+    ListedSubgroupInput:
+      type: object
+      description: A subgroup that the definition names.
+      required:
+        - name
+      properties:
+        name:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its heading. It holds the answer, time, arm, scale or participants of this name.
+        includes:
+          type:
+            - array
+            - "null"
+          maxItems: 500
+          items:
+            type: string
+            maxLength: 2000
+            x-max-bytes: 2000
+          description: Further such names that it holds.
+        window:
+          $ref: "#/components/schemas/TimeWindowInputOrNull"
+          description: For subgroups by time, the times that it holds.
+      additionalProperties: false
     LoadOmission:
       type: object
       description: One kind of content in a loaded file that is left out or shortened.
@@ -49275,6 +49840,76 @@ components:
           maxLength: 200
           x-max-bytes: 200
           description: The `cursor` of the next page; null on the last.
+    ModeratorQuestion:
+      type: object
+      description: A question that can be a moderator. Unless it is numeric, it can also form subgroups.
+      required:
+        - id
+        - label
+        - numeric
+        - ofStudy
+      properties:
+        id:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: Its id.
+        label:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Its label.
+        numeric:
+          type: boolean
+          description: Its answers are numbers.
+        ofStudy:
+          type: boolean
+          description: It is asked once. Otherwise it is asked for each experiment or arm.
+    NameAssignment:
+      type: object
+      description: What one reported outcome or time means in this review.
+      required:
+        - name
+      properties:
+        name:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The name as it was entered. Case and outer spaces are ignored.
+        studyId:
+          type: string
+          format: uuid
+          description: Makes this an exception for one study.
+        sortedAs:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The review's name for it, which may be the same. Absent if its results are not analysed.
+    NameAssignmentInput:
+      type: object
+      description: What one reported outcome or time means in this review.
+      required:
+        - name
+      properties:
+        name:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The name as it was entered. Case and outer spaces are ignored.
+        studyId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: Makes this an exception for one study.
+        sortedAs:
+          type:
+            - string
+            - "null"
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The review's name for it, which may be the same. Absent if its results are not analysed.
+      additionalProperties: false
     NextReceipt:
       type: object
       description: The claimed study, or why there is none.
@@ -50183,6 +50818,57 @@ components:
           maxLength: 2400
           x-max-bytes: 2400
           description: The `cursor` of the next page; null on the last.
+    OutcomeSorting:
+      type: object
+      description: How the reported outcomes and times are sorted into the review's own.
+      required:
+        - version
+        - outcomes
+        - times
+      properties:
+        version:
+          type: integer
+          format: int64
+          minimum: 0
+          description: 0 before the first sorting. In a request, the version that you saw.
+        outcomes:
+          type: array
+          maxItems: 5000
+          items:
+            $ref: "#/components/schemas/NameAssignment"
+          description: The sorted outcomes. Those in the form's list or in a stored analysis need no entry.
+        times:
+          type: array
+          maxItems: 5000
+          items:
+            $ref: "#/components/schemas/NameAssignment"
+          description: The sorted times. A duration, such as "8 weeks", and "Baseline" need no entry.
+    OutcomeSortingInput:
+      type: object
+      description: How the reported outcomes and times are sorted into the review's own.
+      required:
+        - version
+        - outcomes
+        - times
+      properties:
+        version:
+          type: integer
+          format: int64
+          minimum: 0
+          description: 0 before the first sorting. In a request, the version that you saw.
+        outcomes:
+          type: array
+          maxItems: 5000
+          items:
+            $ref: "#/components/schemas/NameAssignmentInput"
+          description: The sorted outcomes. Those in the form's list or in a stored analysis need no entry.
+        times:
+          type: array
+          maxItems: 5000
+          items:
+            $ref: "#/components/schemas/NameAssignmentInput"
+          description: The sorted times. A duration, such as "8 weeks", and "Baseline" need no entry.
+      additionalProperties: false
     OutcomeUnknown:
       type: object
       description: The result is not known yet. The result is not known yet. A retry will not apply the command twice.
@@ -50998,6 +51684,21 @@ components:
         - untouched
         - inProgress
         - ready
+    PoolingConventions:
+      type: string
+      description: Those of R's metafor, or those of RevMan 5 for zero cells, Hedges' g and totals of participants.
+      enum:
+        - metafor
+        - revman5
+    PoolingConventionsOrNull:
+      type:
+        - string
+        - "null"
+      description: Those of R's metafor, or those of RevMan 5 for zero cells, Hedges' g and totals of participants.
+      enum:
+        - metafor
+        - revman5
+        - null
     PoolingModel:
       type: string
       description: Random effects by REML or DerSimonian-Laird, or a common effect by inverse variance or Mantel-Haenszel.
@@ -53075,12 +53776,13 @@ components:
           description: For a unit, the direction that its studies agree on.
     ReportedOutcome:
       type: object
-      description: An outcome in the final answers.
+      description: An outcome in the final answers. Its name and times are the review's own, where those are sorted.
       required:
         - name
         - studyCount
         - times
         - units
+        - subgroups
       properties:
         name:
           type: string
@@ -53104,6 +53806,12 @@ components:
           items:
             $ref: "#/components/schemas/ReportedName"
           description: Its units or scales, likewise.
+        subgroups:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/ReportedName"
+          description: The subgroups of participants that it is reported for, likewise.
     RequestChangeRequest:
       type: object
       description: A change and its reason.
@@ -53683,6 +54391,25 @@ components:
         - reconciler
         - queryReviewer
         - observer
+    RowOrder:
+      type: string
+      description: By the study's label or year, by effect, or the heaviest first.
+      enum:
+        - label
+        - year
+        - effect
+        - weight
+    RowOrderOrNull:
+      type:
+        - string
+        - "null"
+      description: By the study's label or year, by effect, or the heaviest first.
+      enum:
+        - label
+        - year
+        - effect
+        - weight
+        - null
     RowReceipt:
       type: object
       description: One row's result.
@@ -54618,6 +55345,23 @@ components:
             $ref: "#/components/schemas/StageSetup"
           description: In order. Each takes the studies that the nearest earlier stage with a profile includes.
       additionalProperties: false
+    SharedControl:
+      type: string
+      description: "`divided` gives each of the study's rows an equal part of the control. `combined` shows all of it in each
+        row, and combines the study's arms for the total; the subgroups are then not tested."
+      enum:
+        - divided
+        - combined
+    SharedControlOrNull:
+      type:
+        - string
+        - "null"
+      description: "`divided` gives each of the study's rows an equal part of the control. `combined` shows all of it in each
+        row, and combines the study's arms for the total; the subgroups are then not tested."
+      enum:
+        - divided
+        - combined
+        - null
     SharedQuestion:
       type: object
       description: A question with one answer per reviewer and study across forms.
@@ -54827,6 +55571,43 @@ components:
           $ref: "#/components/schemas/ArmSortingInput"
           description: All interventions and arms.
       additionalProperties: false
+    SortOutcomesRequest:
+      type: object
+      description: The next sorting of outcomes and times.
+      required:
+        - outcomeSorting
+      properties:
+        outcomeSorting:
+          $ref: "#/components/schemas/OutcomeSortingInput"
+          description: All sorted names.
+      additionalProperties: false
+    SortableName:
+      type: object
+      description: An outcome or a time, as it was entered.
+      required:
+        - name
+        - new
+        - studies
+      properties:
+        name:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its first spelling.
+        new:
+          type: boolean
+          description: It waits to be sorted.
+        suggestion:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: For a time that nobody has sorted, a more frequent name of the same duration.
+        studies:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/ArmStudy"
+          description: The studies that use it.
     SourceType:
       type: string
       description: Where records came from. An `update` is a file that only completes existing studies.
@@ -56597,6 +57378,25 @@ components:
             $ref: "#/components/schemas/QueryHit"
           description: In a list with `query` and `details`, the first 50 places in each field that match a term which is not
             negated.
+    SubgroupKind:
+      type: string
+      description: What tells one study's subgroups apart. `arm` is the intervention's arm, such as its dose.
+      enum:
+        - time
+        - arm
+        - scale
+        - participants
+    SubgroupKindOrNull:
+      type:
+        - string
+        - "null"
+      description: What tells one study's subgroups apart. `arm` is the intervention's arm, such as its dose.
+      enum:
+        - time
+        - arm
+        - scale
+        - participants
+        - null
     SubgroupQuestion:
       type: object
       description: A question about the study that can form subgroups.
@@ -56980,6 +57780,53 @@ components:
           type: string
           format: date-time
           description: When it stops opening streams.
+    TimeWindow:
+      type: object
+      description: A range of follow-up times, with both ends. Each member is a duration, such as "3 months".
+      properties:
+        from:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The earliest time. By default, any after baseline.
+        to:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The latest time. By default, any.
+        preferred:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: A study gives its time nearest to this one. By default, its latest.
+    TimeWindowInputOrNull:
+      type:
+        - object
+        - "null"
+      description: A range of follow-up times, with both ends. Each member is a duration, such as "3 months".
+      properties:
+        from:
+          type:
+            - string
+            - "null"
+          maxLength: 40
+          x-max-bytes: 40
+          description: The earliest time. By default, any after baseline.
+        to:
+          type:
+            - string
+            - "null"
+          maxLength: 40
+          x-max-bytes: 40
+          description: The latest time. By default, any.
+        preferred:
+          type:
+            - string
+            - "null"
+          maxLength: 40
+          x-max-bytes: 40
+          description: A study gives its time nearest to this one. By default, its latest.
+      additionalProperties: false
     TokenReceipt:
       type: object
       description: A bearer token.
@@ -57155,6 +58002,12 @@ components:
         sorting:
           $ref: "#/components/schemas/ArmSortingInputOrNull"
           description: Replaces the review's sorting in the same command.
+        resetsOmitted:
+          type:
+            - boolean
+            - "null"
+          description: Confirms that the settings which `definition` omits are to be reset. Without it, a definition that drops
+            all settings added after release 0.5.0 is refused, because its sender may not know them.
       additionalProperties: false
     UpgradeRequest:
       type: object

@@ -29,6 +29,7 @@ static void analyses_check(struct evd_call *call, struct evd_verification *verif
                         EVD_TEXT("the number of the newest plan"), EVD_TEXT("that of a missing or earlier one"));
     } else {
         evd_arm_sorting_check(read->plan, &errors);
+        evd_outcome_sorting_check(evd_outcome_sorting_of(read->plan), &errors);
         for (size_t i = 0; i < read->plan->analyses.count; i++)
             evd_analysis_definition_check(read->plan->analyses.items[i].definition, read->plan->sorting, &errors);
         if (errors.count > 0)

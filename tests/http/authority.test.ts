@@ -100,7 +100,7 @@ const rights: [Role[], string[]][] = [
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['listWork', 'listProfiles', 'getProfile', 'getProfileVersion', 'getScreening']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['listOwnVotes', 'getHighlights']],
   [['admin', 'reconciler'], [
-    'listAnalyses', 'createAnalysis', 'updateAnalysis', 'deleteAnalysis', 'sortArms', 'proposeAnalyses', 'getAnalysisResult',
+    'listAnalyses', 'createAnalysis', 'updateAnalysis', 'deleteAnalysis', 'sortArms', 'sortOutcomes', 'proposeAnalyses', 'getAnalysisResult',
     'exportAnalysisForest', 'exportAnalysisFunnel', 'exportAnalysisRows', 'exportAnalysisMethods', 'exportAnalysisMetafor',
   ]],
   [['admin'], ['setHighlights']],

@@ -7,6 +7,11 @@ parameters:
 enums:
   effect_measure: Risk ratio, odds ratio, risk difference, mean difference, Hedges' g, hazard ratio or rate ratio; or a measure of one group.
   pooling_model: Random effects by REML or DerSimonian-Laird, or a common effect by inverse variance or Mantel-Haenszel.
+  pooling_conventions: Those of R's metafor, or those of RevMan 5 for zero cells, Hedges' g and totals of participants.
+  subgroup_kind: What tells one study's subgroups apart. `arm` is the intervention's arm, such as its dose.
+  analysis_totals: A total and the subgroups' subtotals, only the subtotals, or neither.
+  shared_control: "`divided` gives each of the study's rows an equal part of the control. `combined` shows all of it in each row, and combines the study's arms for the total; the subgroups are then not tested."
+  row_order: By the study's label or year, by effect, or the heaviest first.
   score_type: A final score, or a change from baseline.
 
 operations:
@@ -36,6 +41,13 @@ operations:
     description: Replaces the sorting for all analyses. The receipt has its new version.
     request: {sorting: *sorting}
     response: *stored
+  SortOutcomes:
+    tag: Analyses
+    summary: Sort the reported outcomes and times into the review's own
+    description: Replaces this sorting for all analyses. The receipt has its new version.
+    request:
+      outcomeSorting: &outcomeSorting {version: 0, outcomes: [{name: Death, sortedAs: Mortality}, {name: Cost}], times: [{name: Week 6, sortedAs: 6 weeks}]}
+    response: *stored
   ListAnalyses:
     tag: Analyses
     summary: List the stored analyses
@@ -43,11 +55,12 @@ operations:
     response:
       items: [&analysis {id: *id, version: 1, definition: *definition, actorId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4e, at: "2026-03-01T09:30:00.000Z"}]
       sorting: *sorting
+      outcomeSorting: *outcomeSorting
   ProposeAnalyses:
     tag: Analyses
     summary: Propose analyses from the final answers
     description: Lists the arms, outcomes, times and units that the studies report, and suggests how to combine them. It stores nothing.
-    response: {proposals: [{definition: *definition, studyCount: 4, times: [{name: 6 weeks, studyCount: 4}], units: [{name: mm, studyCount: 4}]}], sorting: *sorting, arms: [], forms: []}
+    response: {proposals: [{definition: *definition, studyCount: 4, times: [{name: 6 weeks, studyCount: 4}], units: [{name: mm, studyCount: 4}]}], sorting: *sorting, arms: [], forms: [], outcomeSorting: *outcomeSorting, outcomes: [], times: []}
   GetAnalysisResult:
     tag: Analyses
     summary: Pool an analysis
@@ -58,6 +71,10 @@ operations:
       rows: []
       subgroups: []
       suggestsHartungKnapp: false
+      title: Pain at 6 weeks
+      measureName: Mean difference
+      testsEffect: true
+      totals: all
       methods: No study could be pooled.
       forestSvg: <svg xmlns="http://www.w3.org/2000/svg"/>
   ExportAnalysisForest:
@@ -92,13 +109,49 @@ types:
     members: {definition: What it pools., sorting: Replaces the review's sorting in the same command.}
   update_analysis_request:
     description: The next version of an analysis.
-    members: {baseVersion: The version that you saw., definition: What it pools., sorting: Replaces the review's sorting in the same command.}
+    members:
+      baseVersion: The version that you saw.
+      definition: What it pools.
+      sorting: Replaces the review's sorting in the same command.
+      resetsOmitted: Confirms that the settings which `definition` omits are to be reset. Without it, a definition that drops all settings added after release 0.5.0 is refused, because its sender may not know them.
   delete_analysis_request:
     description: The analysis to delete.
     members: {baseVersion: The version that you saw.}
   sort_arms_request:
     description: The next sorting.
     members: {sorting: All interventions and arms.}
+  sort_outcomes_request:
+    description: The next sorting of outcomes and times.
+    members: {outcomeSorting: All sorted names.}
+  name_assignment:
+    description: What one reported outcome or time means in this review.
+    members:
+      name: The name as it was entered. Case and outer spaces are ignored.
+      studyId: Makes this an exception for one study.
+      sortedAs: The review's name for it, which may be the same. Absent if its results are not analysed.
+  outcome_sorting:
+    description: How the reported outcomes and times are sorted into the review's own.
+    members:
+      version: 0 before the first sorting. In a request, the version that you saw.
+      outcomes: The sorted outcomes. Those in the form's list or in a stored analysis need no entry.
+      times: The sorted times. A duration, such as "8 weeks", and "Baseline" need no entry.
+  time_window:
+    description: A range of follow-up times, with both ends. Each member is a duration, such as "3 months".
+    members:
+      from: The earliest time. By default, any after baseline.
+      to: The latest time. By default, any.
+      preferred: A study gives its time nearest to this one. By default, its latest.
+  change_direction:
+    description: The direction of changes from baseline, as they were entered.
+    members:
+      studyId: The study. Absent for all studies without an entry.
+      better: "`lower` if less pain is printed as −8, and `higher` if it is printed as an improvement of 8."
+  listed_subgroup:
+    description: A subgroup that the definition names.
+    members:
+      name: Its heading. It holds the answer, time, arm, scale or participants of this name.
+      includes: Further such names that it holds.
+      window: For subgroups by time, the times that it holds.
   intervention:
     description: What an analysis compares.
     members: {id: Any text that is unique in the review., name: Its name in the plots.}
@@ -136,7 +189,7 @@ types:
       interventionId: The intervention. Absent for a proportion, a rate or a correlation.
       comparatorId: The comparator, likewise.
       outcomes: The names that mean this outcome.
-      times: The times that count, in order of preference. An empty string stands for results without a time.
+      times: The times that count, in order of preference. An empty string stands for results without a time. May be empty beside a window.
       measure: The effect measure.
       unit: The unit of a mean difference or a rate. For an SMD, the scale to which `better` refers.
       better: The direction of benefit. By default, that of the first study that states one in this unit.
@@ -145,13 +198,29 @@ types:
       model: By default `reml`.
       hartungKnapp: Use the Hartung-Knapp interval instead of Wald's.
       experimentsApart: Give each independent experiment of a paper a row.
-      subgroupQuestionId: Form subgroups by this question about the study.
+      subgroupQuestionId: Form subgroups by this choice question about the study, the experiment or the arm.
       subgroupsByBias: Form subgroups by the overall risk of bias.
       biasFormId: The form that judges the risk of bias.
       biasResults: The judged results that apply, beside those that are named like the outcome.
       withoutHighRisk: Leave out studies at high, serious or critical risk of bias.
       exclusions: Studies to leave out.
       choices: Settles studies with several results for the same participants.
+      window: Further times that count, after those in `times`.
+      changes: A mean difference needs these before changes join final scores.
+      peto: Use Peto's odds ratio. Needs the measure `OR`. Its usual model is `inverseVariance`, which is then the default.
+      ratioOfMeans: Pool the ratio of the means instead of their difference. Needs the measure `MD` or `SMD`.
+      mantelHaenszelRandom: Take Q around the Mantel-Haenszel estimate, which RevMan calls "M-H, Random". Needs the model `derSimonianLaird`.
+      threeLevel: Nest the rows within their studies. Needs the model `reml` and `experimentsApart`.
+      conventions: By default `metafor`.
+      moderators: Adds a meta-regression on these questions, from the form's `moderators`.
+      subgroupsWithin: Form subgroups within the studies, so that one study may have a row in each.
+      subgroups: The subgroups that come first, in this order. Others follow under their own names.
+      onlyListedSubgroups: Leave out the subgroups that `subgroups` does not list.
+      totals: By default, a total is drawn if no participant can be in it twice. With subgroups of participants, `all` declares that they share nobody.
+      sharedControl: For a control that several subgroups share. By default each has all of it, and there is no total.
+      order: The order of the rows in each subgroup. By default `label`.
+      axisFrom: The left end of the forest plot's axis, as a decimal. A ratio is given as a ratio.
+      axisTo: Its right end.
   analysis:
     description: A stored analysis.
     members: {id: Its id., version: Rises with each update., definition: What it pools., actorId: Who stored this version., at: When it was stored.}
@@ -160,6 +229,7 @@ types:
     members:
       items: All of them, in the order of their creation.
       sorting: The interventions that they compare.
+      outcomeSorting: The sorted outcomes and times.
   analysis_number:
     description: One final answer that a row uses.
     members:
@@ -193,12 +263,14 @@ types:
       studyCount: The studies among them.
       estimate: The effect.
       interval: Its confidence interval.
-      p: Its two-sided p value.
+      p: Its two-sided p value. Ignore it unless the result has `testsEffect`.
       heterogeneity: Cochran's Q, from two rows.
       i2: I², in percent.
       tau2: The variance between studies, on the scale of the model. Only for random effects.
       tau2Interval: Its Q-profile interval. Not for leave-one-out.
       prediction: The prediction interval, for random effects.
+      tau2Between: With three levels, the part of `tau2` between studies.
+      tau2Within: The part between the experiments of a study.
   analysis_arm:
     description: "One side's numbers as they are pooled: combined, converted, and divided by any design effect."
     members:
@@ -222,6 +294,10 @@ types:
       riskOfBias: The overall judgement.
       leaveOneOut: The result without this row.
       sources: Where its numbers come from.
+      time: The time or times of its results.
+      change: It uses changes from baseline.
+      reversed: Its numbers run in the other direction, so its effect has the opposite sign.
+      position: Its place in the forest plot, from 0 at the top.
   analysis_study:
     description: An included study, and its part in the analysis.
     members:
@@ -235,13 +311,31 @@ types:
   analysis_obstacle:
     description: A name that the definition or the sorting lacks.
     members:
-      reason: "`unsortedArm`, `otherTime`, `otherUnit` or `unknownDirection`."
-      name: The arm, time or unit. Empty where the study states none.
+      reason: "`unsortedArm`, `unsortedOutcome`, `unsortedTime`, `otherTime`, `otherUnit`, `unknownDirection` or `unknownChange`. Later releases may add reasons."
+      name: The arm, outcome, time or unit. Empty where the study states none.
   analysis_subgroup:
     description: A subgroup of the rows.
     members:
-      name: The answer or judgement that its studies share.
+      name: What its rows share, or its name in the definition.
       pooled: Its subtotal.
+  analysis_coefficient:
+    description: A term of a meta-regression, on the scale of the model. For a ratio that is the logarithm.
+    members:
+      name: The intercept, a numeric question, or one answer to a choice question, compared with the first answer.
+      estimate: The coefficient.
+      se: Its standard error.
+      interval: Its confidence interval.
+      p: Its two-sided p value.
+  analysis_regression:
+    description: A meta-regression on the definition's moderators.
+    members:
+      rowCount: The rows that it uses.
+      lacking: The labels of the rows that it leaves out, because they lack a value.
+      coefficients: The intercept, then the moderators' terms. Empty if it cannot be fitted.
+      test: The joint test of the moderators' terms.
+      heterogeneity: The test for residual heterogeneity.
+      tau2: The residual variance, for random effects.
+      warning: Why it cannot be fitted, or that it has too few studies.
   analysis_result:
     description: An analysis, derived from the final answers.
     members:
@@ -250,8 +344,8 @@ types:
       comparator: The comparator's name.
       studies: Every included study of the form. Each has either rows or a reason.
       rows: The rows, numbered from 0 by the plots' `data-row`.
-      pooled: Absent if nothing can be pooled.
-      subgroups: The subgroups, if the definition asks for them.
+      pooled: Absent if nothing can be pooled, or if `totals` is not `all`.
+      subgroups: The subgroups in the order of the plot, if the definition asks for them.
       subgroupTest: The test for differences between them.
       egger: Egger's test, from ten studies.
       suggestsHartungKnapp: τ² is above 0 with more than two studies, so the Wald interval may be too narrow.
@@ -259,6 +353,14 @@ types:
       methods: A paragraph for the methods section.
       forestSvg: The forest plot.
       funnelSvg: The funnel plot, from ten studies.
+      title: The title of the plots. It is the definition's name, with the times that were pooled.
+      measureName: The measure in words, such as "Ratio of means".
+      testsEffect: The p values test for no effect. A proportion or a rate in one group has no such value.
+      totals: What is drawn. It may be less than the definition asks for.
+      overlap: "Why there is no total: `control` (set `sharedControl`), `undeclared` (set `totals` to `all` if the subgroups share nobody) or `participants` (some are in several subgroups)."
+      cautions: Why the result is fragile, with the numbers of the other model.
+      regression: The meta-regression, if the definition has moderators.
+      bubbleSvg: The bubble plot, for a regression with a numeric moderator.
   reported_name:
     description: A name in the final answers.
     members:
@@ -266,14 +368,15 @@ types:
       studyCount: The studies that use it.
       better: For a unit, the direction that its studies agree on.
   reported_outcome:
-    description: An outcome in the final answers.
+    description: An outcome in the final answers. Its name and times are the review's own, where those are sorted.
     members:
       name: Its first spelling.
       studyCount: The studies that report it.
       times: Its times, the most frequent first.
       units: Its units or scales, likewise.
+      subgroups: The subgroups of participants that it is reported for, likewise.
   arm_study:
-    description: A study that has an arm of this name.
+    description: A study that uses a name.
     members:
       id: The study.
       label: Its label.
@@ -284,6 +387,20 @@ types:
       control: Most of these arms are marked as controls.
       new: Nobody has sorted it, so its intervention is only a suggestion.
       studies: The studies that use it.
+  sortable_name:
+    description: An outcome or a time, as it was entered.
+    members:
+      name: Its first spelling.
+      new: It waits to be sorted.
+      suggestion: For a time that nobody has sorted, a more frequent name of the same duration.
+      studies: The studies that use it.
+  moderator_question:
+    description: A question that can be a moderator. Unless it is numeric, it can also form subgroups.
+    members:
+      id: Its id.
+      label: Its label.
+      numeric: Its answers are numbers.
+      ofStudy: It is asked once. Otherwise it is asked for each experiment or arm.
   subgroup_question:
     description: A question about the study that can form subgroups.
     members:
@@ -300,12 +417,13 @@ types:
       outcomes: Its outcomes, the most frequent first.
       questions: Its choice and yes-or-no questions about the study.
       biasResults: The results whose risk of bias it judges.
+      moderators: Its numeric, choice and yes-or-no questions about the study, the experiment or the arm.
   analysis_proposal:
     description: An analysis that the data allow, and that is not stored yet.
     members:
       definition: For CreateAnalysis, with the suggested sorting.
       studyCount: The studies that report this comparison and outcome, at any time.
-      times: All times of these results. The definition has the first.
+      times: All times of these results, the most frequent first. The definition has the most frequent follow-up, and similar ones.
       units: All their units or scales, the most frequent first.
   analysis_proposals:
     description: What the final answers offer for analysis.
@@ -314,3 +432,6 @@ types:
       sorting: The stored sorting, with a suggestion for each new name.
       arms: The arms' names.
       forms: The forms that have included studies and ask for results or judgements.
+      outcomeSorting: The stored sorting of outcomes and times.
+      outcomes: The outcomes' names, the most frequent first.
+      times: The times' names, likewise.

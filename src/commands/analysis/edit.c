@@ -12,9 +12,11 @@
 
 struct edit {
     /* The request. */
-    int64_t base_version;                       /* 0: it names no stored analysis */
-    struct evd_analysis_definition *definition; /* NULL with a base version: delete */
-    const struct evd_arm_sorting *sorting;      /* NULL: unchanged */
+    int64_t base_version;                              /* 0: it names no stored analysis */
+    struct evd_analysis_definition *definition;        /* NULL with a base version: delete */
+    const struct evd_arm_sorting *sorting;             /* NULL: unchanged */
+    const struct evd_outcome_sorting *outcome_sorting; /* likewise */
+    bool resets_omitted;
     /* The reads. */
     const struct evd_analysis_head *head;
     const struct evd_analysis_plan *plan;
@@ -56,6 +58,10 @@ static struct evd_analysis_plan next_plan(struct evd_call *call, const struct ed
         next.sorting = evd_arena_copy(arena, edit->sorting, sizeof *edit->sorting);
         next.sorting->version++;
     }
+    if (edit->outcome_sorting != NULL) {
+        next.outcome_sorting = evd_arena_copy(arena, edit->outcome_sorting, sizeof *edit->outcome_sorting);
+        next.outcome_sorting->version++;
+    }
     if (!is_only_sorting(edit))
         EVD_LIST_PUT(arena, next.analyses, evd_analysis_find(edit->plan, analysis.id),
                      edit->definition == NULL ? NULL : &analysis);
@@ -77,8 +83,12 @@ static struct evd_outcome refuse_content(struct evd_call *call, const struct edi
         if (!evd_uuid_is_nil(edit->definition->bias_form) && edit->bias_form == NULL)
             evd_errors_note(errors, EVD_TEXT("/definition/biasFormId"), EVD_ERROR_UNKNOWN_FORM);
         evd_analysis_definition_check(edit->definition, next.sorting, errors);
+        if (edit->base_version > 0 && !edit->resets_omitted)
+            evd_analysis_update_check(evd_analysis_find(edit->plan, analysis_id(call, edit))->definition,
+                                      edit->definition, errors);
     }
     if (edit->sorting != NULL && errors->total == 0) evd_arm_sorting_check(&next, errors);
+    if (edit->outcome_sorting != NULL) evd_outcome_sorting_check(edit->outcome_sorting, errors);
     return evd_errors_outcome(errors);
 }
 
@@ -92,6 +102,9 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
         return evd_stale_number(call, "analysis", edit->base_version, stored->version);
     if (edit->sorting != NULL && edit->sorting->version != edit->plan->sorting->version)
         return evd_stale_number(call, "sorting", edit->sorting->version, edit->plan->sorting->version);
+    const int64_t names_version = evd_outcome_sorting_of(edit->plan)->version;
+    if (edit->outcome_sorting != NULL && edit->outcome_sorting->version != names_version)
+        return evd_stale_number(call, "sorting", edit->outcome_sorting->version, names_version);
     return refuse_content(call, edit);
 }
 
@@ -104,11 +117,13 @@ static void edit_derive(struct evd_call *call) {
     head.seq = next.seq;
     EVD_INSERT_RECORD(call, analysis_plan, &next);
     EVD_PUT_RECORD(call, analysis_head, &head);
+    const int64_t sorting_version =
+        edit->outcome_sorting != NULL ? next.outcome_sorting->version : next.sorting->version;
     const struct evd_record_receipt receipt = {
         .command_id = call->command_id,
         .stamp = call->stamp,
         .id = is_only_sorting(edit) ? call->ids.project : analysis_id(call, edit),
-        .version = is_only_sorting(edit) ? next.sorting->version : edit->base_version + 1};
+        .version = is_only_sorting(edit) ? sorting_version : edit->base_version + 1};
     evd_call_receipt(call, &evd_type_record_receipt, &receipt);
 }
 
@@ -121,7 +136,8 @@ static void update_analysis_read(struct evd_call *call) {
     const struct evd_update_analysis_request *request = call->request;
     edit_read(call, (struct edit){.base_version = request->base_version,
                                   .definition = request->definition,
-                                  .sorting = request->sorting});
+                                  .sorting = request->sorting,
+                                  .resets_omitted = request->resets_omitted});
 }
 
 static void delete_analysis_read(struct evd_call *call) {
@@ -132,6 +148,11 @@ static void delete_analysis_read(struct evd_call *call) {
 static void sort_arms_read(struct evd_call *call) {
     const struct evd_sort_arms_request *request = call->request;
     edit_read(call, (struct edit){.sorting = request->sorting});
+}
+
+static void sort_outcomes_read(struct evd_call *call) {
+    const struct evd_sort_outcomes_request *request = call->request;
+    edit_read(call, (struct edit){.outcome_sorting = request->sorting});
 }
 
 #define EDIT(id, command_name, command_path, ...)                                                                      \
@@ -154,6 +175,7 @@ EDIT(create_analysis, "CreateAnalysis", ANALYSES_PATH, REFUSALS);
 EDIT(update_analysis, "UpdateAnalysis", ANALYSES_PATH "/{analysis}", REFUSALS);
 EDIT(delete_analysis, "DeleteAnalysis", ANALYSES_PATH "/{analysis}/delete", EVD_STALE_BASE);
 EDIT(sort_arms, "SortArms", "/v1/projects/{project}/interventions", REFUSALS);
+EDIT(sort_outcomes, "SortOutcomes", "/v1/projects/{project}/outcome-sorting", REFUSALS);
 
 static void list_read(struct evd_call *call) {
     edit_read(call, (struct edit){0});
@@ -166,8 +188,10 @@ static struct evd_outcome list_refuse(struct evd_call *call) {
 
 static void list_derive(struct evd_call *call) {
     const struct edit *edit = call->state;
+    struct evd_outcome_sorting outcome_sorting = *evd_outcome_sorting_of(edit->plan);
     const struct evd_analysis_list list = {.items = {edit->plan->analyses.items, edit->plan->analyses.count},
-                                           .sorting = edit->plan->sorting};
+                                           .sorting = edit->plan->sorting,
+                                           .outcome_sorting = &outcome_sorting};
     evd_call_receipt(call, &evd_type_analysis_list, &list);
 }
 

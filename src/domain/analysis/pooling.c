@@ -283,6 +283,8 @@ struct evd_pooling *evd_analysis_pool(const struct evd_analysis *analysis, const
     pooling->better = run.rules.better;
     pooling->view = (struct evd_analysis_result){
         .analysis = evd_arena_copy(arena, analysis, sizeof *analysis),
+        .title = definition->name,
+        .totals = evd_name_of(EVD_TOTALS_ALL),
         .intervention = name_of(sorting, definition->intervention),
         .comparator = name_of(sorting, definition->comparator),
         .studies.items = EVD_NEW_ARRAY(arena, struct evd_analysis_study, form->study_count),

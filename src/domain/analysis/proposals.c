@@ -189,6 +189,7 @@ struct evd_analysis_proposals evd_analyses_propose(const struct evd_analysis_pla
                                               EVD_NEW_ARRAY(arena, struct evd_analysis_proposal, EVD_LIMIT_ANALYSES)};
     size_t form_count = 0;
     assert(data->item_count <= EVD_MOST_ANALYSED_ITEMS);
+    view.outcome_sorting = evd_arena_copy(arena, evd_outcome_sorting_of(plan), sizeof *view.outcome_sorting);
     evd_arms_suggest(plan->sorting, data, &view, arena);
     struct survey survey = {.arms = evd_arm_sorting_index(view.sorting, arena), .arena = arena};
     for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next)

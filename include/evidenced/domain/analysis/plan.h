@@ -12,9 +12,19 @@ evd_uuid evd_analysis_plan_id(evd_uuid project, int64_t seq);
 const struct evd_analysis *evd_analysis_find(const struct evd_analysis_plan *plan, evd_uuid id);
 const struct evd_intervention *evd_intervention_find(const struct evd_arm_sorting *sorting, struct evd_text id);
 
+/** Never NULL: a plan that has none gives an empty one. */
+const struct evd_outcome_sorting *evd_outcome_sorting_of(const struct evd_analysis_plan *plan);
+
 /** Does the measure compare two interventions? */
 static inline bool evd_effect_measure_compares(struct evd_name measure) {
     return measure.value < EVD_EFFECT_PROPORTION;
+}
+
+/** Its pooling_model, or the default. */
+static inline int evd_analysis_model(const struct evd_analysis_definition *definition) {
+    if (definition->model.value != 0) return definition->model.value;
+    if (definition->mantel_haenszel_random) return EVD_POOLING_DERSIMONIAN_LAIRD;
+    return definition->peto ? EVD_POOLING_INVERSE_VARIANCE : EVD_POOLING_REML;
 }
 
 /* A name as it was entered, with a key that ignores case and outer spaces. The empty name has the nil key. */
@@ -39,6 +49,9 @@ static inline bool evd_term_is_empty(struct evd_term term) {
 struct evd_text evd_names_join(struct evd_text first, const char *separator, struct evd_text second,
                                struct evd_arena *arena);
 
+/** The key of a sorting's rule for the name, or of the study's exception unless that is nil. */
+evd_uuid evd_assignment_key(evd_uuid study, struct evd_term name);
+
 /** The assignments, for evd_arm_assignment_find. Borrows the sorting. */
 struct evd_uuid_map evd_arm_sorting_index(const struct evd_arm_sorting *sorting, struct evd_arena *arena);
 
@@ -48,6 +61,13 @@ const struct evd_arm_assignment *evd_arm_assignment_find(const struct evd_uuid_m
 
 /** Notes under `/sorting` what is wrong with the plan's sorting, such as the lack of an intervention in use. */
 void evd_arm_sorting_check(const struct evd_analysis_plan *plan, struct evd_errors *errors);
+
+/** Notes under `/outcomeSorting` what is wrong with it. */
+void evd_outcome_sorting_check(const struct evd_outcome_sorting *sorting, struct evd_errors *errors);
+
+/** Notes it if `next` drops all that `stored` has of the settings which clients of release 0.5.0 do not know. */
+void evd_analysis_update_check(const struct evd_analysis_definition *stored, const struct evd_analysis_definition *next,
+                               struct evd_errors *errors);
 
 /** Notes under `/definition` what is wrong with it. */
 void evd_analysis_definition_check(const struct evd_analysis_definition *definition,

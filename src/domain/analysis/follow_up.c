@@ -1,0 +1,118 @@
+#include "evidenced/domain/analysis/follow_up.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { MOST_DIGITS = 12 };
+
+struct reading {
+    size_t number_count, unit_count;
+    double number, unit_days;
+    bool names_baseline, has_baseline_word, has_other_word;
+};
+
+static bool is_digit(char byte) {
+    return byte >= '0' && byte <= '9';
+}
+
+static bool is_separator(char byte) {
+    return byte != '\0' && strchr(" -,._:", byte) != NULL;
+}
+
+/* Its place in the list of words, from 1, or 0. */
+static size_t place_in(const char *words, struct evd_text word) {
+    for (size_t place = 1; *words != '\0'; place++) {
+        const struct evd_text each = {words, strcspn(words, " ")};
+        if (evd_text_equal_ignoring_case(word, each)) return place;
+        words += each.size_bytes + (words[each.size_bytes] == ' ');
+    }
+    return 0;
+}
+
+static void read_word(struct reading *reading, struct evd_text word) {
+    static const struct {
+        const char *words;
+        double days;
+    } units[] = {{"min mins minute minutes", 1.0 / 1440},
+                 {"h hr hrs hour hours", 1.0 / 24},
+                 {"d day days", 1},
+                 {"w wk wks week weeks", 7},
+                 {"mo mos mth mths month months", 365.25 / 12},
+                 {"y yr yrs year years", 365.25}};
+    size_t number = place_in("one two three four five six seven eight nine ten eleven twelve", word);
+    for (size_t i = 0; i < sizeof units / sizeof *units; i++) {
+        if (place_in(units[i].words, word) == 0) continue;
+        reading->unit_days = units[i].days;
+        reading->unit_count++;
+        return;
+    }
+    if (number > 0) {
+        reading->number = (double)number;
+        reading->number_count++;
+    } else if (place_in("baseline basal bl pre before pretest pretreatment preintervention preoperative preop predose "
+                        "enrolment enrollment entry start",
+                        word) > 0) {
+        reading->names_baseline = true;
+    } else if (place_in("t study test treatment intervention operative op dose surgery score scores value values",
+                        word) > 0) {
+        reading->has_baseline_word = true;
+    } else if (place_in("at after of the post follow up followup visit assessment randomisation randomization st nd rd "
+                        "th",
+                        word) == 0) {
+        reading->has_other_word = true;
+    }
+}
+
+/* Returns the end of the number. A hyphen is a minus sign in "Day -1", but not in "Week-12". */
+static size_t read_number(struct reading *reading, struct evd_text name, size_t start) {
+    char digits[MOST_DIGITS + 1] = {0};
+    size_t end = start;
+    for (bool has_point = false; end < name.size_bytes; end++) {
+        bool is_point = !has_point && name.bytes[end] == '.';
+        if (!is_point && !is_digit(name.bytes[end])) break;
+        has_point |= is_point;
+    }
+    memcpy(digits, name.bytes + start, end - start < MOST_DIGITS ? end - start : MOST_DIGITS);
+    bool is_negative = start > 0 && name.bytes[start - 1] == '-' && (start == 1 || name.bytes[start - 2] == ' ');
+    reading->number = is_negative ? -strtod(digits, NULL) : strtod(digits, NULL);
+    reading->number_count++;
+    reading->has_other_word |= end - start > MOST_DIGITS || (start > 0 && name.bytes[start - 1] == '.');
+    return end;
+}
+
+static struct reading read_name(struct evd_text name) {
+    struct reading reading = {0};
+    for (size_t at = 0, end = 0; at < name.size_bytes; at = end) {
+        end = at + 1;
+        if (name.bytes[at] == '(') {
+            while (end < name.size_bytes && name.bytes[end - 1] != ')')
+                end++;
+        } else if (is_digit(name.bytes[at])) {
+            end = read_number(&reading, name, at);
+        } else if (!is_separator(name.bytes[at])) {
+            while (end < name.size_bytes && !is_separator(name.bytes[end]) && !is_digit(name.bytes[end]) &&
+                   name.bytes[end] != '(')
+                end++;
+            read_word(&reading, (struct evd_text){name.bytes + at, end - at});
+        }
+    }
+    return reading;
+}
+
+struct evd_follow_up evd_follow_up_of(struct evd_text name) {
+    const struct reading reading = read_name(name);
+    const struct evd_follow_up unknown = {.kind = EVD_FOLLOW_UP_UNKNOWN};
+    if (reading.has_other_word || reading.number_count > 1 || reading.unit_count > 1) return unknown;
+    if (reading.number_count == 0 ? reading.names_baseline : reading.number <= 0)
+        return (struct evd_follow_up){.kind = EVD_FOLLOW_UP_BASELINE};
+    if (reading.number_count == 0 || reading.names_baseline || reading.has_baseline_word) return unknown;
+    if (reading.unit_count == 1)
+        return (struct evd_follow_up){.kind = EVD_FOLLOW_UP_DAYS, .length = reading.number * reading.unit_days};
+    /* "Visit 2" is no length of time. */
+    bool is_bare = is_digit(name.bytes[0]) && is_digit(name.bytes[name.size_bytes - 1]);
+    return is_bare ? (struct evd_follow_up){.kind = EVD_FOLLOW_UP_NUMBER, .length = reading.number} : unknown;
+}
+
+bool evd_time_is_unstated(struct evd_text name) {
+    return name.size_bytes == 0 || evd_text_equal_ignoring_case(name, EVD_TEXT("Not specified"));
+}
