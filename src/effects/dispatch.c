@@ -83,6 +83,7 @@ static void fan_out_read(struct evd_call *call) {
     state->people = state->intent->recipients;
     if (state->people.count == 0) read_members(call, state);
     if (content->kind.value == EVD_NOTICE_OPERATION_FINISHED) return; /* not worth a mail */
+    if (content->consensus != NULL) return; /* a pair settles hundreds of conflicts in one sitting */
     for (size_t i = 0; i < state->people.count; i++)
         evd_reader_want_person(call, state->people.items[i], &state->persons[i]);
     for (size_t i = 0; content->is_arrival && i < state->people.count; i++)

@@ -1,11 +1,14 @@
 #include "evidenced/effects/notice.h"
 
 #include "evidenced/base/uuid_map.h"
+#include "evidenced/domain/people/notice.h"
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/reader.h"
 #include "evidenced/runtime/writes.h"
+
+#include <assert.h>
 
 enum { DAY_MS = 86400000 };
 
@@ -56,14 +59,14 @@ void evd_inbox_item_write(struct evd_call *call, struct evd_notice_content *cont
     EVD_INSERT_ONCE(call, inbox_item, &item);
 }
 
-void evd_notify_each(struct evd_call *call, struct evd_notice notice, struct evd_uuids people) {
-    struct evd_intent intent = intent_of(call, notice);
+static void notify_people(struct evd_call *call, struct evd_intent intent, struct evd_uuids people) {
+    bool includes_caller = intent.content->kind.value == EVD_NOTICE_OPERATION_FINISHED;
     evd_uuid batch[EVD_INLINE_RECIPIENTS];
     for (size_t next = 0; next < people.count;) {
         intent.recipients = (struct evd_uuids){batch, 0};
         while (next < people.count && intent.recipients.count < EVD_INLINE_RECIPIENTS) {
             evd_uuid person = people.items[next++];
-            if (evd_uuid_equal(person, call->caller) && notice.kind != EVD_NOTICE_OPERATION_FINISHED) continue;
+            if (evd_uuid_equal(person, call->caller) && !includes_caller) continue;
             if (evd_uuid_is_nil(person) || !is_first_use(call, evd_inbox_item_id(intent.content, person))) continue;
             batch[intent.recipients.count++] = person;
             if (people.count <= EVD_INLINE_RECIPIENTS) evd_inbox_item_write(call, intent.content, person);
@@ -73,6 +76,31 @@ void evd_notify_each(struct evd_call *call, struct evd_notice notice, struct evd
         intent.base.id = evd_made_id("fanOut", intent.content->occurrence, batch[0], 0);
         EVD_INSERT_ONCE(call, intent, &intent);
     }
+}
+
+void evd_notify_each(struct evd_call *call, struct evd_notice notice, struct evd_uuids people) {
+    notify_people(call, intent_of(call, notice), people);
+}
+
+void evd_partner_want(struct evd_call *call, struct evd_partners *partners, evd_uuid reviewer) {
+    if (evd_uuid_equal(reviewer, call->caller)) return;
+    assert(partners->count < EVD_LIMIT_SUMMARY_MEMBERS);
+    const struct evd_membership **member = &partners->members[partners->count++];
+    EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, reviewer), member);
+}
+
+void evd_notify_consensus(struct evd_call *call, const struct evd_partners *partners, evd_uuid stage,
+                          struct evd_recorded_consensus consensus) {
+    evd_uuid ids[EVD_LIMIT_SUMMARY_MEMBERS];
+    struct evd_uuids people = {ids, 0};
+    for (size_t i = 0; i < partners->count; i++)
+        if (evd_authority_has(partners->members[i], EVD_CAN_SEE_OTHERS))
+            ids[people.count++] = partners->members[i]->investigator;
+    struct evd_intent intent = intent_of(
+        call, (struct evd_notice){.kind = EVD_NOTICE_WORKLOAD_CHANGED, .subject = stage, .study = call->ids.study});
+    intent.content->consensus = EVD_NEW(evd_call_arena(call), struct evd_recorded_consensus);
+    *intent.content->consensus = consensus;
+    notify_people(call, intent, people);
 }
 
 void evd_notify(struct evd_call *call, struct evd_notice notice, evd_uuid person) {
@@ -152,13 +180,14 @@ void evd_notices_resolve(struct evd_call *call, evd_uuid subject) {
 void evd_notice_subject_want(struct evd_call *call, const struct evd_notice_content *content,
                              struct evd_notice_subject *subject) {
     *subject = (struct evd_notice_subject){0};
-    if (evd_notice_is_of_task(content))
+    if (evd_notice_is_of_task(content) || content->consensus != NULL)
         EVD_WANT(call, STUDY, content->study, &subject->study);
     else
         EVD_WANT(call, NOTICE_RESOLUTION, content->subject, &subject->resolution);
 }
 
 bool evd_notice_is_resolved(const struct evd_inbox_item *item, const struct evd_notice_subject *subject) {
+    if (item->content->consensus != NULL) return !evd_consensus_applies(item->content->consensus, subject->study);
     return (subject->resolution != NULL && item->content->caused < subject->resolution->base.stamp) ||
            evd_task_notice_is_over(item->content, subject->study, item->recipient);
 }

@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { after, before, test } from 'node:test';
 import { Caller, type Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
-import { taskPath } from './support/gold.js';
+import { choose, reconcile, start, taskPath } from './support/gold.js';
 import { Review } from './support/review.js';
 import { body, Screening } from './support/screening.js';
 
@@ -84,6 +84,57 @@ test('either partner undoes a consensus, once, and the votes and the history sta
   );
   await body(ada.finish(`${screening.path}/complete`, { body: {} }));
   assert.equal(await refusal(ben, second), 'StageCompleted');
+});
+
+async function consensusNotices(review: Review, person: Caller) {
+  const { items }: Schemas['InboxPage'] = await body(person.get(`${review.path}/inbox`));
+  return items.filter(({ consensus }) => consensus);
+}
+
+test('a consensus on votes is reported to the partner, until she reopens it', async () => {
+  const { review, study, screening, ada, ben, vote, settle, undo } = await pair();
+  await vote('include', 'exclude');
+  const decisionId = await settle(ada, 'exclude');
+  const [notice, ...more] = await consensusNotices(review, ben);
+  assert.deepEqual(more, []);
+  assert.deepEqual(notice!.consensus, { decisionId });
+  assert.deepEqual([notice!.subjectId, notice!.studyId, notice!.resolved], [screening.stage, study, false]);
+  assert.deepEqual(await consensusNotices(review, ada), []);
+  await body(undo(ben, decisionId));
+  assert.equal((await consensusNotices(review, ben))[0]!.resolved, true);
+});
+
+test('no notice tells a plain reviewer of a conflict, and a third person records no consensus', async () => {
+  const { review, study, screening, ada, ben, vote, settle } = await pair({ studies: 2 });
+  await vote('include', 'exclude');
+  await settle(review.admin, 'exclude');
+  assert.deepEqual(await consensusNotices(review, ben), []);
+
+  const cleo = await review.member('reviewer');
+  const other = review.studies.find((id) => id !== study)!;
+  await body(screening.decide(ada, other, 'include'));
+  await body(screening.decide(cleo, other, 'exclude'));
+  await body(screening.adjudicate(ada, await screening.read(ada, other), 'include'));
+  assert.deepEqual(await consensusNotices(review, cleo), []);
+});
+
+test('a consensus on final answers is reported to the partner, who reopens it with its choices', async () => {
+  const { review, ada, ben } = await pair();
+  const task = taskPath(review);
+  await body(ada.post(`${review.path}/forms/${review.form}/consensus`, { consensus: true }));
+  await body(ada.post(`${review.session()}/complete`, review.body({ randomised: false, remarks: 'Ada’s' })));
+  await body(ben.post(`${review.session()}/complete`, review.body({ randomised: false, remarks: 'Ben’s' })));
+  await reconcile(ada, task, choose({ remarks: 'Ours' }));
+  const { consensus, subjectId, resolved } = (await consensusNotices(review, ben))[0]!;
+  assert.deepEqual([subjectId, consensus!.formId, resolved], [review.stage, review.form, false]);
+
+  await body(ben.post(`${task}/gold/retract`, { baseGold: consensus!.goldId, reason: 'No', keepResolution: true }));
+  assert.equal((await consensusNotices(review, ben))[0]!.resolved, true);
+  const { view, bases } = await start(ben, task);
+  assert.equal(view.task.goldId, null);
+  assert.equal(view.saved!.answers[0]!.value, 'Ours');
+  await body(ben.post(`${task}/task/complete`, { ...bases, resolution: view.saved }));
+  assert.equal((await consensusNotices(review, ada)).length, 1);
 });
 
 test('only those who may settle a conflict reopen it', async () => {

@@ -34,6 +34,22 @@ void evd_notify_departure(struct evd_call *call, const struct evd_stage *stage, 
 /** Notify the other administrators that the caller has joined under the name of another member. */
 void evd_notify_namesake(struct evd_call *call);
 
+/* The reviewers whose work a consensus settles. */
+struct evd_partners {
+    const struct evd_membership *members[EVD_LIMIT_SUMMARY_MEMBERS];
+    size_t count;
+};
+
+/** For a read step: add a reviewer, for the next fetch. `partners` must stay valid until then. */
+void evd_partner_want(struct evd_call *call, struct evd_partners *partners, evd_uuid reviewer);
+
+/**
+ * Notify the partners who can reopen the caller's consensus on the path's study. A plain reviewer gets no notice,
+ * because it would reveal that the votes differed.
+ */
+void evd_notify_consensus(struct evd_call *call, const struct evd_partners *partners, evd_uuid stage,
+                          struct evd_recorded_consensus consensus);
+
 /** Delivered once, at the next midnight UTC, so that its time, order and id do not identify the command behind it. */
 void evd_notify_next_day(struct evd_call *call, struct evd_notice notice, evd_uuid person);
 

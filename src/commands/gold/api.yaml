@@ -202,6 +202,7 @@ types:
     members:
       baseGold: "The task's `goldId`."
       reason: "Why. It is recorded."
+      keepResolution: "The reopened task starts from its last saved resolution, instead of from nothing."
   form_consensus_request:
     description: Turns consensus on or off.
   resolution:

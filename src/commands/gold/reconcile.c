@@ -4,6 +4,8 @@
 #include "evidenced/commands/table.h"
 #include "evidenced/records/bson.h"
 
+#include <assert.h>
+
 struct reconciling {
     struct evd_task_reads read;
     struct evd_reconciliation_draft *draft;      /* mutable; version 0 when none is stored */
@@ -14,6 +16,7 @@ struct reconciling {
     evd_uuid current_etag, version;
     struct evd_outcome outcome;
     struct evd_gold_publication *publication; /* NULL for a Save */
+    struct evd_partners partners;             /* of a consensus */
 };
 
 static evd_uuid copy_id(const struct evd_call *call) {
@@ -166,6 +169,18 @@ static struct evd_outcome refuse_bases(struct evd_call *call, const struct recon
     return evd_outcome_of(task->inputs.count == 0 ? EVD_STORE_IS_CORRUPT : EVD_OK);
 }
 
+static bool is_consensus(const struct evd_call *call, const struct reconciling *state) {
+    return completes(call) && evd_task_reviewer(state->read.study, call->ids.form, call->caller)->version_seq > 0;
+}
+
+static void want_partners(struct evd_call *call, struct reconciling *state) {
+    const struct evd_form_summary *sessions = evd_summary_find(state->read.study->summary, call->ids.form);
+    assert(sessions != NULL); /* the caller has one */
+    for (size_t i = 0; i < sessions->members.count; i++)
+        if (sessions->members.items[i].state.value == EVD_SESSION_COMPLETED)
+            evd_partner_want(call, &state->partners, sessions->members.items[i].reviewer);
+}
+
 /* Which answer heads to read follows from the validated result, so the checks run between the reads. */
 static struct evd_outcome prepare(struct evd_call *call, struct reconciling *state) {
     const struct evd_reconcile_request *request = call->request;
@@ -175,6 +190,7 @@ static struct evd_outcome prepare(struct evd_call *call, struct reconciling *sta
         evd_made_id("reconciliationVersion", evd_task_id(call->ids.study, call->ids.form), call->command_id, 0);
     struct evd_outcome outcome = refuse_bases(call, state);
     if (outcome.code != EVD_OK) return outcome;
+    if (is_consensus(call, state)) want_partners(call, state);
     state->comparison = evd_comparison_read(call, state->read.form);
     outcome = evd_candidates_read(call, state->read.task->inputs, &state->comparison);
     if (outcome.code != EVD_OK) return outcome;
@@ -189,15 +205,14 @@ static struct evd_outcome prepare(struct evd_call *call, struct reconciling *sta
     if (state->errors.total == 0 && completes(call))
         state->publication = evd_gold_read(
             call, &state->read, gold,
-            (struct evd_gold_snapshot){
-                .inputs = state->read.task->inputs,
-                .saved = state->version,
-                .by_value = state->based.basis.by_value,
-                .scores_all = state->based.basis.scores_all,
-                .form_version = evd_definition_version(state->comparison.definition)->seq,
-                .published_by = call->caller,
-                .by_consensus = evd_task_reviewer(state->read.study, call->ids.form, call->caller)->version_seq > 0,
-                .completed_anyway = !evd_uuid_equal(request->inputs, state->current_etag)});
+            (struct evd_gold_snapshot){.inputs = state->read.task->inputs,
+                                       .saved = state->version,
+                                       .by_value = state->based.basis.by_value,
+                                       .scores_all = state->based.basis.scores_all,
+                                       .form_version = evd_definition_version(state->comparison.definition)->seq,
+                                       .published_by = call->caller,
+                                       .by_consensus = is_consensus(call, state),
+                                       .completed_anyway = !evd_uuid_equal(request->inputs, state->current_etag)});
     return evd_errors_outcome(&state->errors);
 }
 
@@ -237,6 +252,9 @@ static void save_derive(struct evd_call *call) {
     EVD_PUT_RECORD(call, reconciliation_draft, state->draft);
     evd_task_touch(call, task);
     if (state->publication != NULL) evd_gold_write(call, &state->read, state->publication);
+    if (state->partners.count > 0)
+        evd_notify_consensus(call, &state->partners, state->read.form->bound_stages.items[0],
+                             (struct evd_recorded_consensus){.form = call->ids.form, .gold = task->gold});
     evd_task_write(call, &state->read, state->draft->base.version);
 }
 

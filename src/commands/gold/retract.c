@@ -32,8 +32,11 @@ static struct evd_outcome retract_refuse(struct evd_call *call) {
 }
 
 static void retract_derive(struct evd_call *call) {
+    const struct evd_retract_gold_request *request = call->request;
     const struct retracting *state = call->state;
+    evd_uuid saved = state->read.task->saved;
     evd_gold_write(call, &state->read, state->publication);
+    if (request->keeps_resolution) state->read.task->saved = saved;
     evd_task_write(call, &state->read, 0);
 }
 

@@ -4,6 +4,7 @@
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/screening/ranking.h"
 #include "evidenced/domain/screening/screening.h"
+#include "evidenced/effects/notice.h"
 #include "evidenced/workflow/study_event.h"
 
 #include <assert.h>
@@ -18,6 +19,7 @@ struct deciding {
     const struct evd_claim *unneeded; /* the caller's claim on that form, when they exclude the study */
     const struct evd_session_draft *draft;
     const struct evd_session_reads *session; /* CompleteAndDecide only */
+    struct evd_partners partners;            /* Adjudicate only */
 };
 
 /* The members that both request types have. */
@@ -252,6 +254,10 @@ static void adjudicate_read(struct evd_call *call) {
     state->decision.inputs = request->inputs;
     state->decision.overrule_reason = request->overrule_reason;
     read_decision(call, state);
+    if (state->at.update == NULL || !evd_screening_took_part(entry_of(state), call->caller)) return;
+    const struct evd_profile_summary *entry = entry_of(state);
+    for (size_t i = 0; i < entry->votes.count; i++)
+        evd_partner_want(call, &state->partners, entry->votes.items[i].reviewer);
 }
 
 static struct evd_outcome refuse_voter(const struct evd_call *call, const struct deciding *state) {
@@ -292,6 +298,9 @@ static void adjudicate_derive(struct evd_call *call) {
     struct deciding *state = call->state;
     state->decision.origin = evd_adjudication_origin_of(entry_of(state), &state->decision);
     write_decision(call, state);
+    if (state->decision.origin.value == EVD_ADJUDICATION_CONSENSUS)
+        evd_notify_consensus(call, &state->partners, call->ids.stage,
+                             (struct evd_recorded_consensus){.decision = state->decision.base.id});
 }
 
 const struct evd_command evd_command_adjudicate = {

@@ -1,6 +1,7 @@
 #include "evidenced/domain/people/notice.h"
 
 #include "evidenced/domain/results/study_label.h"
+#include "evidenced/domain/stages/summary.h"
 
 const char *evd_notice_message(const struct evd_notice_content *content) {
     static const char *const messages[] = {
@@ -28,6 +29,7 @@ const char *evd_notice_message(const struct evd_notice_content *content) {
     if (content->is_arrival) return "New studies have entered a completed stage. Reopen it to review them";
     if (content->is_departure) return "A study has left a completed stage, so its results have changed";
     if (content->is_namesake) return "Somebody joined under the name of another member. Check that they are two people";
+    if (content->consensus != NULL) return "A colleague recorded your consensus on a study. Reopen it if you disagree";
     struct evd_name kind = content->kind;
     bool known = (size_t)kind.value < sizeof messages / sizeof *messages && messages[kind.value] != NULL;
     return known ? messages[kind.value] : "You have a new notice";
@@ -47,6 +49,19 @@ struct evd_text evd_notice_departure_message(const struct evd_stage *stage, cons
     return evd_text_print(arena,
                           EVD_TEXT_FMT " has left the completed stage " EVD_TEXT_FMT ", so its results have changed",
                           EVD_TEXT_ARG(subject), EVD_TEXT_ARG(name));
+}
+
+bool evd_consensus_applies(const struct evd_recorded_consensus *consensus, const struct evd_study *study) {
+    if (study == NULL) return false;
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    if (evd_uuid_is_nil(consensus->decision)) {
+        for (size_t i = 0; i < summary->tasks.count; i++)
+            if (evd_uuid_equal(summary->tasks.items[i].gold, consensus->gold)) return true;
+        return false;
+    }
+    for (size_t i = 0; i < summary->profiles.count; i++)
+        if (evd_uuid_equal(summary->profiles.items[i].outcome->adjudication, consensus->decision)) return true;
+    return false;
 }
 
 bool evd_mail_address_is_valid(struct evd_text address) {

@@ -37,10 +37,18 @@ const NOTICES: Partial<Record<Schemas['NoticeKind'], (stage: string) => NoticeTe
   draftReleased: () => ({ sentence: 'An administrator unlocked your draft, so you can edit it in another tab' }),
 };
 
-export function noticeText(notice: Notice, stages: Schemas['StageView'][]): NoticeText {
+/** `result` is that of a consensus on votes. */
+export function noticeText(notice: Notice, stages: Schemas['StageView'][], result?: string): NoticeText {
   const name = stages.find(({ id, formId, profileId }) => [id, formId, profileId].includes(notice.subjectId))?.name;
   const stage = name && notice.subjectId ? `“${name}”` : 'A stage';
   if (notice.namesake) return { sentence: notice.message, path: 'team' };
+  if (notice.consensus) {
+    const subject = notice.consensus.decisionId ? 'the votes' : 'the final answers';
+    return {
+      sentence: `${stage}: a colleague recorded your consensus on ${subject}${result ? `. The study is ${result.toLowerCase()}` : ''}`,
+      path: `studies/${notice.studyId}`,
+    };
+  }
   if (notice.arrivals) return { sentence: `${stage} is completed, but new studies have entered it`, path: 'stages' };
   if (notice.departure)
     return {
