@@ -198,3 +198,9 @@ export async function reloadDuring(page: Page, button: string, address: RegExp):
   await page.locator('.arrived').waitFor();
   await page.reload();
 }
+
+/** On the New project page: a team whose lead does not review. */
+export async function leadTeam(page: Page): Promise<void> {
+  await page.getByLabel('A team').check();
+  await page.getByLabel('I will screen and extract too').uncheck();
+}

@@ -3,16 +3,17 @@ import type { Page } from 'playwright-core';
 import type { Caller, Schemas } from '../http/support/caller.js';
 import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
-import { click, question, visit } from './browser.js';
+import { click, leadTeam, question, visit } from './browser.js';
 import { unfoldExports } from './exports.js';
 import { daemon, open } from './stories.js';
 
-/** `choose` changes the page's defaults. Ben and Cleo review three studies, and have included Abbott and Baker. */
+/** A team, whose other settings `choose` may change. Ben and Cleo review three studies, and have included Abbott and Baker. */
 export async function startedReview(choose?: (page: Page) => Promise<unknown>) {
   const review = await Review.create(daemon),
     lead = await open(review.admin, '/new');
   await lead.getByLabel('Title of the review').fill('Aspirin');
   await lead.getByLabel('Your name').fill('Ada');
+  await leadTeam(lead);
   await choose?.(lead);
   await click(lead, 'Create project');
   await lead.waitForURL(/projects\//);

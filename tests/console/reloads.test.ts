@@ -15,7 +15,6 @@ story('a new project has all its stages and its reviewer', async () => {
     page = await open(ada, '/new');
   await page.getByLabel('Title of the review').fill('Zinc');
   await page.getByLabel('Your name').fill('Ada');
-  await page.getByLabel('I will screen and extract too').check();
   await reloadDuring(page, 'Create project', /\/v1\/projects$/);
   const [project, ...others] = (await body(ada.get('/v1/projects'))).items;
   assert.deepEqual([project.roles, others], [['admin', 'reviewer'], []]);

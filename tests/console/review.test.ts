@@ -71,11 +71,10 @@ async function startReview(t: TestContext, teamSize: string): Promise<Page> {
 }
 
 async function invite(lead: Page): Promise<Page> {
-  await click(lead, 'invite your team');
-  await click(lead, 'Create a link');
+  await click(lead, 'Invite your partner');
   const page = await newProfile(browser);
   await page.goto(await lead.getByLabel('Invitation link').inputValue());
-  await look(lead, 'team');
+  await look(lead, 'invitation');
   await page.getByLabel('Your name').fill('Ben');
   await fillCredentials(page, 'ben');
   await click(page, 'Join the project');
@@ -366,7 +365,7 @@ story('two people take their searches to PRISMA and the export, by consensus', a
     await audit(page, `review-${name}`);
     if (pictureHeight) await picture(page, name, pictureHeight);
   };
-  const ada = await startReview(t, 'Two, by consensus'),
+  const ada = await startReview(t, 'Two of us'),
     ben = await invite(ada);
   await importSearches(ada);
   await screen(ada, ABSTRACTS, studies, onAbstract('m'), 'screening');
@@ -386,7 +385,7 @@ story('two people take their searches to PRISMA and the export, by consensus', a
 
 story('one person does the same alone', async (t) => {
   look = async () => {};
-  const ada = await startReview(t, 'One person');
+  const ada = await startReview(t, 'I alone');
   await importSearches(ada);
   await screen(ada, ABSTRACTS, studies, onAbstract('m'));
   await screen(ada, FULL_TEXTS, 3, onFullText);

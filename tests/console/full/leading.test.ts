@@ -11,7 +11,6 @@ story('a pair sets up a review, moves in from Rayyan and Covidence, maps columns
   const page = await open(admin, '/new');
   await page.getByLabel('Title of the review').fill('Sleep');
   await page.getByLabel('Your name').fill('Ada');
-  await page.getByLabel('Two, by consensus').check();
   await audit(page, 'leading-set-up');
   await click(page, 'Create project');
   await sees(page, 'Screen studies');

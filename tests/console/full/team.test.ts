@@ -8,6 +8,7 @@ import {
   audit,
   card,
   click,
+  leadTeam,
   download,
   faults,
   launch,
@@ -58,6 +59,7 @@ async function createProject() {
   await ada.getByLabel('Title of the review').fill('Self-management of asthma');
   await ada.getByLabel('Eligibility criteria').fill('Randomised trials in adults with asthma.');
   assert.equal(await ada.getByLabel('Your name').inputValue(), 'ada');
+  await leadTeam(ada);
   await audit(ada, 'new-project');
   // The form of an older project, which has every type of question.
   await ada.evaluate((questions) => {

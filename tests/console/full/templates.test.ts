@@ -10,7 +10,6 @@ story('the Outcomes template shares no answers with the default form', async () 
     page = await open(admin, '/new');
   await page.getByLabel('Title of the review').fill('Sleep');
   await page.getByLabel('Your name').fill('Ada');
-  await page.getByLabel('Two, by consensus').check();
   await click(page, 'Create project');
   await sees(page, 'Screen studies');
   await visit(page, 'Forms and criteria');

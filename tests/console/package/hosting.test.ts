@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import type { Browser, Page } from 'playwright-core';
-import { attach, card, click, faults, launch, question, sees, skip, visit } from '../browser.js';
+import { attach, card, click, leadTeam, faults, launch, question, sees, skip, visit } from '../browser.js';
 import { fillCredentials } from '../joining.js';
 import { voteByKeys } from '../keyboard.js';
 import { Machine } from './machine.js';
@@ -105,6 +105,7 @@ test('three people join and vote', { skip }, async () => {
   await ada.getByLabel('Title of the review').fill('Asthma');
   await ada.getByLabel('Eligibility criteria').fill('Randomised trials.');
   await ada.getByLabel('Your name').fill('Ada');
+  await leadTeam(ada);
   await click(ada, 'Create project');
   await visit(ada, 'Import');
   await attach(
@@ -118,7 +119,7 @@ test('three people join and vote', { skip }, async () => {
   await click(ada, 'Import 3 records');
   await card(ada, 'Finished').waitFor();
 
-  // A project's creator is only its administrator.
+  // The lead decides to review after all.
   await visit(ada, 'Overview');
   await click(ada, 'add the Reviewer role');
   await click(ada, 'Change roles');

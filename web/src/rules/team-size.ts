@@ -36,3 +36,14 @@ export function agreementOf(size: TeamSize): Schemas['AgreementInput'] {
 
 export const maySettle = ({ roles }: Schemas['MemberView']): boolean =>
   roles.includes('admin') || roles.includes('reconciler');
+
+export const PARTNER_ROLES: Schemas['Role'][] = ['reviewer', 'reconciler'];
+
+/** The roles to offer the next person: Reconciler too, while a pair lacks its partner or a team's only reconciler reviews. */
+export function rolesToInvite(sizes: (TeamSize | null)[], members: Schemas['MemberView'][]): Schemas['Role'][] {
+  const reviewers = members.filter(({ roles }) => roles.includes('reviewer'));
+  const reconcilers = members.filter(maySettle);
+  const lacksPartner = sizes.includes('pair') && reviewers.length < 2;
+  const lacksReconciler = sizes.includes('team') && reconcilers.length === 1 && reviewers.includes(reconcilers[0]!);
+  return lacksPartner || lacksReconciler ? PARTNER_ROLES : ['reviewer'];
+}

@@ -17,9 +17,21 @@ type Props = {
   children?: ComponentChildren;
 };
 
+const WHO: Record<TeamSize, { label: string; about: string }> = {
+  solo: { label: 'I alone', about: 'You decide and extract every study.' },
+  pair: {
+    label: 'Two of us',
+    about: 'You and a partner each review every study, then settle your differences together.',
+  },
+  team: {
+    label: 'A team',
+    about: 'Three or more. Two people review each study, and a third settles their differences.',
+  },
+};
+
 export function ReviewForm({ submit, onSubmit, first, forLargeTeam, children }: Props) {
   const [kind, setKind] = useState<ReviewKind>('trials');
-  const [size, setSize] = useState<TeamSize>('team');
+  const [size, setSize] = useState<TeamSize>('pair');
   const [rows, setRows] = useState<ListedOutcome[]>();
   const { usualFormat } = REVIEW_KINDS[kind];
   const planOf = (data: FormData): Plan => ({
@@ -31,16 +43,16 @@ export function ReviewForm({ submit, onSubmit, first, forLargeTeam, children }: 
   return (
     <Form submit={submit} onSubmit={(data) => onSubmit(planOf(data), data)}>
       {first}
+      <div class="columns review-choices">
+        <div class="stack tight">
+          <Picker legend="Who will do the review?" options={WHO} chosen={size} onChange={setSize} />
+          {size === 'team' && forLargeTeam}
+        </div>
+        <Picker legend="What kind of review is it?" options={REVIEW_KINDS} chosen={kind} onChange={setKind} />
+      </div>
       <Field label="Eligibility criteria" hint="Shown beside every study during screening.">
         <textarea name="criteria" rows={4} />
       </Field>
-      <div class="columns review-choices">
-        <Picker legend="What kind of review is it?" options={REVIEW_KINDS} chosen={kind} onChange={setKind} />
-        <div class="stack tight">
-          <Picker legend="Who does the review?" options={TEAM_SIZES} chosen={size} onChange={setSize} />
-          {size === 'team' && forLargeTeam}
-        </div>
-      </div>
       {usualFormat && (
         <OutcomeList
           outcomes={rows ?? [{ id: 'first', label: '', outcome: { type: usualFormat } }]}

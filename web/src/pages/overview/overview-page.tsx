@@ -3,6 +3,7 @@ import { PartnerNote } from '../../components/members/partner-note';
 import { useOverview } from '../../components/overview/use-overview';
 import { stepTitle, type Step } from '../../rules/overview';
 import { Loaded, Note, Page } from '../../ui/layout';
+import { InvitePartner } from './invite-partner';
 import { OwnForms } from './own-forms';
 import { StepRow } from './step-row';
 import { TeamNotes } from './team-notes';
@@ -38,11 +39,12 @@ function Steps({ steps, ownForms }: { steps: Step[]; ownForms: OwnForm[] }) {
 }
 
 export function OverviewPage() {
-  const { stages, link, hasRole } = useProject();
+  const { stages, archived, link, hasRole } = useProject();
   const overview = useOverview();
   const ownForms = useOwnForms();
   return (
     <Page title="Overview">
+      {hasRole('admin') && !archived && <InvitePartner />}
       <PartnerNote />
       {stages.length === 0 && (
         <Note>

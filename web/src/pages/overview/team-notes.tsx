@@ -1,6 +1,7 @@
 import { useProject } from '../../api/context';
 import { useMembers } from '../../components/members/members';
 import { unlinkedNames } from '../../components/members/unlinked';
+import { useTeamSizes } from '../../components/members/use-team-sizes';
 import { useWaitingMembers } from '../../components/members/waiting';
 import type { Step } from '../../rules/overview';
 import { maySettle } from '../../rules/team-size';
@@ -11,7 +12,8 @@ export function TeamNotes({ steps }: { steps: Step[] }) {
   const { link, hasRole } = useProject();
   const members = useMembers();
   const isConfirming = useWaitingMembers(members).length > 0;
-  const isAlone = members.length === 1;
+  // InvitePartner covers the lead of a pair.
+  const isAlone = useTeamSizes().value?.includes('pair') === false && members.length === 1;
   const reviewers = members.filter(({ roles }) => roles.includes('reviewer')).length;
   const awaitsSettling = steps.some(({ waiting }) =>
     waiting.some(({ kind, forOthers }) => (kind === 'conflicts' || kind === 'comparisons') && forOthers > 0),

@@ -87,7 +87,7 @@ export function NewProjectPage(user: User) {
           }
           forLargeTeam={
             <label class="choice">
-              <input type="checkbox" name="alsoReviews" />
+              <input type="checkbox" name="alsoReviews" defaultChecked />
               <span>I will screen and extract too</span>
             </label>
           }

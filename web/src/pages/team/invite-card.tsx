@@ -1,13 +1,12 @@
 import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
-import { consoleUrl } from '../../api/auth';
-import { tracked } from '../../api/commands';
 import { useProject } from '../../api/context';
-import { ok } from '../../api/project-api';
 import { SecretNote } from '../../components/account/secret-note';
+import { createInvitationLink } from '../../components/members/invitation-link';
 import { nameOf, useMembers } from '../../components/members/members';
-import { useIsPair } from '../../components/members/use-is-pair';
+import { useTeamSizes } from '../../components/members/use-team-sizes';
 import { ROLES } from '../../rules/roles';
+import { rolesToInvite } from '../../rules/team-size';
 import { Button } from '../../ui/controls';
 import { Card, Loaded } from '../../ui/layout';
 import { InviteePicker, NEWCOMER } from './invitee-picker';
@@ -29,14 +28,12 @@ export function InviteCard() {
   const [invitee, setInvitee] = useState<string>();
   const [link, setLink] = useState<{ url: string; recipient: string }>();
   const members = useMembers();
-  const isPair = useIsPair();
+  const sizes = useTeamSizes();
   const unlinked = members.filter((member) => member.unlinked);
   const returning = unlinked.find(({ investigatorId }) => investigatorId === invitee);
   const isAnswered = unlinked.length === 0 || invitee === NEWCOMER || returning !== undefined;
-  // Somebody who joins a complete pair is not given the exports unasked.
-  const invitesPartner = isPair.value && members.filter((member) => member.roles.includes('reviewer')).length < 2;
   const kept = returning?.roles ?? [];
-  const suggested: Role[] = kept.length > 0 ? [] : invitesPartner ? ['reviewer', 'reconciler'] : ['reviewer'];
+  const suggested = kept.length > 0 ? [] : rolesToInvite(sizes.value ?? [], members);
   const roles = [...new Set([...kept, ...(chosen ?? suggested)])];
   function choose(id: string) {
     setInvitee(id);
@@ -46,13 +43,8 @@ export function InviteCard() {
   async function invite() {
     setLink(undefined);
     const memberId = returning?.investigatorId;
-    const { secret } = ok(
-      await tracked('Create an invitation', (patience) =>
-        api.client.people.invite(api.project, { roles, memberId }, patience),
-      ),
-    );
     setLink({
-      url: `${consoleUrl}#/join/${api.project}/${secret}`,
+      url: await createInvitationLink(api, roles, memberId),
       recipient: memberId ? `${nameOf(memberId, members)} only` : 'one person',
     });
     setInvitee(undefined);
@@ -60,7 +52,7 @@ export function InviteCard() {
   return (
     <Card title="Invite a colleague">
       {unlinked.length > 0 && <InviteePicker members={members} invitee={invitee} onChange={choose} />}
-      <Loaded from={isPair}>
+      <Loaded from={sizes}>
         {() =>
           members.length > 0 &&
           isAnswered && (

@@ -1,0 +1,39 @@
+import { useState } from 'preact/hooks';
+import { useProject } from '../../api/context';
+import { useAll } from '../../api/query';
+import { SecretNote } from '../../components/account/secret-note';
+import { createInvitationLink } from '../../components/members/invitation-link';
+import { useMembers } from '../../components/members/members';
+import { useTeamSizes } from '../../components/members/use-team-sizes';
+import { PARTNER_ROLES } from '../../rules/team-size';
+import { Button } from '../../ui/controls';
+import { Note } from '../../ui/layout';
+
+/** For the lead of a pair, until somebody has joined. */
+export function InvitePartner() {
+  const { api } = useProject();
+  const [url, setUrl] = useState<string>();
+  const isAlone = useMembers().length === 1;
+  const isPair = useTeamSizes().value?.includes('pair');
+  const invitations = useAll('/invitations', {}, undefined, { enabled: isAlone }).value;
+  if (!isAlone || !isPair || !invitations) return null;
+  if (url)
+    return (
+      <SecretNote
+        label="Invitation link"
+        hint="Send it to your partner. It works once and cannot be shown again."
+        secret={url}
+      />
+    );
+  const isInvited = invitations.some(({ state }) => state === 'pending');
+  return (
+    <Note>
+      <span class="grow">
+        {isInvited
+          ? 'Your partner has not joined yet. If the link is lost, create another.'
+          : 'This review is for two. Your partner will screen, extract and settle differences, as you do.'}
+      </span>
+      <Button onClick={async () => setUrl(await createInvitationLink(api, PARTNER_ROLES))}>Invite your partner</Button>
+    </Note>
+  );
+}
