@@ -153,6 +153,7 @@ static void write_model(const struct script *script) {
             "  if (with(x, sum((yi - weighted.mean(yi, 1 / vi))^2 / vi)) <= %g) test <- \"z\" # equal effects\n",
             EVD_META_NEGLIGIBLE_Q);
     switch (settings->model) {
+    case EVD_META_THREE_LEVEL:
     case EVD_META_REML:
         evd_buffer_print(script->out,
                          "  # The restricted likelihood can have several maxima, so start near the highest.\n"
@@ -165,6 +166,7 @@ static void write_model(const struct script *script) {
                          "  rma(yi, vi, data = x, slab = study, method = \"REML\"%s, control = control)\n",
                          test);
         break;
+    case EVD_META_MANTEL_HAENSZEL_RANDOM:
     case EVD_META_DERSIMONIAN_LAIRD:
         evd_buffer_print(script->out, "  rma(yi, vi, data = x, slab = study, method = \"DL\"%s)\n", test);
         break;

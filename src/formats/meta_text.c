@@ -63,6 +63,8 @@ const char *evd_meta_model_name(enum evd_meta_model model) {
         [EVD_META_DERSIMONIAN_LAIRD] = "random-effects model (DerSimonian-Laird)",
         [EVD_META_INVERSE_VARIANCE] = "common-effect model (inverse variance)",
         [EVD_META_MANTEL_HAENSZEL] = "common-effect model (Mantel-Haenszel)",
+        [EVD_META_MANTEL_HAENSZEL_RANDOM] = "random-effects model (Mantel-Haenszel)",
+        [EVD_META_THREE_LEVEL] = "three-level random-effects model (REML)",
     };
     assert((size_t)model < sizeof names / sizeof *names);
     return names[model];

@@ -37,10 +37,9 @@ struct evd_meta_sums evd_meta_sample_sums(const struct evd_meta_sample *sample, 
         .weight = total, .mean = centre + offset, .q = q, .trace = trace, .score = squares - trace};
 }
 
-double evd_tau2_dersimonian_laird(const struct evd_meta_sample *sample) {
+double evd_tau2_dersimonian_laird(const struct evd_meta_sample *sample, double q) {
     assert(sample->count >= 2);
-    struct evd_meta_sums sums = evd_meta_sample_sums(sample, 0);
-    return fmax(0, (sums.q - (double)(sample->count - 1)) / sums.trace);
+    return fmax(0, (q - (double)(sample->count - 1)) / evd_meta_sample_sums(sample, 0).trace);
 }
 
 /* Searches run over x = log(1 + tau2 / smallest variance). It has no unit, and no log weight changes faster. */

@@ -24,7 +24,8 @@ struct evd_meta_sums {
 
 struct evd_meta_sums evd_meta_sample_sums(const struct evd_meta_sample *sample, double tau2);
 
-double evd_tau2_dersimonian_laird(const struct evd_meta_sample *sample);
+/** From a Q, which may be taken around another estimate than the weighted mean. */
+double evd_tau2_dersimonian_laird(const struct evd_meta_sample *sample, double q);
 
 /** The highest maximum of the restricted likelihood, which can have several. NaN if the search does not converge. */
 double evd_tau2_reml(const struct evd_meta_sample *sample);

@@ -14,6 +14,8 @@ static const struct evd_meta_effect unusable = {.estimability = EVD_META_UNUSABL
 const char *evd_meta_estimability_reason(enum evd_meta_estimability estimability) {
     switch (estimability) {
     case EVD_META_NO_EVENTS: return "no events in either arm";
+    case EVD_META_ALL_EVENTS: return "everybody in both arms had the event";
+    case EVD_META_MEAN_NOT_POSITIVE: return "a mean is not above zero";
     case EVD_META_UNUSABLE: return "its numbers give no effect with a standard error";
     case EVD_META_ESTIMABLE: break;
     }
@@ -51,23 +53,29 @@ static struct evd_meta_effect bounded(struct evd_meta_effect effect) {
     return fabs(effect.estimate) < LARGEST && is_positive(effect.variance) ? effect : unusable;
 }
 
-/* For several strata: has one of the diagonals a zero in each of them? The odds ratio does not exist then. */
-static bool has_zero_cell(const struct evd_meta_row *row) {
-    if (row->data.kind == EVD_META_PERSON_TIME)
-        return row->data.intervention.events == 0 || row->data.comparator.events == 0;
-    struct evd_mantel_haenszel odds = {.measure = EVD_META_OR};
-    evd_mantel_haenszel_add(&odds, row, 0);
-    return odds.numerator == 0 || odds.weight == 0;
+/* Observed less expected events, over their hypergeometric variance. It needs no correction for zero cells. */
+static struct evd_meta_effect peto(const struct evd_meta_row *row) {
+    const struct evd_meta_data *strata;
+    double excess = 0, information = 0;
+    for (size_t i = 0, count = evd_meta_row_experiments(row, &strata); i < count; i++) {
+        const struct evd_meta_arm *a = &strata[i].intervention, *b = &strata[i].comparator;
+        double n = a->n + b->n, events = a->events + b->events, others = (a->n - a->events) + (b->n - b->events);
+        if (n <= 1) return unusable;
+        excess += (a->events * b->n - b->events * a->n) / n;
+        information += a->n * b->n * events * others / (n * n * (n - 1));
+    }
+    return (struct evd_meta_effect){.estimate = excess / information, .variance = 1 / information};
 }
 
 static struct evd_meta_effect compare_counts(const struct evd_meta_row *row, enum evd_meta_measure measure) {
-    if (measure != EVD_META_RD && row->data.intervention.events + row->data.comparator.events == 0)
+    const struct evd_meta_arm *a = &row->data.intervention, *b = &row->data.comparator;
+    if (measure != EVD_META_RD && a->events + b->events == 0)
         return (struct evd_meta_effect){.estimability = EVD_META_NO_EVENTS};
-    bool is_corrected = has_zero_cell(row);
-    struct evd_mantel_haenszel sums = {.measure = measure};
-    evd_mantel_haenszel_add(&sums, row, is_corrected ? CORRECTION / fmax((double)row->experiment_count, 1) : 0);
-    struct evd_meta_effect effect = evd_mantel_haenszel_effect(&sums);
-    effect.is_corrected = is_corrected && effect.estimability == EVD_META_ESTIMABLE;
+    if ((measure == EVD_META_OR || measure == EVD_META_PETO_OR) && a->events == a->n && b->events == b->n)
+        return (struct evd_meta_effect){.estimability = EVD_META_ALL_EVENTS};
+    if (measure == EVD_META_PETO_OR) return peto(row);
+    struct evd_meta_effect effect = evd_mantel_haenszel_row(row, measure);
+    if (measure == EVD_META_RD && effect.is_corrected) effect.estimate = evd_mantel_haenszel_observed(row, measure);
     return effect;
 }
 
@@ -91,28 +99,40 @@ static double small_sample_factor(double df) {
     return exp(lgamma_r(df / 2, &sign) - lgamma_r((df - 1) / 2, &sign)) / sqrt(df / 2);
 }
 
-static struct evd_meta_effect compare_means(const struct evd_meta_data *data, enum evd_meta_measure measure) {
-    const struct evd_meta_arm *a = &data->intervention, *b = &data->comparator;
-    double difference = a->mean - b->mean, df = a->n + b->n - 2;
-    if (measure == EVD_META_MD)
-        return (struct evd_meta_effect){.estimate = difference,
-                                        .variance = a->sd * a->sd / a->n + b->sd * b->sd / b->n};
-    assert(measure == EVD_META_SMD);
-    if (df <= 1 || a->n < 1 || b->n < 1) return unusable;
+static struct evd_meta_effect hedges_g(const struct evd_meta_arm *a, const struct evd_meta_arm *b,
+                                       enum evd_meta_conventions conventions) {
+    bool is_revman = conventions == EVD_META_REVMAN_5;
+    double n = a->n + b->n, df = n - 2, divisor = 2 * (is_revman ? n - 3.94 : n);
+    if (df <= 1 || a->n < 1 || b->n < 1 || divisor <= 0) return unusable;
     double pooled_sd = sqrt(((a->n - 1) * a->sd * a->sd + (b->n - 1) * b->sd * b->sd) / df);
-    double g = small_sample_factor(df) * difference / pooled_sd;
-    return (struct evd_meta_effect){.estimate = g, .variance = 1 / a->n + 1 / b->n + g * g / (2 * (a->n + b->n))};
+    double g = (is_revman ? 1 - 3 / (4 * n - 9) : small_sample_factor(df)) * (a->mean - b->mean) / pooled_sd;
+    return (struct evd_meta_effect){.estimate = g, .variance = 1 / a->n + 1 / b->n + g * g / divisor};
+}
+
+static struct evd_meta_effect compare_means(const struct evd_meta_data *data, enum evd_meta_measure measure,
+                                            enum evd_meta_conventions conventions) {
+    const struct evd_meta_arm *a = &data->intervention, *b = &data->comparator;
+    double a_variance = a->sd * a->sd / a->n, b_variance = b->sd * b->sd / b->n;
+    if (measure == EVD_META_SMD) return hedges_g(a, b, conventions);
+    if (measure == EVD_META_MD)
+        return (struct evd_meta_effect){.estimate = a->mean - b->mean, .variance = a_variance + b_variance};
+    assert(measure == EVD_META_ROM);
+    if (a->mean <= 0 || b->mean <= 0) return (struct evd_meta_effect){.estimability = EVD_META_MEAN_NOT_POSITIVE};
+    return (struct evd_meta_effect){.estimate = log(a->mean / b->mean),
+                                    .variance = a_variance / (a->mean * a->mean) + b_variance / (b->mean * b->mean)};
 }
 
 /* Of one experiment, or of several that all have counts. */
-static struct evd_meta_effect direct_effect(const struct evd_meta_row *row, enum evd_meta_measure measure) {
+static struct evd_meta_effect direct_effect(const struct evd_meta_row *row, enum evd_meta_measure measure,
+                                            enum evd_meta_conventions conventions) {
     const struct evd_meta_data *data = &row->data;
-    if (evd_mantel_haenszel_accepts(measure, row)) return bounded(compare_counts(row, measure));
+    if (evd_meta_measure_info(measure)->has_comparator && evd_meta_kind_has_counts(data->kind))
+        return bounded(compare_counts(row, measure));
     struct evd_meta_effect effect = {0};
     switch (data->kind) {
     case EVD_META_EVENTS: effect = logit_proportion(&data->intervention); break;
     case EVD_META_PERSON_TIME: effect = log_rate(&data->intervention); break;
-    case EVD_META_MEANS: effect = compare_means(data, measure); break;
+    case EVD_META_MEANS: effect = compare_means(data, measure, conventions); break;
     case EVD_META_R:
         effect.estimate = atanh(data->r);
         effect.variance = 1 / (data->intervention.n - 3);
@@ -126,13 +146,15 @@ static struct evd_meta_effect direct_effect(const struct evd_meta_row *row, enum
     return bounded(effect);
 }
 
-static struct evd_meta_effect average_experiments(const struct evd_meta_row *row, enum evd_meta_measure measure) {
+static struct evd_meta_effect average_experiments(const struct evd_meta_row *row, enum evd_meta_measure measure,
+                                                  enum evd_meta_conventions conventions) {
     double weight = 0, sum = 0;
     bool is_corrected = false;
     for (size_t i = 0; i < row->experiment_count; i++) {
-        struct evd_meta_effect effect = direct_effect(&(struct evd_meta_row){.data = row->experiments[i]}, measure);
-        if (effect.estimability == EVD_META_UNUSABLE) return unusable;
-        if (effect.estimability == EVD_META_NO_EVENTS) continue;
+        struct evd_meta_effect effect =
+            direct_effect(&(struct evd_meta_row){.data = row->experiments[i]}, measure, conventions);
+        if (effect.estimability == EVD_META_NO_EVENTS || effect.estimability == EVD_META_ALL_EVENTS) continue;
+        if (effect.estimability != EVD_META_ESTIMABLE) return effect;
         weight += 1 / effect.variance;
         sum += effect.estimate / effect.variance;
         is_corrected |= effect.is_corrected;
@@ -141,11 +163,16 @@ static struct evd_meta_effect average_experiments(const struct evd_meta_row *row
     return (struct evd_meta_effect){.estimate = sum / weight, .variance = 1 / weight, .is_corrected = is_corrected};
 }
 
-struct evd_meta_effect evd_meta_row_effect(const struct evd_meta_row *row, enum evd_meta_measure measure) {
+struct evd_meta_effect evd_meta_row_effect_by(const struct evd_meta_row *row, enum evd_meta_measure measure,
+                                              enum evd_meta_conventions conventions) {
     const struct evd_meta_data *experiments;
     size_t count = evd_meta_row_experiments(row, &experiments);
     for (size_t i = 0; i < count; i++)
         if (!is_possible(&experiments[i], evd_meta_measure_info(measure))) return unusable;
-    return count == 1 || evd_meta_kind_has_counts(row->data.kind) ? direct_effect(row, measure)
-                                                                  : average_experiments(row, measure);
+    return count == 1 || evd_meta_kind_has_counts(row->data.kind) ? direct_effect(row, measure, conventions)
+                                                                  : average_experiments(row, measure, conventions);
+}
+
+struct evd_meta_effect evd_meta_row_effect(const struct evd_meta_row *row, enum evd_meta_measure measure) {
+    return evd_meta_row_effect_by(row, measure, EVD_META_METAFOR);
 }

@@ -8,17 +8,19 @@
 
 const struct evd_meta_measure_info *evd_meta_measure_info(enum evd_meta_measure measure) {
     static const struct evd_meta_measure_info measures[] = {
-        [EVD_META_RR] = {"risk ratio", "Risk ratio", "RR", EVD_META_EVENTS, EVD_META_LOG, true},
-        [EVD_META_OR] = {"odds ratio", "Odds ratio", "OR", EVD_META_EVENTS, EVD_META_LOG, true},
-        [EVD_META_RD] = {"risk difference", "Risk difference", "RD", EVD_META_EVENTS, EVD_META_LINEAR, true},
-        [EVD_META_MD] = {"mean difference", "Mean difference", "MD", EVD_META_MEANS, EVD_META_LINEAR, true},
+        [EVD_META_RR] = {"risk ratio", "Risk ratio", "RR", EVD_META_EVENTS, EVD_META_LOG, true, true},
+        [EVD_META_OR] = {"odds ratio", "Odds ratio", "OR", EVD_META_EVENTS, EVD_META_LOG, true, true},
+        [EVD_META_RD] = {"risk difference", "Risk difference", "RD", EVD_META_EVENTS, EVD_META_LINEAR, true, true},
+        [EVD_META_MD] = {"mean difference", "Mean difference", "MD", EVD_META_MEANS, EVD_META_LINEAR, true, true},
         [EVD_META_SMD] = {"standardised mean difference", "SMD (Hedges' g)", "SMD", EVD_META_MEANS, EVD_META_LINEAR,
-                          true},
-        [EVD_META_HR] = {"hazard ratio", "Hazard ratio", "GEN", EVD_META_ESTIMATE, EVD_META_LOG, true},
-        [EVD_META_IRR] = {"incidence rate ratio", "Rate ratio", "IRR", EVD_META_PERSON_TIME, EVD_META_LOG, true},
-        [EVD_META_PROPORTION] = {"proportion", "Proportion", "PLO", EVD_META_EVENTS, EVD_META_LOGIT, false},
-        [EVD_META_RATE] = {"incidence rate", "Rate", "IRLN", EVD_META_PERSON_TIME, EVD_META_LOG, false},
-        [EVD_META_CORRELATION] = {"correlation", "Correlation", "ZCOR", EVD_META_R, EVD_META_FISHER_Z, false},
+                          true, true},
+        [EVD_META_HR] = {"hazard ratio", "Hazard ratio", "GEN", EVD_META_ESTIMATE, EVD_META_LOG, true, true},
+        [EVD_META_IRR] = {"incidence rate ratio", "Rate ratio", "IRR", EVD_META_PERSON_TIME, EVD_META_LOG, true, true},
+        [EVD_META_PROPORTION] = {"proportion", "Proportion", "PLO", EVD_META_EVENTS, EVD_META_LOGIT, false, false},
+        [EVD_META_RATE] = {"incidence rate", "Rate", "IRLN", EVD_META_PERSON_TIME, EVD_META_LOG, false, false},
+        [EVD_META_CORRELATION] = {"correlation", "Correlation", "ZCOR", EVD_META_R, EVD_META_FISHER_Z, false, true},
+        [EVD_META_PETO_OR] = {"Peto odds ratio", "Peto odds ratio", "PETO", EVD_META_EVENTS, EVD_META_LOG, true, true},
+        [EVD_META_ROM] = {"ratio of means", "Ratio of means", "ROM", EVD_META_MEANS, EVD_META_LOG, true, true},
     };
     assert((size_t)measure < sizeof measures / sizeof *measures);
     return &measures[measure];
@@ -62,6 +64,8 @@ void evd_meta_data_add(struct evd_meta_data *total, const struct evd_meta_data *
     add_arm(&total->comparator, &data->comparator, is_first);
     total->is_reversed |= data->is_reversed;
     total->has_combined_arms |= data->has_combined_arms;
+    total->is_change |= data->is_change;
+    total->has_divided_arm |= data->has_divided_arm;
     total->design_effect = fmax(total->design_effect, data->design_effect);
 }
 

@@ -6,7 +6,7 @@
 #include <math.h>
 #include <stdbool.h>
 
-enum { BISECTIONS = 60, LARGEST_Z = 10, MOST_SUMMED_DEGREES = 1000 };
+enum { BISECTIONS = 60, LARGEST_Z = 10, MOST_SUMMED_DEGREES = 1000, MOST_FRACTION_TERMS = 2000, LARGEST_LOGIT = 100 };
 
 double evd_normal_critical_value(double level) {
     assert(level > 0 && level < 1);
@@ -96,4 +96,51 @@ double evd_chi_squared_critical_value(double p, int64_t degrees) {
             high = x;
     }
     return low;
+}
+
+static double nonzero(double number) {
+    return fabs(number) < 1e-300 ? 1e-300 : number;
+}
+
+/* P(X <= x) by the continued fraction 26.5.8, evaluated from the front. It converges quickly below the mean. */
+static double beta_lower_tail(double x, double rest, double a, double b) {
+    double fraction = 1, numerators = 1, denominators = 0; /* the last two are ratios of successive ones */
+    for (int i = 1; i <= MOST_FRACTION_TERMS; i++) {
+        double m = floor(i / 2.0);
+        double term = x * (i % 2 == 1 ? -(a + m) * (a + b + m) : m * (b - m)) / ((a + (i - 1)) * (a + i));
+        numerators = nonzero(1 + term / numerators);
+        denominators = 1 / nonzero(1 + term * denominators);
+        fraction *= numerators * denominators;
+        if (fabs(numerators * denominators - 1) < 1e-14) break;
+    }
+    int sign;
+    double log_beta = lgamma_r(a, &sign) + lgamma_r(b, &sign) - lgamma_r(a + b, &sign);
+    return exp(a * log(x) + b * log(rest) - log_beta) / a / fraction;
+}
+
+/* P(X <= x), given the odds x / (1 - x), which keep the digits of both ends. */
+static double beta_probability(double odds, double a, double b) {
+    double x = 1 / (1 + 1 / odds), rest = 1 / (1 + odds);
+    return odds < (a + 1) / (b + 1) ? beta_lower_tail(x, rest, a, b) : 1 - beta_lower_tail(rest, x, b, a);
+}
+
+/* 26.6.2. */
+double evd_f_p_value(double f, int64_t numerator_degrees, int64_t denominator_degrees) {
+    assert(isfinite(f) && numerator_degrees >= 1 && denominator_degrees >= 1);
+    if (f <= 0) return 1;
+    double first = (double)numerator_degrees, second = (double)denominator_degrees;
+    return beta_probability(second / (first * f), second / 2, first / 2);
+}
+
+double evd_beta_quantile(double p, double a, double b) {
+    assert(p > 0 && p < 1 && a > 0 && b > 0);
+    double low = -LARGEST_LOGIT, high = LARGEST_LOGIT;
+    for (int i = 0; i < BISECTIONS; i++) {
+        double logit = (low + high) / 2;
+        if (beta_probability(exp(logit), a, b) < p)
+            low = logit;
+        else
+            high = logit;
+    }
+    return 1 / (1 + exp(-low));
 }

@@ -20,4 +20,10 @@ double evd_chi_squared_p_value(double x, int64_t degrees);
 /** The x with P(X > x) = p, for 0 < p < 1. */
 double evd_chi_squared_critical_value(double p, int64_t degrees);
 
+/** P(F > f), for at least one degree of freedom in the numerator and in the denominator. */
+double evd_f_p_value(double f, int64_t numerator_degrees, int64_t denominator_degrees);
+
+/** The x with P(X <= x) = p in a beta distribution, for 0 < p < 1 and shapes above 0. */
+double evd_beta_quantile(double p, double a, double b);
+
 #endif

@@ -21,13 +21,18 @@ enum evd_meta_measure {
     EVD_META_IRR,
     EVD_META_PROPORTION,
     EVD_META_RATE,
-    EVD_META_CORRELATION
+    EVD_META_CORRELATION,
+    EVD_META_PETO_OR,
+    EVD_META_ROM /* ratio of means, which must be above 0 */
 };
+
+/* Whose formulas apply where programs differ. docs/api/statistics.md lists the differences. */
+enum evd_meta_conventions { EVD_META_METAFOR, EVD_META_REVMAN_5 };
 
 /* Which numbers of `struct evd_meta_data` are read. A measure without a comparison reads only `intervention`. */
 enum evd_meta_kind {
-    EVD_META_EVENTS,      /* events, n: RR, OR, RD, proportion */
-    EVD_META_MEANS,       /* mean, sd, n: MD, SMD */
+    EVD_META_EVENTS,      /* events, n: RR, OR, Peto OR, RD, proportion */
+    EVD_META_MEANS,       /* mean, sd, n: MD, SMD, ratio of means */
     EVD_META_PERSON_TIME, /* events, time: IRR, rate */
     EVD_META_R,           /* r, intervention.n: correlation */
     EVD_META_ESTIMATE     /* estimate, se, and each arm's n if it is above 0: any measure */
@@ -46,6 +51,7 @@ struct evd_meta_measure_info {
     enum evd_meta_kind kind;
     enum evd_meta_scale scale;
     bool has_comparator;
+    bool has_null; /* 0 on the analysis scale means no effect. Not so for a proportion or a rate */
 };
 
 const struct evd_meta_measure_info *evd_meta_measure_info(enum evd_meta_measure measure);
@@ -66,6 +72,8 @@ struct evd_meta_data {
     double estimate, se;    /* on the analysis scale */
     bool is_reversed;       /* means and estimates only: the numbers are as reported, and the effect is negated */
     bool has_combined_arms; /* only marks the row */
+    bool is_change;         /* only marks the row: the means are changes from baseline */
+    bool has_divided_arm;   /* only marks the row: the caller divided a shared comparator between rows */
     double design_effect;   /* only marks the row; 0 for none */
 };
 
@@ -82,8 +90,19 @@ enum evd_meta_conversion {
     EVD_META_FROM_OTHER_UNIT = 1U << 5U
 };
 
+/* A row's value of one moderator of a meta-regression. */
+struct evd_meta_value {
+    bool is_present;
+    double number;          /* of a numeric moderator */
+    struct evd_text choice; /* of a choice */
+};
+
 struct evd_meta_row {
     struct evd_text label, subgroup;
+    bool is_subgroup_unstated; /* its subgroup, such as "Not stated", stays out of the test. So does one without a name
+                                */
+    const struct evd_meta_value
+        *moderators; /* one for each moderator of the settings, or NULL if it has none of them */
     evd_uuid study_id;
     const enum evd_judgement *judgements; /* one for each bias column of the report, or NULL */
     struct evd_meta_data data;
@@ -98,17 +117,20 @@ struct evd_meta_row {
 size_t evd_meta_row_experiments(const struct evd_meta_row *row, const struct evd_meta_data **ret_experiments);
 
 /**
- * One row for independent experiments of one paper, with the label, subgroup and judgements of the first.
+ * One row for independent experiments of one paper, with the label, subgroup, moderators and judgements of the
+ * first.
  *
  * The experiments stay strata, so arms of different experiments are never compared. Two arms' counts are combined by
- * Mantel-Haenszel, one arm's counts are added, and anything else is combined by inverse variance.
+ * Mantel-Haenszel or Peto, one arm's counts are added, and anything else is combined by inverse variance.
  */
 struct evd_meta_row evd_meta_rows_combine(const struct evd_meta_row *rows, size_t count, struct evd_arena *arena);
 
 enum evd_meta_estimability {
     EVD_META_ESTIMABLE,
-    EVD_META_NO_EVENTS, /* RR, OR, IRR: in neither arm */
-    EVD_META_UNUSABLE   /* the wrong kind, impossible or absurdly large numbers, or no variance */
+    EVD_META_NO_EVENTS,         /* RR, OR, Peto OR, IRR: in neither arm */
+    EVD_META_ALL_EVENTS,        /* OR, Peto OR: everybody in both arms had the event */
+    EVD_META_MEAN_NOT_POSITIVE, /* ratio of means */
+    EVD_META_UNUSABLE           /* the wrong kind, impossible or absurdly large numbers, or no variance */
 };
 
 /** "no events in either arm", and so on. Empty for an estimable row. */
@@ -117,10 +139,26 @@ const char *evd_meta_estimability_reason(enum evd_meta_estimability estimability
 struct evd_meta_effect {
     enum evd_meta_estimability estimability; /* unless estimable, the rest is zero */
     double estimate, variance;
-    bool is_corrected; /* 0.5 was added to each cell, once for the whole row, because one was zero */
+    /* 0.5 was added to each cell, once for the whole row, because one was zero. An RD takes it only for its variance.
+     */
+    bool is_corrected;
 };
 
 /** Accepts any numbers. One unusable experiment makes its row unusable. */
+struct evd_meta_effect evd_meta_row_effect_by(const struct evd_meta_row *row, enum evd_meta_measure measure,
+                                              enum evd_meta_conventions conventions);
+
+/** The same, by metafor's conventions. */
 struct evd_meta_effect evd_meta_row_effect(const struct evd_meta_row *row, enum evd_meta_measure measure);
+
+struct evd_meta_interval {
+    double lower, upper;
+};
+
+/* An estimate and its 95 % interval on the scale that people read: a ratio, a proportion, a correlation. */
+struct evd_meta_shown {
+    double estimate, lower, upper;
+    bool is_exact; /* the observed value, with the Clopper-Pearson or exact Poisson interval. It can be 0 */
+};
 
 #endif
