@@ -2,14 +2,14 @@
 # prerequisites and write to files of its own.
 
 FAST_STAGES    = arch-check dictionary-check check-unit
-CORE_STAGES    = programs check-unit check-programs-core check-http-core check-example check-sim-short check-demo
+CORE_STAGES    = programs check-unit-core check-programs-core check-http-core check-example check-sim-short check-demo
 REST_STAGES    = check-client check-console check-upgrade check-programs-rest check-mongodb-store check-tutorial \
                  check-sim check-sim-workflow check-sim-chain check-sim-store mutations-check \
                  api lint-api console-types example-types manual options-check dictionary-check check-links \
                  arch-check format-check tools-check headers-check pure-check \
                  lint-eslint lint-prettier lint-shellcheck lint-tidy \
                  check-unit@asan check-commands@asan
-FULL_STAGES    = check-console-full check-caddy check-metafor check-kappa check-replay check-load peers-types \
+FULL_STAGES    = check-unit check-console-full check-caddy check-metafor check-kappa check-replay check-load peers-types \
                  check-mongodb check-upgrade-mongodb check-mixed-fleet check-mongodb-cluster check-locks-cluster \
                  check-sim-chain-embedded check-sim-chain-mongodb \
                  check-programs@asan check-threads@tsan check-planted-race@tsan check-fuzz@fuzz
@@ -46,8 +46,8 @@ run-stages = tools/stages -j $(JOBS) -t $(BUILD)/totals $(if $2,-a '$2') $(or $(
 RUN = EVIDENCED_BIN=$(abspath $(O)) tests/support/run -j $(JOBS) -t $(BUILD)/totals/$@@$(PROFILE)
 RUN_NODE = NODE=$(NODE) EVIDENCED_BIN=$(abspath $(O)) tests/http/run -t $(BUILD)/totals/$@@$(PROFILE)
 
-.PHONY: check check-fast check-rest check-full check-release check-unit check-commands check-threads check-programs \
-        check-programs-core check-programs-rest check-planted-race format format-check arch-check pure-check tools-check headers-check
+.PHONY: check check-fast check-rest check-full check-release check-unit check-unit-core check-commands check-threads \
+        check-programs check-programs-core check-programs-rest check-planted-race format format-check arch-check pure-check tools-check headers-check
 
 ## make check-fast      the unit, store and command tests
 check-fast:
@@ -72,6 +72,14 @@ check-release:
 # check-unit: the unit, store and command tests of one PROFILE
 check-unit: $(UNIT_TESTS) $(FAULTFS)
 	@$(RUN) $(UNIT_TESTS)
+
+CORE_TESTS = $(filter $(O)/tests/unit/%,$(TESTS)) \
+             $(addprefix $(O)/tests/store/test_,embedded embedded_backup faults indexes isolation port threads writes) \
+             $(addprefix $(O)/tests/command/test_,budget claims drafts dump export fences gold import merge project race save)
+
+# check-unit-core: all unit tests, and the core of the store and command tests. check-rest runs them all under the sanitizers
+check-unit-core: $(CORE_TESTS) $(FAULTFS)
+	@$(RUN) $(CORE_TESTS)
 
 # check-commands: those of commands on one thread, on the simulated store
 check-commands: $(CALM_TESTS)
