@@ -1,4 +1,8 @@
-/* A zip file written as a stream, by libarchive. Entries carry no time, so the same content gives the same bytes. */
+/*
+ * A zip file written as a stream. Entries carry no time, so the same content gives the same bytes.
+ *
+ * libarchive 3.6 cannot do this: it either writes Zip64 for every entry of unknown size, or stops at 4 GiB.
+ */
 #ifndef EVIDENCED_SRC_EXPORT_ZIP_H
 #define EVIDENCED_SRC_EXPORT_ZIP_H
 
