@@ -18,6 +18,18 @@ const OTHER_PROBLEM = {
 };
 
 /**
+ * TypeScript cannot narrow a union on `outcome` while one member's is any string. This discriminator makes
+ * openapi-typescript give OtherProblem a literal instead. It is an extension, so validators and other generators ignore it.
+ *
+ * @type {Node}
+ */
+const UNKNOWN_OUTCOME = {
+  description: 'For type generators: `OtherProblem` stands for every outcome that is not listed. It is never sent, so handle it in a default branch.',
+  oneOf: [{ $ref: '#/components/schemas/OtherProblem' }],
+  discriminator: { propertyName: 'outcome' },
+};
+
+/**
  * Returns a copy in which each enum of a response is a string that lists its known values, and a problem may have any outcome.
  * `anyOf: [enum, string]` would say the same, but OpenAPI Generator does not read it as a string.
  *
@@ -53,5 +65,6 @@ export function openResponses(exact) {
         media.schema = { anyOf: [media.schema, { $ref: '#/components/schemas/OtherProblem' }] };
     }
   schemas.OtherProblem = OTHER_PROBLEM;
+  document['x-unknown-outcome'] = UNKNOWN_OUTCOME;
   return document;
 }

@@ -1,5 +1,6 @@
 // The API reference that the daemon serves.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { Daemon } from '../../http/support/daemon.js';
 import { audit, faults, launch, newProfile, skip } from '../browser.js';
@@ -43,4 +44,26 @@ test('the reference is searchable, works offline and cannot reach the console', 
 
   await assert.rejects(page.evaluate('localStorage.length'), /sandboxed/);
   assert.deepEqual([[...origins], faults], [[daemon.api], []]);
+});
+
+test('every link in the reference opens the operation that it names', { skip }, async (t) => {
+  const text = readFileSync('api/openapi-3.0.json', 'utf8');
+  const { paths } = JSON.parse(text) as {
+    paths: Record<string, Record<string, { operationId: string; summary: string }>>;
+  };
+  const operations = Object.values(paths).flatMap((methods) => Object.values(methods));
+  const names = [...text.matchAll(/\[([^\][]+)\]\((?!https:)[^)]*\)/g)].map(([, name]) => name!);
+  assert.ok(names.includes('completeStage'));
+  const daemon = await Daemon.start({ 'console-directory': 'web/dist' });
+  t.after(() => daemon.done());
+  const browser = await launch();
+  t.after(() => browser.close());
+  const page = await newProfile(browser);
+
+  for (const name of names) {
+    const { summary } = operations.find(({ operationId }) => operationId === name)!;
+    await page.goto(`${daemon.api}/app/reference.html`);
+    await page.getByRole('link', { name, exact: true }).click();
+    await page.getByRole('heading', { name: summary }).waitFor();
+  }
 });
