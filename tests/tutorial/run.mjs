@@ -5,7 +5,7 @@
 //   node tests/tutorial/run.mjs --write PAGE BINARIES
 
 import { spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { Likeness, rewritten, stepsOf } from './page.mjs';
@@ -28,6 +28,8 @@ function end(group) {
 /** { printed: a text for each step that was begun, status }. */
 function play(steps, directory, binaries) {
   const env = { PATH: `${binaries}:${process.env.PATH}`, HOME: directory, LANG: 'C.UTF-8' };
+  const isInstalled = existsSync(join(binaries, '../share/evidenced/console'));
+  if (!isInstalled) env.EVIDENCED_CONSOLE_DIRECTORY = resolve('web/dist'); // as the page says for a checkout
   const shell = spawn('/bin/sh', ['-c', scriptOf(steps)],
     { cwd: directory, env, detached: true, stdio: ['ignore', 'pipe', 'pipe'] });
   const hangs = setTimeout(() => end(shell.pid), HANGS_MS);
