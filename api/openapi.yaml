@@ -13,10 +13,10 @@ info:
 
     | Step | Operations |
     |---|---|
-    | An administrator publishes a form | [publishForm](#publishForm) |
-    | A reviewer claims a study | [nextStudy](#nextStudy) or [claimStudy](#claimStudy), then [renewClaim](#renewClaim) and [leaveClaim](#leaveClaim) |
-    | They save answers, and finish | [save](#save), [getSession](#getSession), [complete](#complete) |
-    | The administrator closes the stage | [completeStage](#completeStage) |
+    | An administrator publishes a form | [publishForm](#publish-form) |
+    | A reviewer claims a study | [nextStudy](#next-study) or [claimStudy](#claim-study), then [renewClaim](#renew-claim) and [leaveClaim](#leave-claim) |
+    | They save answers, and finish | [save](#save), [getSession](#get-session), [complete](#complete) |
+    | The administrator closes the stage | [completeStage](#complete-stage) |
 
     Their examples follow one study. Each command's 409 response lists its outcomes and how to recover from them.
 
@@ -51,6 +51,10 @@ info:
     Use `GET /v1/openapi.json`, which needs no token. Its response enums and outcomes are open, so the client accepts values from
     later versions. `openapi.yaml` and `openapi-3.0.json` have exactly this version's values, for type checking. Downloads such as XLSX are also described as
     `application/octet-stream`, so that a generated client returns their bytes.
+
+    With openapi-typescript, a check of `outcome` narrows a problem to its type: after `error.outcome === 'StaleBase'`,
+    `error.current` is the current base. Outcomes that a later version adds have the type `OtherProblem`.
+    That name is never sent, so handle them in a `default` branch.
 
     ## Conventions
 
