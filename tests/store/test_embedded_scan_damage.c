@@ -18,10 +18,23 @@ static void compact(void) {
         rocksdb_compact_range_cf(database->base, database->families[family], NULL, 0, NULL, 0);
 }
 
+/* RocksDB has one thread for compactions, so this one runs after any that it has scheduled itself. */
+static void await_compactions(void) {
+    enum { FORCE_BOTTOMMOST = 2 };
+    rocksdb_compactoptions_t *options = rocksdb_compactoptions_create();
+    rocksdb_compactoptions_set_exclusive_manual_compaction(options, 0);
+    rocksdb_compactoptions_set_bottommost_level_compaction(options, FORCE_BOTTOMMOST);
+    for (int family = EVD_FAMILY_META; family <= EVD_FAMILY_INDEX; family++) /* one turn for each */
+        rocksdb_compact_range_opt(((struct evd_embedded *)store)->database.base, options, NULL, 0, NULL, 0);
+    rocksdb_compactoptions_destroy(options);
+}
+
 static void fill_store(void) {
     size_t found = 0;
+    ck_assert_int_eq(setenv("EVIDENCED_TEST_KEEP_TABLES", "1", 1), 0); /* or the listed names would not last */
     prepare();
     open_here();
+    struct evd_txn *reader = begin(); /* when it ends, RocksDB wants to rewrite every table that is listed here */
     for (unsigned i = 0; i < TABLES; i++) {
         ck_assert_int_eq(WRITE(inserting(key_in(NOTES, 1, i), IMAGE(.rank = i + 1))), EVD_STORE_OK);
         compact();
@@ -38,13 +51,16 @@ static void fill_store(void) {
     }
     rocksdb_livefiles_destroy(files);
     ck_assert_uint_eq(found, (size_t)2 * TABLES);
+    evd_txn_close(reader);
 }
 
 /* Reopening empties the cache. */
 static void flip_and_reopen(const char *table) {
     uint8_t byte = 0;
+    await_compactions(); /* so that losing a table does not depend on timing */
     evd_store_close(store);
     int file = open(table, O_RDWR | O_CLOEXEC);
+    ck_assert_msg(file >= 0, "%s is gone", table);
     ck_assert_int_eq(pread(file, &byte, 1, 10), 1);
     byte ^= 1;
     ck_assert_int_eq(pwrite(file, &byte, 1, 10), 1);

@@ -17,9 +17,13 @@ export const SECRETS = {
 
 /** The paths that hold the secret. Its ends may be part of a compressed match. */
 export function filesWith(directory: string, secret: string): string {
-  const { stdout, error } = spawnSync('grep', ['-rlaF', secret.slice(3, -3), directory], { encoding: 'utf8' });
+  const { stdout, stderr, error } = spawnSync('grep', ['-rlaF', secret.slice(3, -3), directory], {
+    encoding: 'utf8',
+    env: { ...process.env, LC_ALL: 'C' },
+  });
   assert.ifError(error);
-  return stdout;
+  // A compaction replaced a table that grep had listed, so it may have missed the new one.
+  return /\.sst: No such file/.test(stderr) ? filesWith(directory, secret) : stdout;
 }
 
 /** Stores the secrets, and restarts the daemon so that they are in tables. */
