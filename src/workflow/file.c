@@ -34,7 +34,7 @@ struct evd_text evd_file_checked_piece_read(struct evd_call *call, const struct 
                : EVD_TEXT("");
 }
 
-int64_t evd_file_usage_read(struct evd_call *call) {
+int64_t evd_file_usage_read(struct evd_call *call, const struct evd_file_usage **ret_usage) {
     const struct evd_scan scan = {.index = EVD_INDEX_file_usage_changes, .limit = USUAL_CHANGES};
     const struct evd_file_usage *usage;
     const struct evd_file_content *const *changed;
@@ -43,5 +43,6 @@ int64_t evd_file_usage_read(struct evd_call *call) {
     int64_t used_bytes = usage == NULL ? 0 : usage->size_bytes;
     for (size_t i = 0, count = evd_reader_scan_all(call, scan, &changed); i < count; i++)
         used_bytes += changed[i]->usage_change;
+    *ret_usage = usage;
     return used_bytes;
 }

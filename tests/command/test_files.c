@@ -153,12 +153,43 @@ START_TEST(bytes_are_freed_with_their_last_file_and_a_half_swept_content_can_be_
 }
 END_TEST
 
+/* Into a project with room for ten bytes. */
+static enum evd_outcome_code upload_small(evd_uuid study, const char *body) {
+    const struct evd_ids ids = {.project = house.project, .study = study};
+    struct asked *asked = asked_new(&house, &evd_command_upload_file, ids, person(1), command_id(7000 + keys++), body);
+    asked_call(asked)->file_limits.project_bytes = 10;
+    asked_go(asked);
+    struct reply reply = asked_end(asked);
+    enum evd_outcome_code code = reply.code;
+    reply_done(&reply);
+    return code;
+}
+
+static void rival_uploads(void *body, const struct evd_write *writes, size_t count) {
+    bool attaches = false;
+    for (size_t i = 0; i < count; i++)
+        attaches |= writes[i].key.in == EVD_IN_STUDY_FILE;
+    if (!attaches) return;
+    scripted_before_commit(house.script, NULL, NULL);
+    ck_assert_int_eq(upload_small(house.other_study, body), EVD_OK);
+}
+
+START_TEST(simultaneous_uploads_stay_within_the_limit) {
+    begin();
+    scripted_before_commit(house.script, rival_uploads, (char[]){"ab"});
+    ck_assert_int_eq(upload_small(house.study, "cd"), EVD_OK);
+    scripted_before_commit(house.script, rival_uploads, (char[]){"efgh"});
+    ck_assert_int_eq(upload_small(house.study, "ijkl"), EVD_SIZE_LIMIT_EXCEEDED);
+    ck_assert_int_eq(upload_small(house.study, "mn"), EVD_OK);
+    expect_finding(NULL);
+    end();
+}
+END_TEST
+
 START_TEST(verify_finds_changed_bytes_wrong_counts_and_lost_records) {
     begin();
     (void)upload(house.study, 0);
     scripted_before_commit(house.script, NULL, NULL);
-    ck_assert_ptr_null(BEHIND_READ(&house, file_usage, house.project, &arena));
-    sweep(1);
     struct evd_file_usage *usage = BEHIND_READ(&house, file_usage, house.project, &arena);
     usage->size_bytes++;
     BEHIND_REPLACE(&house, file_usage, usage);
@@ -187,4 +218,4 @@ END_TEST
 EVD_TEST_MAIN("commands: files", an_interrupted_upload_is_invisible_and_any_upload_of_its_bytes_continues_it,
               an_abandoned_upload_is_swept_after_an_hour,
               bytes_are_freed_with_their_last_file_and_a_half_swept_content_can_be_uploaded_again,
-              verify_finds_changed_bytes_wrong_counts_and_lost_records)
+              simultaneous_uploads_stay_within_the_limit, verify_finds_changed_bytes_wrong_counts_and_lost_records)

@@ -19,7 +19,7 @@ struct evd_text evd_file_piece_read(struct evd_call *call, const struct evd_file
 struct evd_text evd_file_checked_piece_read(struct evd_call *call, const struct evd_file_content *content,
                                             int64_t first, struct evd_sha256_running *digest);
 
-/** The bytes that count towards the project's limit. Fetches. */
-int64_t evd_file_usage_read(struct evd_call *call);
+/** The bytes that count towards the project's limit, and the record of their total (NULL: none). Fetches. */
+int64_t evd_file_usage_read(struct evd_call *call, const struct evd_file_usage **ret_usage);
 
 #endif

@@ -1,5 +1,5 @@
 /*
- * The job that adds up a project's use of space, so that uploads share no record, and then frees the contents without
+ * The job that subtracts deleted files from a project's use of space, and then frees the contents without
  * a file: those of deleted files and of abandoned uploads.
  */
 #include "commands/support.h"

@@ -32,7 +32,8 @@ struct part {
     const struct evd_study *study;
     const struct evd_study_file *attached; /* with the same bytes */
     const struct evd_file_content *content;
-    int64_t used_bytes; /* read for the first and the last part */
+    int64_t used_bytes;                 /* read for the first and the last part */
+    const struct evd_file_usage *usage; /* likewise; NULL: the project has none yet */
     bool is_comparing, is_damaged;
     const struct evd_file_chunk *damaged;  /* NULL: it is missing */
     const struct evd_study_update *update; /* NULL until all chunks are stored and sound */
@@ -104,7 +105,7 @@ static void upload_read(struct evd_call *call) {
     if (has_content && call->precheck_bytes == 0) compare_chunks(call, upload, part);
     bool is_stored =
         has_content && !part->is_comparing && part->content->chunk_count == evd_file_chunk_total(part->content);
-    if (is_stored || call->parts.committed == 0) part->used_bytes = evd_file_usage_read(call);
+    if (is_stored || call->parts.committed == 0) part->used_bytes = evd_file_usage_read(call, &part->usage);
     if (is_stored && evd_study_is_there(part->study))
         part->update = evd_study_updates_read(call, evd_workflow_read(call), &part->study, 1);
 }
@@ -171,9 +172,17 @@ static void repair_chunk(struct evd_call *call, const struct part *part, int64_t
     EVD_REPLACE_RECORD(call, file_content, &content);
 }
 
+/* Reads never conflict. Writing the total makes an upload that missed another one's commit check the limit again. */
+static void add_usage(struct evd_call *call, const struct part *part, int64_t size_bytes) {
+    struct evd_file_usage usage = {.base.id = call->ids.project};
+    if (part->usage != NULL) usage = *part->usage;
+    usage.size_bytes += size_bytes;
+    EVD_PUT_RECORD(call, file_usage, &usage);
+}
+
 static void add_file(struct evd_call *call, const struct part *part, struct evd_study_file *file) {
     struct evd_file_content content = *part->content;
-    if (content.file_count++ == 0) content.usage_change += content.size_bytes;
+    if (content.file_count++ == 0) add_usage(call, part, content.size_bytes);
     content.sweep_at = 0;
     file->uploaded_at = call->now_ms;
     part->update->study->file_count++;

@@ -171,7 +171,8 @@ struct storage {
 
 static void storage_read(struct evd_call *call) {
     struct storage *state = EVD_CALL_STATE(call, storage);
-    state->used_bytes = evd_file_usage_read(call);
+    const struct evd_file_usage *usage;
+    state->used_bytes = evd_file_usage_read(call, &usage);
 }
 
 static void storage_derive(struct evd_call *call) {
