@@ -23,8 +23,14 @@ endif
 ifneq ($(shell $(PKG_CONFIG) --exists 'rocksdb < 7.8' 2>/dev/null && echo old),)
 $(error RocksDB 7.8 or later is required)
 endif
-ifneq ($(shell $(PKG_CONFIG) --exists 'rocksdb >= 8' 2>/dev/null && $(PKG_CONFIG) --exists 'rocksdb < 8.5.2' && echo bad),)
+# Not empty if the installed version is at least $1 and below $2.
+rocksdb_between = $(shell $(PKG_CONFIG) --exists 'rocksdb >= $1' 2>/dev/null && $(PKG_CONFIG) --exists 'rocksdb < $2' && echo yes)
+ifneq ($(call rocksdb_between,8,8.5.2),)
 $(error RocksDB 8.0 to 8.5.1 can lose data when a compaction meets a read error; use another version)
+endif
+# RocksDB's change 14881, which is in 11.1.2 and from 11.6.
+ifneq ($(call rocksdb_between,11.1,11.1.2)$(call rocksdb_between,11.2,11.6),)
+$(error RocksDB 11.1.0, 11.1.1 and 11.2 to 11.5 can delete live tables during a backup or an integrity check; use another version)
 endif
 # Other people's headers are not held to our warnings.
 # On Debian 13 xlsxwriter adds the minizip directory, whose zip.h would hide that of libzip.
