@@ -29,6 +29,7 @@ static bool open_embedded(struct evd_daemon *daemon, char *ret_error) {
     struct evd_embedded_options options = {.directory = directory,
                                            .catalogue = evd_catalogue_stored(),
                                            .clock = daemon->clock,
+                                           .may_start_read_only = true,
                                            .progress = log_index_progress,
                                            .progress_self = daemon->log,
                                            .free_bytes_floor =

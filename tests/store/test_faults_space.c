@@ -3,7 +3,8 @@
  */
 #include "disk_suite.h"
 
-#include <signal.h>
+#include "store/embedded/files.h"
+
 #include <sys/wait.h>
 
 START_TEST(a_full_disk_is_full_until_space_returns) {
@@ -98,20 +99,118 @@ START_TEST(recovery_waits_for_space) {
 }
 END_TEST
 
-/* A disk that is full although statvfs promised space. RocksDB may end the process; then a restart must find the store
- * whole, with every acknowledged commit and no half one. */
+static void fill_disk(void) {
+    atomic_store(&disk.free_bytes, 1); /* less than a block */
+    disk_fails(FAULTFS_WRITE, 0, -1, ENOSPC);
+}
+
+/* Made on another file system. The copy must have these many things. */
+static void expect_backup(size_t count) {
+    char in_memory[] = "/dev/shm/evidenced-XXXXXX", on_disk[] = "/var/tmp/evidenced-XXXXXX";
+    char error[EVD_EMBEDDED_ERROR_BYTES] = "";
+    struct stat here, there;
+    struct evd_damage damage;
+    struct evd_store *live = store;
+    ck_assert(stat(directory, &here) == 0 && stat("/dev/shm", &there) == 0);
+    const char *backup = mkdtemp(here.st_dev == there.st_dev ? on_disk : in_memory);
+    ck_assert(backup != NULL && rmdir(backup) == 0);
+    ck_assert_msg(evd_store_back_up(store, backup, &damage).status == EVD_STORE_OK, "%s", damage.message);
+    const struct evd_embedded_options options = {
+        .directory = backup, .catalogue = &catalogue, .clock = store_clock, .free_bytes_floor = 1};
+    store = evd_embedded_open(&options, error);
+    ck_assert_msg(store != NULL, "%s", error);
+    ck_assert_uint_eq(ranks_found(), count);
+    evd_store_close(store);
+    ck_assert(evd_directory_discard(backup, error));
+    store = live;
+}
+
+START_TEST(backups_of_a_full_disk_write_nothing_to_it) {
+    disk_setup();
+    ck_assert_int_eq(WRITE(inserting(thing_key(1), IMAGE(.rank = 1))), EVD_STORE_OK);
+    fill_disk();
+    for (int i = 0; i < 8; i++)
+        expect_backup(1);
+    ck_assert_uint_eq(ranks_found(), 1);
+    disk_heals();
+    atomic_store(&disk.free_bytes, 0);
+    evd_store_close(store);
+    ck_assert_int_eq(failures(FAULTFS_WRITE), 0);
+    evd_arena_done(&arena);
+}
+END_TEST
+
+static struct evd_store *open_as_the_daemon(char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
+    const struct evd_embedded_options options = {.directory = directory,
+                                                 .catalogue = &catalogue,
+                                                 .clock = store_clock,
+                                                 .free_bytes_floor = 64 * EVD_MIB,
+                                                 .may_start_read_only = true};
+    return evd_embedded_open(&options, ret_error);
+}
+
+static void await_writable(void) {
+    while (evd_store_probe(store, 0).status != EVD_STORE_OK)
+        (void)sched_yield();
+}
+
+/* With thing 1 stored, and the disk full. */
+static void expect_read_only_until_space_returns(void) {
+    const struct evd_write write = inserting(thing_key(2), IMAGE(.rank = 2));
+    ck_assert_uint_ne(latest(thing_key(1)).size_bytes, 0);
+    ck_assert_uint_eq(ranks_found(), 1);
+    ck_assert_int_eq(evd_store_probe(store, 0).status, EVD_STORE_FULL);
+    ck_assert_int_eq(WRITE(write), EVD_STORE_FULL);
+    expect_backup(1);
+    disk_heals();
+    atomic_store(&disk.free_bytes, 0);
+    await_writable();
+    ck_assert_int_eq(WRITE(write), EVD_STORE_OK);
+    expect_after_restart((const unsigned[]){1, 2}, 2);
+}
+
+START_TEST(a_store_starts_read_only_on_a_full_disk) {
+    char error[EVD_EMBEDDED_ERROR_BYTES] = "";
+    disk_setup();
+    ck_assert_int_eq(WRITE(inserting(thing_key(1), IMAGE(.rank = 1))), EVD_STORE_OK);
+    fill_disk();
+    evd_store_close(store); /* the commit is only in the log */
+    FILE *leftover = fopen(evd_text_print(&arena, "%s/000999.sst", directory).bytes, "we");
+    ck_assert(leftover != NULL && fputs("of a failed flush", leftover) >= 0 && fclose(leftover) == 0);
+    store = open_as_the_daemon(error);
+    ck_assert_msg(store != NULL, "%s", error);
+    ck_assert_ptr_null(open_as_the_daemon(error));
+    ck_assert_ptr_nonnull(strstr(error, "in use"));
+    expect_read_only_until_space_returns();
+}
+END_TEST
+
+START_TEST(a_store_is_read_only_after_a_commit_met_a_full_disk) {
+    disk_setup();
+    evd_store_close(store);
+    struct evd_test_clock still; /* so that the space gate does not look again */
+    evd_test_clock_init(&still, 1000);
+    store_clock = &still.clock;
+    disk_open();
+    ck_assert_int_eq(WRITE(inserting(thing_key(1), IMAGE(.rank = 1))), EVD_STORE_OK);
+    fill_disk();
+    ck_assert_int_eq(WRITE(inserting(thing_key(3), IMAGE(.rank = 3))), EVD_STORE_CONFLICT);
+    expect_read_only_until_space_returns();
+}
+END_TEST
+
+/* A disk that is full although statvfs promised space. A restart must find every acknowledged commit and no half one.
+ */
 static void full_child(int64_t times) {
     const struct evd_write writes[] = {inserting(thing_key(2), IMAGE(.rank = 2)),
                                        inserting(thing_key(3), IMAGE(.rank = 3))};
     disk_open();
     bool fine = WRITE(inserting(thing_key(1), IMAGE(.rank = 1))) == EVD_STORE_OK;
     disk_fails(FAULTFS_WRITE, 0, times, ENOSPC);
-    struct evd_txn *txn = begin_until(evd_store_fixture_in(times < 0 ? SHORT_MS : 60000));
-    enum evd_store_status hit = evd_txn_commit(txn, writes, 2).status;
-    fine &= hit == (times < 0 ? EVD_STORE_UNKNOWN : EVD_STORE_CONFLICT);
+    enum evd_store_status hit = commit(begin(), writes, 2);
+    fine &= latest(thing_key(1)).size_bytes > 0;
     disk_heals();
-    if (hit == EVD_STORE_UNKNOWN) hit = evd_txn_commit_again(txn, evd_store_fixture_far()).status;
-    evd_txn_close(txn);
+    await_writable();
     fine &= hit == EVD_STORE_CONFLICT;
     fine &= WRITE(inserting(thing_key(4), IMAGE(.rank = 4))) == EVD_STORE_OK;
     evd_store_close(store);
@@ -130,13 +229,9 @@ static void full_disk(int64_t times) {
     disk_open();
     ck_assert_uint_ne(latest(thing_key(1)).size_bytes, 0);
     ck_assert_int_eq(latest(thing_key(2)).size_bytes > 0, latest(thing_key(3)).size_bytes > 0);
-    if (WIFEXITED(status)) {
-        ck_assert_int_eq(WEXITSTATUS(status), 0);
-        ck_assert_uint_ne(latest(thing_key(4)).size_bytes, 0);
-        ck_assert_uint_eq(latest(thing_key(2)).size_bytes, 0);
-    } else {
-        ck_assert_int_eq(WTERMSIG(status), SIGABRT);
-    }
+    ck_assert_int_eq(status, 0);
+    ck_assert_uint_ne(latest(thing_key(4)).size_bytes, 0);
+    ck_assert_uint_eq(latest(thing_key(2)).size_bytes, 0);
     suite_close();
 }
 
@@ -152,5 +247,6 @@ END_TEST
 
 EVD_TEST_MAIN("store: full disk", a_full_disk_is_full_until_space_returns,
               a_disk_that_fills_up_unnoticed_is_noticed_by_time_commits_or_bytes, a_disk_too_full_to_open_is_said_so,
-              recovery_waits_for_space, an_unannounced_full_disk_loses_nothing,
-              a_disk_that_stays_full_unannounced_loses_nothing)
+              recovery_waits_for_space, backups_of_a_full_disk_write_nothing_to_it,
+              a_store_starts_read_only_on_a_full_disk, a_store_is_read_only_after_a_commit_met_a_full_disk,
+              an_unannounced_full_disk_loses_nothing, a_disk_that_stays_full_unannounced_loses_nothing)

@@ -27,6 +27,7 @@ struct evd_embedded_options {
     uint64_t write_buffer_bytes;           /* of all column families together; 0: 256 MiB */
     uint64_t block_cache_bytes;            /* 0: 32 MiB */
     bool leaves_out_damaged;               /* open a damaged log up to there, and say so */
+    bool may_start_read_only;              /* on a full disk; commits then end FULL until there is space */
     /* Optional. Called during open after each stored batch of an index build, with the records indexed in this run.
      * The upgrade from format 4 reports the files that it has written as the index "files". */
     void (*progress)(void *self, const char *index, uint64_t records, bool complete);

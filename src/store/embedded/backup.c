@@ -55,19 +55,25 @@ static bool copy_file(int from, int to, const char *name, bool is_content) {
     return copied;
 }
 
+struct selection {
+    bool are_contents;
+    const rocksdb_livefiles_t *tables; /* NULL: all */
+};
+
 /* RocksDB's own log of what it does, and its lock, stay; and what a disk has at its root, which only root may read. */
-static bool is_copied(const char *name) {
+static bool is_selected(const char *name, const rocksdb_livefiles_t *tables) {
+    if (tables != NULL && strstr(name, ".sst") != NULL) return evd_table_is_live(tables, name);
     return name[0] != '.' && strcmp(name, "LOCK") != 0 && strncmp(name, "LOG", 3) != 0 &&
            strcmp(name, "lost+found") != 0;
 }
 
-static bool copy_files(int from, int to, bool are_contents, struct evd_disk_check *check, char *ret_error) {
+static bool copy_files(int from, int to, struct selection selection, struct evd_disk_check *check, char *ret_error) {
     DIR *stream = fdopendir(dup(from));
     const char *name = NULL;
     bool copied = stream != NULL;
     while (copied && (name = evd_next_name(stream)) != NULL)
         copied = (check == NULL || evd_disk_check_pace(check, 0)) &&
-                 (!is_copied(name) || copy_file(from, to, name, are_contents));
+                 (!is_selected(name, selection.tables) || copy_file(from, to, name, selection.are_contents));
     copied = copied && errno == 0 && fsync(to) == 0;
     if (!copied)
         (void)EVD_REFUSE(ret_error, "%.200s cannot be copied: %s.", name == NULL ? "The directory" : name,
@@ -86,7 +92,7 @@ static bool copy_contents(const char *from, const char *to, struct evd_disk_chec
     bool is_made = evd_path_join(to, EVD_FILES_DIRECTORY, path) && mkdir(path, 0700) == 0;
     int target = is_made ? open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
     bool is_complete = target >= 0
-                           ? copy_files(source, target, true, check, ret_error)
+                           ? copy_files(source, target, (struct selection){.are_contents = true}, check, ret_error)
                            : EVD_REFUSE(ret_error, "The full texts cannot be copied: %s.", strerrordesc_np(errno));
     if (target >= 0) (void)close(target);
     (void)close(source);
@@ -106,7 +112,8 @@ bool evd_embedded_copy(const char *from, const char *to, char ret_error[EVD_EMBE
     else if (mkdir(to, 0700) != 0 || (target = open(to, O_RDONLY | O_DIRECTORY | O_CLOEXEC)) < 0)
         (void)EVD_REFUSE(ret_error, "The directory %s cannot be created: %s.", to, strerrordesc_np(errno));
     else
-        copied = copy_contents(from, to, NULL, ret_error) && copy_files(source, target, false, NULL, ret_error);
+        copied = copy_contents(from, to, NULL, ret_error) &&
+                 copy_files(source, target, (struct selection){0}, NULL, ret_error);
     if (target >= 0) (void)close(target);
     if (lock >= 0) (void)close(lock);
     (void)close(source);
@@ -126,8 +133,35 @@ static bool fail_write(struct backup *backup) {
                                strerrordesc_np(errno));
 }
 
+/* Keeps an earlier failure, such as a shutdown. */
+static bool fail_copy(struct backup *backup, const char *sentence) {
+    return backup->check.status == EVD_STORE_OK && evd_disk_check_fail(&backup->check, evd_write_error_status(errno),
+                                                                       "%.*s", (int)strlen(sentence) - 1, sentence);
+}
+
 static uint64_t count_unflushed(const struct evd_database *database) {
     return evd_database_total(database, "rocksdb.num-entries-active-mem-table");
+}
+
+/* RocksDB cannot make a checkpoint through a read-only handle, but then no file changes. A failed flush or compaction
+ * may have left tables that are no part of the database. */
+static bool copy_database(struct backup *backup, int from, int to) {
+    char error[EVD_EMBEDDED_ERROR_BYTES];
+    const rocksdb_livefiles_t *tables = rocksdb_livefiles(backup->store->database.base);
+    bool is_copied = copy_files(from, to, (struct selection){.tables = tables}, &backup->check, error);
+    if (!is_copied) (void)fail_copy(backup, error);
+    rocksdb_livefiles_destroy(tables);
+    return is_copied;
+}
+
+static bool copy_read_only(struct backup *backup) {
+    const int flags = O_RDONLY | O_DIRECTORY | O_CLOEXEC;
+    int from = open(backup->store->directory, flags);
+    int to = from >= 0 && mkdir(backup->check.directory, 0700) == 0 ? open(backup->check.directory, flags) : -1;
+    bool is_copied = to >= 0 ? copy_database(backup, from, to) : fail_write(backup);
+    if (to >= 0) (void)close(to);
+    if (from >= 0) (void)close(from);
+    return is_copied;
 }
 
 /* Without a flush, RocksDB copies the write-ahead logs and writes nothing to the store's disk. */
@@ -162,10 +196,10 @@ static bool write_copy(struct backup *backup, bool flushes) {
         return evd_disk_check_fail(&backup->check, EVD_STORE_UNAVAILABLE,
                                    "The store is recovering from a failed write");
     evd_damage_review(backup->store, evd_uuid_nil());
-    if (write_checkpoint(backup, flushes) &&
-        !copy_contents(backup->store->directory, backup->check.directory, &backup->check, error) &&
-        backup->check.status == EVD_STORE_OK)
-        (void)evd_disk_check_fail(&backup->check, evd_write_error_status(errno), "%.*s", (int)strlen(error) - 1, error);
+    bool has_database = evd_database_is_read_only(&backup->store->database) ? copy_read_only(backup)
+                                                                            : write_checkpoint(backup, flushes);
+    if (has_database && !copy_contents(backup->store->directory, backup->check.directory, &backup->check, error))
+        (void)fail_copy(backup, error);
     evd_session_end(&session);
     return backup->check.status == EVD_STORE_OK;
 }

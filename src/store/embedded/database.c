@@ -6,7 +6,7 @@
  * leaves. Whatever is not exactly as we would have left it is looked at read-only first, so that refusing changes
  * nothing.
  */
-#include "internal.h"
+#include "files.h"
 
 #include "evidenced/base/limits.h"
 #include "evidenced/base/text.h"
@@ -14,10 +14,12 @@
 #include <assert.h>
 #include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <sys/statvfs.h>
+#include <unistd.h>
 
 enum {
-    WARNINGS = 2, /* of RocksDB's InfoLogLevel */
+    HEADERS_ONLY = 5, /* of RocksDB's InfoLogLevel */
     OPEN_FILES = 1024,
     LOG_FILES = 4,
     BACKGROUND_JOBS = 2,
@@ -75,6 +77,15 @@ static void limit_background_writes(rocksdb_options_t *options) {
     rocksdb_options_set_bytes_per_sync(options, BURST_BYTES);
 }
 
+/* A new manifest for every flush and compaction. One that grows keeps erased names, in the keys of old tables. */
+static void renew_manifests(rocksdb_options_t *options) {
+    char *unknown_option = NULL;
+    rocksdb_options_set_max_manifest_file_size(options, 1);
+    /* From 10.8, RocksDB raises that limit in proportion to the manifest's size. Older versions reject this option. */
+    rocksdb_get_options_from_string(options, "max_manifest_space_amp_pct=0", options, &unknown_option);
+    rocksdb_free(unknown_option);
+}
+
 void evd_database_options_init(struct evd_database_options *options, uint64_t write_buffer_bytes,
                                uint64_t block_cache_bytes) {
     uint64_t buffer_bytes = write_buffer_bytes / 4;
@@ -91,9 +102,9 @@ void evd_database_options_init(struct evd_database_options *options, uint64_t wr
     rocksdb_options_set_max_open_files(options->all, OPEN_FILES);
     rocksdb_options_set_keep_log_file_num(options->all, LOG_FILES);
     rocksdb_options_set_max_log_file_size(options->all, 4 * EVD_MIB);
-    rocksdb_options_set_info_log_level(options->all, WARNINGS);
-    /* A new manifest for every flush and compaction. One that grows keeps erased names, in the keys of old tables. */
-    rocksdb_options_set_max_manifest_file_size(options->all, 1);
+    /* RocksDB aborts when it writes to its text LOG after a write to it failed. Headers are written only at opening. */
+    rocksdb_options_set_info_log_level(options->all, HEADERS_ONLY);
+    renew_manifests(options->all);
     /* Otherwise a log that recovery read nothing from stays for six hours, and a purge waits for it. */
     rocksdb_options_set_delete_obsolete_files_period_micros(options->all, 0);
     options->records = options_new(buffer_bytes, options->records_table);
@@ -347,8 +358,11 @@ static char *open_in_mode(struct evd_database *database, const struct evd_databa
     int count = has_chunks(options, directory) ? EVD_FAMILY_COUNT : EVD_FAMILY_CHUNKS;
     char *message = NULL;
     rocksdb_options_set_wal_recovery_mode(options->all, recovery_mode);
-    database->base = rocksdb_open_column_families(options->all, directory, count, family_names, family_options,
-                                                  database->families, &message);
+    if (evd_database_is_read_only(database))
+        message = evd_database_open_read_only(database, options, directory);
+    else
+        database->base = rocksdb_open_column_families(options->all, directory, count, family_names, family_options,
+                                                      database->families, &message);
     rocksdb_options_set_wal_recovery_mode(options->all, rocksdb_point_in_time_recovery);
     return message;
 }
@@ -429,6 +443,45 @@ bool evd_database_open(struct evd_database *database, const struct evd_database_
     return true;
 }
 
+/* A read-only handle does not take RocksDB's lock. The sync keeps it from showing a commit that a power cut could undo.
+ */
+static FILE *lock_and_sync(const char *directory, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
+    char path[PATH_MAX];
+    const struct flock whole = {.l_type = F_WRLCK, .l_whence = SEEK_SET};
+    FILE *lock = evd_path_join(directory, "LOCK", path) ? fopen(path, "ae") : NULL;
+    if (lock != NULL && fcntl(fileno(lock), F_OFD_SETLK, &whole) == 0 && syncfs(fileno(lock)) == 0) return lock;
+    if (errno == EAGAIN)
+        (void)EVD_REFUSE(ret_error, "The store in %s is in use by another process.", directory);
+    else
+        (void)EVD_REFUSE(ret_error, "The store in %s cannot be opened: %s.", directory, strerrordesc_np(errno));
+    if (lock != NULL) (void)fclose(lock);
+    return NULL;
+}
+
+static bool needs_no_upgrade(const struct evd_database *database, const char *directory,
+                             char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
+    enum format format = format_check(database->base, database->families, EVD_FAMILY_CHUNKS, directory, ret_error);
+    if (format == FORMAT_REFUSED) return false;
+    return (format == FORMAT_OURS && database->families[EVD_FAMILY_CHUNKS] == NULL) ||
+           EVD_REFUSE(ret_error, "The disk that holds %s has too little space left to upgrade the store.", directory);
+}
+
+bool evd_database_open_on_full_disk(struct evd_database *database, const struct evd_database_options *options,
+                                    const char *directory, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
+    if (directory_look(directory) != FOUND_DATABASE)
+        return EVD_REFUSE(ret_error, "The disk that holds %s has too little space left to create a store.", directory);
+    struct evd_database opened = {.read_only_lock = lock_and_sync(directory, ret_error)};
+    if (opened.read_only_lock == NULL) return false;
+    char *message = open_and_recover(&opened, options, directory);
+    bool is_open = message == NULL ? needs_no_upgrade(&opened, directory, ret_error)
+                                   : refuse_by_rocksdb(ret_error, directory, message);
+    if (is_open)
+        *database = opened;
+    else
+        evd_database_close(&opened);
+    return is_open;
+}
+
 bool evd_database_open_family(struct evd_database *database, const struct evd_database_options *options,
                               const char *directory, enum evd_family family, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
     const char *names[] = {family_names[EVD_FAMILY_META], family_names[family]};
@@ -480,9 +533,9 @@ bool evd_database_forget_logs(struct evd_database *database, const struct evd_da
 }
 
 void evd_database_close(struct evd_database *database) {
-    if (database->base == NULL) return;
-    for (int family = 0; family < EVD_FAMILY_COUNT; family++)
+    for (int family = 0; family < EVD_FAMILY_COUNT && database->base != NULL; family++)
         if (database->families[family] != NULL) rocksdb_column_family_handle_destroy(database->families[family]);
-    rocksdb_close(database->base);
+    if (database->base != NULL) rocksdb_close(database->base);
+    if (database->read_only_lock != NULL) (void)fclose(database->read_only_lock);
     *database = (struct evd_database){0};
 }

@@ -68,7 +68,7 @@ static void embedded_figures(struct evd_store *base, struct evd_store_figures *r
         .conflicts = atomic_load(&store->conflicts),
         .unknown = atomic_load(&store->unknown),
         .recoveries = atomic_load(&store->recoveries),
-        .free_bytes = evd_space_look(&store->space),
+        .free_bytes = evd_space_on_disk(&store->space),
         .open = !evd_gate_is_poisoned(&store->gate),
     };
 }
@@ -99,7 +99,7 @@ static void embedded_close(struct evd_store *base) {
     /* Damage to the log's last record looks like a crash and goes unnoticed; damage to a table file does not. If the
      * flush fails, the log still holds every commit. */
     char ignored[EVD_EMBEDDED_ERROR_BYTES];
-    if (store->database.base != NULL && !evd_gate_is_poisoned(&store->gate) &&
+    if (store->database.base != NULL && !evd_gate_is_poisoned(&store->gate) && !store->space.is_read_only &&
         evd_space_suffices_to_open(&store->space))
         (void)evd_database_flush(&store->database, ignored);
     evd_database_close(&store->database);
@@ -177,6 +177,8 @@ static bool open_database(struct evd_embedded *store, bool leaves_out_damaged,
         return EVD_REFUSE(
             ret_error, "%.350s. Restore a backup, or salvage this directory up to the damage with evidenced --restore.",
             found);
+    if (store->space.is_read_only)
+        return evd_database_open_on_full_disk(&store->database, &store->options, store->directory, ret_error);
     if (!evd_database_open(&store->database, &store->options, store->directory, true, ret_error)) return false;
     if (sound) return true;
     if (evd_database_forget_logs(&store->database, &store->options, store->directory, ret_error))
@@ -190,7 +192,13 @@ static bool embedded_start(struct evd_embedded *store, const struct evd_embedded
     if (mkdir(store->directory, 0700) != 0 && errno != EEXIST)
         return EVD_REFUSE(ret_error, "The directory %s cannot be created: %s.", store->directory,
                           strerrordesc_np(errno));
-    if (!evd_space_suffices_to_open(&store->space))
+    assert(!options->may_start_read_only || !options->leaves_out_damaged);
+    int error = evd_space_try_write(&store->space);
+    if (error != 0 && error != ENOSPC)
+        return EVD_REFUSE(ret_error, "The store in %s cannot be written: %s.", store->directory,
+                          strerrordesc_np(error));
+    store->space.is_read_only = error == ENOSPC;
+    if (store->space.is_read_only && !options->may_start_read_only)
         return EVD_REFUSE(ret_error, "The disk that holds %s has too little space left to open the store.",
                           store->directory);
     if (!open_database(store, options->leaves_out_damaged, ret_error)) return false;

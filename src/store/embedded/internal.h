@@ -100,7 +100,12 @@ struct evd_database_options {
 struct evd_database {
     rocksdb_t *base; /* NULL: not open */
     rocksdb_column_family_handle_t *families[EVD_FAMILY_COUNT];
+    FILE *read_only_lock; /* held in place of RocksDB's own, after evd_database_open_on_full_disk */
 };
+
+static inline bool evd_database_is_read_only(const struct evd_database *database) {
+    return database->read_only_lock != NULL;
+}
 
 void evd_database_options_init(struct evd_database_options *options, uint64_t write_buffer_bytes,
                                uint64_t block_cache_bytes);
@@ -112,6 +117,10 @@ rocksdb_readoptions_t *evd_read_options_new(void);
 /** Open, or with may_create make, the database. False: nothing is open and ret_error says why, for an operator. */
 bool evd_database_open(struct evd_database *database, const struct evd_database_options *options, const char *directory,
                        bool may_create, char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
+/** Opens a store of the current format for reading, with its logs replayed in memory. Needs no free space. False as for
+ * open. */
+bool evd_database_open_on_full_disk(struct evd_database *database, const struct evd_database_options *options,
+                                    const char *directory, char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
 /** Open one family of a damaged one to be read; changes nothing. Its handle is NULL if the store is older than the
  * family. False as for open. */
 bool evd_database_open_family(struct evd_database *database, const struct evd_database_options *options,
@@ -146,6 +155,9 @@ bool evd_embedded_copy(const char *from, const char *to, char ret_error[EVD_EMBE
 
 /** The next name in a directory; NULL: there is none (errno is 0), or it cannot be read. */
 const char *evd_next_name(DIR *stream);
+
+/** Is the file of this name among these tables? */
+bool evd_table_is_live(const rocksdb_livefiles_t *tables, const char *name);
 
 /** Is a file of this name one of RocksDB's logs of commits? */
 bool evd_is_log(const char *name);
@@ -221,6 +233,7 @@ struct evd_space {
     char *directory;
     const struct evd_clock *clock;
     uint64_t floor_bytes;
+    atomic_bool is_read_only; /* the store was opened on a full disk, and may use no space until it reopens */
     pthread_mutex_t mutex;
     int64_t read_at_ms;  /* of the last look at the disk */
     uint64_t free_bytes; /* as found then */
@@ -233,6 +246,8 @@ void evd_space_init(struct evd_space *space, const char *directory, const struct
                     uint64_t floor_bytes);
 void evd_space_done(struct evd_space *space);
 /** Free bytes on the disk, looked up now. */
+uint64_t evd_space_on_disk(struct evd_space *space);
+/** The same, but 0 while the store is read-only. */
 uint64_t evd_space_look(struct evd_space *space);
 /** May a commit of size_bytes go ahead? Looks at the disk now and then only, but always while it is full. */
 bool evd_space_admits(struct evd_space *space, uint64_t size_bytes);
@@ -242,6 +257,8 @@ bool evd_space_admits_in_reserve(struct evd_space *space, uint64_t size_bytes);
 bool evd_space_has_room(struct evd_space *space, uint64_t size_bytes);
 /** Enough for RocksDB to open and to write out what it recovers? */
 bool evd_space_suffices_to_open(struct evd_space *space);
+/** The same, confirmed by writing a sample. Returns 0, ENOSPC, or the errno of a disk that fails otherwise. */
+int evd_space_try_write(struct evd_space *space);
 
 struct evd_reclaim {
     pthread_t thread;

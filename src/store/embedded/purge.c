@@ -103,12 +103,6 @@ static uint64_t file_number(const char *name) {
     return (is_manifest ? *end == '\0' : strcmp(end, ".sst") == 0 || strcmp(end, ".log") == 0) ? number : 0;
 }
 
-static bool is_live(const rocksdb_livefiles_t *tables, const char *name) {
-    for (int i = 0; i < rocksdb_livefiles_count(tables); i++)
-        if (strcmp(rocksdb_livefiles_name(tables, i) + 1, name) == 0) return true; /* it begins with a slash */
-    return false;
-}
-
 struct file_numbers {
     uint64_t oldest, newest;
 };
@@ -121,7 +115,7 @@ static bool find_transient_files(const struct evd_embedded *store, struct file_n
     const rocksdb_livefiles_t *tables = rocksdb_livefiles(store->database.base);
     for (const char *name; (name = evd_next_name(stream)) != NULL;) {
         uint64_t number = file_number(name);
-        if (number == 0 || is_live(tables, name)) continue;
+        if (number == 0 || evd_table_is_live(tables, name)) continue;
         if (number < found.oldest) found.oldest = number;
         if (number > found.newest) found.newest = number;
     }

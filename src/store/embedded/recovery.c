@@ -5,15 +5,19 @@
  * what it recovered to table files and syncs them (avoid_flush_during_recovery stays off); the explicit flush makes
  * sure. Only then is what a witness shows also what the disk holds. Any failure on the way, also a read error, closes
  * the database again and starts over after a pause, for as long as it takes.
+ *
+ * A disk that is too full for that is opened read-only, so that reads and backups go on. The thread then watches the
+ * disk, and reopens the store once there is space.
  */
 #include "internal.h"
 
 #include "evidenced/base/sha256.h"
 
+#include <errno.h>
 #include <limits.h>
 #include <unistd.h>
 
-enum { PAUSE_FIRST_MS = 25, PAUSE_LONGEST_MS = 2000 };
+enum { PAUSE_FIRST_MS = 25, PAUSE_LONGEST_MS = 2000, SPACE_POLL_MS = 250 };
 
 /* False: the witness cannot be read. */
 static bool fate_read(struct evd_embedded *store, const rocksdb_readoptions_t *options,
@@ -38,12 +42,13 @@ static bool fate_read(struct evd_embedded *store, const rocksdb_readoptions_t *o
     return true;
 }
 
+/* A read-only handle can show that a commit is absent, but cannot make one durable that it finds in the log. */
 static bool resolve(struct evd_embedded *store) {
     rocksdb_readoptions_t *options = evd_read_options_new();
     bool fine = true;
     for (struct evd_pending *pending = store->gate.pendings; pending != NULL && fine; pending = pending->next) {
         enum evd_fate fate;
-        fine = fate_read(store, options, pending, &fate);
+        fine = fate_read(store, options, pending, &fate) && !(fate == EVD_FATE_LANDED && store->space.is_read_only);
         if (fine) evd_gate_decide(&store->gate, pending, fate);
     }
     rocksdb_readoptions_destroy(options);
@@ -58,16 +63,24 @@ static bool has_identity(const char *directory) {
 }
 
 static bool reopen(struct evd_embedded *store, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
-    if (!evd_space_suffices_to_open(&store->space))
-        return EVD_REFUSE(ret_error, "The disk has too little space left to open the store.");
+    struct evd_database *database = &store->database;
+    int error = evd_space_try_write(&store->space);
+    if (error != 0 && error != ENOSPC)
+        return EVD_REFUSE(ret_error, "The store in %s cannot be written: %s.", store->directory,
+                          strerrordesc_np(error));
+    bool is_full = error == ENOSPC;
+    store->space.is_read_only = is_full;
     if (!has_identity(store->directory)) return EVD_REFUSE(ret_error, "%s holds no store.", store->directory);
     if (!evd_logs_are_sound(store->directory, ret_error)) return false;
-    if (!evd_database_open(&store->database, &store->options, store->directory, false, ret_error)) return false;
-    if (evd_database_flush(&store->database, ret_error)) {
-        if (resolve(store)) return true;
-        (void)EVD_REFUSE(ret_error, "The pending commits cannot be read back.");
-    }
-    evd_database_close(&store->database);
+    bool is_open = is_full ? evd_database_open_on_full_disk(database, &store->options, store->directory, ret_error)
+                           : evd_database_open(database, &store->options, store->directory, false, ret_error) &&
+                                 evd_database_flush(database, ret_error);
+    if (is_open && resolve(store)) return true;
+    if (is_open)
+        (void)EVD_REFUSE(ret_error, "%s",
+                         is_full ? "The disk has too little space left to open the store."
+                                 : "The pending commits cannot be read back.");
+    evd_database_close(database);
     return false;
 }
 
@@ -81,9 +94,20 @@ static bool reopens(struct evd_embedded *store) {
     return is_open;
 }
 
+/* False: the store is closing. */
+static bool await_reason_to_reopen(struct evd_embedded *store) {
+    while (store->space.is_read_only && !evd_gate_is_poisoned(&store->gate) &&
+           evd_gate_pause(&store->gate, SPACE_POLL_MS)) {
+        if (evd_space_try_write(&store->space) != 0 || !evd_gate_enter(&store->gate, INT64_MIN)) continue;
+        evd_gate_poison(&store->gate);
+        evd_gate_leave(&store->gate);
+    }
+    return evd_gate_await_drained(&store->gate);
+}
+
 void *evd_recovery_run(void *embedded) {
     struct evd_embedded *store = embedded;
-    while (evd_gate_await_drained(&store->gate)) {
+    while (await_reason_to_reopen(store)) {
         evd_database_close(&store->database);
         for (int64_t pause_ms = PAUSE_FIRST_MS; !reopens(store);) {
             if (!evd_gate_pause(&store->gate, pause_ms)) return NULL;

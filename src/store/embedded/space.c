@@ -1,5 +1,5 @@
 /*
- * The space gate. RocksDB aborts the process when it writes on after the disk was full, so the store refuses first.
+ * The space gate. A write that meets a full disk makes the store reopen, so the store refuses first.
  *
  * One look at the disk serves many commits: until LOOK_EVERY_MS of the clock have passed, or LOOK_EVERY commits or an
  * eighth of the floor in bytes went by. While the disk is full every commit looks, so the store recovers by itself
@@ -10,7 +10,10 @@
 #include "evidenced/base/clock.h"
 #include "evidenced/base/limits.h"
 
+#include <errno.h>
+#include <fcntl.h>
 #include <sys/statvfs.h>
+#include <unistd.h>
 
 enum { LOOK_EVERY_MS = 100, LOOK_EVERY = 64 };
 
@@ -38,7 +41,7 @@ static void look(struct evd_space *space, int64_t now_ms) {
     space->commits = 0;
 }
 
-uint64_t evd_space_look(struct evd_space *space) {
+uint64_t evd_space_on_disk(struct evd_space *space) {
     int64_t now_ms = evd_clock_monotonic_ms(space->clock);
     (void)pthread_mutex_lock(&space->mutex);
     look(space, now_ms);
@@ -47,7 +50,12 @@ uint64_t evd_space_look(struct evd_space *space) {
     return free_bytes;
 }
 
+uint64_t evd_space_look(struct evd_space *space) {
+    return space->is_read_only ? 0 : evd_space_on_disk(space);
+}
+
 bool evd_space_admits(struct evd_space *space, uint64_t size_bytes) {
+    if (space->is_read_only) return false;
     int64_t now_ms = evd_clock_monotonic_ms(space->clock);
     (void)pthread_mutex_lock(&space->mutex);
     space->written_bytes += size_bytes;
@@ -77,5 +85,21 @@ bool evd_space_has_room(struct evd_space *space, uint64_t size_bytes) {
 
 bool evd_space_suffices_to_open(struct evd_space *space) {
     static const uint64_t enough_bytes = 64 * EVD_MIB;
-    return evd_space_look(space) >= (space->floor_bytes < enough_bytes ? space->floor_bytes : enough_bytes);
+    return evd_space_on_disk(space) >= (space->floor_bytes < enough_bytes ? space->floor_bytes : enough_bytes);
+}
+
+/* A quota or a lack of inodes does not show in the free bytes. The sample is larger than the headers that RocksDB
+ * writes to its text LOG at opening, where a failed write aborts the process. */
+int evd_space_try_write(struct evd_space *space) {
+    static char sample[256 << 10];
+    if (!evd_space_suffices_to_open(space)) return ENOSPC;
+    int file = open(space->directory, O_TMPFILE | O_WRONLY | O_CLOEXEC, 0600), error = 0;
+    if (file < 0) return errno == ENOSPC || errno == EDQUOT ? ENOSPC : 0; /* not every file system has such files */
+    for (size_t done = 0; done < sizeof sample && error == 0;) {
+        ssize_t count = write(file, sample + done, sizeof sample - done);
+        if (count < 0) error = errno == EDQUOT ? ENOSPC : errno;
+        if (count > 0) done += (size_t)count;
+    }
+    (void)close(file);
+    return error;
 }

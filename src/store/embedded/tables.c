@@ -140,6 +140,12 @@ bool evd_tables_read(const struct evd_tables *tables, struct evd_disk_check *che
     return is_read;
 }
 
+bool evd_table_is_live(const rocksdb_livefiles_t *tables, const char *name) {
+    for (int i = 0; i < rocksdb_livefiles_count(tables); i++)
+        if (strcmp(rocksdb_livefiles_name(tables, i) + 1, name) == 0) return true; /* it begins with a slash */
+    return false;
+}
+
 uint64_t evd_database_total(const struct evd_database *database, const char *property) {
     uint64_t total = 0, value = 0;
     for (enum evd_family family = 0; family < EVD_FAMILY_COUNT; family++)

@@ -41,6 +41,7 @@ void evd_tombstones_account(struct evd_embedded *store, struct evd_tombstones be
         !atomic_compare_exchange_strong(&store->next_flush_ms, &due_ms, now_ms + REMOVAL_INTERVAL_MS))
         return;
     store->skipped_tombstones = 0;
+    if (!evd_space_admits(&store->space, 0)) return;
     if (after.memtable_steps - before.memtable_steps >= skipped)
         flush_index(store);
     else
