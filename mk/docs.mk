@@ -52,13 +52,13 @@ options-check: $(MANUAL)
 .PHONY: check-tutorial tutorial
 
 # check-tutorial: does every command in docs/api/tutorial.md print what it shows?
-check-tutorial: $(PROGRAMS)
+check-tutorial: $(PROGRAMS) console
 	@$(DEMO_NODE)
 	@EVIDENCED_BIN=$(abspath $(O)) $(NODE) --test tests/tutorial/page.test.mjs
 	@$(NODE) tests/tutorial/run.mjs docs/api/tutorial.md $(O) $(BUILD)/totals/$@@$(PROFILE)
 
 # tutorial: write what the commands print now into docs/api/tutorial.md, to be read before it is committed
-tutorial: $(PROGRAMS)
+tutorial: $(PROGRAMS) console
 	@$(DEMO_NODE)
 	@$(NODE) tests/tutorial/run.mjs --write docs/api/tutorial.md $(O)
 

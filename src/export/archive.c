@@ -228,7 +228,7 @@ static bool plan_write(struct evd_call *call, struct evd_export_stream *stream, 
     struct evd_archive_definition *profiles = EVD_NEW_ARRAY(arena, struct evd_archive_definition, plan->profile_count);
     size_t count = plan->form_count * FORM_SETS + PROJECT_SETS;
     (void)out;
-    archive->zip = evd_zip_new(arena);
+    archive->zip = evd_zip_new(arena, EVD_ZIP_ANY_SIZE);
     archive->parts = EVD_NEW_ARRAY(arena, struct evd_export_part, count);
     archive->files = EVD_NEW_ARRAY(arena, struct evd_archive_file, count);
     archive->manifest =

@@ -97,7 +97,7 @@ static struct evd_text path_of(const struct evd_study_file *file, bool is_old_fo
 static void begin_file(struct evd_call *call, struct evd_export_stream *stream, const struct evd_study_file *file) {
     struct evd_sheet_writer writer = evd_sheet_writer(&stream->sheet, &stream->part.files->table);
     struct evd_text path = path_of(file, evd_export_is_before_format_3(call), evd_call_arena(call));
-    evd_zip_begin(evd_archive_zip(stream), path.bytes);
+    evd_zip_begin_sized(evd_archive_zip(stream), path.bytes, file->size_bytes);
     evd_sheet_id(&writer, file->study);
     evd_sheet_id(&writer, file->base.id);
     evd_sheet_text(&writer, evd_name_text(&evd_names_file_kind, file->kind));

@@ -171,7 +171,7 @@ static void paper_read(struct evd_call *call, const struct evd_export_stream *st
     *paper = (struct evd_paper){.call = call,
                                 .report = report,
                                 .arena = arena,
-                                .zip = evd_zip_new(arena),
+                                .zip = evd_zip_new(arena, EVD_ZIP_BELOW_4_GIB),
                                 .staged = evd_sheet_new(arena),
                                 .folder = EVD_TEXT("")};
     evd_buffer_init(&paper->contents, arena, 4 * EVD_KIB);
