@@ -32,17 +32,27 @@ struct evd_forest_layout {
 
 struct evd_forest_layout evd_forest_lay_out(const struct evd_meta_report *report, struct evd_arena *arena);
 
-/** An effect as a value of the axis, which is linear for proportions and correlations. */
-double evd_forest_axis_value(const struct evd_forest_layout *layout, double effect);
+/**
+ * Set the ticks of the axis. Unless the report sets its ends, it holds the totals and the rows that have weight.
+ * Needs the layout's total and `has_null`.
+ */
+void evd_forest_choose_axis(struct evd_forest_layout *layout, struct evd_arena *arena);
 
-static inline bool evd_forest_has_diamond(const struct evd_meta_fit *fit) {
-    return fit->status == EVD_META_FITTED && fit->row_count > 1;
+/** From the natural scale to a value of the axis, which is linear for proportions and correlations. */
+double evd_forest_axis_value(const struct evd_forest_layout *layout, double value);
+
+/** The overall estimate with its prediction interval. */
+struct evd_meta_shown evd_forest_prediction(const struct evd_meta_result *result);
+
+/** A total that failed has a line too, which says so. */
+static inline bool evd_forest_has_total_line(const struct evd_meta_fit *fit) {
+    return fit->status != EVD_META_NOT_POOLED && fit->row_count > 1;
 }
 
 /** The footnote symbols of a row. */
-const char *evd_forest_marks(const struct evd_meta_result *result, size_t row, struct evd_arena *arena);
+const char *evd_forest_marks(const struct evd_meta_report *report, size_t row, struct evd_arena *arena);
 
-/** The model, footnotes, the key to the risk of bias, and the studies that are not pooled. Returns the y below them. */
+/** Cautions, the model, footnotes, any regression, and the studies that are not pooled. Returns the y below them. */
 int evd_forest_draw_notes(const struct evd_meta_report *report, int y, int width, struct evd_buffer *out);
 
 #endif

@@ -2,6 +2,7 @@
 
 #include "evidenced/base/arena.h"
 #include "formats/bias_svg.h"
+#include "formats/meta_sentences.h"
 
 /* Keeps what follows a right-to-left name on its right. */
 #define LEFT_TO_RIGHT_MARK "\xE2\x80\x8E"
@@ -16,6 +17,11 @@ static const struct {
     [EVD_META_MARK_CORRECTED] = {"¶", "A cell is zero, so 0.5 is added to each cell for this study's effect."},
     [EVD_META_MARK_REPORTED] = {"#", "From the estimate that the study reports."},
     [EVD_META_MARK_FIGURE] = {"^", "Numbers were read from a figure."},
+    [EVD_META_MARK_CHANGE] = {"Δ", "Changes from baseline."},
+    [EVD_META_MARK_NEGATED] =
+        {"~", "The changes are given in the opposite direction, so the sign of the effect is reversed."},
+    [EVD_META_MARK_DIVIDED] = {"÷", "The control group is divided between the study's rows."},
+    [EVD_META_MARK_SHARED] = {"=", "The same control group is in several of the study's rows."},
 };
 
 struct notes {
@@ -23,10 +29,10 @@ struct notes {
     int y, width;
 };
 
-const char *evd_forest_marks(const struct evd_meta_result *result, size_t row, struct evd_arena *arena) {
+const char *evd_forest_marks(const struct evd_meta_report *report, size_t row, struct evd_arena *arena) {
     const char *marks = "";
     for (enum evd_meta_mark mark = 0; mark < EVD_META_MARKS; mark++)
-        if (evd_meta_row_has_mark(result, row, mark))
+        if (evd_meta_row_has_mark(report, row, mark))
             marks = EVD_META_PRINT(arena, "%s%s", marks[0] == '\0' ? " " : marks, footnotes[mark].symbol);
     return marks;
 }
@@ -35,22 +41,64 @@ static void draw_note(struct notes *notes, const char *attributes, const char *t
     notes->y += evd_plot_paragraph(notes->out, FOREST_MARGIN, notes->y, notes->width, attributes, text);
 }
 
+static void draw_if(struct notes *notes, bool condition, const char *text) {
+    if (condition) draw_note(notes, "", text);
+}
+
+static void draw_cautions(struct notes *notes, const struct evd_meta_report *report) {
+    struct evd_buffer text;
+    evd_buffer_init(&text, notes->out->arena, 256);
+    evd_meta_write_cautions(report, &text);
+    if (text.size_bytes == 0) return;
+    draw_note(notes, EVD_PLOT_BOLD,
+              EVD_META_PRINT(text.arena, "Caution: " EVD_TEXT_FMT, EVD_TEXT_ARG(evd_buffer_text(&text))));
+    notes->y += FOREST_GAP / 2;
+}
+
 static void draw_model(struct notes *notes, const struct evd_meta_report *report) {
     const struct evd_meta_result *result = report->result;
+    const struct evd_meta_survey survey = evd_meta_survey_of(result);
     struct evd_arena *arena = notes->out->arena;
-    if (result->overall.row_count < 2) return;
-    draw_note(notes, "",
-              EVD_META_PRINT(arena, "Weights and totals are from a %s, with %s intervals.",
-                             evd_meta_model_name(result->settings.model),
-                             result->overall.is_hartung_knapp ? "Hartung-Knapp" : "Wald"));
-    if (result->settings.model == EVD_META_MANTEL_HAENSZEL && result->overall.status == EVD_META_FITTED &&
-        result->overall.heterogeneity.df + 1 != result->overall.row_count)
+    if (!survey.has_total && !survey.has_subtotal) return;
+    if (survey.has_wald || survey.has_hartung_knapp)
         draw_note(notes, "",
-                  "Q and I² count each experiment, except those in which nobody or everybody had the event.");
-    if (result->is_model_replaced)
-        draw_note(notes, "", "Mantel-Haenszel was not used, because it needs both arms' counts from every study.");
-    if (result->subgroup_count > 0 && report->subgroup_by.size_bytes > 0)
-        draw_note(notes, "", EVD_META_PRINT(arena, "Subgroups: %s", evd_meta_name(report->subgroup_by, "", arena)));
+                  EVD_META_PRINT(arena, "Weights and %s are from a %s, with %s intervals.%s",
+                                 survey.has_total ? "totals" : "subtotals",
+                                 evd_meta_model_name(result->settings.model, result->settings.measure),
+                                 survey.has_hartung_knapp ? "Hartung-Knapp" : "Wald",
+                                 result->is_within_subgroups ? " The weights are those within each subgroup." : ""));
+    draw_if(notes,
+            evd_meta_model_is_mantel_haenszel(result->settings.model) && survey.has_total &&
+                result->overall.heterogeneity.df + 1 != result->overall.row_count,
+            "Q and I² count each experiment, except those in which nobody or everybody had the event.");
+}
+
+/* What the methods paragraph says too. */
+static void draw_pooling(struct notes *notes, const struct evd_meta_report *report) {
+    struct evd_arena *arena = notes->out->arena;
+    struct evd_buffer text;
+    evd_buffer_init(&text, arena, 256);
+    evd_meta_add_exceptions(report, &text);
+    evd_meta_add_subgroup_rules(report, &text);
+    draw_if(notes, text.size_bytes > 0, evd_text_copy(arena, evd_buffer_text(&text)).bytes);
+    draw_if(notes, report->result->subgroup_count > 0 && report->subgroup_by.size_bytes > 0,
+            EVD_META_PRINT(arena, "Subgroups: %s", evd_meta_name(report->subgroup_by, "", arena)));
+}
+
+static const char *footnote_text(enum evd_meta_mark mark, enum evd_meta_measure measure) {
+    if (mark != EVD_META_MARK_CORRECTED) return footnotes[mark].text;
+    if (measure == EVD_META_RD) return "A cell is zero, so 0.5 is added to each cell for this study's variance.";
+    if (measure == EVD_META_PROPORTION)
+        return "Nobody or everybody had the event, so 0.5 is added to both counts for pooling.";
+    if (measure == EVD_META_RATE) return "There were no events, so 0.5 is added to their count for pooling.";
+    return footnotes[mark].text;
+}
+
+static void draw_regression(struct notes *notes, const struct evd_meta_report *report) {
+    const struct evd_meta_lines lines = evd_meta_regression_lines(report, notes->out->arena);
+    notes->y += FOREST_GAP;
+    for (size_t i = 0; i < lines.count; i++)
+        draw_note(notes, i == 0 ? EVD_PLOT_BOLD : "", lines.items[i]);
 }
 
 static void draw_bias_key(struct notes *notes, const struct evd_meta_report *report) {
@@ -116,16 +164,30 @@ static void draw_not_estimable(struct notes *notes, const struct evd_meta_result
         if (reason.size_bytes > 0)
             items[count++] = (struct evd_meta_omission){.label = result->rows[i].label, .reason = reason};
     }
-    draw_list(notes, "Not estimable, and not in the totals", items, count);
+    draw_list(notes, "Not estimable", items, count);
+    const struct evd_meta_left_out *left_out = &result->overall.left_out;
+    if (count == 0 || !evd_meta_fit_pools(&result->overall) || left_out->row_count == 0) return;
+    struct evd_arena *arena = notes->out->arena;
+    const char *people = EVD_META_PRINT(arena, " with %s participants", evd_meta_number(left_out->participants, arena));
+    bool is_counted = result->settings.conventions == EVD_META_REVMAN_5;
+    draw_note(notes, "",
+              EVD_META_PRINT(arena, "The %s leaves out %s%s.%s", is_counted ? "pooled estimate" : "total",
+                             evd_meta_count(left_out->row_count, left_out->study_count, arena),
+                             left_out->participants > 0 ? people : "",
+                             is_counted ? " The sums in the line of the total include them." : ""));
 }
 
 int evd_forest_draw_notes(const struct evd_meta_report *report, int y, int width, struct evd_buffer *out) {
     struct notes notes = {.out = out, .y = y, .width = width};
+    draw_cautions(&notes, report);
     draw_model(&notes, report);
+    draw_pooling(&notes, report);
     for (enum evd_meta_mark mark = 0; mark < EVD_META_MARKS; mark++)
-        if (evd_meta_has_mark(report->result, mark))
-            draw_note(&notes, "", EVD_META_PRINT(out->arena, "%s %s", footnotes[mark].symbol, footnotes[mark].text));
+        draw_if(&notes, evd_meta_has_mark(report, mark),
+                EVD_META_PRINT(out->arena, "%s %s", footnotes[mark].symbol,
+                               footnote_text(mark, report->result->settings.measure)));
     if (report->bias_column_count > 0) draw_bias_key(&notes, report);
+    if (report->result->regression != NULL) draw_regression(&notes, report);
     draw_list(&notes, "Notes", report->notes, report->note_count);
     draw_not_estimable(&notes, report->result);
     draw_list(&notes, "Included studies that are not in the plot", report->omissions, report->omission_count);

@@ -1,6 +1,7 @@
 #include "formats/forest.h"
 
 #include "formats/bias_svg.h"
+#include "formats/meta_sentences.h"
 
 #include <assert.h>
 #include <math.h>
@@ -9,6 +10,7 @@ enum {
     LINE = EVD_SVG_LINE_HEIGHT,
     MIDDLE = FOREST_ROW_HEIGHT / 2,
     MIN_SQUARE = 4,
+    UNWEIGHTED_SQUARE = 7,
     MAX_SQUARE = 15,
     DIAMOND = 7,
     ARROW = 6
@@ -21,12 +23,12 @@ struct drawing {
     int y; /* the top of the next line */
 };
 
-static double x_of(const struct drawing *drawing, double effect) {
-    return evd_axis_position(&drawing->layout->axis, evd_forest_axis_value(drawing->layout, effect));
+static double x_of(const struct drawing *drawing, double value) {
+    return evd_axis_position(&drawing->layout->axis, evd_forest_axis_value(drawing->layout, value));
 }
 
-static bool is_on_axis(const struct drawing *drawing, double effect) {
-    return evd_axis_contains(&drawing->layout->axis, evd_forest_axis_value(drawing->layout, effect));
+static int side_of(const struct drawing *drawing, double value) {
+    return evd_axis_side(&drawing->layout->axis, evd_forest_axis_value(drawing->layout, value));
 }
 
 static void draw_cell(struct drawing *drawing, int end, const char *text) {
@@ -67,19 +69,20 @@ static int draw_cells(struct drawing *drawing, const struct evd_forest_line *lin
     return height + 2 * FOREST_ROW_PADDING;
 }
 
-static void draw_arrows(struct drawing *drawing, struct evd_meta_interval interval) {
-    for (int side = -1; side <= 1; side += 2) {
-        double limit = side < 0 ? interval.lower : interval.upper;
-        if (!is_on_axis(drawing, limit))
-            evd_buffer_print(drawing->out, "<path d=\"M%.1f %d.5v-4l%d 4l%d 4z\"/>", x_of(drawing, limit),
-                             drawing->y + MIDDLE, side * ARROW, -side * ARROW);
-    }
+static void draw_arrow(struct drawing *drawing, double limit, int side) {
+    evd_buffer_print(drawing->out, "<path d=\"M%.1f %d.5v-4l%d 4l%d 4z\"/>", x_of(drawing, limit), drawing->y + MIDDLE,
+                     side * ARROW, -side * ARROW);
 }
 
-static void draw_interval(struct drawing *drawing, struct evd_meta_interval interval, const char *stroke) {
-    evd_buffer_print(drawing->out, "<path d=\"M%.1f %d.5H%.1f\" %s/>", x_of(drawing, interval.lower),
-                     drawing->y + MIDDLE, x_of(drawing, interval.upper), stroke);
-    draw_arrows(drawing, interval);
+static void draw_arrows(struct drawing *drawing, struct evd_meta_shown shown) {
+    if (side_of(drawing, shown.lower) < 0) draw_arrow(drawing, shown.lower, -1);
+    if (side_of(drawing, shown.upper) > 0) draw_arrow(drawing, shown.upper, 1);
+}
+
+static void draw_interval(struct drawing *drawing, struct evd_meta_shown shown, const char *stroke) {
+    evd_buffer_print(drawing->out, "<path d=\"M%.1f %d.5H%.1f\" %s/>", x_of(drawing, shown.lower), drawing->y + MIDDLE,
+                     x_of(drawing, shown.upper), stroke);
+    draw_arrows(drawing, shown);
 }
 
 static int bias_centre(const struct evd_forest_layout *layout, size_t column) {
@@ -93,14 +96,14 @@ static void draw_row(struct drawing *drawing, size_t index) {
     evd_buffer_print(drawing->out, "<g data-row=\"%zu\">", index);
     int height = draw_cells(drawing, &layout->rows[index], true);
     if (row->effect.estimability == EVD_META_ESTIMABLE) {
-        double side = fmax(MIN_SQUARE, row->weight > 0 ? MAX_SQUARE * sqrt(row->weight / layout->largest_weight) : 0);
-        if (is_on_axis(drawing, row->effect.estimate))
-            evd_buffer_print(drawing->out,
-                             "<rect x=\"%.1f\" y=\"%.1f\" width=\"%.1f\" height=\"%.1f\" fill=\"" EVD_PLOT_COLOUR
-                             "\"/>",
-                             x_of(drawing, row->effect.estimate) - side / 2,
-                             drawing->y + (FOREST_ROW_HEIGHT - side) / 2, side, side);
-        draw_interval(drawing, row->interval, "stroke=\"#000\"");
+        double side = row->weight > 0 ? fmax(MIN_SQUARE, MAX_SQUARE * sqrt(row->weight / layout->largest_weight))
+                                      : UNWEIGHTED_SQUARE;
+        if (side_of(drawing, row->shown.estimate) == 0)
+            evd_buffer_print(
+                drawing->out,
+                "<rect x=\"%.1f\" y=\"%.1f\" width=\"%.1f\" height=\"%.1f\" fill=\"" EVD_PLOT_COLOUR "\"/>",
+                x_of(drawing, row->shown.estimate) - side / 2, drawing->y + (FOREST_ROW_HEIGHT - side) / 2, side, side);
+        draw_interval(drawing, row->shown, "stroke=\"#000\"");
     }
     for (size_t i = 0; judgements != NULL && i < layout->report->bias_column_count; i++)
         if (judgements[i] != EVD_JUDGEMENT_NONE)
@@ -115,13 +118,16 @@ static void draw_remark(struct drawing *drawing, const char *attributes, const c
         evd_plot_paragraph(drawing->out, FOREST_MARGIN, drawing->y, drawing->layout->axis.start, attributes, text);
 }
 
-static const char *format_q_test(struct evd_meta_q_test test, struct evd_arena *arena) {
-    return EVD_META_PRINT(arena, "Q = %s, df = %zu, %s", evd_meta_fixed(test.q, 2, arena), test.df,
-                          evd_meta_p(test.p, arena));
-}
-
-static const char *format_variance(double variance, struct evd_arena *arena) {
-    return evd_meta_fixed(variance, variance > 0 ? (int)fmax(0, 2 - floor(log10(variance))) : 0, arena);
+static void draw_variance(struct drawing *drawing, const struct evd_meta_fit *fit) {
+    struct evd_arena *arena = drawing->out->arena;
+    const char *text = EVD_META_PRINT(arena, "Between-study variance: τ² = %s", evd_meta_significant(fit->tau2, arena));
+    if (fit->has_tau2_interval)
+        text = EVD_META_PRINT(arena, "%s [%s, %s]", text, evd_meta_significant(fit->tau2_interval.lower, arena),
+                              evd_meta_significant(fit->tau2_interval.upper, arena));
+    if (fit->has_levels)
+        text = EVD_META_PRINT(arena, "Variance: %s",
+                              evd_meta_levels(fit->tau2_between_studies, fit->tau2_within_studies, arena));
+    draw_remark(drawing, "", text);
 }
 
 static void draw_statistics(struct drawing *drawing, const struct evd_meta_fit *fit) {
@@ -129,41 +135,41 @@ static void draw_statistics(struct drawing *drawing, const struct evd_meta_fit *
     if (fit->heterogeneity.df > 0)
         draw_remark(drawing, "",
                     EVD_META_PRINT(arena, "Heterogeneity: I² = %s%%; %s", evd_meta_fixed(fit->i2, 0, arena),
-                                   format_q_test(fit->heterogeneity, arena)));
-    if (fit->has_tau2)
-        draw_remark(drawing, "",
-                    EVD_META_PRINT(arena, "Between-study variance: τ² = %s [%s, %s]", format_variance(fit->tau2, arena),
-                                   format_variance(fit->tau2_interval.lower, arena),
-                                   format_variance(fit->tau2_interval.upper, arena)));
-    if (!drawing->layout->has_null) return;
+                                   evd_meta_test("Q", fit->heterogeneity, arena)));
+    if (fit->has_tau2) draw_variance(drawing, fit);
+    if (!fit->has_p) return;
     const char *statistic = fit->is_hartung_knapp ? EVD_META_PRINT(arena, "t(%zu)", fit->row_count - 1) : "z";
     draw_remark(drawing, "",
                 EVD_META_PRINT(arena, "Test for effect: %s = %s, %s", statistic,
                                evd_meta_fixed(fit->statistic, 2, arena), evd_meta_p(fit->p, arena)));
 }
 
-static void draw_total(struct drawing *drawing, const struct evd_forest_line *line, const struct evd_meta_fit *fit,
-                       const char *fill) {
-    if (fit->row_count < 2) return;
-    if (evd_forest_has_diamond(fit)) {
-        double centre = x_of(drawing, fit->estimate);
-        int y = drawing->y + MIDDLE;
+static void draw_diamond(struct drawing *drawing, struct evd_meta_shown shown, const char *fill) {
+    double centre = x_of(drawing, shown.estimate);
+    int y = drawing->y + MIDDLE;
+    if (side_of(drawing, shown.lower) <= 0 && side_of(drawing, shown.upper) >= 0)
         evd_buffer_print(drawing->out,
                          "<polygon points=\"%.1f,%d.5 %.1f,%d.5 %.1f,%d.5 %.1f,%d.5\" fill=\"%s\" stroke=\"#000\" "
                          "stroke-linejoin=\"round\"/>",
-                         x_of(drawing, fit->interval.lower), y, centre, y - DIAMOND, x_of(drawing, fit->interval.upper),
-                         y, centre, y + DIAMOND, fill);
-        draw_arrows(drawing, fit->interval);
-    }
+                         x_of(drawing, shown.lower), y, centre, y - DIAMOND, x_of(drawing, shown.upper), y, centre,
+                         y + DIAMOND, fill);
+    draw_arrows(drawing, shown);
+}
+
+static void draw_total(struct drawing *drawing, const struct evd_forest_line *line, const struct evd_meta_fit *fit,
+                       const char *fill) {
+    if (!evd_forest_has_total_line(fit)) return;
+    if (evd_meta_fit_pools(fit)) draw_diamond(drawing, fit->shown, fill);
     evd_buffer_add_text(drawing->out, EVD_TEXT("<g" EVD_PLOT_BOLD ">"));
     drawing->y += draw_cells(drawing, line, false);
     end_group(drawing);
     if (line->prediction != NULL) {
-        draw_interval(drawing, fit->prediction, "stroke=\"#666\" stroke-width=\"3\"");
+        draw_interval(drawing, evd_forest_prediction(drawing->result), "stroke=\"#666\" stroke-width=\"3\"");
         drawing->y += draw_cells(
             drawing, &(struct evd_forest_line){.label = "Prediction interval", .effect = line->prediction}, false);
     }
-    if (fit->row_count > fit->study_count) draw_remark(drawing, "", evd_meta_count(fit, drawing->out->arena));
+    if (fit->row_count > fit->study_count)
+        draw_remark(drawing, "", evd_meta_count(fit->row_count, fit->study_count, drawing->out->arena));
     if (fit->status == EVD_META_FITTED) draw_statistics(drawing, fit);
 }
 
@@ -192,29 +198,36 @@ static void draw_heading(struct drawing *drawing) {
     evd_buffer_print(out, "</g>\n<path d=\"M%d %d.5H%d\" stroke=\"#000\"/>\n", FOREST_MARGIN, drawing->y, right);
 }
 
-static void draw_rows(struct drawing *drawing, size_t subgroup) {
+static void draw_rows(struct drawing *drawing, const size_t *order, size_t subgroup) {
     drawing->y += FOREST_ROW_PADDING;
     for (size_t i = 0; i < drawing->result->row_count; i++)
-        if (drawing->result->row_results[i].subgroup == subgroup) draw_row(drawing, i);
+        if (drawing->result->row_results[order[i]].subgroup == subgroup) draw_row(drawing, order[i]);
 }
 
 static void draw_table(struct drawing *drawing) {
+    const struct evd_meta_report *report = drawing->layout->report;
     const struct evd_meta_result *result = drawing->result;
     struct evd_arena *arena = drawing->out->arena;
-    if (result->subgroup_count == 0) draw_rows(drawing, 0);
-    if (result->row_count == 0) draw_remark(drawing, "", "No study has numbers for this analysis.");
+    const size_t *rows = evd_meta_row_order(report, arena), *subgroups = evd_meta_subgroup_order(report, arena);
+    if (result->subgroup_count == 0) draw_rows(drawing, rows, 0);
+    if (report->excess_row_count > 0)
+        draw_remark(drawing, "", evd_meta_excess(report, arena));
+    else if (result->row_count == 0)
+        draw_remark(drawing, "", "No study has numbers for this analysis.");
     for (size_t i = 0; i < result->subgroup_count; i++) {
+        const struct evd_meta_subgroup *subgroup = &result->subgroups[subgroups[i]];
         drawing->y += FOREST_GAP;
         draw_remark(drawing, EVD_PLOT_BOLD " font-style=\"italic\"",
-                    evd_meta_name(result->subgroups[i].name, "Not stated", arena));
-        draw_rows(drawing, i);
-        draw_total(drawing, &drawing->layout->subtotals[i], &result->subgroups[i].fit, "#bbb");
+                    evd_meta_name(subgroup->name, "Not stated", arena));
+        draw_rows(drawing, rows, subgroups[i]);
+        draw_total(drawing, &drawing->layout->subtotals[subgroups[i]], &subgroup->fit, "#bbb");
     }
-    drawing->y += FOREST_GAP;
+    if (evd_forest_has_total_line(&result->overall) || result->subgroup_test.df > 0) drawing->y += FOREST_GAP;
     draw_total(drawing, &drawing->layout->total, &result->overall, "#000");
     if (result->subgroup_test.df > 0)
-        draw_remark(drawing, "",
-                    EVD_META_PRINT(arena, "Subgroup differences: %s", format_q_test(result->subgroup_test, arena)));
+        draw_remark(
+            drawing, "",
+            EVD_META_PRINT(arena, "Subgroup differences: %s", evd_meta_test("Q", result->subgroup_test, arena)));
     drawing->y += FOREST_ROW_PADDING;
 }
 
@@ -230,12 +243,14 @@ static const char *side_label(const struct evd_forest_layout *layout, bool is_le
 static void draw_axis(struct drawing *drawing, int top) {
     const struct evd_forest_layout *layout = drawing->layout;
     struct evd_buffer *out = drawing->out;
-    double null = x_of(drawing, 0), centre = layout->axis.start + layout->axis.length / 2.0;
-    if (layout->has_null) evd_buffer_print(out, "<path d=\"M%.1f %dV%d\" stroke=\"#000\"/>", null, top, drawing->y);
-    if (evd_forest_has_diamond(&drawing->result->overall))
+    const struct evd_meta_fit *total = &drawing->result->overall;
+    double null = evd_axis_position(&layout->axis, 0), centre = layout->axis.start + layout->axis.length / 2.0;
+    bool shows_null = layout->has_null && evd_axis_side(&layout->axis, 0) == 0;
+    if (shows_null) evd_buffer_print(out, "<path d=\"M%.1f %dV%d\" stroke=\"#000\"/>", null, top, drawing->y);
+    if (evd_meta_fit_pools(total) && side_of(drawing, total->shown.estimate) == 0)
         evd_buffer_print(out,
                          "<path d=\"M%.1f %dV%d\" stroke=\"#000\" stroke-opacity=\".5\" stroke-dasharray=\"2 3\"/>",
-                         x_of(drawing, drawing->result->overall.estimate), top, drawing->y);
+                         x_of(drawing, total->shown.estimate), top, drawing->y);
     evd_axis_draw(&layout->axis, drawing->y, out);
     drawing->y += EVD_AXIS_HEIGHT;
     if (evd_meta_measure_info(drawing->result->settings.measure)->has_comparator) {
@@ -245,7 +260,7 @@ static void draw_axis(struct drawing *drawing, int top) {
         int right =
             evd_plot_paragraph(out, null + FOREST_GAP, drawing->y, width, "", side_label(layout, false, out->arena));
         drawing->y += (int)fmax(left, right) + FOREST_ROW_PADDING;
-        centre = null;
+        if (shows_null) centre = null;
     }
     drawing->y += evd_plot_paragraph(out, centre, drawing->y, layout->axis.length, EVD_PLOT_MIDDLE EVD_PLOT_BOLD,
                                      evd_meta_axis_title(layout->report, out->arena));
@@ -253,9 +268,12 @@ static void draw_axis(struct drawing *drawing, int top) {
 
 static struct evd_text describe(const struct evd_forest_layout *layout, struct evd_arena *arena) {
     const struct evd_meta_result *result = layout->report->result;
-    const char *count = evd_meta_count(&result->overall, arena);
-    if (!evd_forest_has_diamond(&result->overall))
-        return evd_text_print(arena, "%s, without a pooled estimate.", count);
+    const char *count = evd_meta_count(result->overall.row_count, result->overall.study_count, arena);
+    if (layout->report->excess_row_count > 0) return evd_text_from(evd_meta_excess(layout->report, arena));
+    if (!evd_meta_fit_pools(&result->overall))
+        return evd_text_print(arena, "%s, %s.", count,
+                              evd_meta_survey_of(result).has_subtotal ? "pooled only within subgroups"
+                                                                      : "without a pooled estimate");
     return evd_text_print(arena, "%s. Pooled %s with its 95%% confidence interval: %s.", count,
                           evd_meta_measure_info(result->settings.measure)->name, layout->total.effect);
 }

@@ -12,7 +12,8 @@ enum {
     LEFT = 96,
     PLOT_WIDTH = 584,
     PLOT_HEIGHT = 380,
-    GAP = 8
+    GAP = 8,
+    RADIUS = 4
 };
 
 struct axes {
@@ -27,8 +28,8 @@ static struct axes choose_axes(const struct evd_meta_result *result, int top) {
         .se = {.start = top, .length = PLOT_HEIGHT},
     };
     double centre = result->overall.estimate, largest_variance = 0, reach = 0;
-    for (size_t i = 0; i < result->row_count; i++) {
-        const struct evd_meta_effect *effect = &result->row_results[i].effect;
+    for (size_t i = 0; i < result->total_row_count; i++) {
+        const struct evd_meta_effect *effect = &result->total_row_results[i].effect;
         if (effect->estimability != EVD_META_ESTIMABLE) continue;
         largest_variance = fmax(largest_variance, effect->variance);
         reach = fmax(reach, fabs(effect->estimate - centre));
@@ -47,15 +48,9 @@ static void draw_frame(const struct axes *axes, double centre, struct evd_buffer
         out, "<path d=\"M%.1f %dL%.1f %dL%.1f %d\" fill=\"#f0f0f0\" stroke=\"#555\" stroke-dasharray=\"4 3\"/>\n",
         evd_axis_position(&axes->effect, centre - margin), bottom, x, top,
         evd_axis_position(&axes->effect, centre + margin), bottom);
-    evd_buffer_print(out, "<path d=\"M%.1f %dV%dM%d %dV%d\" stroke=\"#000\"/>\n", x, top, bottom, LEFT, top, bottom);
-    for (size_t i = 0; i < axes->se.tick_count; i++) {
-        double y = evd_axis_position(&axes->se, axes->se.ticks[i]);
-        evd_buffer_print(out, "<path d=\"M%d %.1fh-5\" stroke=\"#000\"/>", LEFT, y);
-        evd_plot_text(out, LEFT - GAP, (int)y - EVD_SVG_LINE_HEIGHT / 2, EVD_PLOT_END,
-                      evd_meta_number(axes->se.ticks[i], out->arena));
-    }
-    evd_plot_text(out, -(top + bottom) / 2.0, MARGIN, " transform=\"rotate(-90)\"" EVD_PLOT_MIDDLE EVD_PLOT_BOLD,
-                  axes->effect.is_logarithmic ? "Standard error of the logarithm" : "Standard error");
+    evd_buffer_print(out, "<path d=\"M%.1f %dV%d\" stroke=\"#000\"/>\n", x, top, bottom);
+    evd_axis_draw_vertical(&axes->se, LEFT,
+                           axes->effect.is_logarithmic ? "Standard error of the logarithm" : "Standard error", out);
     evd_axis_draw(&axes->effect, bottom, out);
 }
 
@@ -65,20 +60,15 @@ static int draw_plot(const struct evd_meta_report *report, int top, struct evd_b
     assert(result->overall.status == EVD_META_FITTED);
     const struct axes axes = choose_axes(result, top);
     draw_frame(&axes, result->overall.estimate, out);
-    for (size_t i = 0; i < result->row_count; i++) {
-        const struct evd_meta_effect *effect = &result->row_results[i].effect;
+    for (size_t i = 0; i < result->total_row_count; i++) {
+        const struct evd_meta_effect *effect = &result->total_row_results[i].effect;
         if (effect->estimability != EVD_META_ESTIMABLE) continue;
-        evd_buffer_print(out, "<g data-row=\"%zu\"><title>", i);
-        evd_svg_escape(evd_text_from(evd_meta_name(result->rows[i].label, "", out->arena)), out);
-        evd_buffer_print(out,
-                         "</title><circle cx=\"%.1f\" cy=\"%.1f\" r=\"4\" fill=\"" EVD_PLOT_COLOUR
-                         "\" fill-opacity=\".7\" stroke=\"#000\"/></g>\n",
-                         evd_axis_position(&axes.effect, effect->estimate),
-                         evd_axis_position(&axes.se, sqrt(effect->variance)));
+        evd_plot_point(out, result->total_rows == result->rows ? i : SIZE_MAX,
+                       evd_meta_name(result->total_rows[i].label, "", out->arena),
+                       evd_axis_position(&axes.effect, effect->estimate),
+                       evd_axis_position(&axes.se, sqrt(effect->variance)), RADIUS);
     }
-    const char *title = evd_meta_axis_title(report, out->arena);
-    if (result->settings.measure == EVD_META_PROPORTION) title = "Logit of the proportion";
-    if (result->settings.measure == EVD_META_CORRELATION) title = "Fisher's z of the correlation";
+    const char *title = evd_meta_scale_title(report, out->arena);
     int y = top + PLOT_HEIGHT + EVD_AXIS_HEIGHT;
     y += evd_plot_paragraph(out, LEFT + PLOT_WIDTH / 2.0, y, PLOT_WIDTH, EVD_PLOT_MIDDLE EVD_PLOT_BOLD, title) + GAP;
     return y + evd_plot_paragraph(
@@ -87,7 +77,7 @@ static int draw_plot(const struct evd_meta_report *report, int top, struct evd_b
 }
 
 static struct evd_text describe(const struct evd_meta_result *result, struct evd_arena *arena) {
-    const char *count = evd_meta_count(&result->overall, arena);
+    const char *count = evd_meta_count(result->overall.row_count, result->overall.study_count, arena);
     const struct evd_meta_egger *egger = &result->egger;
     if (!result->has_funnel)
         return evd_text_print(arena, "A funnel plot needs a pooled estimate from at least %d studies.",
@@ -103,7 +93,7 @@ void evd_meta_write_funnel(const struct evd_meta_report *report, struct evd_buff
     const char *title = evd_meta_title(report, out->arena);
     struct evd_text description = describe(report->result, out->arena);
     struct evd_buffer body;
-    evd_buffer_init(&body, out->arena, (16 + report->result->row_count) * 256);
+    evd_buffer_init(&body, out->arena, (16 + report->result->total_row_count) * 256);
     int y = 2 * MARGIN + evd_plot_paragraph(&body, MARGIN, MARGIN, TEXT_WIDTH, EVD_PLOT_BOLD, title);
     if (report->result->has_funnel) y = draw_plot(report, y, &body);
     y += evd_plot_paragraph(&body, MARGIN, y, TEXT_WIDTH, "", description.bytes);

@@ -94,7 +94,7 @@ static void put_line(struct table *table, struct line line) {
 
 void evd_meta_write_csv(const struct evd_meta_report *report, struct evd_buffer *out) {
     struct table table = {
-        .report = report, .is_heading = true, .has_figures = evd_meta_has_mark(report->result, EVD_META_MARK_FIGURE)};
+        .report = report, .is_heading = true, .has_figures = evd_meta_has_mark(report, EVD_META_MARK_FIGURE)};
     evd_csv_writer_init(&table.writer, out, true);
     put_line(&table, (struct line){0});
     table.is_heading = false;

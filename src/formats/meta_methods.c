@@ -1,43 +1,62 @@
 /* The methods paragraph names only what the analysis did. */
+#include "formats/meta_sentences.h"
 #include "formats/meta_text.h"
 
-static void add_if(bool condition, const char *sentence, struct evd_buffer *out) {
-    if (condition) evd_buffer_print(out, " %s", sentence);
+static void write_question(const struct evd_meta_report *report, struct evd_buffer *out) {
+    enum evd_meta_measure measure = report->result->settings.measure;
+    const struct evd_meta_measure_info *info = evd_meta_measure_info(measure);
+    const char *times = evd_meta_pooled_times(report, out->arena);
+    evd_buffer_print(out, "For %s%s%s", evd_meta_name(report->outcome, "this outcome", out->arena),
+                     times[0] != '\0' ? " at " : "", times);
+    if (info->has_comparator)
+        evd_buffer_print(out, " (%s versus %s)", evd_meta_name(report->intervention, "intervention", out->arena),
+                         evd_meta_name(report->comparator, "comparator", out->arena));
+    evd_buffer_print(out, ", the effect measure was the %s%s.", info->name,
+                     measure == EVD_META_SMD ? " (Hedges' g)" : "");
+    evd_meta_add_if(evd_meta_times_differ(report, true), "The forest plot gives the time of each result.", out);
 }
 
-static void write_model(const struct evd_meta_report *report, struct evd_buffer *out) {
+static void write_model(const struct evd_meta_result *result, struct evd_buffer *out) {
     static const char *const scales[] = {
         [EVD_META_LINEAR] = "",
         [EVD_META_LOG] = " on the log scale",
         [EVD_META_LOGIT] = " on the logit scale",
         [EVD_META_FISHER_Z] = " as Fisher's z",
     };
-    const struct evd_meta_settings *settings = &report->result->settings;
-    const struct evd_meta_fit *fit = &report->result->overall;
-    const struct evd_meta_measure_info *info = evd_meta_measure_info(settings->measure);
-    const char *model = evd_meta_model_name(settings->model), *count = evd_meta_count(fit, out->arena);
-    evd_buffer_print(out, "For %s", evd_meta_name(report->outcome, "this outcome", out->arena));
-    if (info->has_comparator)
-        evd_buffer_print(out, " (%s versus %s)", evd_meta_name(report->intervention, "intervention", out->arena),
-                         evd_meta_name(report->comparator, "comparator", out->arena));
-    evd_buffer_print(out, ", the effect measure was the %s%s. ", info->name,
-                     settings->measure == EVD_META_SMD ? " (Hedges' g)" : "");
+    const struct evd_meta_settings *settings = &result->settings;
+    const struct evd_meta_fit *fit = &result->overall;
+    const struct evd_meta_survey survey = evd_meta_survey_of(result);
+    const char *model = evd_meta_model_name(settings->model, settings->measure),
+               *count = evd_meta_count(fit->row_count, fit->study_count, out->arena),
+               *interval = survey.has_hartung_knapp ? "Hartung-Knapp" : "Wald",
+               *scale = settings->model == EVD_META_MANTEL_HAENSZEL
+                            ? ""
+                            : scales[evd_meta_measure_info(settings->measure)->scale];
     if (fit->row_count < 2)
-        evd_buffer_print(out, "%s study gave an estimate, so nothing was pooled.",
+        evd_buffer_print(out, " %s study gave an estimate, so nothing was pooled.",
                          fit->row_count == 0 ? "No" : "Only one");
-    else if (fit->status != EVD_META_FITTED)
-        evd_buffer_print(out, "A %s of %s %s.", model, count,
-                         fit->status == EVD_META_NOT_CONVERGED ? "did not converge" : "was not estimable");
-    else
-        evd_buffer_print(out, "We pooled %s%s in a %s, with a 95%% %s confidence interval.", count,
-                         settings->model == EVD_META_MANTEL_HAENSZEL ? "" : scales[info->scale], model,
+    else if (survey.has_total && fit->shown.is_exact)
+        evd_buffer_print(out, " We pooled %s.", count);
+    else if (survey.has_total)
+        evd_buffer_print(out, " We pooled %s%s in a %s, with a 95%% %s confidence interval.", count, scale, model,
                          fit->is_hartung_knapp ? "Hartung-Knapp" : "Wald");
+    else if (fit->status != EVD_META_NOT_POOLED)
+        evd_buffer_print(out, " A %s of %s %s.", model, count,
+                         fit->status == EVD_META_NOT_CONVERGED ? "did not converge" : "was not estimable");
+    else if (survey.has_subtotal)
+        evd_buffer_print(out, " We arranged %s in subgroups, and calculated no overall total.", count);
+    else
+        evd_buffer_print(out, " We showed %s without pooling them.", count);
+    if (!(survey.has_total && !fit->shown.is_exact) && (survey.has_wald || survey.has_hartung_knapp))
+        evd_buffer_print(out, " Within subgroups, we pooled%s in a %s, with 95%% %s confidence intervals.", scale,
+                         model, interval);
 }
 
 static const char *experiments_sentence(enum evd_meta_measure measure) {
     const struct evd_meta_measure_info *info = evd_meta_measure_info(measure);
     if (!evd_meta_kind_has_counts(info->kind))
         return "Independent experiments of one study were first combined by inverse variance.";
+    if (measure == EVD_META_PETO_OR) return "Independent experiments of one study were combined by Peto's method.";
     return info->has_comparator
                ? "Counts from independent experiments of one study were combined as Mantel-Haenszel strata."
                : "Counts from independent experiments of one study were added.";
@@ -61,50 +80,126 @@ static void write_conversions(const struct evd_meta_result *result, struct evd_b
     for (size_t i = 0; i < result->row_count; i++)
         used |= result->rows[i].conversions;
     for (size_t i = 0; i < sizeof sentences / sizeof *sentences; i++)
-        add_if((used & sentences[i].conversion) != 0, sentences[i].sentence, out);
+        evd_meta_add_if((used & sentences[i].conversion) != 0, sentences[i].sentence, out);
 }
 
-static void write_preparation(const struct evd_meta_result *result, struct evd_buffer *out) {
-    bool has_no_events = false, is_corrected = evd_meta_has_mark(result, EVD_META_MARK_CORRECTED);
+static void write_preparation(const struct evd_meta_report *report, struct evd_buffer *out) {
+    static const struct {
+        enum evd_meta_mark mark;
+        const char *sentence;
+    } sentences[] = {
+        {EVD_META_MARK_ARMS, "Arms of the same intervention were combined."},
+        {EVD_META_MARK_DIVIDED, "A control group that several comparisons shared was divided equally between them."},
+        {EVD_META_MARK_REVERSED, "Effects on scales that run the other way were reversed."},
+        {EVD_META_MARK_NEGATED, "Effects of changes that were given in the opposite direction were reversed."},
+        {EVD_META_MARK_CLUSTER, "Cluster trials were adjusted by their design effects."},
+        {EVD_META_MARK_REPORTED, "Reported estimates were included by the generic inverse-variance method."},
+    };
+    const struct evd_meta_result *result = report->result;
+    size_t changes = 0;
     for (size_t i = 0; i < result->row_count; i++)
-        has_no_events |= result->row_results[i].effect.estimability == EVD_META_NO_EVENTS;
-    add_if(evd_meta_has_mark(result, EVD_META_MARK_FIGURE),
-           "Some numbers were read from figures, after calibrating the axis at two ticks.", out);
+        changes += evd_meta_row_has_mark(report, i, EVD_META_MARK_CHANGE);
+    evd_meta_add_if(evd_meta_has_mark(report, EVD_META_MARK_FIGURE),
+                    "Some numbers were read from figures, after calibrating the axis at two ticks.", out);
     write_conversions(result, out);
-    add_if(evd_meta_has_mark(result, EVD_META_MARK_ARMS), "Arms of the same intervention were combined.", out);
-    add_if(evd_meta_has_mark(result, EVD_META_MARK_EXPERIMENTS), experiments_sentence(result->settings.measure), out);
-    add_if(result->overall.row_count > result->overall.study_count,
-           "Comparisons from one study were treated as independent.", out);
-    add_if(evd_meta_has_mark(result, EVD_META_MARK_REVERSED), "Effects on scales that run the other way were reversed.",
-           out);
-    add_if(evd_meta_has_mark(result, EVD_META_MARK_CLUSTER), "Cluster trials were adjusted by their design effects.",
-           out);
-    add_if(evd_meta_has_mark(result, EVD_META_MARK_REPORTED),
-           "Reported estimates were included by the generic inverse-variance method.", out);
-    add_if(has_no_events, "Studies with no events in either arm were not pooled.", out);
-    add_if(is_corrected, "Where a study had a zero cell, 0.5 was added to each of its cells.", out);
-    add_if(is_corrected && result->settings.model == EVD_META_MANTEL_HAENSZEL,
-           "The pooled estimate used the uncorrected counts.", out);
+    evd_meta_add_if(changes > 0,
+                    changes == result->row_count ? "We used changes from baseline."
+                                                 : "We used both final scores and changes from baseline.",
+                    out);
+    evd_meta_add_if(evd_meta_has_mark(report, EVD_META_MARK_EXPERIMENTS),
+                    experiments_sentence(result->settings.measure), out);
+    for (size_t i = 0; i < sizeof sentences / sizeof *sentences; i++)
+        evd_meta_add_if(evd_meta_has_mark(report, sentences[i].mark), sentences[i].sentence, out);
+}
+
+static const char *correction_sentence(enum evd_meta_measure measure) {
+    if (measure == EVD_META_RD)
+        return "Where a study had a zero cell, 0.5 was added to each of its cells for its variance.";
+    if (measure == EVD_META_PROPORTION)
+        return "Where nobody or everybody had the event, 0.5 was added to both counts for pooling.";
+    if (measure == EVD_META_RATE) return "Where a study had no events, 0.5 was added to their count for pooling.";
+    return "Where a study had a zero cell, 0.5 was added to each of its cells.";
+}
+
+static void write_zero_cells(const struct evd_meta_report *report, const struct evd_meta_survey *survey,
+                             struct evd_buffer *out) {
+    static const char *const sentences[] = {
+        [EVD_META_NO_EVENTS] = "Studies with no events in either arm were not pooled.",
+        [EVD_META_ALL_EVENTS] = "Studies in which everybody had the event were not pooled.",
+        [EVD_META_MEAN_NOT_POSITIVE] = "Studies with a mean of zero or less were not pooled.",
+        [EVD_META_UNUSABLE] = "Studies whose numbers gave no effect or no variance were not pooled.",
+    };
+    const struct evd_meta_result *result = report->result;
+    bool occurs[EVD_META_UNUSABLE + 1] = {false}, is_corrected = evd_meta_has_mark(report, EVD_META_MARK_CORRECTED);
+    for (size_t i = 0; i < result->row_count; i++)
+        occurs[result->row_results[i].effect.estimability] = true;
+    for (int reason = EVD_META_NO_EVENTS; reason <= EVD_META_UNUSABLE; reason++)
+        evd_meta_add_if(occurs[reason], sentences[reason], out);
+    evd_meta_add_if(is_corrected, correction_sentence(result->settings.measure), out);
+    evd_meta_add_if(is_corrected && result->settings.model == EVD_META_MANTEL_HAENSZEL &&
+                        (survey->has_total || survey->has_subtotal) && !survey->has_corrected_sums,
+                    "The pooled estimate used the uncorrected counts.", out);
+}
+
+static void write_heterogeneity(const struct evd_meta_result *result, const struct evd_meta_survey *survey,
+                                struct evd_buffer *out) {
+    evd_meta_add_if(survey->has_levels,
+                    "Comparisons were nested within their studies, and we estimated the variance at both levels.", out);
+    evd_meta_add_if(survey->has_unnested_rows && !survey->has_levels,
+                    "Comparisons from one study were treated as independent.", out);
+    evd_meta_add_if(survey->has_heterogeneity,
+                    survey->has_tau2_interval && !survey->has_levels
+                        ? "We assessed heterogeneity with Cochran's Q, I², and τ² with its Q-profile interval."
+                        : "We assessed heterogeneity with Cochran's Q and I².",
+                    out);
+    evd_meta_add_if(survey->has_total && result->overall.has_tau2 && result->overall.row_count > 2,
+                    "We calculated a 95% prediction interval.", out);
+}
+
+static void write_subgroups(const struct evd_meta_report *report, const struct evd_meta_survey *survey,
+                            struct evd_buffer *out) {
+    const struct evd_meta_result *result = report->result;
+    const char *by = evd_meta_name(report->subgroup_by, "see the forest plot", out->arena);
+    const char *test = result->settings.model == EVD_META_THREE_LEVEL
+                           ? "the joint test of a three-level meta-regression"
+                           : "a χ² test";
+    if (result->subgroup_test.df > 0)
+        evd_buffer_print(out, " Subgroups (%s) were %scompared with %s.", by,
+                         survey->has_subtotal ? "pooled separately and " : "", test);
+    else if (result->subgroup_count > 1)
+        evd_buffer_print(out, " Subgroups (%s) were %s separately.", by, survey->has_subtotal ? "pooled" : "shown");
+    evd_meta_add_subgroup_rules(report, out);
+}
+
+static void write_robustness(const struct evd_meta_report *report, const struct evd_meta_survey *survey,
+                             struct evd_buffer *out) {
+    const struct evd_meta_result *result = report->result;
+    if (result->is_within_subgroups ? survey->has_subtotal : survey->has_total)
+        evd_buffer_print(out, " We repeated %s without each %s in turn.",
+                         result->is_within_subgroups ? "each subtotal" : "the analysis",
+                         survey->has_levels || survey->has_unnested_rows ? "comparison" : "study");
+    evd_meta_add_if(result->egger.df > 0,
+                    "We examined small-study effects with a funnel plot and Egger's regression test.", out);
+    evd_meta_write_cautions(report, out);
 }
 
 void evd_meta_write_methods(const struct evd_meta_report *report, struct evd_buffer *out) {
     const struct evd_meta_result *result = report->result;
-    const struct evd_meta_fit *fit = &result->overall;
-    write_model(report, out);
-    add_if(report->omits_high_risk, "Studies at high risk of bias were left out.", out);
-    add_if(report->omits_by_choice, "Some studies were left out for the reasons given under the forest plot.", out);
-    write_preparation(result, out);
-    if (fit->status != EVD_META_FITTED || fit->row_count < 2) return;
-    add_if(fit->heterogeneity.df > 0,
-           fit->has_tau2 ? "We assessed heterogeneity with Cochran's Q, I², and τ² with its Q-profile interval."
-                         : "We assessed heterogeneity with Cochran's Q and I².",
-           out);
-    add_if(fit->has_tau2 && fit->row_count > 2, "We calculated a 95% prediction interval.", out);
-    if (result->subgroup_test.df > 0)
-        evd_buffer_print(out, " Subgroups (%s) were pooled separately and compared with a χ² test.",
-                         evd_meta_name(report->subgroup_by, "see the forest plot", out->arena));
-    evd_buffer_print(out, " We repeated the analysis without each %s in turn.",
-                     fit->row_count > fit->study_count ? "comparison" : "study");
-    add_if(result->egger.df > 0, "We examined small-study effects with a funnel plot and Egger's regression test.",
-           out);
+    const struct evd_meta_survey survey = evd_meta_survey_of(result);
+    write_question(report, out);
+    if (report->excess_row_count > 0) {
+        evd_meta_add(evd_meta_excess(report, out->arena), out);
+        return;
+    }
+    write_model(result, out);
+    evd_meta_add_exceptions(report, out);
+    evd_meta_add_if(report->omits_high_risk, "Studies at high risk of bias were left out.", out);
+    evd_meta_add_if(report->omits_by_choice, "Some studies were left out for the reasons given under the forest plot.",
+                    out);
+    write_preparation(report, out);
+    write_zero_cells(report, &survey, out);
+    write_heterogeneity(result, &survey, out);
+    write_subgroups(report, &survey, out);
+    if (result->regression != NULL) evd_meta_add_regression_method(report, out);
+    write_robustness(report, &survey, out);
 }

@@ -6,7 +6,7 @@
 #include <assert.h>
 #include <math.h>
 
-enum { INTERVALS = 6, MAX_DECADE = 30, TICK_LENGTH = 5, LABEL_GAP = 6 };
+enum { INTERVALS = 6, MAX_DECADE = 30, TICK_LENGTH = 5, LABEL_GAP = 6, TITLE_MARGIN = 16 };
 
 void evd_plot_text(struct evd_buffer *out, double x, int y, const char *attributes, const char *text) {
     if (text[0] == '\0') return;
@@ -83,6 +83,17 @@ void evd_axis_cover(struct evd_axis *axis, double low, double high) {
     assert(axis->tick_count >= 2 && isfinite(axis->ticks[0]));
 }
 
+void evd_axis_trim(struct evd_axis *axis, double low, double high) {
+    assert(low < high && axis->tick_count >= 2);
+    const struct evd_axis round = *axis;
+    double margin = (high - low) / 12; /* a tick any nearer to an end would crowd its label */
+    axis->tick_count = 0;
+    add_tick(axis, low);
+    for (size_t i = 1; i + 1 < round.tick_count; i++)
+        if (round.ticks[i] > low + margin && round.ticks[i] < high - margin) add_tick(axis, round.ticks[i]);
+    add_tick(axis, high);
+}
+
 static double fraction_of(const struct evd_axis *axis, double value) {
     return (value - axis->ticks[0]) / (axis->ticks[axis->tick_count - 1] - axis->ticks[0]);
 }
@@ -91,8 +102,13 @@ double evd_axis_position(const struct evd_axis *axis, double value) {
     return axis->start + axis->length * fmin(fmax(fraction_of(axis, value), 0), 1);
 }
 
-bool evd_axis_contains(const struct evd_axis *axis, double value) {
-    return fabs(fraction_of(axis, value) - 0.5) <= 0.5 + 1e-9;
+int evd_axis_side(const struct evd_axis *axis, double value) {
+    double fraction = fraction_of(axis, value);
+    return (fraction > 1 + 1e-9) - (fraction < -1e-9);
+}
+
+static const char *tick_label(const struct evd_axis *axis, size_t tick, struct evd_arena *arena) {
+    return evd_meta_number(axis->is_logarithmic ? exp(axis->ticks[tick]) : axis->ticks[tick], arena);
 }
 
 void evd_axis_draw(const struct evd_axis *axis, int y, struct evd_buffer *out) {
@@ -101,7 +117,7 @@ void evd_axis_draw(const struct evd_axis *axis, int y, struct evd_buffer *out) {
     double previous_end = -INFINITY;
     evd_buffer_print(out, "<path stroke=\"#000\" d=\"M%d %d.5h%d", axis->start, y, axis->length);
     for (size_t i = 0; i < axis->tick_count; i++) {
-        labels[i] = evd_meta_number(axis->is_logarithmic ? exp(axis->ticks[i]) : axis->ticks[i], out->arena);
+        labels[i] = tick_label(axis, i, out->arena);
         double x = evd_axis_position(axis, axis->ticks[i]), half = evd_svg_text_width(evd_text_from(labels[i])) / 2.0;
         if (x - half < previous_end + LABEL_GAP) stride = 2;
         if (fabs(axis->ticks[i]) < fabs(axis->ticks[origin])) origin = i;
@@ -111,4 +127,26 @@ void evd_axis_draw(const struct evd_axis *axis, int y, struct evd_buffer *out) {
     evd_buffer_add_text(out, EVD_TEXT("\"/>\n"));
     for (size_t i = origin % stride; i < axis->tick_count; i += stride)
         evd_plot_text(out, evd_axis_position(axis, axis->ticks[i]), y + LABEL_GAP, EVD_PLOT_MIDDLE, labels[i]);
+}
+
+void evd_axis_draw_vertical(const struct evd_axis *axis, int x, const char *title, struct evd_buffer *out) {
+    evd_buffer_print(out, "<path stroke=\"#000\" d=\"M%d.5 %dv%d", x, axis->start, axis->length);
+    for (size_t i = 0; i < axis->tick_count; i++)
+        evd_buffer_print(out, "M%d %.1fh-%d", x, evd_axis_position(axis, axis->ticks[i]), TICK_LENGTH);
+    evd_buffer_add_text(out, EVD_TEXT("\"/>\n"));
+    for (size_t i = 0; i < axis->tick_count; i++)
+        evd_plot_text(out, x - TICK_LENGTH - LABEL_GAP,
+                      (int)evd_axis_position(axis, axis->ticks[i]) - EVD_SVG_LINE_HEIGHT / 2, EVD_PLOT_END,
+                      tick_label(axis, i, out->arena));
+    evd_plot_text(out, -(axis->start + axis->length / 2.0), TITLE_MARGIN,
+                  " transform=\"rotate(-90)\"" EVD_PLOT_MIDDLE EVD_PLOT_BOLD, title);
+}
+
+void evd_plot_point(struct evd_buffer *out, size_t row, const char *label, double x, double y, double radius) {
+    evd_buffer_print(out, "<g%s><title>", row == SIZE_MAX ? "" : EVD_META_PRINT(out->arena, " data-row=\"%zu\"", row));
+    evd_svg_escape(evd_text_from(label), out);
+    evd_buffer_print(out,
+                     "</title><circle cx=\"%.1f\" cy=\"%.1f\" r=\"%.1f\" fill=\"" EVD_PLOT_COLOUR
+                     "\" fill-opacity=\".7\" stroke=\"#000\"/></g>\n",
+                     x, y, radius);
 }

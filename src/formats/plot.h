@@ -31,12 +31,22 @@ struct evd_axis {
 /** Choose round ticks that cover the range. A logarithmic axis stays within about 1e-30 and 1e30. */
 void evd_axis_cover(struct evd_axis *axis, double low, double high);
 
+/** Move the ends of a covering axis to exactly these values, which lie in its range and are well apart. */
+void evd_axis_trim(struct evd_axis *axis, double low, double high);
+
 /** The position of the value, or of the nearer end. */
 double evd_axis_position(const struct evd_axis *axis, double value);
 
-bool evd_axis_contains(const struct evd_axis *axis, double value);
+/** -1 if the value lies before the axis, 1 if it lies after it, and 0 if it is on it. */
+int evd_axis_side(const struct evd_axis *axis, double value);
 
 /** Draw it horizontally, with labels below it. */
 void evd_axis_draw(const struct evd_axis *axis, int y, struct evd_buffer *out);
+
+/** Draw it vertically, with labels on its left and the title at the plot's edge. A negative length runs upwards. */
+void evd_axis_draw_vertical(const struct evd_axis *axis, int x, const char *title, struct evd_buffer *out);
+
+/** A point of a scatter plot, with its label as a tooltip. It gets a data-row unless `row` is SIZE_MAX. */
+void evd_plot_point(struct evd_buffer *out, size_t row, const char *label, double x, double y, double radius);
 
 #endif

@@ -67,7 +67,7 @@ const char *evd_meta_title(const struct evd_meta_report *report, struct evd_aren
 const size_t *evd_meta_subgroup_order(const struct evd_meta_report *report, struct evd_arena *arena);
 const size_t *evd_meta_row_order(const struct evd_meta_report *report, struct evd_arena *arena);
 
-/** Sentences on why the result is fragile, with the other model's numbers. Empty if it is not. */
+/** Sentences on why the result is fragile, with the other model's numbers. Nothing if it is not. */
 void evd_meta_write_cautions(const struct evd_meta_report *report, struct evd_buffer *out);
 
 /**
