@@ -2798,6 +2798,305 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+  /v1/projects/{project}/blinding:
+    post:
+      operationId: setBlinding
+      tags:
+        - Projects
+      summary: Turn on strict blinding
+      description: |-
+        Once this response is sent, administrators, and reconcilers who also review, no longer see colleagues' work on a step that
+        they could still do. It cannot be turned off.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/BlindingRequest"
+            example:
+              blinding: strict
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 1d7f0a5c-93a4-4b7e-b1de-7f6c9a0e2b44
+                stamp: "117203451199488001"
+                id: 3f0c31f1-94c5-8d5e-9b8f-5a0b9a6e7c11
+                version: 2
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: SetBlinding
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/disclosures:
+    post:
+      operationId: requestDisclosure
+      tags:
+        - Projects
+      summary: Ask to see colleagues' work
+      description: |-
+        Shows the caller the votes and answers of one study in a stage, of a whole stage or of the whole project, including later ones.
+        The request is audited and listed, and cannot be withdrawn. What the caller then does there after a colleague is `informed`.
+        Asking for what is already disclosed adds nothing. Works in an archived project too.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DisclosureRequest"
+            example:
+              stage: 6a1f3c52-8d4e-8b7a-9c1d-2e3f4a5b6c7d
+              study: 0b9d4c7e-1f2a-8c3d-9e4f-5a6b7c8d9e0f
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 1d7f0a5c-93a4-4b7e-b1de-7f6c9a0e2b44
+                stamp: "117203451199488001"
+                id: 3f0c31f1-94c5-8d5e-9b8f-5a0b9a6e7c11
+                version: 2
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: RequestDisclosure
+      x-capability: seeOthers
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+    get:
+      operationId: listDisclosures
+      tags:
+        - Projects
+      summary: List who asked to see colleagues' work
+      description: |-
+        Newest first.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DisclosurePage"
+              example:
+                items:
+                  - id: 52a1a2a8-0d7c-8b1c-8c5e-1f0a9d3b6e70
+                    memberId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                    stageId: 6a1f3c52-8d4e-8b7a-9c1d-2e3f4a5b6c7d
+                    at: 2026-03-01T09:31:00.000Z
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListDisclosures
+      x-capability: seeOthers
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
   /v1/projects/{project}/setup:
     post:
       operationId: setUpProject
@@ -41761,6 +42060,18 @@ components:
           type: integer
           format: int64
           description: At least one vote.
+    BlindingRequest:
+      type: object
+      description: How a project is blinded.
+      required:
+        - blinding
+      properties:
+        blinding:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: "`strict`, the only value."
+      additionalProperties: false
     Blocker:
       type: object
       description: Unfinished work.
@@ -43576,6 +43887,14 @@ components:
         setup:
           $ref: "#/components/schemas/SetupRequestOrNull"
           description: The stages to begin with.
+        blinding:
+          type:
+            - string
+            - "null"
+          maxLength: 40
+          x-max-bytes: 40
+          description: "`strict` hides colleagues' open work from every role that could still do it. Without it, blinding follows
+            roles."
       additionalProperties: false
     CreateStageRequest:
       type: object
@@ -43943,6 +44262,10 @@ components:
         unsure:
           type: boolean
           description: A Maybe. Only with `include`, and it counts as an Include.
+        exposureClass:
+          $ref: "#/components/schemas/ExposureClass"
+          description: "Of a vote: whether its author could have seen a colleague's. Absent for adopted votes and those from
+            before 0.6.0."
     DecisionViewOrNull:
       type:
         - object
@@ -44035,6 +44358,10 @@ components:
         unsure:
           type: boolean
           description: A Maybe. Only with `include`, and it counts as an Include.
+        exposureClass:
+          $ref: "#/components/schemas/ExposureClass"
+          description: "Of a vote: whether its author could have seen a colleague's. Absent for adopted votes and those from
+            before 0.6.0."
     DefinitionEventKind:
       type: string
       description: "What happened. `forceCompleted`: the stage was completed despite blockers."
@@ -44170,6 +44497,76 @@ components:
             - "null"
           description: Accept an id that is not known here.
       additionalProperties: false
+    DisclosurePage:
+      type: object
+      description: One page of disclosures.
+      required:
+        - items
+        - next
+      properties:
+        items:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/DisclosureView"
+          description: This page.
+        next:
+          type:
+            - string
+            - "null"
+          maxLength: 200
+          x-max-bytes: 200
+          description: The `cursor` of the next page; null on the last.
+    DisclosureRequest:
+      type: object
+      description: The work to see. Give either `stage` or `wholeProject`.
+      properties:
+        stage:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: Its profile and its form.
+        study:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: Only this study of the stage.
+        wholeProject:
+          type:
+            - boolean
+            - "null"
+          description: Every study, profile and form. A dump of a strict project needs this.
+      additionalProperties: false
+    DisclosureView:
+      type: object
+      description: A request to see colleagues' work.
+      required:
+        - id
+        - memberId
+        - at
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: Its id.
+        memberId:
+          type: string
+          format: uuid
+          description: Who asked.
+        stageId:
+          type: string
+          format: uuid
+          description: Absent for the whole project.
+        studyId:
+          type: string
+          format: uuid
+          description: Absent for a whole stage.
+        at:
+          type: string
+          format: date-time
+          description: When it was done.
     DiscontinuityView:
       type: object
       description: A restore. Any changes with stamps between `lastStamp` and `lostUntilStamp` are lost.
@@ -45831,6 +46228,11 @@ components:
           items:
             $ref: "#/components/schemas/ExportColumn"
           description: The columns of `answers.csv` that are questions and options, in order.
+        withheldSessions:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Colleagues' completed sessions that strict blinding hides from the caller.
     ExportRecord:
       type: object
       description: One reviewer's completed answers for one study.
@@ -47168,6 +47570,9 @@ components:
         updating:
           type: boolean
           description: The form has changed, and these counts and standings have not been re-evaluated yet.
+        hidden:
+          type: boolean
+          description: Strict blinding hides a colleague's answers from the caller, who could ask to see them.
     FormPage:
       type: object
       description: One page of forms.
@@ -50163,6 +50568,10 @@ components:
           type: boolean
           description: With `workloadChanged`, for administrators. The person in `subjectId` joined under the name of another
             member.
+        consensus:
+          $ref: "#/components/schemas/RecordedConsensus"
+          description: With `workloadChanged`. A colleague recorded a consensus on the caller's vote or extraction, in the stage
+            `subjectId`.
     OpenBatchReceipt:
       type: object
       description: What was opened.
@@ -52311,6 +52720,11 @@ components:
           type: string
           format: uuid
           description: The caller's id in this project, if it is not the account's.
+        blinding:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: "`strict`, or absent while blinding follows roles."
     PublicationInProgress:
       type: object
       description: A publication is running. A new version of this form is being published.
@@ -53235,6 +53649,10 @@ components:
           x-max-bytes: 20000
           description: The sentences on this stage in `methods.txt`. Null for random order, and until a study was screened by
             priority or set aside.
+        hidden:
+          type: boolean
+          description: The labels include votes that strict blinding hides from the caller. Then `stopping` and `methods` are
+            null, `curve` is empty, each `included` is 0 and the closure's `p` is empty.
     ReasonRequest:
       type: object
       description: Why it is done.
@@ -53410,6 +53828,22 @@ components:
           format: int64
           minimum: 1
           description: The record's version after this.
+    RecordedConsensus:
+      type: object
+      description: A consensus on votes, or on final answers. Its notice is resolved once it no longer applies.
+      properties:
+        decisionId:
+          type: string
+          format: uuid
+          description: Of votes. The adjudication, which `WithdrawAdjudication` takes as `baseDecision`.
+        formId:
+          type: string
+          format: uuid
+          description: Of final answers. Their form.
+        goldId:
+          type: string
+          format: uuid
+          description: Of final answers. The snapshot, which `RetractGold` takes as `baseGold`.
     Rectangle:
       type: object
       description: A part of a page, in ten-thousandths of its unrotated width and height.
@@ -53489,6 +53923,7 @@ components:
         - notAssigned
         - reviewedTheStudy
         - writerFloor
+        - blinded
         - notYetAvailable
     Refused:
       type: object
@@ -54147,6 +54582,11 @@ components:
           maxLength: 2000
           x-max-bytes: 2000
           description: Why. It is recorded.
+        keepResolution:
+          type:
+            - boolean
+            - "null"
+          description: The reopened task starts from its last saved resolution, instead of from nothing.
       additionalProperties: false
     RetrievalRequest:
       type: object
@@ -54320,7 +54760,8 @@ components:
           description: Absent while the finding is open.
     ReviewerProgress:
       type: object
-      description: One reviewer's work.
+      description: One reviewer's work. Where strict blinding hides votes from the caller, a colleague's other counts leave
+        out the studies that are Pending.
       required:
         - reviewerId
         - included
@@ -54353,6 +54794,14 @@ components:
           type: integer
           format: int64
           description: Votes and completed sessions that stopped counting after a publication.
+        screened:
+          type: integer
+          format: int64
+          description: All votes that count.
+        hiddenVotes:
+          type: integer
+          format: int64
+          description: Those that `included` and `excluded` leave out.
     RevisePolicyRequest:
       type: object
       description: A new policy for one publication.
@@ -54596,6 +55045,9 @@ components:
         outcome:
           $ref: "#/components/schemas/ScreeningOutcome"
           description: For administrators and reconcilers.
+        hidden:
+          type: boolean
+          description: Strict blinding hides a colleague's vote from the caller, who could ask to see it.
     ScreeningOrder:
       type: string
       description: "`random`, or `priority`: the likely inclusions first."
@@ -54764,6 +55216,9 @@ components:
         adjudication:
           $ref: "#/components/schemas/DecisionView"
           description: The latest one. It applies only if `outcome.adjudicationId` names it.
+        hidden:
+          type: boolean
+          description: Strict blinding hides a colleague's vote from the caller, who could ask to see it.
     SearchHit:
       type: object
       description: A study that matches.
@@ -58335,6 +58790,10 @@ components:
             maxLength: 300
             x-max-bytes: 300
           description: "Consistent but suspect: different questions that share one answer, and stages that depend on each other."
+        hidden:
+          type: boolean
+          description: Strict blinding hides work from the caller, so `sessions`, `versions`, `revisions` and `exposures` are 0.
+            Everything was checked.
     VersionKind:
       type: string
       description: Which command made a version.

@@ -30,6 +30,7 @@ const char *evd_reason_name(enum evd_reason reason) {
     case EVD_REASON_NOT_ASSIGNED: return "notAssigned";
     case EVD_REASON_REVIEWED_THE_STUDY: return "reviewedTheStudy";
     case EVD_REASON_WRITER_FLOOR: return "writerFloor";
+    case EVD_REASON_BLINDED: return "blinded";
     case EVD_REASON_NOT_YET_AVAILABLE: return "notYetAvailable";
     }
     return NULL;

@@ -317,7 +317,7 @@ types:
       linked: They are linked to a main report. Absent if there are none.
   export_manifest:
     description: The export manifest.
-    members: {gold: For a gold export., dormantSessions: "Completed sessions that are left out because their study is in no stage of the form.", studies: Studies with a session in it., answers: Answers in it., cut: The point in history that it describes.}
+    members: {withheldSessions: "Colleagues' completed sessions that strict blinding hides from the caller.", gold: For a gold export., dormantSessions: "Completed sessions that are left out because their study is in no stage of the form.", studies: Studies with a session in it., answers: Answers in it., cut: The point in history that it describes.}
   export_cut:
     description: The point in a project's history that an export shows.
     members:

@@ -93,7 +93,6 @@ static void manifest_read(struct evd_call *call, const struct evd_export_stream 
 
 static void list_withheld(struct evd_call *call, const struct evd_export_archive *archive,
                           struct evd_archive_manifest *manifest) {
-    const struct evd_screening_outcome pending = {.final = evd_name_of(EVD_SCREENING_PENDING)};
     const struct {
         const char *kind, *detail;
         int64_t count;
@@ -104,7 +103,7 @@ static void list_withheld(struct evd_call *call, const struct evd_export_archive
          .applies = archive->blinded_outcomes > 0,
          .detail = "Colleagues' votes on this many undecided outcomes, because the person who exported also reviews."},
         {.kind = "blindedTags",
-         .applies = !evd_screening_is_visible(call->membership, &pending),
+         .applies = !evd_open_work_is_visible(call->membership, EVD_SLOT_PROFILE, evd_uuid_nil()),
          .detail = "Colleagues' shared tags on studies that the person who exported may still have to screen."},
         {.kind = "workOnRemovedStudies",
          .count = archive->removed_studies,

@@ -23,6 +23,22 @@ struct evd_study_screening {
     evd_uuid viewer;
 };
 
+/* By the decisions at the cut. Without strict blinding, a study that was settled since is shown at every cut. */
+static bool is_blinded(const struct evd_call *call, const struct evd_study *study, evd_uuid profile,
+                       const struct evd_study_screening *screening) {
+    if (screening->outcome == NULL) return false;
+    struct evd_review_step step = {.kind = EVD_SLOT_PROFILE,
+                                   .scope = profile,
+                                   .study = study,
+                                   .is_open = screening->outcome->final.value == EVD_SCREENING_PENDING};
+    for (size_t i = 0; i < screening->outcome->inputs.count; i++) {
+        const struct evd_decision *vote = screening->decisions[i].decision;
+        step.is_handed_in |= vote != NULL && evd_uuid_equal(vote->author, call->caller);
+    }
+    return !evd_step_is_visible(call->membership, step) &&
+           (evd_blinding_is_strict(call->membership) || evd_screening_blinds(call->membership, study, profile));
+}
+
 /* Returns the number of decisions that they cite. */
 static size_t read_outcomes(struct evd_call *call, const struct evd_study_export_page *page,
                             const struct evd_study_entry *entry) {
@@ -31,9 +47,6 @@ static size_t read_outcomes(struct evd_call *call, const struct evd_study_export
         struct evd_study_screening *screening = &entry->screenings[i];
         screening->outcome = evd_outcome_at(call, entry->study, page->profiles[i]->base.id, call->cut.stamp);
         if (screening->outcome == NULL) continue;
-        const struct evd_profile_summary *now = evd_screening_find(entry->study, page->profiles[i]->base.id);
-        screening->is_blinded = evd_screening_blinds(call->membership, now, call->caller) &&
-                                !evd_screening_is_visible(call->membership, screening->outcome);
         screening->viewer = call->caller;
         screening->count = screening->outcome->inputs.count + !evd_uuid_is_nil(screening->outcome->adjudication);
         screening->decisions = EVD_NEW_ARRAY(evd_call_arena(call), struct cited_decision, screening->count);
@@ -88,8 +101,11 @@ static void read_page(struct evd_call *call, const struct evd_export_part *part,
     for (size_t i = 0; i < count * width; i++)
         want_decisions(call, &all[i]);
     evd_reader_fetch(call);
-    for (size_t i = 0; i < count * width; i++)
-        want_labels(call, &all[i], page->profiles[i % width], part->has_names);
+    for (size_t i = 0; i < count * width; i++) {
+        const struct evd_profile *profile = page->profiles[i % width];
+        all[i].is_blinded = is_blinded(call, page->entries[i / width].study, profile->base.id, &all[i]);
+        want_labels(call, &all[i], profile, part->has_names);
+    }
     evd_reader_fetch(call);
     for (size_t i = 0; i < count * width; i++)
         for (size_t at = 0; at < all[i].count; at++)

@@ -120,8 +120,7 @@ static size_t removed_reference_row(struct evd_study_export_page *page, const st
 static void ris_read(struct evd_call *call, const struct evd_export_part *part, struct evd_study_export_page *page) {
     (void)part;
     /* Not by each study's outcome, because an export as of one time must keep its bytes. */
-    const struct evd_screening_outcome pending = {.final = evd_name_of(EVD_SCREENING_PENDING)};
-    page->shows_notes = evd_screening_is_visible(call->membership, &pending);
+    page->shows_notes = evd_open_work_is_visible(call->membership, EVD_SLOT_PROFILE, evd_uuid_nil());
     for (size_t i = 0; i < page->count; i++)
         EVD_WANT(call, CITATION, page->entries[i].study->other_fields_from, &page->entries[i].citation);
     evd_reader_fetch(call);

@@ -11,7 +11,7 @@ operations:
 types:
   verification_summary:
     description: Counts of checked records and findings.
-    members: {overdue: How many findings are only late background work., warnings: "Consistent but suspect: different questions that share one answer, and stages that depend on each other.", revisions: Answer revisions., forms: Forms., stages: Stages., studies: "Studies that are listed.", operations: Background operations.}
+    members: {hidden: "Strict blinding hides work from the caller, so `sessions`, `versions`, `revisions` and `exposures` are 0. Everything was checked.", overdue: How many findings are only late background work., warnings: "Consistent but suspect: different questions that share one answer, and stages that depend on each other.", revisions: Answer revisions., forms: Forms., stages: Stages., studies: "Studies that are listed.", operations: Background operations.}
   verification_line:
     description: A finding, or the summary on the last line.
     members: {id: The record's id.}

@@ -46,17 +46,16 @@ struct evd_claim_view *evd_claim_view_of(struct evd_call *call, const struct evd
 }
 
 const struct evd_workflow *evd_blinding_read(struct evd_call *call, const struct evd_study *study) {
-    if (study == NULL) return NULL;
-    const struct evd_canonical_summary *summary = evd_summary_of(study);
-    for (size_t i = 0; i < summary->profiles.count; i++)
-        if (evd_screening_blinds(call->membership, &summary->profiles.items[i], call->caller))
-            return evd_workflow_read(call);
-    return NULL;
+    return study != NULL && evd_any_screening_blinds(call->membership, study) ? evd_workflow_read(call) : NULL;
 }
 
 bool evd_view_sees_form_work(const struct evd_call *call, const struct evd_workflow *workflow,
                              const struct evd_study *study, evd_uuid form) {
-    return evd_form_work_is_visible(call->membership, call->caller, workflow, study, form);
+    return evd_form_work_is_visible(call->membership, workflow, study, form);
+}
+
+bool evd_view_could_ask(const struct evd_call *call) {
+    return evd_blinding_is_strict(call->membership) && evd_view_sees_others(call);
 }
 
 struct evd_presence_view *evd_presence_of(struct evd_call *call, const struct evd_workflow *workflow,
@@ -100,7 +99,8 @@ struct evd_screening_entry_view *evd_screening_entries_of(struct evd_call *call,
         struct evd_screening_outcome *outcome = evd_screening_evaluate(entry, profiles[i], evd_call_arena(call));
         views[i].updating = !evd_screening_is_current(entry, profiles[i]);
         views[i].vote_count = (int64_t)outcome->inputs.count;
-        if (evd_screening_is_visible(call->membership, outcome)) views[i].outcome = outcome;
+        if (evd_screening_is_visible(call->membership, study, entry->profile, outcome)) views[i].outcome = outcome;
+        views[i].is_hidden = evd_view_could_ask(call) && evd_screening_blinds(call->membership, study, entry->profile);
     }
     return views;
 }

@@ -56,6 +56,7 @@
 #define EVD_LIMIT_POLICIES        500 /* publications of one form or profile after its first */
 #define EVD_LIMIT_CAPACITY        100
 #define EVD_LIMIT_PROJECT_MEMBERS 2000
+#define EVD_LIMIT_DISCLOSURES     500 /* of one member, besides one for the whole project */
 #define EVD_LIMIT_ID_BYTES        100 /* a question's or option's id */
 
 /* Studies and evidence. */
@@ -67,6 +68,7 @@
 #define EVD_LIMIT_QUOTE_RECTANGLES  100
 #define EVD_LIMIT_PAGE_UNITS        10000 /* the width and the height of a page, in a quote's rectangles */
 #define EVD_LIMIT_SUMMARY_FORMS     64
+#define EVD_LIMIT_READY_PERIODS     32
 #define EVD_LIMIT_SUMMARY_MEMBERS   200
 #define EVD_LIMIT_STUDY_ALIASES     63
 #define EVD_LIMIT_LINKED_REPORTS    30

@@ -11,9 +11,10 @@
 
 enum {
     EVD_RECORDS_LEVEL_FIRST = 1, /* a store that says nothing */
-    /* Of this version. 1 ignores claims and pools, 2 a study's position, 3 usageChange, 4 stored analyses. */
-    EVD_RECORDS_LEVEL = 5,
-    EVD_RECORDS_FLOOR = 5 /* the least level of any instance that writes to the same store */
+    /* Of this version. 1 ignores claims and pools, 2 a study's position, 3 usageChange, 4 stored analyses,
+     * 5 strict blinding and the newer settings of an analysis. */
+    EVD_RECORDS_LEVEL = 6,
+    EVD_RECORDS_FLOOR = 6 /* the least level of any instance that writes to the same store */
 };
 
 _Static_assert(EVD_RECORDS_FLOOR <= EVD_RECORDS_LEVEL, "this version may write beside itself");

@@ -87,6 +87,7 @@ struct evd_download {
 struct evd_call_cut {
     evd_stamp stamp; /* 0: none */
     bool is_requested, is_sealed;
+    bool withholds_votes, withholds_answers; /* the caller is blinded to some that the file would hold */
 };
 
 /* A command that commits in several transactions: see evd_call_continue. */

@@ -35,9 +35,9 @@ struct evd_embedded_options {
 };
 
 /* 1 was that of versions before the first release, whose records had other names. 3 records which indexes are built.
- * 4 has full texts in a column family, and 5 in files. 6 has stored analyses. Opening upgrades a store, which keeps
- * older versions out. */
-enum { EVD_EMBEDDED_FORMAT = 6, EVD_EMBEDDED_OLDEST_FORMAT = 2, EVD_EMBEDDED_ERROR_BYTES = 512 };
+ * 4 has full texts in a column family, and 5 in files. 6 has stored analyses, and 7 strict blinding. Opening upgrades
+ * a store, which keeps older versions out. */
+enum { EVD_EMBEDDED_FORMAT = 7, EVD_EMBEDDED_OLDEST_FORMAT = 2, EVD_EMBEDDED_ERROR_BYTES = 512 };
 
 /**
  * Open or create. On failure returns NULL and a sentence in ret_error for the operator: the directory is in use by

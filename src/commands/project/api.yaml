@@ -60,14 +60,47 @@ operations:
       Drafts are kept. Reading, exporting and managing members still work. Operations that have begun run to their end.
     request: {enrolled: true}
     response: {commandId: 1d7f0a5c-93a4-4b7e-b1de-7f6c9a0e2b44, stamp: "117203451199488001", id: 3f0c31f1-94c5-8d5e-9b8f-5a0b9a6e7c11, version: 2}
+  SetBlinding:
+    tag: Projects
+    summary: Turn on strict blinding
+    description: |
+      Once this response is sent, administrators, and reconcilers who also review, no longer see colleagues' work on a step that
+      they could still do. It cannot be turned off.
+    request: {blinding: strict}
+    response: {commandId: 1d7f0a5c-93a4-4b7e-b1de-7f6c9a0e2b44, stamp: "117203451199488001", id: 3f0c31f1-94c5-8d5e-9b8f-5a0b9a6e7c11, version: 2}
+  RequestDisclosure:
+    tag: Projects
+    summary: Ask to see colleagues' work
+    description: |
+      Shows the caller the votes and answers of one study in a stage, of a whole stage or of the whole project, including later ones.
+      The request is audited and listed, and cannot be withdrawn. What the caller then does there after a colleague is `informed`.
+      Asking for what is already disclosed adds nothing. Works in an archived project too.
+    request: {stage: 6a1f3c52-8d4e-8b7a-9c1d-2e3f4a5b6c7d, study: 0b9d4c7e-1f2a-8c3d-9e4f-5a6b7c8d9e0f}
+    response: {commandId: 1d7f0a5c-93a4-4b7e-b1de-7f6c9a0e2b44, stamp: "117203451199488001", id: 3f0c31f1-94c5-8d5e-9b8f-5a0b9a6e7c11, version: 2}
+  ListDisclosures:
+    tag: Projects
+    summary: List who asked to see colleagues' work
+    description: Newest first.
+    response: {items: [{id: 52a1a2a8-0d7c-8b1c-8c5e-1f0a9d3b6e70, memberId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, stageId: 6a1f3c52-8d4e-8b7a-9c1d-2e3f4a5b6c7d, at: "2026-03-01T09:31:00.000Z"}], next: null}
 
 types:
+  blinding_request:
+    description: How a project is blinded.
+    members: {blinding: "`strict`, the only value."}
+  disclosure_request:
+    description: The work to see. Give either `stage` or `wholeProject`.
+    members: {stage: Its profile and its form., study: Only this study of the stage., wholeProject: "Every study, profile and form. A dump of a strict project needs this."}
+  disclosure_view:
+    description: A request to see colleagues' work.
+    members: {memberId: Who asked., stageId: Absent for the whole project., studyId: Absent for a whole stage.}
+  disclosure_page:
+    description: One page of disclosures.
   enrolment_request:
     description: Whether the project accepts changes.
     members: {enrolled: False archives the project; true unarchives it.}
   create_project_request:
     description: A project.
-    members: {roles: "The caller's roles, which must include `admin`. The default is only that.", setup: The stages to begin with.}
+    members: {roles: "The caller's roles, which must include `admin`. The default is only that.", setup: The stages to begin with., blinding: "`strict` hides colleagues' open work from every role that could still do it. Without it, blinding follows roles."}
     names: {roles: role}
   setup_request:
     description: A project's first stages.
@@ -107,7 +140,7 @@ types:
     names: {roles: role}
   project_view:
     description: A project.
-    members: {roles: The caller's roles., archived: True while the project is read-only., memberId: "The caller's id in this project, if it is not the account's."}
+    members: {roles: The caller's roles., blinding: "`strict`, or absent while blinding follows roles.", archived: True while the project is read-only., memberId: "The caller's id in this project, if it is not the account's."}
     names: {roles: role}
   set_member_request:
     description: A person and all their roles.

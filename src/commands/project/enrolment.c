@@ -5,6 +5,7 @@
  * project, so it conflicts with this command and no membership is missed.
  */
 #include "commands/support.h"
+#include "evidenced/domain/screening/independence.h"
 #include "evidenced/workflow/definition.h"
 
 struct enrolment {
@@ -33,6 +34,7 @@ static void enrolment_derive(struct evd_call *call) {
     for (size_t i = 0; i < state->member_count; i++) {
         if (state->members[i]->archived == archived) continue;
         struct evd_membership *membership = EVD_CHANGE(call, membership, state->members[i]);
+        evd_access_record(membership, call->stamp, evd_call_arena(call));
         membership->archived = archived;
         EVD_REPLACE_RECORD(call, membership, membership);
     }

@@ -3,6 +3,7 @@
  */
 #include "commands/project/members.h"
 #include "commands/project/setup.h"
+#include "evidenced/domain/screening/independence.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/workload.h"
@@ -16,8 +17,9 @@ static bool grants_admin(struct evd_texts roles) {
 /* Create a project: whoever may, becomes its administrator. */
 
 static struct evd_outcome create_parse(struct evd_call *call) {
+    const struct evd_create_project_request *request = call->request;
     call->ids.project = evd_project_id(call->caller, call->command_id);
-    return evd_ok();
+    return evd_blinding_check(request->blinding);
 }
 
 static void create_read(struct evd_call *call) {
@@ -41,13 +43,17 @@ static struct evd_outcome create_refuse(struct evd_call *call) {
     return request->setup == NULL ? evd_ok() : evd_setup_refuse(call, request->setup, "/setup");
 }
 
-static struct evd_membership *membership_new(struct evd_call *call, evd_uuid investigator, struct evd_texts roles) {
+static struct evd_membership *membership_new(struct evd_call *call, const struct evd_project *project,
+                                             evd_uuid investigator, struct evd_texts roles) {
     struct evd_membership *membership = EVD_NEW(evd_call_arena(call), struct evd_membership);
     membership->base.id = evd_membership_id(call->ids.project, investigator);
     membership->investigator = investigator;
     membership->roles = roles;
     membership->changed_by = call->caller;
     membership->changed_at = call->now_ms;
+    membership->archived = !project->enrolled;
+    membership->is_strict = project->is_strict;
+    membership->past_access = EVD_NEW(evd_call_arena(call), struct evd_past_access);
     return membership;
 }
 
@@ -71,9 +77,10 @@ static void create_derive(struct evd_call *call) {
     project->created_by = call->caller;
     project->created_at = call->now_ms;
     project->enrolled = true;
+    project->is_strict = request->blinding.bytes != NULL;
     EVD_INSERT_RECORD(call, project, project);
     struct evd_texts roles = request->roles.count > 0 ? request->roles : (struct evd_texts){admin, 1};
-    struct evd_membership *membership = membership_new(call, call->caller, roles);
+    struct evd_membership *membership = membership_new(call, project, call->caller, roles);
     EVD_INSERT_RECORD(call, membership, membership);
     struct evd_known_project known = {.base.id = project->base.id, .project = project->base.id, .name = project->name};
     struct evd_own_project own = evd_own_project_of(membership, project);
@@ -240,10 +247,10 @@ struct evd_membership *evd_member_change_apply(const struct evd_member_change *s
                                                struct evd_texts roles) {
     struct evd_membership *membership;
     if (state->before == NULL) {
-        membership = membership_new(call, state->investigator, roles);
-        membership->archived = !state->project->enrolled;
+        membership = membership_new(call, state->project, state->investigator, roles);
     } else {
         membership = EVD_CHANGE(call, membership, state->before);
+        evd_access_record(membership, call->stamp, evd_call_arena(call));
         membership->roles = roles;
         membership->changed_by = call->caller;
         membership->changed_at = call->now_ms;

@@ -193,6 +193,7 @@ types:
   decision_view:
     description: "A vote, its withdrawal or an adjudication."
     members:
+      exposureClass: "Of a vote: whether its author could have seen a colleague's. Absent for adopted votes and those from before 0.6.0."
       authorId: "Who decided."
       decision: "Include or exclude."
       reason: "The id of the primary exclusion reason."
@@ -209,6 +210,7 @@ types:
   screening_entry_view:
     description: "The screening of a study under one profile."
     members:
+      hidden: "Strict blinding hides a colleague's vote from the caller, who could ask to see it."
       updating: "The stored outcome is being re-evaluated; the one shown is already current."
       profileId: "The profile."
       voteCount: "The votes that count."
@@ -217,6 +219,7 @@ types:
   screening_view:
     description: "The screening of a study under one profile."
     members:
+      hidden: "Strict blinding hides a colleague's vote from the caller, who could ask to see it."
       voteCount: "The votes that count."
       updating: "The stored outcome is being re-evaluated; the one shown is already current."
       own: "The caller's vote."

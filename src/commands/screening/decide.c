@@ -2,6 +2,7 @@
  */
 #include "commands/session/session.h"
 #include "evidenced/domain/screening/blinding.h"
+#include "evidenced/domain/screening/independence.h"
 #include "evidenced/domain/screening/ranking.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/effects/notice.h"
@@ -119,6 +120,10 @@ static struct evd_outcome refuse_stale_vote(struct evd_call *call, const struct 
 }
 
 static bool retrieves(struct evd_call *call, const struct deciding *state) {
+    /* The new status would give the vote away, so the reviewer has to set it first. */
+    if (evd_blinding_is_strict(call->membership) &&
+        state->at.update->study->retrieval.value == EVD_RETRIEVAL_NOT_RETRIEVED)
+        return false;
     return state->decision.verdict.value == EVD_VERDICT_INCLUDE && !state->decision.withdrawn &&
            evd_include_retrieves(state->at.rules, state->at.update->study, evd_call_arena(call));
 }
@@ -158,7 +163,10 @@ static void write_decision(struct evd_call *call, struct deciding *state) {
         /* Agreement follows this chain to a reviewer's first vote, so withdrawing and voting again cannot raise it. */
         if (evd_uuid_is_nil(state->decision.previous) && withdrawal != NULL)
             state->decision.previous = withdrawal->decision;
-        state->decision.unblinded = evd_screening_was_visible(call->membership, entry_of(state), call->caller);
+        state->decision.exposure =
+            evd_name_of(evd_vote_class(call->membership, update->study, state->decision.profile));
+        state->decision.unblinded = state->decision.exposure.value == EVD_EXPOSURE_INFORMED;
+        evd_step_note_work(update->study, state->decision.profile, call->caller, call->stamp, evd_call_arena(call));
         state->decision.drawn_at =
             evd_ranking_drawn_at(update->study, state->at.rules->profile, call->caller, call->stamp);
     }
@@ -180,7 +188,7 @@ static void write_decision(struct evd_call *call, struct deciding *state) {
         receipt.copy = session->refused.id;
         evd_save_keep(call);
     }
-    receipt.study_version = update->study->base.version;
+    receipt.study_version = evd_study_version_for(call->membership, update->study);
     evd_call_receipt(call, &evd_type_decision_receipt, &receipt);
 }
 

@@ -7,6 +7,7 @@
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/quote.h"
 #include "evidenced/domain/studies/study.h"
+#include "evidenced/workflow/review.h"
 #include "evidenced/workflow/study_update.h"
 
 enum { CONFLICT_PAGE = 100 };
@@ -26,6 +27,7 @@ struct evd_decision_view *evd_decision_view_of(struct evd_call *call, const stru
                                      .previous = decision->previous,
                                      .inputs = decision->inputs,
                                      .unblinded = decision->unblinded,
+                                     .exposure = decision->exposure,
                                      .adopted_by = decision->adopted_by,
                                      .origin = decision->origin,
                                      .overrule_reason = decision->overrule_reason,
@@ -75,7 +77,9 @@ static void show_screening(struct evd_call *call, const struct evd_record *recor
                                         .title = study->title,
                                         .vote_count = (int64_t)outcome->inputs.count,
                                         .updating = !evd_screening_is_current(entry, state->profile)};
-    if (state->profile->published_seq > 0 && evd_screening_is_visible(call->membership, outcome)) {
+    view->is_hidden = evd_view_could_ask(call) && evd_screening_blinds(call->membership, study, call->ids.profile);
+    if (state->profile->published_seq > 0 &&
+        evd_screening_is_visible(call->membership, study, call->ids.profile, outcome)) {
         view->outcome = outcome;
         view->adjudication = evd_decision_view_of(call, state->decisions[at][entry->votes.count]);
         view->votes.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_decision_view, entry->votes.count);
@@ -183,8 +187,9 @@ static struct evd_outcome history_refuse(struct evd_call *call) {
     if (state->profile == NULL) return evd_outcome_of(EVD_NOT_FOUND);
     const struct evd_profile_summary *entry = evd_screening_find(state->study, call->ids.profile);
     if (entry->outcome == NULL) return evd_ok();
-    if (evd_screening_is_visible(call->membership, evd_screening_evaluate(entry, state->profile, evd_call_arena(call))))
-        return evd_ok();
+    const struct evd_screening_outcome *outcome = evd_screening_evaluate(entry, state->profile, evd_call_arena(call));
+    if (evd_screening_is_visible(call->membership, state->study, call->ids.profile, outcome)) return evd_ok();
+    if (evd_blinding_is_strict(call->membership)) return evd_blinded();
     return evd_refused(EVD_REASON_PERMISSION, EVD_TEXT("Reviewers cannot read votes while the study still needs one."));
 }
 

@@ -1,5 +1,8 @@
 #include "commands/session/session.h"
 #include "evidenced/domain/reconciliation/task.h"
+#include "evidenced/domain/screening/blinding.h"
+#include "evidenced/domain/screening/independence.h"
+#include "evidenced/domain/sessions/exposure.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
@@ -37,22 +40,33 @@ static struct evd_form_session *write_session(struct evd_call *call, const struc
     return session;
 }
 
-/* Reads and exports leave no trace, so a client cannot vouch for a caller whose role shows colleagues' answers. */
-static bool could_read_others(const struct evd_call *call, const struct evd_session_reads *read) {
-    if (!evd_uuid_is_nil(evd_task_latest_snapshot(evd_task_find(read->study, read->form->base.id))) &&
-        evd_gold_is_visible(read->study, read->form->base.id, call->membership))
-        return true;
-    if (!evd_authority_has(call->membership, EVD_CAN_SEE_OTHERS)) return false;
-    for (size_t i = 0; i < read->summary->members.count; i++)
-        if (!evd_uuid_equal(read->summary->members.items[i].reviewer, read->author)) return true;
-    return false;
+/* A version is never more independent than the one before it. */
+static void mark_exposure(const struct evd_call *call, const struct evd_session_reads *read,
+                          const struct evd_session_outcome *outcome, struct evd_form_session_version *version) {
+    const struct evd_form_session_version *base = read->base_version;
+    bool is_own = evd_uuid_is_nil(version->actor); /* somebody else's command shows the author nothing */
+    enum evd_exposure_class access = is_own
+                                         ? evd_version_access_class(call->membership, read->study, version->form, base)
+                                         : EVD_EXPOSURE_INDEPENDENT;
+    /* With strict blinding the service knows what it showed, so the client need not say. */
+    bool is_declared = !is_own || outcome->exposed->asked != NULL || evd_blinding_is_strict(call->membership);
+    version->access = base != NULL && base->access.value == EVD_EXPOSURE_INFORMED ? base->access : evd_name_of(access);
+    version->exposures_declared = is_declared && access == EVD_EXPOSURE_INDEPENDENT;
+    version->exposures_declared_so_far =
+        version->exposures_declared && (base == NULL || base->exposures_declared_so_far);
+    if (base != NULL && base->counted_seq > 0 &&
+        (outcome->kind != EVD_VERSION_COMPLETE || evd_step_was_ever_ready(read->study, version->form))) {
+        version->counted_seq = base->counted_seq;
+        version->counted_class = base->counted_class;
+    } else if (outcome->kind == EVD_VERSION_COMPLETE) {
+        version->counted_seq = version->seq;
+        version->counted_class = evd_name_of(evd_version_class(version, 0));
+    }
 }
 
 static void write_version(struct evd_call *call, const struct evd_session_reads *read,
                           const struct evd_session_outcome *outcome, const struct evd_form_session *session) {
     bool is_own = evd_uuid_equal(read->author, call->caller);
-    /* Somebody else's command shows its author nothing. */
-    bool declared = !is_own || (outcome->exposed->asked != NULL && !could_read_others(call, read));
     struct evd_form_session_version version = {
         .base.id = session->current_version,
         .session = read->session_id,
@@ -72,12 +86,10 @@ static void write_version(struct evd_call *call, const struct evd_session_reads 
         .pin_count = (int64_t)outcome->pins.count,
         .changed_count = (int64_t)evd_pins_changed(read->base_pins, outcome->pins),
         .questioned = evd_uuids_contain(evd_task_find(read->study, read->form->base.id)->questioned, read->author),
-        .exposures_declared = declared,
-        .exposures_declared_so_far =
-            declared && (read->base_version == NULL || read->base_version->exposures_declared_so_far),
         .repeats = session->repeats,
         .saved_at = call->now_ms,
         .pack_count = outcome->pack_count};
+    mark_exposure(call, read, outcome, &version);
     EVD_INSERT_RECORD(call, form_session_version, &version);
 }
 
@@ -113,12 +125,13 @@ static int64_t write_study(struct evd_call *call, const struct evd_session_reads
     struct evd_arena *arena = evd_call_arena(call);
     struct evd_study *study = read->update->study;
     const struct evd_form_summary *entry = read->summary;
+    evd_step_note_work(study, session->form, read->author, call->stamp, arena);
     if (evd_study_counts_session(study, session)) entry = evd_summary_put_session(entry, read->form, session, arena);
     study->summary = evd_summary_with(study->summary, read->form, entry, arena);
     evd_claim_release(study, read->form->base.id, read->author, arena);
     if (read->workload.queue != NULL) EVD_PUT_RECORD(call, reviewer_queue, read->workload.queue);
     evd_study_update_write(call, read->update);
-    return study->base.version;
+    return evd_study_version_for(call->membership, study);
 }
 
 static void answer(struct evd_call *call, struct evd_session_receipt *receipt, const struct evd_changed_answer *changed,

@@ -105,7 +105,7 @@ types:
     description: The rows' results.
   form_entry_view:
     description: A study's progress on one form.
-    members: {updating: "The form has changed, and these counts and standings have not been re-evaluated yet."}
+    members: {hidden: "Strict blinding hides a colleague's answers from the caller, who could ask to see them.", updating: "The form has changed, and these counts and standings have not been re-evaluated yet."}
   member_entry_view:
     description: One reviewer's work on one study's form.
     members:

@@ -49,7 +49,7 @@ struct evd_outcome evd_study_filter_check(struct evd_call *call) {
 static struct evd_outcome refuse(struct evd_call *call, const struct evd_stage_rules *rules) {
     if (rules == NULL) return evd_outcome_of(evd_uuid_is_nil(call->page.stage) ? EVD_OK : EVD_NOT_FOUND);
     bool by_outcome = is_given(call, &evd_parameter_outcome), by_gold = is_given(call, &evd_parameter_gold_state);
-    if (by_outcome && !evd_screening_is_visible(call->membership, NULL))
+    if (by_outcome && !evd_outcomes_are_visible(call->membership))
         return evd_refused(EVD_REASON_PERMISSION, EVD_TEXT("Your role does not show screening outcomes."));
     if (by_gold && !evd_authority_has(call->membership, EVD_CAN_RESOLVE_QUERIES))
         return evd_refused(EVD_REASON_PERMISSION, EVD_TEXT("Your role does not show the gold of all studies."));

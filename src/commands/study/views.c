@@ -127,13 +127,19 @@ static void show_forms(struct evd_call *call, const struct evd_study *study, str
     view->forms.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_form_entry_view, study->summary->forms.count);
     for (size_t i = 0; i < study->summary->forms.count; i++) {
         const struct evd_form_summary *entry = &study->summary->forms.items[i];
-        if (!evd_view_sees_form_work(call, definitions.blinding, study, entry->form)) entry = own_part_of(call, entry);
-        if (entry != NULL) view->forms.items[view->forms.count++] = form_view_of(call, entry, definitions.forms[i]);
+        bool sees_work = evd_view_sees_form_work(call, definitions.blinding, study, entry->form);
+        if (!sees_work) entry = own_part_of(call, entry);
+        if (entry == NULL) continue;
+        struct evd_form_entry_view *shown = &view->forms.items[view->forms.count++];
+        *shown = form_view_of(call, entry, definitions.forms[i]);
+        shown->is_hidden =
+            sees_work && evd_view_could_ask(call) && evd_form_blinds(call->membership, study, entry->form);
     }
-    /* These count the hidden work too. Administrators need the version for merging. */
-    if (!evd_all_form_work_is_visible(call->membership, call->caller, definitions.blinding, study) &&
-        !evd_authority_has(call->membership, EVD_CAN_ADMINISTER)) {
-        view->version = 1 + study->metadata_seq;
+    /* These count the hidden work too. */
+    if (!evd_study_version_is_visible(call->membership, study) ||
+        (!evd_all_form_work_is_visible(call->membership, definitions.blinding, study) &&
+         !evd_authority_has(call->membership, EVD_CAN_ADMINISTER))) {
+        view->version = evd_study_blinded_version(study);
         view->stamp = (evd_stamp)study->added_at << EVD_STAMP_COUNTER_BITS;
     }
 }
@@ -148,7 +154,7 @@ static void show_details(struct evd_call *call, const struct evd_study *study, s
     for (size_t i = 0; i < workflow->count; i++) {
         const struct evd_settings_version *settings = workflow->stages[i].settings;
         enum evd_position position = evd_position_in_stage(workflow, &workflow->stages[i], &facts, arena);
-        if (!evd_position_counts(position) && !evd_screening_is_visible(call->membership, NULL)) continue;
+        if (!evd_position_counts(position) && !evd_outcomes_are_visible(call->membership)) continue;
         view->stages.items[view->stages.count++] =
             (struct evd_study_stage_view){.stage = settings->stage,
                                           .position = evd_text_from(evd_position_name(position)),
@@ -203,7 +209,7 @@ static struct evd_study_view view_of(struct evd_call *call, const struct evd_stu
     view.labels.items = study->labels.items;
     view.labels.count = study->labels.count;
     view.bulk_lock = study->bulk_lock;
-    if (evd_screening_is_visible(call->membership, NULL)) {
+    if (evd_outcomes_are_visible(call->membership)) {
         view.external_decisions.items = study->external_decisions.items;
         view.external_decisions.count = study->external_decisions.count;
     }
@@ -330,7 +336,7 @@ static enum evd_pool_state pool_state_of(struct evd_call *call, size_t at) {
     enum evd_position position = evd_study_stage_position(rules, study, evd_call_arena(call));
     if (!evd_position_counts(position)) return EVD_NONE_OF_pool_state;
     const struct evd_profile_summary *screening = evd_screening_find(study, rules->settings->profile);
-    if (evd_screening_blinds(call->membership, screening, call->caller))
+    if (evd_screening_blinds(call->membership, study, rules->settings->profile))
         return rules->form == NULL && evd_screening_has_planned_votes(screening, rules->profile) ? EVD_POOL_READY
                                                                                                  : EVD_POOL_IN_PROGRESS;
     if (result == EVD_SCREENING_EXCLUDED || (result == EVD_SCREENING_INCLUDED && rules->form == NULL))

@@ -84,7 +84,7 @@ static void project_read(struct evd_call *call) {
 /* A name alone says nothing about any one study, so it is blinded like a total. */
 static void project_derive(struct evd_call *call) {
     const struct project_tags_read *state = call->state;
-    bool sees_shared = evd_screening_is_visible(call->membership, NULL);
+    bool sees_shared = evd_outcomes_are_visible(call->membership);
     size_t total = 0;
     for (size_t i = 0; i < state->count; i++)
         total += state->members[i]->names.count;

@@ -73,6 +73,7 @@ static struct evd_decision *withdrawal_of(struct evd_call *call, const struct it
                                             .decided_at = call->now_ms,
                                             .preview_seq = item->profiles[at]->preview_seq,
                                             .unblinded = vote->unblinded,
+                                            .exposure = vote->exposure,
                                             .withdrawn = true,
                                             .drawn_at = vote->drawn_at};
     return evd_arena_copy(evd_call_arena(call), &withdrawal, sizeof withdrawal);

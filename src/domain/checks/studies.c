@@ -107,7 +107,7 @@ static void check_standings(const struct evd_study_checks *studies, const struct
         const evd_uuid form = studies->forms.items[i];
         if (has_uncounted_session(evd_summary_find(evd_summary_of(study), form)) &&
             evd_position_counts(evd_position_for_form(studies->workflow, form, facts, studies->checks->scratch)) &&
-            evd_form_work_is_visible(viewer, viewer->investigator, studies->workflow, study, form))
+            evd_form_work_is_visible(viewer, studies->workflow, study, form))
             note(studies, (struct evd_checklist_case){
                               .kind = EVD_CHECKLIST_UNCOUNTED_SESSIONS, .form = form, .study = study->base.id});
     }
@@ -133,7 +133,7 @@ static bool check_votes(const struct evd_study_checks *studies, const struct evd
         entry->votes.count == 0 ? NULL : evd_screening_evaluate(entry, rules->profile, studies->checks->scratch);
     int result = outcome == NULL ? EVD_SCREENING_PENDING : outcome->final.value;
     struct evd_checklist_case observed = {.stage = rules->settings->stage, .study = study->base.id};
-    if (outcome != NULL && evd_screening_is_visible(studies->checks->viewer, outcome))
+    if (outcome != NULL && evd_screening_is_visible(studies->checks->viewer, study, entry->profile, outcome))
         check_voters(studies, rules, study, !evd_uuid_is_nil(outcome->adjudication));
     if (result == EVD_SCREENING_PENDING || result == EVD_SCREENING_CONFLICT) {
         /* The votes are no part of these facts: the id would give them away. */

@@ -69,7 +69,7 @@ static void count_form(const struct evd_study_withdrawal *change, evd_uuid form,
     struct evd_text roles[] = {EVD_TEXT_INIT("admin"), EVD_TEXT_INIT("reviewer")};
     const struct evd_membership blinded = {.roles = {roles, sizeof roles / sizeof *roles}};
     const struct evd_study *study = change->before;
-    if (!evd_form_work_is_visible(&blinded, evd_uuid_nil(), change->workflow, study, form)) return;
+    if (!evd_form_work_is_visible(&blinded, change->workflow, study, form)) return;
     bool has_session = evd_withdrawal_has_session(study, form, change->member);
     int standing = evd_task_reviewer(study, form, change->member)->standing.value;
     bool is_candidate = has_session && evd_standing_qualifies((enum evd_standing)standing);

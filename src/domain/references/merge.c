@@ -2,6 +2,7 @@
 
 #include "evidenced/base/bits.h"
 #include "evidenced/domain/references/study_fields.h"
+#include "evidenced/domain/screening/independence.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/sessions/standing.h"
 #include "evidenced/domain/stages/summary.h"
@@ -251,6 +252,7 @@ struct evd_outcome evd_merge_apply(struct evd_merge *merge) {
     EVD_LIST_PUT(merge->arena, primary->aliases, NULL, &duplicate->base.id);
     add_ids(&primary->aliases, duplicate->aliases, merge->arena);
     add_ids(&primary->open_in, duplicate->open_in, merge->arena);
+    evd_steps_merge(primary, duplicate, merge->arena);
     for (size_t i = 0; i < merge->session_count; i++)
         if (evd_study_counts_session(duplicate, merge->sessions[i].head)) offer_session(merge, &merge->sessions[i]);
     summarise(merge, primary);
@@ -265,6 +267,7 @@ void evd_merge_reverse(struct evd_merge *merge) {
     for (size_t i = primary->aliases.count; i-- > 0;)
         if (evd_study_covers(merge->duplicate, primary->aliases.items[i]))
             EVD_LIST_PUT(merge->arena, primary->aliases, &primary->aliases.items[i], NULL);
+    evd_steps_split(merge->duplicate, merge->arena);
     unlink_sessions(merge);
     summarise(merge, primary);
     summarise(merge, merge->duplicate);

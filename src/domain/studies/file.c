@@ -127,16 +127,13 @@ bool evd_file_may_delete(const struct evd_membership *member, evd_uuid id, const
 
 bool evd_file_uploader_is_visible(const struct evd_membership *viewer, evd_uuid id, const struct evd_study *study,
                                   const struct evd_study_file *file) {
-    const struct evd_canonical_summary *summary = evd_summary_of(study);
     if (evd_uuid_equal(file->uploaded_by, id)) return true;
-    for (size_t i = 0; i < summary->profiles.count; i++)
-        if (evd_screening_blinds(viewer, &summary->profiles.items[i], id)) return false;
-    return evd_screening_is_visible(viewer, NULL);
+    return evd_outcomes_are_visible(viewer) && !evd_any_screening_blinds(viewer, study);
 }
 
 bool evd_study_needs_full_text(const struct evd_membership *viewer, const struct evd_workflow *workflow, evd_uuid stage,
                                const struct evd_study *study, struct evd_arena *arena) {
-    bool sees_exclusions = evd_screening_is_visible(viewer, NULL);
+    bool sees_exclusions = evd_outcomes_are_visible(viewer);
     const struct evd_position_facts facts = evd_position_facts_of(workflow, study, arena);
     bool has_stage = false;
     for (size_t i = 0; i < workflow->count; i++) {

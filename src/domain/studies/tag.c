@@ -80,10 +80,11 @@ void evd_tag_names_drop_unused(struct evd_tag_names *names) {
     names->names.count = kept;
 }
 
-static bool is_past_blinding(const struct evd_membership *viewer, evd_uuid id, const struct evd_profile_summary *entry,
+static bool is_past_blinding(const struct evd_membership *viewer, evd_uuid id, const struct evd_study *study,
                              const struct evd_profile *profile, struct evd_arena *arena) {
+    const struct evd_profile_summary *entry = evd_screening_find(study, profile->base.id);
     const struct evd_screening_outcome *outcome = evd_screening_evaluate(entry, profile, arena);
-    if (evd_screening_is_visible(viewer, outcome)) return true;
+    if (evd_screening_is_visible(viewer, study, profile->base.id, outcome)) return true;
     const struct evd_vote *own = evd_screening_vote(entry, id);
     /* Not by the outcome: that would show a voter whether the others agreed. */
     if (own != NULL && evd_uuids_contain(outcome->inputs, own->decision))
@@ -95,15 +96,12 @@ bool evd_shared_tags_are_visible(const struct evd_membership *viewer, evd_uuid i
                                  const struct evd_study *study, struct evd_arena *arena) {
     struct evd_position_facts facts = evd_position_facts_of(workflow, study, arena);
     /* A removed study can be restored, and a merged one split off. */
-    if (facts.is_gone)
-        return evd_screening_is_visible(viewer,
-                                        &(struct evd_screening_outcome){.final = evd_name_of(EVD_SCREENING_PENDING)});
+    if (facts.is_gone) return evd_open_work_is_visible(viewer, EVD_SLOT_PROFILE, evd_uuid_nil());
     for (size_t i = 0; i < workflow->count; i++) {
         const struct evd_stage_rules *rules = &workflow->stages[i];
         if (rules->profile == NULL || !evd_position_counts(evd_position_in_stage(workflow, rules, &facts, arena)))
             continue;
-        if (!is_past_blinding(viewer, id, evd_screening_find(study, rules->settings->profile), rules->profile, arena))
-            return false;
+        if (!is_past_blinding(viewer, id, study, rules->profile, arena)) return false;
     }
     return true;
 }
@@ -111,7 +109,7 @@ bool evd_shared_tags_are_visible(const struct evd_membership *viewer, evd_uuid i
 bool evd_imported_notes_are_visible(const struct evd_membership *viewer, evd_uuid id,
                                     const struct evd_workflow *workflow, const struct evd_study *study,
                                     struct evd_arena *arena) {
-    return evd_screening_is_visible(viewer, NULL) && evd_shared_tags_are_visible(viewer, id, workflow, study, arena);
+    return evd_outcomes_are_visible(viewer) && evd_shared_tags_are_visible(viewer, id, workflow, study, arena);
 }
 
 struct evd_tags evd_tags_visible(const struct evd_membership *viewer, evd_uuid id, const struct evd_workflow *workflow,

@@ -19,4 +19,17 @@
  */
 enum evd_exposure_class evd_exposure_class_of(int64_t version_seq, bool declared_so_far, int64_t first_exposed_seq);
 
+/** The same for a stored version, which is also informed if its author was questioned or asked to see the others'. */
+enum evd_exposure_class evd_version_class(const struct evd_form_session_version *version, int64_t first_exposed_seq);
+
+/**
+ * The class of the Complete that stood when the form first had its target of reviews, from any version since. For a
+ * reviewer who came later, that of their first. Corrections after the comparison began do not change it.
+ */
+enum evd_exposure_class evd_counted_complete_class(const struct evd_form_session_version *version,
+                                                   int64_t first_exposed_seq);
+
+/** Informed is worse than unknown, and that than independent. */
+enum evd_exposure_class evd_exposure_worse(enum evd_exposure_class a, enum evd_exposure_class b);
+
 #endif

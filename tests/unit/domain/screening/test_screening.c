@@ -2,6 +2,7 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/domain/screening/blinding.h"
+#include "evidenced/domain/screening/independence.h"
 #include "evidenced/domain/screening/screening.h"
 
 #include <ctype.h>
@@ -172,18 +173,19 @@ START_TEST(roles_and_the_outcome_decide_what_is_blinded) {
     for (size_t i = 0; i < sizeof viewers / sizeof *viewers; i++) {
         struct fixture fixture;
         struct evd_text roles[2];
-        struct evd_membership viewer = {.roles = {roles, 0}};
+        struct evd_membership viewer = {.investigator = person(0), .roles = {roles, 0}};
         for (size_t at = 0; at < 2 && viewers[i].roles[at] != NULL; at++)
             roles[viewer.roles.count++] = evd_text_from(viewers[i].roles[at]);
         play(&fixture, (struct evd_agreement){.mode = evd_name_of(DUAL)}, viewers[i].script);
         const struct evd_settings_version settings = {.form = form, .profile = fixture.profile.base.id};
         struct evd_stage_rules rules = {.settings = &settings};
         const struct evd_workflow workflow = {.stages = &rules, .count = 1};
-        ck_assert(evd_screening_is_visible(&viewer, entry_of(&fixture)->outcome) == viewers[i].sees_votes);
-        ck_assert(evd_screening_was_visible(&viewer, entry_of(&fixture), person(0)) == viewers[i].saw_votes);
-        ck_assert(evd_form_work_is_visible(&viewer, person(0), &workflow, &fixture.study, form) ==
-                  viewers[i].sees_form_work);
-        ck_assert(evd_form_work_is_visible(&viewer, person(0), &workflow, &fixture.study, other_form));
+        ck_assert(evd_screening_is_visible(&viewer, &fixture.study, settings.profile, entry_of(&fixture)->outcome) ==
+                  viewers[i].sees_votes);
+        ck_assert((evd_vote_class(&viewer, &fixture.study, settings.profile) == EVD_EXPOSURE_INFORMED) ==
+                  viewers[i].saw_votes);
+        ck_assert(evd_form_work_is_visible(&viewer, &workflow, &fixture.study, form) == viewers[i].sees_form_work);
+        ck_assert(evd_form_work_is_visible(&viewer, &workflow, &fixture.study, other_form));
         evd_arena_done(&fixture.arena);
     }
 }

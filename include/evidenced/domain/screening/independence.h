@@ -1,0 +1,55 @@
+/*
+ * Independence: could an author have seen a colleague's work before handing in their own? Pure.
+ *
+ * Reads leave no trace, so the class follows from what blinding would have shown. That is decided when the work is
+ * written, from two records that the command reads anyway: the membership says until when each kind of work was
+ * readable, and the study says since when there was any to read.
+ */
+#ifndef EVIDENCED_DOMAIN_INDEPENDENCE_H
+#define EVIDENCED_DOMAIN_INDEPENDENCE_H
+
+#include "evidenced/base/arena.h"
+#include "evidenced/records/dictionary.h"
+
+/** Until when the member could read each kind of work: UINT64_MAX while they still can, 0 if they never could. */
+struct evd_past_access evd_access_of(const struct evd_membership *member);
+
+/** Stores what the member could read up to `now`. Call it before a change to their roles or their blinding. */
+void evd_access_record(struct evd_membership *member, evd_stamp now, struct evd_arena *arena);
+
+/** Call it before a vote or version is added to the study's summary. `scope` is its profile or form. */
+void evd_step_note_work(struct evd_study *study, evd_uuid scope, evd_uuid author, evd_stamp now,
+                        struct evd_arena *arena);
+
+/** Records which forms gained or lost their target of reviews between `before` and `study`. */
+void evd_steps_note_readiness(struct evd_study *study, const struct evd_study *before, evd_stamp now,
+                              struct evd_arena *arena);
+
+/** Had the form its target of reviews at the stamp? */
+bool evd_step_was_ready_at(const struct evd_study *study, evd_uuid form, evd_stamp stamp);
+
+bool evd_step_was_ever_ready(const struct evd_study *study, evd_uuid form);
+
+/** Call it before the duplicate's work is added to the primary's summary. */
+void evd_steps_merge(struct evd_study *primary, const struct evd_study *duplicate, struct evd_arena *arena);
+
+/** After a split: whoever could see the primary has seen this study's work too. */
+void evd_steps_split(struct evd_study *duplicate, struct evd_arena *arena);
+
+/**
+ * The class of a vote that `author` casts now.
+ *
+ * Independent unless a colleague has voted. Informed if the author asked to see the votes, or was shown them because
+ * the study was settled or their own vote was in. Unknown if a role of theirs could have shown them without a record.
+ */
+enum evd_exposure_class evd_vote_class(const struct evd_membership *author, const struct evd_study *study,
+                                       evd_uuid profile);
+
+/**
+ * The same for the version that follows `base` (NULL: the first). Answers are shown only on demand, so only asking
+ * makes it informed, and any other access unknown. That includes access to gold.
+ */
+enum evd_exposure_class evd_version_access_class(const struct evd_membership *author, const struct evd_study *study,
+                                                 evd_uuid form, const struct evd_form_session_version *base);
+
+#endif

@@ -1,0 +1,248 @@
+#include "evidenced/domain/screening/independence.h"
+
+#include "evidenced/domain/people/authority.h"
+#include "evidenced/domain/reconciliation/task.h"
+#include "evidenced/domain/screening/blinding.h"
+#include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/stages/summary.h"
+#include "evidenced/records/list.h"
+
+#include <assert.h>
+
+enum { NOT_RECORDED = 1, STARTS = 2, MOST_STEPS = 4 * EVD_LIMIT_SUMMARY_FORMS };
+
+/* What a member could read. */
+
+/* Without strict blinding, an administrator can infer votes from totals and dumps. */
+static bool reads_open_work(const struct evd_membership *member, enum evd_slot_kind kind) {
+    const struct evd_membership roles = {.roles = member->roles, .is_strict = member->is_strict};
+    return evd_open_work_is_visible(&roles, kind, evd_uuid_nil()) ||
+           (!member->is_strict && evd_authority_has(member, EVD_CAN_ADMINISTER));
+}
+
+/* Earlier versions kept no history of roles, so the member may have had any until their last change. */
+static struct evd_past_access untracked_access(const struct evd_membership *member) {
+    evd_stamp changed = member->base.version > 1 ? (evd_stamp)(member->changed_at + 1) << EVD_STAMP_COUNTER_BITS : 0;
+    return (struct evd_past_access){.others = changed,
+                                    .gold = changed,
+                                    .open_votes = changed,
+                                    .open_answers = changed,
+                                    .untracked_roles = changed,
+                                    .untracked_votes =
+                                        reads_open_work(member, EVD_SLOT_PROFILE) ? UINT64_MAX : changed};
+}
+
+struct evd_past_access evd_access_of(const struct evd_membership *member) {
+    struct evd_past_access access = member->past_access != NULL ? *member->past_access : untracked_access(member);
+    if (evd_authority_has(member, EVD_CAN_SEE_OTHERS)) access.others = UINT64_MAX;
+    if (evd_authority_has(member, EVD_CAN_RESOLVE_QUERIES)) access.gold = UINT64_MAX;
+    if (reads_open_work(member, EVD_SLOT_PROFILE)) access.open_votes = UINT64_MAX;
+    if (reads_open_work(member, EVD_SLOT_FORM)) access.open_answers = UINT64_MAX;
+    return access;
+}
+
+void evd_access_record(struct evd_membership *member, evd_stamp now, struct evd_arena *arena) {
+    struct evd_past_access access = evd_access_of(member);
+    evd_stamp *ends[] = {&access.others, &access.gold, &access.open_votes, &access.open_answers,
+                         &access.untracked_votes};
+    for (size_t i = 0; i < sizeof ends / sizeof *ends; i++)
+        if (*ends[i] == UINT64_MAX) *ends[i] = now;
+    member->past_access = evd_arena_copy(arena, &access, sizeof access);
+}
+
+/* What there was to read. */
+
+static const struct evd_step_history *find_step(const struct evd_study *study, evd_uuid scope) {
+    for (size_t i = 0; i < study->steps.count; i++)
+        if (evd_uuid_equal(study->steps.items[i].scope, scope)) return &study->steps.items[i];
+    return NULL;
+}
+
+/* A step that finds no room counts as not recorded. */
+static void store_step(struct evd_study *study, const struct evd_step_history *step, struct evd_arena *arena) {
+    const struct evd_step_history *old = find_step(study, step->scope);
+    if (old != NULL || study->steps.count < MOST_STEPS) EVD_LIST_PUT(arena, study->steps, old, step);
+}
+
+/* The two people who began first. For anybody, one of them is the colleague who began first. */
+struct starts {
+    struct evd_work_start items[STARTS];
+    size_t count;
+};
+
+static void add_start(struct starts *starts, struct evd_work_start start) {
+    size_t at = 0;
+    while (at < starts->count && !evd_uuid_equal(starts->items[at].author, start.author))
+        at++;
+    if (at == STARTS) at--;
+    if (at == starts->count)
+        starts->count++;
+    else if (starts->items[at].at <= start.at)
+        return;
+    starts->items[at] = start;
+    if (at == 0 || starts->items[0].at <= start.at) return;
+    starts->items[1] = starts->items[0];
+    starts->items[0] = start;
+}
+
+static void add_unrecorded(struct starts *starts, evd_uuid author) {
+    if (starts->count == 0 || (starts->count == 1 && !evd_uuid_equal(starts->items[0].author, author)))
+        add_start(starts, (struct evd_work_start){.author = author, .at = NOT_RECORDED});
+}
+
+/* Adopted work, and that of earlier versions, is only in the summary. */
+static struct starts starts_of(const struct evd_study *study, evd_uuid scope) {
+    const struct evd_step_history *step = find_step(study, scope);
+    const struct evd_profile_summary *screening = evd_screening_find(study, scope);
+    const struct evd_form_summary *form = evd_summary_find(evd_summary_of(study), scope);
+    struct starts starts = {0};
+    for (size_t i = 0; step != NULL && i < step->starts.count; i++)
+        add_start(&starts, step->starts.items[i]);
+    for (size_t i = 0; i < screening->votes.count; i++)
+        add_unrecorded(&starts, screening->votes.items[i].reviewer);
+    for (size_t i = 0; i < screening->withdrawals.count; i++)
+        add_unrecorded(&starts, screening->withdrawals.items[i].reviewer);
+    for (size_t i = 0; form != NULL && i < form->members.count; i++)
+        add_unrecorded(&starts, form->members.items[i].reviewer);
+    return starts;
+}
+
+/* A mutable copy, with these starts. */
+static struct evd_step_history step_with(const struct evd_study *study, evd_uuid scope, struct starts starts,
+                                         struct evd_arena *arena) {
+    const struct evd_step_history *stored = find_step(study, scope);
+    struct evd_step_history step = stored != NULL ? *stored : (struct evd_step_history){.scope = scope};
+    step.starts.items = evd_arena_copy(arena, starts.items, sizeof starts.items);
+    step.starts.count = starts.count;
+    return step;
+}
+
+void evd_step_note_work(struct evd_study *study, evd_uuid scope, evd_uuid author, evd_stamp now,
+                        struct evd_arena *arena) {
+    assert(now > NOT_RECORDED);
+    struct starts starts = starts_of(study, scope);
+    add_start(&starts, (struct evd_work_start){.author = author, .at = now});
+    const struct evd_step_history step = step_with(study, scope, starts, arena);
+    store_step(study, &step, arena);
+}
+
+static bool is_ready(const struct evd_study *study, evd_uuid form) {
+    const struct evd_form_summary *entry = evd_summary_find(evd_summary_of(study), form);
+    return entry != NULL && entry->ready;
+}
+
+static void note_readiness(struct evd_study *study, evd_uuid form, evd_stamp now, struct evd_arena *arena) {
+    struct evd_step_history step = step_with(study, form, starts_of(study, form), arena);
+    const struct evd_ready_period *last = step.ready.count == 0 ? NULL : &step.ready.items[step.ready.count - 1];
+    struct evd_ready_period period = {.from = now};
+    if (last != NULL && last->until != 0) last = NULL;
+    if (!is_ready(study, form))
+        period = (struct evd_ready_period){.from = last == NULL ? NOT_RECORDED : last->from, .until = now};
+    EVD_LIST_PUT(arena, step.ready, last, &period);
+    if (step.ready.count > EVD_LIMIT_READY_PERIODS) EVD_LIST_PUT(arena, step.ready, step.ready.items, NULL);
+    store_step(study, &step, arena);
+}
+
+void evd_steps_note_readiness(struct evd_study *study, const struct evd_study *before, evd_stamp now,
+                              struct evd_arena *arena) {
+    const struct evd_canonical_summary *earlier = evd_summary_of(before), *later = evd_summary_of(study);
+    for (size_t i = 0; i < earlier->forms.count; i++)
+        if (earlier->forms.items[i].ready && !is_ready(study, earlier->forms.items[i].form))
+            note_readiness(study, earlier->forms.items[i].form, now, arena);
+    for (size_t i = 0; i < later->forms.count; i++)
+        if (later->forms.items[i].ready && !is_ready(before, later->forms.items[i].form))
+            note_readiness(study, later->forms.items[i].form, now, arena);
+}
+
+bool evd_step_was_ready_at(const struct evd_study *study, evd_uuid form, evd_stamp stamp) {
+    const struct evd_step_history *step = find_step(study, form);
+    if (step == NULL || step->ready.count == 0) return is_ready(study, form);
+    for (const struct evd_ready_period *at = step->ready.items; at < step->ready.items + step->ready.count; at++)
+        if (at->from <= stamp && (at->until == 0 || stamp < at->until)) return true;
+    return false;
+}
+
+bool evd_step_was_ever_ready(const struct evd_study *study, evd_uuid form) {
+    const struct evd_step_history *step = find_step(study, form);
+    return is_ready(study, form) || (step != NULL && step->ready.count > 0);
+}
+
+static bool was_merged(const struct evd_study *study, evd_uuid scope) {
+    const struct evd_step_history *step = find_step(study, scope);
+    return step != NULL && step->was_merged;
+}
+
+static void merge_step(struct evd_study *primary, const struct evd_study *duplicate, evd_uuid scope,
+                       struct evd_arena *arena) {
+    struct starts starts = starts_of(primary, scope);
+    const struct starts added = starts_of(duplicate, scope);
+    for (size_t i = 0; i < added.count; i++)
+        add_start(&starts, added.items[i]);
+    struct evd_step_history step = step_with(primary, scope, starts, arena);
+    step.was_merged |= was_merged(duplicate, scope) || evd_step_was_ever_ready(duplicate, scope);
+    store_step(primary, &step, arena);
+}
+
+void evd_steps_merge(struct evd_study *primary, const struct evd_study *duplicate, struct evd_arena *arena) {
+    const struct evd_canonical_summary *summary = evd_summary_of(duplicate);
+    for (size_t i = 0; i < summary->profiles.count; i++)
+        merge_step(primary, duplicate, summary->profiles.items[i].profile, arena);
+    for (size_t i = 0; i < summary->forms.count; i++)
+        merge_step(primary, duplicate, summary->forms.items[i].form, arena);
+}
+
+void evd_steps_split(struct evd_study *duplicate, struct evd_arena *arena) {
+    for (size_t i = 0; i < duplicate->steps.count; i++) {
+        struct evd_step_history step = duplicate->steps.items[i];
+        step.was_merged = true;
+        store_step(duplicate, &step, arena);
+    }
+}
+
+/* The classes. */
+
+/* Since when a colleague has had work on the step; 0 if none has. */
+static evd_stamp colleague_since(const struct evd_membership *author, const struct evd_study *study, evd_uuid scope) {
+    const struct starts starts = starts_of(study, scope);
+    for (size_t i = 0; i < starts.count; i++)
+        if (!evd_uuid_equal(starts.items[i].author, author->investigator)) return starts.items[i].at;
+    return 0;
+}
+
+/* With another study, or in the file from which it was adopted. */
+static bool was_shown_elsewhere(const struct evd_membership *author, const struct evd_study *study, evd_uuid scope,
+                                evd_stamp since) {
+    return was_merged(study, scope) || (author->is_strict && since == NOT_RECORDED);
+}
+
+enum evd_exposure_class evd_vote_class(const struct evd_membership *author, const struct evd_study *study,
+                                       evd_uuid profile) {
+    const struct evd_past_access access = evd_access_of(author);
+    const struct evd_profile_summary *entry = evd_screening_find(study, profile);
+    evd_stamp since = colleague_since(author, study, profile);
+    if (since == 0 || since > access.others) return EVD_EXPOSURE_INDEPENDENT;
+    if (evd_step_is_disclosed(author, profile, study)) return EVD_EXPOSURE_INFORMED;
+    if (entry->revealed || (author->is_strict && evd_screening_took_part(entry, author->investigator)))
+        return evd_outcomes_are_visible(author) ? EVD_EXPOSURE_INFORMED : EVD_EXPOSURE_UNKNOWN;
+    bool could_read = since <= access.open_votes || was_shown_elsewhere(author, study, profile, since);
+    return could_read ? EVD_EXPOSURE_UNKNOWN : EVD_EXPOSURE_INDEPENDENT;
+}
+
+/* An administrator who withdrew the session may have ended a completed one. */
+static bool may_have_been_handed_in(const struct evd_form_session_version *base) {
+    return base != NULL && (base->kind.value == EVD_VERSION_COMPLETE || !evd_uuid_is_nil(base->actor));
+}
+
+enum evd_exposure_class evd_version_access_class(const struct evd_membership *author, const struct evd_study *study,
+                                                 evd_uuid form, const struct evd_form_session_version *base) {
+    const struct evd_past_access access = evd_access_of(author);
+    evd_stamp since = colleague_since(author, study, form);
+    bool had_role = since != 0 && since <= access.others;
+    if (had_role && evd_step_is_disclosed(author, form, study)) return EVD_EXPOSURE_INFORMED;
+    bool has_gold = !evd_uuid_is_nil(evd_task_latest_snapshot(evd_task_find(study, form)));
+    if (has_gold && (evd_gold_is_visible(study, form, author) || (since != 0 && since <= access.gold)))
+        return EVD_EXPOSURE_UNKNOWN;
+    bool could_read = since <= access.open_answers || evd_step_was_ever_ready(study, form) ||
+                      may_have_been_handed_in(base) || was_shown_elsewhere(author, study, form, since);
+    return had_role && could_read ? EVD_EXPOSURE_UNKNOWN : EVD_EXPOSURE_INDEPENDENT;
+}
