@@ -38509,6 +38509,110 @@ paths:
         - StoreUnavailable
         - StoreCorrupt
         - OutOfMemory
+  /v1/projects/{project}/analyses/{analysis}/exports/bubble.svg:
+    get:
+      operationId: exportAnalysisBubble
+      tags:
+        - Analyses
+      summary: Download the bubble plot
+      description: |-
+        Draws the effects against the first numeric moderator. Without such a regression, the figure only says so.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Analysis"
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+          content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is `image/svg+xml`.
+            image/svg+xml:
+              schema:
+                type: string
+              example: <svg xmlns="http://www.w3.org/2000/svg"/>
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportAnalysisBubble
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
   /v1/projects/{project}/analyses/{analysis}/exports/rows.csv:
     get:
       operationId: exportAnalysisRows
@@ -40773,8 +40877,8 @@ components:
           maxItems: 100000
           items:
             $ref: "#/components/schemas/ReportedName"
-          description: All times of these results, the most frequent first. The definition has the most frequent follow-up, and
-            similar ones.
+          description: All times of these results after baseline, the most frequent first. The definition has the most frequent
+            follow-up, and similar ones.
         units:
           type: array
           maxItems: 100000
@@ -40858,7 +40962,7 @@ components:
           description: The intercept, then the moderators' terms. Empty if it cannot be fitted.
         test:
           $ref: "#/components/schemas/AnalysisTest"
-          description: The joint test of the moderators' terms.
+          description: The joint test of the moderators' terms. With Hartung-Knapp its statistic is F.
         heterogeneity:
           $ref: "#/components/schemas/AnalysisTest"
           description: The test for residual heterogeneity.
@@ -40867,6 +40971,16 @@ components:
           maxLength: 40
           x-max-bytes: 40
           description: The residual variance, for random effects.
+        tau2Between:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: With three levels, its part between studies.
+        tau2Within:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: Its part between the experiments of a study.
         warning:
           type: string
           maxLength: 400
@@ -41027,7 +41141,7 @@ components:
           type: string
           maxLength: 40
           x-max-bytes: 40
-          description: In percent.
+          description: In percent of the total. Of its subtotal if there is no total, or if the total combines arms.
         notEstimable:
           type: string
           maxLength: 200
@@ -41040,7 +41154,7 @@ components:
           description: The overall judgement.
         leaveOneOut:
           $ref: "#/components/schemas/AnalysisFit"
-          description: The result without this row.
+          description: The same total or subtotal without this row.
         sources:
           type: array
           maxItems: 100000
@@ -42705,7 +42819,7 @@ components:
         studyId:
           type: string
           format: uuid
-          description: The study. Absent for all studies without an entry.
+          description: The study. Absent for all studies without an entry, unless their scale runs the other way.
         better:
           $ref: "#/components/schemas/BenefitDirection"
           description: "`lower` if less pain is printed as −8, and `higher` if it is printed as an improvement of 8."
@@ -42720,7 +42834,7 @@ components:
             - string
             - "null"
           format: uuid
-          description: The study. Absent for all studies without an entry.
+          description: The study. Absent for all studies without an entry, unless their scale runs the other way.
         better:
           $ref: "#/components/schemas/BenefitDirection"
           description: "`lower` if less pain is printed as −8, and `higher` if it is printed as an improvement of 8."
@@ -49201,7 +49315,7 @@ components:
           type: string
           maxLength: 2000
           x-max-bytes: 2000
-          description: Its heading. It holds the answer, time, arm, scale or participants of this name.
+          description: Its heading. It holds the answer, time, arm, scale, outcome or participants of this name.
         includes:
           type: array
           maxItems: 500
@@ -49223,7 +49337,7 @@ components:
           type: string
           maxLength: 2000
           x-max-bytes: 2000
-          description: Its heading. It holds the answer, time, arm, scale or participants of this name.
+          description: Its heading. It holds the answer, time, arm, scale, outcome or participants of this name.
         includes:
           type:
             - array
@@ -50257,6 +50371,7 @@ components:
         - label
         - numeric
         - ofStudy
+        - choices
       properties:
         id:
           type: string
@@ -50274,6 +50389,14 @@ components:
         ofStudy:
           type: boolean
           description: It is asked once. Otherwise it is asked for each experiment or arm.
+        choices:
+          type: array
+          maxItems: 500
+          items:
+            type: string
+            maxLength: 400
+            x-max-bytes: 400
+          description: The answers that it offers. A regression compares the others with the first that some row has.
     NameAssignment:
       type: object
       description: What one reported outcome or time means in this review.
@@ -57839,22 +57962,26 @@ components:
             negated.
     SubgroupKind:
       type: string
-      description: What tells one study's subgroups apart. `arm` is the intervention's arm, such as its dose.
+      description: What tells one study's subgroups apart. `arm` is the intervention's arm, such as its dose. `outcome` shows
+        each of the definition's outcomes apart.
       enum:
         - time
         - arm
         - scale
         - participants
+        - outcome
     SubgroupKindOrNull:
       type:
         - string
         - "null"
-      description: What tells one study's subgroups apart. `arm` is the intervention's arm, such as its dose.
+      description: What tells one study's subgroups apart. `arm` is the intervention's arm, such as its dose. `outcome` shows
+        each of the definition's outcomes apart.
       enum:
         - time
         - arm
         - scale
         - participants
+        - outcome
         - null
     SubgroupQuestion:
       type: object

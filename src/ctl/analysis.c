@@ -68,18 +68,22 @@ const struct evd_ctl_verb evd_ctl_verb_analysis_proposals = {
     .run = list_proposals,
 };
 
+/* Takes the request. */
+static enum evd_ctl_exit print_file(struct evd_ctl *ctl, json_t *request) {
+    int failed = json_dumpf(request, stdout, JSON_INDENT(2));
+    json_decref(request);
+    evd_ctl_print_line("");
+    return failed != 0 ? EVD_CTL_FAIL(ctl, "The file could not be written.") : EVD_CTL_DONE;
+}
+
 static enum evd_ctl_exit show_draft(struct evd_ctl *ctl, json_t *view) {
     const json_t *proposals = json_object_get(view, "proposals");
     uint64_t number;
     if (!evd_text_to_u64(evd_text_from(ctl->operands[0]), &number) || number < 1 || number > json_array_size(proposals))
         return evd_ctl_misuse(ctl, "N must be a number that analysis proposals lists.");
-    json_t *request =
-        json_pack("{sOsO}", "definition", json_object_get(json_array_get(proposals, number - 1), "definition"),
-                  "sorting", json_object_get(view, "sorting"));
-    int failed = json_dumpf(request, stdout, JSON_INDENT(2));
-    json_decref(request);
-    evd_ctl_print_line("");
-    return failed != 0 ? EVD_CTL_FAIL(ctl, "The proposal could not be written.") : EVD_CTL_DONE;
+    return print_file(ctl, json_pack("{sOsO}", "definition",
+                                     json_object_get(json_array_get(proposals, number - 1), "definition"), "sorting",
+                                     json_object_get(view, "sorting")));
 }
 
 static enum evd_ctl_exit draft(struct evd_ctl *ctl) {
@@ -122,7 +126,8 @@ const struct evd_ctl_verb evd_ctl_verb_analysis_update = {
     EVD_CTL_PROJECT_VERB("analysis update", "ANALYSIS FILE", FILE, 2, EVD_CTL_CHANGING, 0),
     .summary = "Replace an analysis's definition.",
     .details = "FILE is JSON with baseVersion and a definition, and optionally the sorting of arms. analysis list "
-               "--json has the current ones.",
+               "--json has the current ones. Add \"resetsOmitted\": true to remove the last of the newer settings, "
+               "such as peto.",
     .run = update,
 };
 
@@ -140,22 +145,95 @@ const struct evd_ctl_verb evd_ctl_verb_analysis_delete = {
     .run = delete_analysis,
 };
 
+static void add_waiting_names(const json_t *view, const char *list) {
+    const json_t *names = json_object_get(view, list);
+    json_t *sorted = json_object_get(json_object_get(view, "outcomeSorting"), list);
+    for (size_t i = 0; i < json_array_size(names); i++) {
+        const json_t *each = json_array_get(names, i);
+        json_t *name = json_object_get(each, "name"), *suggestion = json_object_get(each, "suggestion");
+        if (suggestion != NULL || json_is_true(json_object_get(each, "new")))
+            (void)json_array_append_new(
+                sorted, json_pack("{sOsO}", "name", name, "sortedAs", suggestion == NULL ? name : suggestion));
+    }
+}
+
+static enum evd_ctl_exit show_names(struct evd_ctl *ctl, json_t *view) {
+    add_waiting_names(view, "outcomes");
+    add_waiting_names(view, "times");
+    return print_file(ctl, json_pack("{sO}", "outcomeSorting", json_object_get(view, "outcomeSorting")));
+}
+
+static enum evd_ctl_exit names(struct evd_ctl *ctl) {
+    return get(ctl, EVD_CTL_PATH_ANALYSIS_PROPOSALS, NULL, show_names);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_analysis_names = {
+    EVD_CTL_PROJECT_VERB("analysis names", "", TEXT, 0, EVD_CTL_ASKING, 0),
+    .summary = "Print the sorting of outcomes and times as a file to edit.",
+    .details = "The names that wait come last. Change sortedAs to join two names, or remove it from a name that is not "
+               "analysed.",
+    .example = "evidencectl analysis names >names.json",
+    .run = names,
+};
+
+static enum evd_ctl_exit sort(struct evd_ctl *ctl) {
+    return send_file(ctl, EVD_CTL_PATH_SORT_OUTCOMES, NULL, ctl->operands[0]);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_analysis_sort = {
+    EVD_CTL_PROJECT_VERB("analysis sort", "FILE", FILE, 1, EVD_CTL_CHANGING, 0),
+    .summary = "Replace the sorting of outcomes and times.",
+    .details = "FILE is JSON, as analysis names prints it.",
+    .run = sort,
+};
+
+static void show_list_of(struct evd_ctl *ctl, const json_t *items, const struct evd_ctl_column *columns, size_t count) {
+    if (json_array_size(items) == 0) return;
+    evd_ctl_print_line("");
+    evd_ctl_show_table(ctl, items, columns, count);
+}
+
+static void show_subtotals_and_regression(struct evd_ctl *ctl, const json_t *view) {
+    static const struct evd_ctl_column subtotals[] = {{"SUBGROUP", "name"},
+                                                      {"EFFECT", "pooled.estimate"},
+                                                      {"LOWER", "pooled.interval.lower"},
+                                                      {"UPPER", "pooled.interval.upper"}};
+    static const struct evd_ctl_column terms[] = {{"TERM", "name"},
+                                                  {"COEFFICIENT", "estimate"},
+                                                  {"LOWER", "interval.lower"},
+                                                  {"UPPER", "interval.upper"},
+                                                  {"P", "p"}};
+    show_list_of(ctl, json_object_get(view, "subgroups"), subtotals, sizeof subtotals / sizeof *subtotals);
+    show_list_of(ctl, json_object_get(json_object_get(view, "regression"), "coefficients"), terms,
+                 sizeof terms / sizeof *terms);
+}
+
+static void show_warning(struct evd_ctl *ctl, const json_t *view, const char *member) {
+    if (json_object_get(view, member) != NULL) evd_ctl_complain(ctl, "Warning: %s", evd_ctl_member(view, member));
+}
+
 static enum evd_ctl_exit show_result(struct evd_ctl *ctl, json_t *view) {
     static const struct evd_ctl_column columns[] = {
         {"STUDY", "label"},          {"SUBGROUP", "subgroup"},    {"EFFECT", "estimate|notEstimable"},
         {"LOWER", "interval.lower"}, {"UPPER", "interval.upper"}, {"WEIGHT", "weight"}};
-    const json_t *studies = json_object_get(view, "studies"), *pooled = json_object_get(view, "pooled");
+    const json_t *studies = json_object_get(view, "studies"), *regression = json_object_get(view, "regression");
+    json_t *pooled = json_object_get(view, "pooled");
+    if (json_is_false(json_object_get(view, "testsEffect"))) (void)json_object_del(pooled, "p");
     evd_ctl_show_table(ctl, json_object_get(view, "rows"), columns, sizeof columns / sizeof *columns);
     if (pooled != NULL) {
         evd_ctl_print_line("");
         evd_ctl_show_object(ctl, pooled, NULL);
     }
+    show_subtotals_and_regression(ctl, view);
     for (size_t i = 0; i < json_array_size(studies); i++) {
         const json_t *study = json_array_get(studies, i);
         if (json_object_get(study, "explanation") != NULL)
             evd_ctl_complain(ctl, "%s: %s", evd_ctl_member(study, "label"), evd_ctl_member(study, "explanation"));
     }
-    if (json_object_get(view, "warning") != NULL) evd_ctl_complain(ctl, "Warning: %s", evd_ctl_member(view, "warning"));
+    show_warning(ctl, view, "warning");
+    show_warning(ctl, view, "cautions");
+    if (!json_equal(json_object_get(regression, "warning"), json_object_get(view, "warning")))
+        show_warning(ctl, regression, "warning");
     return EVD_CTL_DONE;
 }
 

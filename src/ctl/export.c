@@ -218,6 +218,7 @@ ANALYSIS_VERB(bias_summary, "bias-summary", BIAS_SUMMARY, stream_figure, DRAWING
 
 POOLED_VERB(forest, FOREST, "Draw an analysis's forest plot as SVG.");
 POOLED_VERB(funnel, FUNNEL, "Draw an analysis's funnel plot as SVG.");
+POOLED_VERB(bubble, BUBBLE, "Draw an analysis's bubble plot as SVG.");
 POOLED_VERB(rows, ROWS, "Export an analysis's rows as CSV.");
 POOLED_VERB(metafor, METAFOR, "Export an R script that repeats an analysis.");
 

@@ -2,55 +2,26 @@
 #include "export/analyses.h"
 
 #include "evidenced/domain/analysis/proposals.h"
-#include "evidenced/formats/meta_write.h"
-#include "evidenced/records/bson.h"
+#include "evidenced/domain/analysis/sorted_names.h"
 #include "evidenced/records/json.h"
+#include "evidenced/records/keys.h"
 #include "evidenced/runtime/result_cache.h"
 #include "evidenced/workflow/analysis_plan.h"
+#include "export/analysis_report.h"
 
 enum { MOST_CACHED_DATA_BYTES = 10 * EVD_MIB };
 
 typedef void meta_writer(const struct evd_meta_report *report, struct evd_buffer *out);
 
-static struct evd_text written(meta_writer *write, const struct evd_pooling *pooling, struct evd_arena *arena) {
-    static const enum evd_meta_direction directions[] = {
-        [EVD_BENEFIT_LOWER] = EVD_META_LOWER_IS_BETTER, [EVD_BENEFIT_HIGHER] = EVD_META_HIGHER_IS_BETTER};
-    const struct evd_analysis_result *view = &pooling->view;
-    const struct evd_analysis_definition *definition = view->analysis->definition;
-    bool has_unit = definition->measure.value == EVD_EFFECT_MD || definition->measure.value == EVD_EFFECT_RATE;
-    struct evd_meta_omission *omissions = EVD_NEW_ARRAY(arena, struct evd_meta_omission, view->studies.count),
-                             *notes = EVD_NEW_ARRAY(arena, struct evd_meta_omission, view->rows.count);
-    struct evd_meta_report report = {.result = &pooling->meta,
-                                     .title = definition->name,
-                                     .intervention = view->intervention,
-                                     .comparator = view->comparator,
-                                     .unit = has_unit ? definition->unit : EVD_TEXT(""),
-                                     .subgroup_by = pooling->subgroup_by,
-                                     .direction = directions[pooling->better],
-                                     .bias_columns = pooling->bias_columns,
-                                     .bias_column_count = pooling->bias_column_count,
-                                     .omits_high_risk = definition->without_high_risk,
-                                     .omissions = omissions,
-                                     .notes = notes};
+static struct evd_text written(meta_writer *write, const struct evd_meta_report *report, struct evd_arena *arena) {
     struct evd_buffer out;
-    for (size_t i = 0; i < definition->outcomes.count; i++)
-        report.outcome = evd_names_join(report.outcome, " or ", definition->outcomes.items[i], arena);
-    for (size_t i = 0; i < view->studies.count; i++) {
-        const struct evd_analysis_study *study = &view->studies.items[i];
-        const struct evd_meta_omission line = {.label = study->label, .reason = study->explanation};
-        report.omits_by_choice |= evd_text_equal(study->reason, EVD_TEXT("excluded"));
-        if (study->reason.size_bytes > 0)
-            omissions[report.omission_count++] = line;
-        else if (study->explanation.size_bytes > 0)
-            notes[report.note_count++] = line;
-    }
     evd_buffer_init(&out, arena, 16 * EVD_KIB);
-    write(&report, &out);
+    write(report, &out);
     return evd_buffer_text(&out);
 }
 
 static struct evd_pooling *pool(const struct evd_report_analyses *analyses, size_t at, struct evd_arena *arena) {
-    return evd_analysis_pool(&analyses->items[at], analyses->plan->sorting, &analyses->data, arena);
+    return evd_analysis_pool(&analyses->items[at], analyses->plan, &analyses->data, arena);
 }
 
 /* Single files. They are made in the read hook, which as a long read has no deadline. */
@@ -75,12 +46,16 @@ static struct evd_report_analyses *read_analyses(struct evd_call *call, unsigned
 }
 
 /* Equal for the definitions that read the same data. */
-static evd_uuid data_id(struct evd_call *call, const struct evd_analysis_definition *definition) {
-    const struct evd_analysis_definition read = {
-        .form = definition->form, .bias_form = definition->bias_form, .outcomes = definition->outcomes};
-    const struct evd_image image = evd_bson_encode(&evd_type_analysis_definition, &read, evd_call_arena(call));
-    const struct evd_text parts[] = {evd_uuid_part(&call->ids.project), {(const char *)image.bson, image.size_bytes}};
-    return evd_uuid_derive("analysisData", parts, 2);
+static evd_uuid data_id(struct evd_call *call, const struct evd_report_analyses *analyses) {
+    const struct evd_analysis_definition *definition = analyses->items->definition;
+    const struct evd_sorted_names sorted = evd_sorted_names_of(analyses->plan, evd_call_arena(call));
+    const struct evd_texts names = evd_analysis_outcome_names(&sorted, definition, evd_call_arena(call));
+    evd_uuid id = evd_made_id("analysisData", call->ids.project, definition->form, 0);
+    for (size_t i = 0; i < names.count; i++) {
+        const struct evd_text parts[] = {evd_uuid_part(&id), evd_uuid_part(&definition->bias_form), names.items[i]};
+        id = evd_uuid_derive("analysisData", parts, sizeof parts / sizeof *parts);
+    }
+    return id;
 }
 
 /* The analysis in the path. Its data are cached apart from its files, which each edit changes. */
@@ -92,7 +67,7 @@ static const struct evd_report_analyses *read_analysis(struct evd_call *call, st
     if (!evd_export_shows_revision(call)) return read_analyses(call, EVD_REPORT_ONE_ANALYSIS, file);
     file->outcome = evd_report_analyses_read(call, &cached);
     if (file->outcome.code != EVD_OK) return NULL;
-    const evd_uuid id = data_id(call, cached.analyses->items->definition);
+    const evd_uuid id = data_id(call, cached.analyses);
     const struct evd_text packed = evd_result_cache_get_current(call, id, arena);
     if (packed.size_bytes > 0) {
         evd_review_data_unpack(&cached.analyses->data, packed);
@@ -114,12 +89,21 @@ static struct evd_text json_of(const struct evd_type *type, const void *view, st
     return evd_buffer_text(&out);
 }
 
-static struct evd_text result_json(struct evd_pooling *pooling, struct evd_arena *arena) {
+static struct evd_text result_json(struct evd_pooling *pooling, const struct evd_meta_report *report,
+                                   struct evd_arena *arena) {
+    struct evd_analysis_result *view = &pooling->view;
+    const size_t *order = evd_meta_row_order(report, arena);
+    const struct evd_text cautions = written(evd_meta_write_cautions, report, arena);
     evd_pooling_show_numbers(pooling, arena);
-    pooling->view.methods = written(evd_meta_write_methods, pooling, arena);
-    pooling->view.forest = written(evd_meta_write_forest, pooling, arena);
-    if (pooling->meta.has_funnel) pooling->view.funnel = written(evd_meta_write_funnel, pooling, arena);
-    return json_of(&evd_type_analysis_result, &pooling->view, arena);
+    for (size_t i = 0; i < view->rows.count; i++)
+        view->rows.items[order[i]].position = (int64_t)i;
+    view->title = evd_text_from(evd_meta_title(report, arena));
+    view->methods = written(evd_meta_write_methods, report, arena);
+    view->forest = written(evd_meta_write_forest, report, arena);
+    if (cautions.size_bytes > 0) view->cautions = cautions;
+    if (pooling->meta.has_funnel) view->funnel = written(evd_meta_write_funnel, report, arena);
+    if (evd_meta_has_bubble(report)) view->bubble = written(evd_meta_write_bubble, report, arena);
+    return json_of(&evd_type_analysis_result, view, arena);
 }
 
 /* Without a writer: the whole result, as JSON. */
@@ -129,7 +113,8 @@ static void read_file(struct evd_call *call, meta_writer *write) {
     const struct evd_report_analyses *analyses = read_analysis(call, file);
     if (analyses == NULL) return;
     struct evd_pooling *pooling = pool(analyses, 0, arena);
-    file->content = write == NULL ? result_json(pooling, arena) : written(write, pooling, arena);
+    const struct evd_meta_report report = evd_analysis_report(pooling, arena);
+    file->content = write == NULL ? result_json(pooling, &report, arena) : written(write, &report, arena);
 }
 
 static void proposals_read(struct evd_call *call, const struct evd_export_stream *stream) {
@@ -172,6 +157,7 @@ SOURCE(proposals);
 FILE_SOURCE(result, NULL);
 FILE_SOURCE(forest, evd_meta_write_forest);
 FILE_SOURCE(funnel, evd_meta_write_funnel);
+FILE_SOURCE(bubble, evd_meta_write_bubble);
 FILE_SOURCE(csv, evd_meta_write_csv);
 FILE_SOURCE(methods, evd_meta_write_methods);
 FILE_SOURCE(metafor, evd_meta_write_script);
@@ -185,10 +171,10 @@ static void definitions_read(struct evd_call *call, const struct evd_export_stre
     if (file->plan == NULL) file->outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT);
 }
 
-static int64_t add_rows(struct evd_sheet_writer *writer, const struct evd_type *type, const void *items, size_t count,
-                        struct evd_arena *arena) {
+static int64_t add_rows(struct evd_sheet_writer *writer, const char *kind, const struct evd_type *type,
+                        const void *items, size_t count, struct evd_arena *arena) {
     for (size_t i = 0; i < count; i++) {
-        evd_sheet_text(writer, evd_text_from(type->name));
+        evd_sheet_text(writer, evd_text_from(kind));
         evd_sheet_text(writer, json_of(type, (const char *)items + i * type->size_bytes, arena));
         evd_sheet_end_row(writer);
     }
@@ -198,12 +184,18 @@ static int64_t add_rows(struct evd_sheet_writer *writer, const struct evd_type *
 static bool definitions_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
     const struct evd_analysis_plan *plan = ((const struct file *)call->state)->plan;
     const struct evd_arm_sorting *sorting = plan->sorting;
+    const struct evd_outcome_sorting *names = evd_outcome_sorting_of(plan);
     struct evd_sheet_writer writer = evd_export_page_start(stream, out, "kind,json");
     int64_t *rows = &stream->part.records;
-    *rows += add_rows(&writer, &evd_type_analysis, plan->analyses.items, plan->analyses.count, out->arena);
-    *rows += add_rows(&writer, &evd_type_intervention, sorting->interventions.items, sorting->interventions.count,
+    *rows += add_rows(&writer, "analysis", &evd_type_analysis, plan->analyses.items, plan->analyses.count, out->arena);
+    *rows += add_rows(&writer, "intervention", &evd_type_intervention, sorting->interventions.items,
+                      sorting->interventions.count, out->arena);
+    *rows += add_rows(&writer, "arm_assignment", &evd_type_arm_assignment, sorting->arms.items, sorting->arms.count,
                       out->arena);
-    *rows += add_rows(&writer, &evd_type_arm_assignment, sorting->arms.items, sorting->arms.count, out->arena);
+    *rows += add_rows(&writer, "outcome_assignment", &evd_type_name_assignment, names->outcomes.items,
+                      names->outcomes.count, out->arena);
+    *rows += add_rows(&writer, "time_assignment", &evd_type_name_assignment, names->times.items, names->times.count,
+                      out->arena);
     return false;
 }
 
@@ -211,6 +203,11 @@ const struct evd_export_source evd_source_analysis_definitions = {
     .read = definitions_read, .refuse = file_refuse, .write = definitions_write};
 
 /* paper.zip */
+
+static bool has_file(meta_writer *write, const struct evd_meta_report *report) {
+    if (write == evd_meta_write_bubble) return evd_meta_has_bubble(report);
+    return write != evd_meta_write_funnel || report->result->has_funnel;
+}
 
 void evd_paper_add_analyses(struct evd_paper *paper) {
     static const struct {
@@ -220,6 +217,7 @@ void evd_paper_add_analyses(struct evd_paper *paper) {
         {evd_meta_write_forest,
          {.name = "forest.svg", .about = "The forest plot, with the studies that it leaves out."}},
         {evd_meta_write_funnel, {.name = "funnel.svg", .about = "The funnel plot, with Egger's test."}},
+        {evd_meta_write_bubble, {.name = "bubble.svg", .about = "The meta-regression on its first numeric moderator."}},
         {evd_meta_write_methods, {.name = "methods.txt", .about = "How this analysis was pooled.", .has_bom = true}},
         {evd_meta_write_csv, {.name = "rows.csv", .about = "The numbers, effect and weight of each row."}},
         {evd_meta_write_script, {.name = "metafor.R", .about = "Repeats this analysis with metafor."}},
@@ -233,12 +231,13 @@ void evd_paper_add_analyses(struct evd_paper *paper) {
     for (size_t i = 0; refusal.code == EVD_OK && i < analyses->count; i++) {
         struct evd_arena_mark mark = evd_arena_mark(arena);
         const struct evd_pooling *pooling = pool(analyses, i, arena);
-        struct evd_text name = evd_paper_safe_name(analyses->items[i].definition->name, arena);
+        const struct evd_meta_report report = evd_analysis_report(pooling, arena);
+        struct evd_text name = evd_paper_safe_name(evd_text_from(evd_meta_title(&report, arena)), arena);
         paper->folder =
             evd_text_print(paper->arena, "Analyses/%zu%s%s/", i + 1, name.size_bytes > 0 ? " " : "", name.bytes);
         for (size_t at = 0; at < sizeof files / sizeof *files; at++)
-            if (files[at].write != evd_meta_write_funnel || pooling->meta.has_funnel)
-                evd_paper_add(paper, files[at].file, written(files[at].write, pooling, arena));
+            if (has_file(files[at].write, &report))
+                evd_paper_add(paper, files[at].file, written(files[at].write, &report, arena));
         evd_arena_rewind(arena, mark);
     }
 }

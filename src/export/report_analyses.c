@@ -20,7 +20,7 @@ struct evd_outcome evd_report_analyses_read(struct evd_call *call, struct evd_re
                                         .detail =
                                             EVD_TEXT("This project has no such analysis, or had none at that time.")};
     }
-    if (!proposes(report)) evd_review_data_restrict(&analyses->data, analyses->items, analyses->count);
+    if (!proposes(report)) evd_review_data_restrict(&analyses->data, plan, analyses->items, analyses->count);
     return evd_ok();
 }
 

@@ -95,6 +95,7 @@ EXPORT(analysis_result, "GetAnalysisResult", "analyses/{analysis}/result", analy
        .query = EVD_QUERY(&evd_parameter_as_of), .answer = &evd_type_analysis_result);
 EXPORT(analysis_forest, "ExportAnalysisForest", ANALYSIS("forest.svg"), analysis_forest, SVG(&evd_parameter_as_of));
 EXPORT(analysis_funnel, "ExportAnalysisFunnel", ANALYSIS("funnel.svg"), analysis_funnel, SVG(&evd_parameter_as_of));
+EXPORT(analysis_bubble, "ExportAnalysisBubble", ANALYSIS("bubble.svg"), analysis_bubble, SVG(&evd_parameter_as_of));
 EXPORT(analysis_rows, "ExportAnalysisRows", ANALYSIS("rows.csv"), analysis_csv, .content_type = EVD_EXPORT_CSV_TYPE,
        .query = EVD_QUERY(&evd_parameter_bom, &evd_parameter_as_of));
 EXPORT(analysis_methods, "ExportAnalysisMethods", ANALYSIS("methods.txt"), analysis_methods, .content_type = PLAIN_TEXT,

@@ -101,7 +101,7 @@ const rights: [Role[], string[]][] = [
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['listOwnVotes', 'getHighlights']],
   [['admin', 'reconciler'], [
     'listAnalyses', 'createAnalysis', 'updateAnalysis', 'deleteAnalysis', 'sortArms', 'sortOutcomes', 'proposeAnalyses', 'getAnalysisResult',
-    'exportAnalysisForest', 'exportAnalysisFunnel', 'exportAnalysisRows', 'exportAnalysisMethods', 'exportAnalysisMetafor',
+    'exportAnalysisForest', 'exportAnalysisFunnel', 'exportAnalysisBubble', 'exportAnalysisRows', 'exportAnalysisMethods', 'exportAnalysisMetafor',
   ]],
   [['admin'], ['setHighlights']],
   [['admin'], ['acceptFinding', 'reopenFinding']],

@@ -8,7 +8,7 @@ enums:
   effect_measure: Risk ratio, odds ratio, risk difference, mean difference, Hedges' g, hazard ratio or rate ratio; or a measure of one group.
   pooling_model: Random effects by REML or DerSimonian-Laird, or a common effect by inverse variance or Mantel-Haenszel.
   pooling_conventions: Those of R's metafor, or those of RevMan 5 for zero cells, Hedges' g and totals of participants.
-  subgroup_kind: What tells one study's subgroups apart. `arm` is the intervention's arm, such as its dose.
+  subgroup_kind: What tells one study's subgroups apart. `arm` is the intervention's arm, such as its dose. `outcome` shows each of the definition's outcomes apart.
   analysis_totals: A total and the subgroups' subtotals, only the subtotals, or neither.
   shared_control: "`divided` gives each of the study's rows an equal part of the control. `combined` shows all of it in each row, and combines the study's arms for the total; the subgroups are then not tested."
   row_order: By the study's label or year, by effect, or the heaviest first.
@@ -87,6 +87,11 @@ operations:
     summary: Download the funnel plot
     description: With fewer than ten studies, the figure only says so.
     response: <svg xmlns="http://www.w3.org/2000/svg"/>
+  ExportAnalysisBubble:
+    tag: Analyses
+    summary: Download the bubble plot
+    description: Draws the effects against the first numeric moderator. Without such a regression, the figure only says so.
+    response: <svg xmlns="http://www.w3.org/2000/svg"/>
   ExportAnalysisRows:
     tag: Analyses
     summary: Download an analysis's rows
@@ -144,12 +149,12 @@ types:
   change_direction:
     description: The direction of changes from baseline, as they were entered.
     members:
-      studyId: The study. Absent for all studies without an entry.
+      studyId: The study. Absent for all studies without an entry, unless their scale runs the other way.
       better: "`lower` if less pain is printed as −8, and `higher` if it is printed as an improvement of 8."
   listed_subgroup:
     description: A subgroup that the definition names.
     members:
-      name: Its heading. It holds the answer, time, arm, scale or participants of this name.
+      name: Its heading. It holds the answer, time, arm, scale, outcome or participants of this name.
       includes: Further such names that it holds.
       window: For subgroups by time, the times that it holds.
   intervention:
@@ -289,10 +294,10 @@ types:
       comparator: The comparator.
       estimate: Its effect.
       interval: The confidence interval.
-      weight: In percent.
+      weight: In percent of the total. Of its subtotal if there is no total, or if the total combines arms.
       notEstimable: Why it has no effect.
       riskOfBias: The overall judgement.
-      leaveOneOut: The result without this row.
+      leaveOneOut: The same total or subtotal without this row.
       sources: Where its numbers come from.
       time: The time or times of its results.
       change: It uses changes from baseline.
@@ -332,9 +337,11 @@ types:
       rowCount: The rows that it uses.
       lacking: The labels of the rows that it leaves out, because they lack a value.
       coefficients: The intercept, then the moderators' terms. Empty if it cannot be fitted.
-      test: The joint test of the moderators' terms.
+      test: The joint test of the moderators' terms. With Hartung-Knapp its statistic is F.
       heterogeneity: The test for residual heterogeneity.
       tau2: The residual variance, for random effects.
+      tau2Between: With three levels, its part between studies.
+      tau2Within: Its part between the experiments of a study.
       warning: Why it cannot be fitted, or that it has too few studies.
   analysis_result:
     description: An analysis, derived from the final answers.
@@ -401,6 +408,7 @@ types:
       label: Its label.
       numeric: Its answers are numbers.
       ofStudy: It is asked once. Otherwise it is asked for each experiment or arm.
+      choices: The answers that it offers. A regression compares the others with the first that some row has.
   subgroup_question:
     description: A question about the study that can form subgroups.
     members:
@@ -423,7 +431,7 @@ types:
     members:
       definition: For CreateAnalysis, with the suggested sorting.
       studyCount: The studies that report this comparison and outcome, at any time.
-      times: All times of these results, the most frequent first. The definition has the most frequent follow-up, and similar ones.
+      times: All times of these results after baseline, the most frequent first. The definition has the most frequent follow-up, and similar ones.
       units: All their units or scales, the most frequent first.
   analysis_proposals:
     description: What the final answers offer for analysis.

@@ -8,8 +8,7 @@
 #ifndef DOMAIN_ANALYSIS_CANDIDATE_H
 #define DOMAIN_ANALYSIS_CANDIDATE_H
 
-#include "evidenced/domain/analysis/form_data.h"
-#include "evidenced/domain/analysis/meta_row.h"
+#include "domain/analysis/rules.h"
 
 /* Of a study's unusable candidates at one time, the reason that comes first here is given. */
 enum evd_unpooled {
@@ -29,17 +28,11 @@ struct evd_obstacle {
 /** Adds to its names and its detail, once, and only the first dozen. */
 void evd_obstacle_add_name(struct evd_obstacle *obstacle, struct evd_term name, struct evd_arena *arena);
 
-/* A definition, prepared for look-ups by a term's key. */
-struct evd_analysis_rules {
-    const struct evd_analysis_definition *definition;
-    struct evd_uuid_map arms, outcomes, times, scales; /* to the items of the sorting and the definition */
-    struct evd_term unit;
-    enum evd_meta_measure measure;
-    int better; /* a benefit_direction; 0: unknown */
-    struct evd_arena *arena;
-};
+bool evd_obstacle_is_finding(struct evd_obstacle obstacle);
 
 enum evd_side { EVD_SIDE_INTERVENTION, EVD_SIDE_COMPARATOR, EVD_SIDE_NEITHER, EVD_SIDE_UNSORTED };
+
+enum evd_side evd_arm_side(const struct evd_analysis_rules *rules, evd_uuid study, const struct evd_study_arm *arm);
 
 struct evd_candidate_member {
     struct evd_candidate_member *next;
@@ -47,20 +40,24 @@ struct evd_candidate_member {
     enum evd_side side; /* of its arm; a single group counts as the intervention */
 };
 
-#define EVD_OTHER_TIME SIZE_MAX
-
 struct evd_candidate {
     const struct evd_study_result *first;
     struct evd_candidate_member *members, *last_member;
     const struct evd_study_arm *stratum; /* the control that tells its experiment from others in the list, or NULL */
     bool spans_study;                    /* its participants may be any of the study's */
-    size_t rank;                         /* of its time in the definition, or EVD_OTHER_TIME */
-    struct evd_text name, label;         /* what tells it from other experiments, and from all other candidates */
-    struct evd_text missing_arms;        /* of the two interventions, that it has no numbers for */
+    evd_uuid study;
+    struct evd_analysed_time time;
+    double rank;                  /* of its time; infinite unless that counts */
+    struct evd_text name, label;  /* what tells it from other experiments, and from all other candidates */
+    struct evd_text missing_arms; /* of the two interventions, that it has no numbers for */
     struct evd_obstacle obstacle;
     struct evd_meta_data data;
     unsigned conversions;            /* a set of evd_meta_conversion */
     struct evd_text conversion_note; /* a sentence for each */
+    bool is_unknown_change;          /* a change from baseline whose direction nobody has stated */
+    bool is_change_negated;
+    bool has_other_unit; /* and is not converted, because its scale is a subgroup of its own */
+    bool shares_control; /* with a candidate in another subgroup */
     bool is_selected;
 };
 
@@ -70,14 +67,36 @@ struct evd_candidates {
     struct evd_obstacle obstacle; /* of the whole study; without one there is a candidate */
 };
 
-struct evd_candidates evd_candidates_find(const struct evd_analysis_rules *rules, const struct evd_study_data *study);
+/** `subgroups` is NULL, or has the keys of those to search, where the rules split studies. */
+struct evd_candidates evd_candidates_find(const struct evd_analysis_rules *rules, const struct evd_study_data *study,
+                                          const struct evd_uuid_map *subgroups);
 
 /** Sets the data or the obstacle, and drops the members that cannot be used. */
 void evd_candidate_derive(struct evd_candidate *candidate, const struct evd_analysis_rules *rules);
 
-/** Marks the candidates to pool and returns their number. Fills in the study's reason, explanation and options. */
-size_t evd_candidates_select(struct evd_candidates candidates, const struct evd_analysis_rules *rules,
-                             struct evd_analysis_study *study);
+/** Marks the candidates to pool and explains them, or returns why there are none. Adds to the study's options. */
+struct evd_obstacle evd_candidates_select(struct evd_candidates candidates, const struct evd_analysis_rules *rules,
+                                          struct evd_analysis_study *study);
+
+/** A time that waits to be sorted may be better than the one that was pooled. */
+void evd_candidates_note_unsorted_times(struct evd_candidates candidates, struct evd_analysis_study *study,
+                                        struct evd_arena *arena);
+
+/** NULL if the study has none. */
+const struct evd_analysis_choice *evd_analysis_choice_of(const struct evd_analysis_definition *definition,
+                                                         evd_uuid study);
+
+/** Might a participant be in both? */
+bool evd_candidates_overlap(const struct evd_candidate *a, const struct evd_candidate *b);
+
+/** Neither holds the other, as "Experiment 1" holds "Experiment 1, men". */
+bool evd_names_are_disjoint(struct evd_term a, struct evd_term b);
+
+/** Its participants, or its person-time. */
+double evd_candidate_size(const struct evd_candidate *candidate);
+
+/** 1 or -1 for a change of unknown direction that has this sign in both arms, after any reversal. Otherwise 0. */
+int evd_candidate_change_sign(const struct evd_candidate *candidate);
 
 /** Gives the study a reason instead of rows. */
 void evd_analysis_study_omit(struct evd_analysis_study *study, struct evd_obstacle obstacle, struct evd_arena *arena);
@@ -86,6 +105,13 @@ void evd_analysis_study_omit(struct evd_analysis_study *study, struct evd_obstac
 void evd_analysis_study_explain(struct evd_analysis_study *study, struct evd_obstacle obstacle,
                                 struct evd_arena *arena);
 void evd_analysis_study_note(struct evd_analysis_study *study, struct evd_text sentence, struct evd_arena *arena);
+
+/** Notes "LEAD DETAIL.", and makes the study a finding. */
+void evd_analysis_study_warn(struct evd_analysis_study *study, const char *lead, struct evd_text detail,
+                             struct evd_arena *arena);
+
+bool evd_study_result_is_of_outcome(const struct evd_analysis_rules *rules, evd_uuid study,
+                                    const struct evd_study_result *result);
 
 /** Can it be pooled as this effect_measure? */
 bool evd_study_result_gives(const struct evd_study_result *result, int measure);

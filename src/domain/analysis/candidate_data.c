@@ -23,11 +23,17 @@ static struct evd_obstacle naming(enum evd_unpooled reason, struct evd_term name
 }
 
 static struct evd_obstacle check_time(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
-    struct evd_obstacle other = plain(EVD_UNPOOLED_OTHER_TIME);
-    if (candidate->rank != EVD_OTHER_TIME) return plain(EVD_POOLED);
-    for (const struct evd_candidate_member *each = candidate->members; each != NULL; each = each->next)
-        evd_obstacle_add_name(&other, each->result->time, rules->arena);
-    return other;
+    struct evd_obstacle by_status[] = {[EVD_TIME_UNSORTED] = plain(EVD_UNPOOLED_UNSORTED_TIME),
+                                       [EVD_TIME_OTHER] = plain(EVD_UNPOOLED_OTHER_TIME),
+                                       [EVD_TIME_EXCLUDED] = plain(EVD_UNPOOLED_OUTSIDE_WINDOW)};
+    enum evd_time_status first = EVD_TIME_EXCLUDED;
+    if (candidate->time.status == EVD_TIME_COUNTS) return plain(EVD_POOLED);
+    for (const struct evd_candidate_member *each = candidate->members; each != NULL; each = each->next) {
+        enum evd_time_status status = evd_analysis_time(rules, candidate->study, each->result->time).status;
+        evd_obstacle_add_name(&by_status[status], each->result->time, rules->arena);
+        if (status < first) first = status;
+    }
+    return by_status[first];
 }
 
 bool evd_study_result_gives(const struct evd_study_result *result, int measure) {
@@ -50,11 +56,16 @@ static struct evd_obstacle check_kind(struct evd_candidate *candidate, const str
     const struct evd_study_result *result = candidate->first;
     const struct evd_analysis_definition *definition = rules->definition;
     if (result->reason == EVD_OMITTED_NO_ESTIMATE_TYPE) return unusable(result->reason);
-    if (!evd_study_result_gives(result, definition->measure.value))
+    bool needs_arms = definition->peto || definition->ratio_of_means;
+    if (!evd_study_result_gives(result, definition->measure.value) ||
+        (needs_arms && result->type == EVD_RESULT_ESTIMATE))
         return obstacle(EVD_UNPOOLED_OTHER_MEASURE, evd_study_result_kind(result, rules->arena));
     if (rules->measure == EVD_META_SMD &&
         (result->score == EVD_SCORE_CHANGE) != (definition->score.value == EVD_SCORE_CHANGE))
-        return plain(EVD_UNPOOLED_OTHER_SCORE);
+        return obstacle(EVD_UNPOOLED_OTHER_SCORE,
+                        EVD_TEXT("An SMD cannot mix final scores with changes from baseline."));
+    if (rules->measure == EVD_META_ROM && result->score == EVD_SCORE_CHANGE)
+        return obstacle(EVD_UNPOOLED_OTHER_SCORE, EVD_TEXT("A ratio of means cannot use changes from baseline."));
     return plain(result->is_crossover && result->type < EVD_RESULT_ESTIMATE ? EVD_UNPOOLED_CROSSOVER : EVD_POOLED);
 }
 
@@ -157,13 +168,24 @@ static struct evd_obstacle take_numbers(struct evd_candidate *candidate, const s
     return plain(EVD_POOLED);
 }
 
+/* Is its scale a subgroup of its own, which no total joins to another? */
+static bool stands_apart(struct evd_term unit, const struct evd_analysis_rules *rules) {
+    int totals = rules->definition->totals.value;
+    const struct evd_listed_subgroup *listed = evd_uuid_map_get(&rules->subgroups, unit.key);
+    return rules->definition->subgroups_within.value == EVD_WITHIN_SCALE &&
+           (totals == EVD_TOTALS_SUBTOTALS || totals == EVD_TOTALS_NONE) &&
+           (listed == NULL || listed->includes.count == 0);
+}
+
 static struct evd_obstacle convert_unit(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
     struct evd_term unit = candidate->first->unit;
     struct evd_meta_data *data = &candidate->data;
     const struct evd_analysis_scale *scale = evd_uuid_map_get(&rules->scales, unit.key);
     bool has_unit = rules->measure == EVD_META_MD || rules->measure == EVD_META_RATE;
     if (!has_unit || evd_terms_equal(unit, rules->unit)) return plain(EVD_POOLED);
-    if (scale == NULL || scale->factor.size_bytes == 0) return naming(EVD_UNPOOLED_OTHER_UNIT, unit, rules->arena);
+    candidate->has_other_unit = scale == NULL || scale->factor.size_bytes == 0;
+    if (candidate->has_other_unit)
+        return stands_apart(unit, rules) ? plain(EVD_POOLED) : naming(EVD_UNPOOLED_OTHER_UNIT, unit, rules->arena);
     double factor = strtod(evd_text_copy(rules->arena, scale->factor).bytes, NULL);
     double *numbers[] = {&data->estimate,          &data->se,
                          &data->intervention.mean, &data->intervention.sd,
@@ -180,20 +202,60 @@ static struct evd_obstacle convert_unit(struct evd_candidate *candidate, const s
 }
 
 /* A reviewer's answer comes first, then the lead's word on the scale, then the review's list of outcomes. */
-static struct evd_obstacle align_direction(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
-    const struct evd_study_result *result = candidate->first;
+static int direction_of(const struct evd_study_result *result, const struct evd_analysis_rules *rules) {
     const struct evd_analysis_scale *scale = evd_uuid_map_get(&rules->scales, result->unit.key);
-    bool is_main_scale = evd_terms_equal(result->unit, rules->unit), is_smd = rules->measure == EVD_META_SMD;
+    bool is_main_scale = evd_terms_equal(result->unit, rules->unit);
     int stated = is_main_scale ? rules->definition->better.value : scale == NULL ? 0 : scale->better.value;
     /* Two listed outcomes, such as death and survival, may share a unit and run in opposite directions. */
-    bool may_override = !result->states_better && (!is_main_scale || rules->definition->outcomes.count == 1);
-    int better = stated != 0 && may_override ? stated : result->better;
+    bool may_override =
+        !result->states_better && (!is_main_scale || evd_terms_equal(result->outcome, rules->only_outcome));
+    return stated != 0 && may_override ? stated : result->better;
+}
+
+static struct evd_obstacle align_scale(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
+    const struct evd_study_result *result = candidate->first;
+    bool is_of_means = evd_meta_measure_info(rules->measure)->kind == EVD_META_MEANS;
+    bool is_other_scale = is_of_means && !evd_analysis_has_same_scale(rules, result->unit);
+    int better = direction_of(result, rules);
     if (better == 0 || rules->better == 0)
-        return is_smd && !is_main_scale
+        return is_other_scale
                    ? naming(EVD_UNPOOLED_UNKNOWN_DIRECTION, better == 0 ? result->unit : rules->unit, rules->arena)
                    : plain(EVD_POOLED);
     candidate->data.is_reversed = better != rules->better;
-    return plain(candidate->data.is_reversed && !is_smd ? EVD_UNPOOLED_OTHER_DIRECTION : EVD_POOLED);
+    bool may_reverse = rules->measure == EVD_META_SMD || (rules->measure == EVD_META_MD && is_other_scale);
+    return plain(candidate->data.is_reversed && !may_reverse ? EVD_UNPOOLED_OTHER_DIRECTION : EVD_POOLED);
+}
+
+/* Which way its changes run as they were entered, or 0. The scale's own direction does not tell. */
+static int direction_of_change(const struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
+    const struct evd_study_result *result = candidate->first;
+    const struct evd_change_direction *own = evd_uuid_map_get(&rules->changes, candidate->study),
+                                      *general = evd_uuid_map_get(&rules->changes, evd_uuid_nil());
+    bool is_same_scale = evd_analysis_has_same_scale(rules, result->unit);
+    if (own != NULL) return own->better.value;
+    if (is_same_scale && result->states_better && rules->better != 0 && result->better != rules->better)
+        return result->better;
+    /* On a scale that runs the other way, a difference and an improvement may have other signs than on the main one. */
+    return general != NULL && (is_same_scale || direction_of(result, rules) == rules->better) ? general->better.value
+                                                                                              : 0;
+}
+
+static struct evd_obstacle align_change(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
+    const struct evd_study_result *result = candidate->first;
+    int better = direction_of_change(candidate, rules);
+    candidate->is_unknown_change = better == 0;
+    if (better == 0) return align_scale(candidate, rules);
+    if (rules->better == 0) return naming(EVD_UNPOOLED_UNKNOWN_DIRECTION, rules->unit, rules->arena);
+    bool follows_scale = !evd_analysis_has_same_scale(rules, result->unit) && direction_of(result, rules) == better;
+    candidate->data.is_reversed = better != rules->better;
+    candidate->is_change_negated = candidate->data.is_reversed && !follows_scale;
+    return plain(EVD_POOLED);
+}
+
+static struct evd_obstacle align_direction(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
+    candidate->data.is_change =
+        candidate->first->score == EVD_SCORE_CHANGE && evd_meta_measure_info(rules->measure)->kind == EVD_META_MEANS;
+    return candidate->data.is_change ? align_change(candidate, rules) : align_scale(candidate, rules);
 }
 
 static struct evd_obstacle check_effect(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {

@@ -1,20 +1,23 @@
 #include "domain/analysis/candidate.h"
 
 #include <assert.h>
+#include <math.h>
 
 /* An arm's part in the comparison. */
 struct placement {
     enum evd_side side;
     const struct evd_study_arm *stratum;
-    bool is_matched;  /* the other side has an arm in its stratum */
-    bool is_unlinked; /* it names no control, and no arm names it */
-    bool is_apart;    /* it belongs to an experiment that does not make this comparison */
+    bool is_matched;   /* the other side has an arm in its stratum */
+    bool is_unlinked;  /* it names no control, and no arm names it */
+    bool is_apart;     /* it belongs to an experiment that does not make this comparison */
+    bool is_elsewhere; /* a treated arm of another subgroup */
 };
 
 struct search {
     const struct evd_analysis_rules *rules;
     const struct evd_study_data *study;
-    struct placement *placements; /* by arm */
+    struct placement *placements;         /* by arm */
+    const struct evd_uuid_map *subgroups; /* NULL: all */
     struct evd_uuid_map by_key;
     struct evd_candidates found;
 };
@@ -24,10 +27,9 @@ static struct placement *placement_of(const struct search *search, const struct 
     return &search->placements[arm - search->study->arms];
 }
 
-static enum evd_side side_of(const struct search *search, const struct evd_study_arm *arm) {
-    const struct evd_analysis_definition *definition = search->rules->definition;
-    const struct evd_arm_assignment *sorted =
-        evd_arm_assignment_find(&search->rules->arms, search->study->id, arm->name);
+enum evd_side evd_arm_side(const struct evd_analysis_rules *rules, evd_uuid study, const struct evd_study_arm *arm) {
+    const struct evd_analysis_definition *definition = rules->definition;
+    const struct evd_arm_assignment *sorted = evd_arm_assignment_find(&rules->arms, study, arm->name);
     if (sorted == NULL) return EVD_SIDE_UNSORTED;
     if (evd_text_equal(sorted->intervention, definition->intervention)) return EVD_SIDE_INTERVENTION;
     return evd_text_equal(sorted->intervention, definition->comparator) ? EVD_SIDE_COMPARATOR : EVD_SIDE_NEITHER;
@@ -50,7 +52,8 @@ static void place_arms(const struct search *search) {
     struct placement *of = search->placements;
     size_t count = search->study->arm_count;
     for (size_t i = 0; i < count; i++)
-        of[i] = (struct placement){.side = side_of(search, &arms[i]), .stratum = arms[i].control};
+        of[i] = (struct placement){.side = evd_arm_side(search->rules, search->study->id, &arms[i]),
+                                   .stratum = arms[i].control};
     for (size_t i = 0; i < count; i++) {
         if (arms[i].control == NULL) continue;
         struct placement *named = placement_of(search, arms[i].control);
@@ -76,14 +79,61 @@ static void place_arms(const struct search *search) {
     }
 }
 
+static bool is_searched(const struct search *search, struct evd_subgroup subgroup) {
+    return evd_uuid_map_get(search->subgroups, subgroup.term.key) != NULL;
+}
+
+static void set_other_arms_aside(const struct search *search) {
+    for (size_t i = 0; i < search->study->arm_count; i++)
+        search->placements[i].is_elsewhere =
+            search->placements[i].side == EVD_SIDE_INTERVENTION &&
+            !is_searched(search, evd_subgroup_of_arm(search->rules, &search->study->arms[i]));
+}
+
+bool evd_study_result_is_of_outcome(const struct evd_analysis_rules *rules, evd_uuid study,
+                                    const struct evd_study_result *result) {
+    return !result->is_blank && evd_analysis_has_outcome(rules, study, result->outcome);
+}
+
 static bool is_of_outcome(const struct search *search, const struct evd_study_result *result) {
-    return !result->is_blank && evd_uuid_map_get(&search->rules->outcomes, result->outcome.key) != NULL;
+    return evd_study_result_is_of_outcome(search->rules, search->study->id, result);
+}
+
+static bool is_wanted(const struct search *search, const struct evd_study_result *result) {
+    const struct evd_analysis_rules *rules = search->rules;
+    if (!is_of_outcome(search, result)) return false;
+    if (search->subgroups == NULL || rules->split != EVD_SPLIT_RESULTS) return true;
+    struct evd_arena_mark mark = evd_arena_mark(rules->arena);
+    bool is_in = is_searched(search, evd_subgroup_of_result(rules, search->study->id, result));
+    evd_arena_rewind(rules->arena, mark);
+    return is_in;
+}
+
+static bool may_compare(const struct search *search) {
+    bool has_side[EVD_SIDE_UNSORTED + 1] = {0};
+    if (search->placements == NULL) return true;
+    for (size_t i = 0; i < search->study->arm_count; i++)
+        has_side[search->placements[i].side] = true;
+    return (has_side[EVD_SIDE_INTERVENTION] && has_side[EVD_SIDE_COMPARATOR]) || has_side[EVD_SIDE_UNSORTED];
+}
+
+/* A study is only said not to report the outcome once all of its names are sorted. */
+static struct evd_obstacle lack_of_outcome(const struct search *search) {
+    const struct evd_study_data *study = search->study;
+    struct evd_obstacle unsorted = {.reason = EVD_UNPOOLED_UNSORTED_OUTCOME};
+    for (size_t i = 0; i < study->typed_outcome_count; i++)
+        if (!evd_sorted_name_find(&search->rules->names.outcomes, study->id, study->typed_outcomes[i]).is_sorted)
+            evd_obstacle_add_name(&unsorted, study->typed_outcomes[i], search->rules->arena);
+    if (unsorted.name_count == 0) return (struct evd_obstacle){.reason = EVD_UNPOOLED_NOT_REPORTED};
+    /* An estimate that is not kept may have arms that are not listed. */
+    return study->arm_count < 2 || may_compare(search) ? unsorted
+                                                       : (struct evd_obstacle){.reason = EVD_UNPOOLED_OTHER_COMPARISON};
 }
 
 static struct evd_obstacle obstacle_of_study(const struct search *search) {
     const struct evd_study_data *study = search->study;
     struct evd_obstacle unsorted = {.reason = EVD_UNPOOLED_UNSORTED_ARM};
-    bool reports = false, lacks_arm = false, has_side[EVD_SIDE_UNSORTED + 1] = {0};
+    bool reports = false, lacks_arm = false;
     for (size_t i = 0; i < study->result_count; i++) {
         const struct evd_study_arm *arms[] = {study->results[i].arm, study->results[i].comparator};
         if (!is_of_outcome(search, &study->results[i])) continue;
@@ -94,13 +144,9 @@ static struct evd_obstacle obstacle_of_study(const struct search *search) {
                 evd_obstacle_add_name(&unsorted, arms[at]->name, search->rules->arena);
     }
     if (unsorted.name_count > 0) return unsorted;
-    if (!reports) return (struct evd_obstacle){.reason = EVD_UNPOOLED_NOT_REPORTED};
-    if (search->placements == NULL || lacks_arm) return (struct evd_obstacle){0};
-    for (size_t i = 0; i < study->arm_count; i++)
-        has_side[search->placements[i].side] = true;
-    bool may_compare =
-        (has_side[EVD_SIDE_INTERVENTION] && has_side[EVD_SIDE_COMPARATOR]) || has_side[EVD_SIDE_UNSORTED];
-    return (struct evd_obstacle){.reason = may_compare ? EVD_POOLED : EVD_UNPOOLED_OTHER_COMPARISON};
+    if (!reports) return lack_of_outcome(search);
+    return (struct evd_obstacle){.reason =
+                                     lacks_arm || may_compare(search) ? EVD_POOLED : EVD_UNPOOLED_OTHER_COMPARISON};
 }
 
 /* The results at other times are one candidate for each experiment, which only names those times. */
@@ -113,21 +159,23 @@ static evd_uuid key_of(const struct evd_candidate *candidate) {
     const struct evd_text parts[] = {{(const char *)experiment, sizeof experiment}, {(const char *)kind, sizeof kind},
                                      evd_uuid_part(&result->outcome.key),           evd_uuid_part(&result->time.key),
                                      evd_uuid_part(&result->subgroup.key),          evd_uuid_part(&result->unit.key)};
-    return evd_uuid_derive("candidate", parts, candidate->rank == EVD_OTHER_TIME ? 1 : sizeof parts / sizeof *parts);
+    return evd_uuid_derive("candidate", parts, isinf(candidate->rank) ? 1 : sizeof parts / sizeof *parts);
 }
 
 static void add_result(struct search *search, const struct evd_study_result *result) {
     const struct evd_analysis_rules *rules = search->rules;
-    const struct evd_text *time = evd_uuid_map_get(&rules->times, result->time.key);
+    const struct evd_analysed_time time = evd_analysis_time(rules, search->study->id, result->time);
     struct evd_candidate_member member = {.result = result, .side = EVD_SIDE_INTERVENTION};
     struct evd_candidate wanted = {.first = result,
                                    .spans_study = result->arm == NULL || search->placements == NULL,
-                                   .rank =
-                                       time == NULL ? EVD_OTHER_TIME : (size_t)(time - rules->definition->times.items)};
+                                   .study = search->study->id,
+                                   .time = time,
+                                   .rank = time.status == EVD_TIME_COUNTS ? time.rank : INFINITY};
     if (!wanted.spans_study) {
         const struct placement *own = placement_of(search, result->arm);
         const struct placement *other = result->comparator == NULL ? NULL : placement_of(search, result->comparator);
         if (other == NULL ? !is_compared(own) || own->is_apart : !are_opposite(own, other)) return;
+        if (own->is_elsewhere || (other != NULL && other->is_elsewhere)) return;
         member.side = own->side;
         wanted.stratum = own->stratum;
         wanted.spans_study =
@@ -184,6 +232,7 @@ static void find_missing_arms(const struct search *search, struct evd_candidate 
         const struct evd_study_arm *arm = &search->study->arms[i];
         const struct placement *placement = &search->placements[i];
         if (!is_compared(placement) || arm->list != candidate->first->arm->list) continue;
+        if (placement->is_elsewhere && !placement->is_apart) continue;
         bool is_missing = placement->is_apart ? placement->side == EVD_SIDE_INTERVENTION || placement->is_unlinked
                                               : placement->stratum == candidate->stratum;
         for (const struct evd_candidate_member *member = candidate->members; member != NULL; member = member->next)
@@ -198,25 +247,30 @@ static void find_missing_arms(const struct search *search, struct evd_candidate 
 static bool is_other_experiment(const struct search *search, const struct evd_candidate *candidate) {
     if (candidate->spans_study) return false;
     const struct evd_study_arm *arm = candidate->first->arm;
-    for (size_t i = 0; i < search->study->arm_count; i++)
-        if (search->study->arms[i].list == arm->list && are_opposite(&search->placements[i], placement_of(search, arm)))
-            return false;
+    bool is_of_some_arms = search->subgroups != NULL && search->rules->split == EVD_SPLIT_ARMS;
+    for (size_t i = 0; i < search->study->arm_count; i++) {
+        const struct placement *other = &search->placements[i];
+        if (is_of_some_arms && (other->is_elsewhere || other->stratum != candidate->stratum)) continue;
+        if (search->study->arms[i].list == arm->list && are_opposite(other, placement_of(search, arm))) return false;
+    }
     return true;
 }
 
-struct evd_candidates evd_candidates_find(const struct evd_analysis_rules *rules, const struct evd_study_data *study) {
-    struct search search = {.rules = rules, .study = study};
+struct evd_candidates evd_candidates_find(const struct evd_analysis_rules *rules, const struct evd_study_data *study,
+                                          const struct evd_uuid_map *subgroups) {
+    struct search search = {.rules = rules, .study = study, .subgroups = subgroups};
     assert(study->reason == EVD_NOT_OMITTED);
     if (evd_effect_measure_compares(rules->definition->measure)) {
         search.placements = EVD_NEW_ARRAY(rules->arena, struct placement, study->arm_count);
         place_arms(&search);
+        if (subgroups != NULL && rules->split == EVD_SPLIT_ARMS) set_other_arms_aside(&search);
     }
     search.found.obstacle = obstacle_of_study(&search);
     if (search.found.obstacle.reason != EVD_POOLED) return search.found;
     search.found.items = EVD_NEW_ARRAY(rules->arena, struct evd_candidate *, study->result_count);
     evd_uuid_map_init(&search.by_key, rules->arena, study->result_count);
     for (size_t i = 0; i < study->result_count; i++)
-        if (is_of_outcome(&search, &study->results[i])) add_result(&search, &study->results[i]);
+        if (is_wanted(&search, &study->results[i])) add_result(&search, &study->results[i]);
     if (search.found.count > EVD_LIMIT_ANALYSIS_ROWS)
         return (struct evd_candidates){.obstacle.reason = EVD_UNPOOLED_TOO_MANY};
     struct evd_candidates kept = {.items = search.found.items};
@@ -228,6 +282,6 @@ struct evd_candidates evd_candidates_find(const struct evd_analysis_rules *rules
         if (candidate->obstacle.reason == EVD_POOLED) find_missing_arms(&search, candidate);
         kept.items[kept.count++] = candidate;
     }
-    if (kept.count == 0) kept.obstacle.reason = EVD_UNPOOLED_ONE_SIDE;
+    if (kept.count == 0) kept.obstacle.reason = subgroups == NULL ? EVD_UNPOOLED_ONE_SIDE : EVD_UNPOOLED_NOT_REPORTED;
     return kept;
 }

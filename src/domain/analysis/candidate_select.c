@@ -3,11 +3,6 @@
 #include <assert.h>
 #include <math.h>
 
-static void warn(struct evd_analysis_study *study, const char *lead, struct evd_text detail, struct evd_arena *arena) {
-    evd_analysis_study_note(study, evd_text_print(arena, "%s " EVD_TEXT_FMT ".", lead, EVD_TEXT_ARG(detail)), arena);
-    study->is_finding = true;
-}
-
 /* Nested names are joined by commas: "Experiment 1" holds "Experiment 1, men". */
 static bool holds(struct evd_term whole, struct evd_term part) {
     if (evd_term_is_empty(whole) || evd_terms_equal(whole, part)) return true;
@@ -15,14 +10,13 @@ static bool holds(struct evd_term whole, struct evd_term part) {
            part.name.bytes[whole.name.size_bytes] == ',';
 }
 
-static bool are_disjoint(struct evd_term a, struct evd_term b) {
+bool evd_names_are_disjoint(struct evd_term a, struct evd_term b) {
     return !holds(a, b) && !holds(b, a);
 }
 
-/* Might a participant be in both? */
-static bool overlap(const struct evd_candidate *a, const struct evd_candidate *b) {
+bool evd_candidates_overlap(const struct evd_candidate *a, const struct evd_candidate *b) {
     if (a->spans_study || b->spans_study) return true;
-    if (are_disjoint(a->first->arm->experiment, b->first->arm->experiment)) return false;
+    if (evd_names_are_disjoint(a->first->arm->experiment, b->first->arm->experiment)) return false;
     return a->first->arm->list != b->first->arm->list || a->stratum == b->stratum;
 }
 
@@ -37,7 +31,8 @@ static struct evd_candidates eligible_among(struct evd_candidates all, const str
     for (size_t i = 0; i < all.count; i++) {
         bool is_eligible = all.items[i]->obstacle.reason == EVD_POOLED;
         for (size_t j = 0; is_eligible && j < all.count; j++)
-            is_eligible = all.items[j]->obstacle.reason != EVD_POOLED || !overlap(all.items[i], all.items[j]) ||
+            is_eligible = all.items[j]->obstacle.reason != EVD_POOLED ||
+                          !evd_candidates_overlap(all.items[i], all.items[j]) ||
                           !is_preferred(all.items[j], all.items[i], rules->definition->score.value);
         if (is_eligible) eligible.items[eligible.count++] = all.items[i];
     }
@@ -54,34 +49,50 @@ static struct evd_obstacle nearest_obstacle(struct evd_candidates candidates) {
     return best->obstacle;
 }
 
-static void apply_choice(struct evd_candidates eligible, const struct evd_analysis_choice *choice,
-                         struct evd_analysis_study *study, struct evd_arena *arena) {
-    for (size_t at = 0; at < choice->results.count; at++) {
-        bool applies = false;
+const struct evd_analysis_choice *evd_analysis_choice_of(const struct evd_analysis_definition *definition,
+                                                         evd_uuid study) {
+    for (size_t i = 0; i < definition->choices.count; i++)
+        if (evd_uuid_equal(definition->choices.items[i].study, study)) return &definition->choices.items[i];
+    return NULL;
+}
+
+static void apply_choice(struct evd_candidates eligible, const struct evd_analysis_choice *choice) {
+    for (size_t at = 0; choice != NULL && at < choice->results.count; at++)
         for (size_t i = 0; i < eligible.count; i++)
-            if (evd_text_equal(eligible.items[i]->label, choice->results.items[at]))
-                applies = eligible.items[i]->is_selected = true;
-        if (!applies) warn(study, "The result that was chosen no longer applies:", choice->results.items[at], arena);
+            eligible.items[i]->is_selected |= evd_text_equal(eligible.items[i]->label, choice->results.items[at]);
+}
+
+/* Those that another subgroup has not listed already. */
+static void add_options(struct evd_analysis_study *study, struct evd_texts options, struct evd_arena *arena) {
+    const struct evd_texts earlier = study->options;
+    if (options.count == 0) return;
+    study->options.items = EVD_NEW_ARRAY(arena, struct evd_text, earlier.count + options.count);
+    for (size_t i = 0; i < earlier.count; i++)
+        study->options.items[i] = earlier.items[i];
+    for (size_t i = 0; i < options.count && study->options.count < EVD_LIMIT_ANALYSIS_ROWS; i++) {
+        bool is_new = true;
+        for (size_t at = 0; is_new && at < earlier.count; at++)
+            is_new = !evd_text_equal(earlier.items[at], options.items[i]);
+        if (is_new) study->options.items[study->options.count++] = options.items[i];
     }
 }
 
 /* Selects those without a rival, and lists the others as options. False unless the choice settles all of these. */
-static bool settle(struct evd_candidates eligible, struct evd_analysis_study *study, struct evd_arena *arena) {
+static bool settle(struct evd_candidates eligible, struct evd_texts *options) {
     bool is_settled = true;
-    study->options.items = EVD_NEW_ARRAY(arena, struct evd_text, eligible.count);
     for (size_t i = 0; i < eligible.count; i++) {
         struct evd_candidate *each = eligible.items[i];
         bool has_rival = false, is_decided = each->is_selected;
         for (size_t j = 0; j < eligible.count; j++) {
             const struct evd_candidate *rival = eligible.items[j];
-            if (i == j || !overlap(each, rival)) continue;
+            if (i == j || !evd_candidates_overlap(each, rival)) continue;
             has_rival = true;
             is_decided |= rival->is_selected;
             /* Only a person can tell that two subgroups share nobody. */
             if (each->is_selected && rival->is_selected)
-                is_settled &= are_disjoint(each->first->subgroup, rival->first->subgroup);
+                is_settled &= evd_names_are_disjoint(each->first->subgroup, rival->first->subgroup);
         }
-        if (has_rival) study->options.items[study->options.count++] = each->label;
+        if (has_rival) options->items[options->count++] = each->label;
         each->is_selected |= !has_rival;
         is_settled &= is_decided || !has_rival;
     }
@@ -92,8 +103,8 @@ static bool settle(struct evd_candidates eligible, struct evd_analysis_study *st
 static bool is_covered(const struct evd_candidate *candidate, struct evd_candidates all, bool was_chosen) {
     for (size_t i = 0; i < all.count; i++) {
         const struct evd_candidate *each = all.items[i];
-        if (!each->is_selected || each->rank > candidate->rank || !overlap(each, candidate)) continue;
-        if (was_chosen || candidate->rank == EVD_OTHER_TIME || holds(each->first->subgroup, candidate->first->subgroup))
+        if (!each->is_selected || each->rank > candidate->rank || !evd_candidates_overlap(each, candidate)) continue;
+        if (was_chosen || isinf(candidate->rank) || holds(each->first->subgroup, candidate->first->subgroup))
             return true;
     }
     return false;
@@ -109,10 +120,11 @@ static void note_controls(const struct evd_candidate *candidate, struct evd_anal
         count++;
     }
     if (count > 1)
-        warn(study, "These controls are combined, which is wrong if each has its own experiment:", names, arena);
+        evd_analysis_study_warn(
+            study, "These controls are combined, which is wrong if each has its own experiment:", names, arena);
 }
 
-static double size_of(const struct evd_candidate *candidate) {
+double evd_candidate_size(const struct evd_candidate *candidate) {
     const struct evd_meta_data *data = &candidate->data;
     if (data->kind == EVD_META_ESTIMATE) return candidate->first->participants;
     return data->intervention.n + data->comparator.n + data->intervention.time + data->comparator.time;
@@ -124,50 +136,83 @@ static void note_subgroups(const struct evd_candidate *candidate, struct evd_can
     double others = 0;
     size_t count = 0;
     for (size_t i = 0; i < all.count; i++) {
-        if (all.items[i] == candidate || !all.items[i]->is_selected || !overlap(all.items[i], candidate)) continue;
-        others += size_of(all.items[i]);
+        if (all.items[i] == candidate || !all.items[i]->is_selected || !evd_candidates_overlap(all.items[i], candidate))
+            continue;
+        others += evd_candidate_size(all.items[i]);
         count++;
     }
     if (count > 0)
         evd_analysis_study_note(study, EVD_TEXT("Its subgroups were declared to share no participant."), arena);
-    if (count > 1 && fabs(others - size_of(candidate)) < 0.5)
-        warn(study, "One is as large as the others together, so they may count twice:", candidate->name, arena);
+    if (count > 1 && fabs(others - evd_candidate_size(candidate)) < 0.5)
+        evd_analysis_study_warn(
+            study, "One is as large as the others together, so they may count twice:", candidate->name, arena);
 }
 
-static void note_candidate(const struct evd_candidate *candidate, struct evd_candidates all,
-                           struct evd_analysis_study *study, struct evd_arena *arena) {
-    if (candidate->is_selected) {
-        evd_analysis_study_note(study, candidate->conversion_note, arena);
-        note_controls(candidate, study, arena);
-        note_subgroups(candidate, all, study, arena);
-        if (candidate->missing_arms.size_bytes > 0)
-            warn(study, "Pooled without these arms, which have no usable result or no link to its control:",
-                 candidate->missing_arms, arena);
-    } else if (!is_covered(candidate, all, study->options.count > 0 && candidate->obstacle.reason == EVD_POOLED)) {
-        warn(study, "Not used:", candidate->label, arena);
-        if (candidate->obstacle.reason != EVD_POOLED) evd_analysis_study_explain(study, candidate->obstacle, arena);
-    }
+int evd_candidate_change_sign(const struct evd_candidate *candidate) {
+    double treated = candidate->data.intervention.mean, control = candidate->data.comparator.mean;
+    if (!candidate->is_unknown_change || treated * control <= 0) return 0;
+    return (treated > 0) != candidate->data.is_reversed ? 1 : -1;
 }
 
-size_t evd_candidates_select(struct evd_candidates candidates, const struct evd_analysis_rules *rules,
-                             struct evd_analysis_study *study) {
-    const struct evd_analysis_definition *definition = rules->definition;
-    struct evd_candidates eligible = eligible_among(candidates, rules);
-    struct evd_obstacle obstacle = candidates.obstacle;
-    size_t count = 0;
-    if (obstacle.reason == EVD_POOLED && eligible.count == 0) obstacle = nearest_obstacle(candidates);
-    for (size_t i = 0; i < definition->choices.count; i++)
-        if (evd_uuid_equal(definition->choices.items[i].study, study->id))
-            apply_choice(eligible, &definition->choices.items[i], study, rules->arena);
-    if (!settle(eligible, study, rules->arena)) obstacle.reason = EVD_UNPOOLED_NEEDS_CHOICE;
-    if (obstacle.reason != EVD_POOLED) {
-        evd_analysis_study_omit(study, obstacle, rules->arena);
-        return 0;
-    }
+static struct evd_obstacle unknown_change(const struct evd_candidate *candidate, struct evd_arena *arena) {
+    return (struct evd_obstacle){.reason = EVD_UNPOOLED_UNKNOWN_CHANGE,
+                                 .names = evd_arena_copy(arena, &candidate->first->unit, sizeof(struct evd_term)),
+                                 .name_count = 1};
+}
+
+static void note_selected(const struct evd_candidate *candidate, struct evd_candidates all,
+                          const struct evd_analysis_rules *rules, struct evd_analysis_study *study) {
+    struct evd_arena *arena = rules->arena;
+    evd_analysis_study_note(study, candidate->conversion_note, arena);
+    note_controls(candidate, study, arena);
+    note_subgroups(candidate, all, study, arena);
+    if (candidate->missing_arms.size_bytes > 0)
+        evd_analysis_study_warn(study,
+                                "Pooled without these arms, which have no usable result or no link to its control:",
+                                candidate->missing_arms, arena);
+    if (rules->rare_change_sign == 0 || evd_candidate_change_sign(candidate) != rules->rare_change_sign) return;
+    evd_analysis_study_explain(study, unknown_change(candidate, arena), arena);
+    evd_analysis_study_warn(study, "Their sign is the opposite of", EVD_TEXT("other studies'"), arena);
+}
+
+static void note_unused(const struct evd_candidate *candidate, struct evd_analysis_study *study,
+                        struct evd_arena *arena) {
+    bool was_finding = study->is_finding;
+    evd_analysis_study_warn(study, "Not used:", candidate->label, arena);
+    if (candidate->obstacle.reason != EVD_POOLED) evd_analysis_study_explain(study, candidate->obstacle, arena);
+    if (candidate->obstacle.reason == EVD_UNPOOLED_OUTSIDE_WINDOW) study->is_finding = was_finding;
+}
+
+void evd_candidates_note_unsorted_times(struct evd_candidates candidates, struct evd_analysis_study *study,
+                                        struct evd_arena *arena) {
     for (size_t i = 0; i < candidates.count; i++) {
-        note_candidate(candidates.items[i], candidates, study, rules->arena);
-        count += candidates.items[i]->is_selected;
+        if (candidates.items[i]->obstacle.reason != EVD_UNPOOLED_UNSORTED_TIME) continue;
+        evd_analysis_study_explain(study, candidates.items[i]->obstacle, arena);
+        study->is_finding = true;
     }
-    assert(count > 0);
-    return count;
+}
+
+struct evd_obstacle evd_candidates_select(struct evd_candidates candidates, const struct evd_analysis_rules *rules,
+                                          struct evd_analysis_study *study) {
+    if (candidates.obstacle.reason != EVD_POOLED) return candidates.obstacle;
+    assert(candidates.count > 0);
+    const struct evd_candidates eligible = eligible_among(candidates, rules);
+    if (eligible.count == 0) return nearest_obstacle(candidates);
+    struct evd_texts options = {.items = EVD_NEW_ARRAY(rules->arena, struct evd_text, eligible.count)};
+    apply_choice(eligible, evd_analysis_choice_of(rules->definition, study->id));
+    bool is_settled = settle(eligible, &options);
+    add_options(study, options, rules->arena);
+    if (!is_settled) return (struct evd_obstacle){.reason = EVD_UNPOOLED_NEEDS_CHOICE};
+    for (size_t i = 0; rules->asks_change && i < eligible.count; i++)
+        if (eligible.items[i]->is_selected && eligible.items[i]->is_unknown_change)
+            return unknown_change(eligible.items[i], rules->arena);
+    for (size_t i = 0; i < candidates.count; i++) {
+        const struct evd_candidate *each = candidates.items[i];
+        if (each->is_selected)
+            note_selected(each, candidates, rules, study);
+        else if (!is_covered(each, candidates, options.count > 0 && each->obstacle.reason == EVD_POOLED))
+            note_unused(each, study, rules->arena);
+    }
+    evd_candidates_note_unsorted_times(candidates, study, rules->arena);
+    return (struct evd_obstacle){0};
 }

@@ -27,6 +27,10 @@ void evd_obstacle_add_name(struct evd_obstacle *obstacle, struct evd_term name, 
         evd_names_join(obstacle->detail, "; ", evd_term_is_empty(name) ? EVD_TEXT("none stated") : name.name, arena);
 }
 
+bool evd_obstacle_is_finding(struct evd_obstacle obstacle) {
+    return reasons[obstacle.reason].is_finding;
+}
+
 static struct evd_text sentence_of(struct evd_obstacle obstacle, struct evd_arena *arena) {
     assert(obstacle.reason != EVD_POOLED);
     struct evd_text text =
@@ -62,4 +66,10 @@ void evd_analysis_study_note(struct evd_analysis_study *study, struct evd_text s
     for (size_t at = 0; at + sentence.size_bytes <= said.size_bytes; at++)
         if (memcmp(said.bytes + at, sentence.bytes, sentence.size_bytes) == 0) return;
     study->explanation = evd_names_join(said, " ", sentence, arena);
+}
+
+void evd_analysis_study_warn(struct evd_analysis_study *study, const char *lead, struct evd_text detail,
+                             struct evd_arena *arena) {
+    evd_analysis_study_note(study, evd_text_print(arena, "%s " EVD_TEXT_FMT ".", lead, EVD_TEXT_ARG(detail)), arena);
+    study->is_finding = true;
 }

@@ -1,7 +1,9 @@
 #include "evidenced/domain/analysis/form_data.h"
 
+#include "domain/analysis/form_questions.h"
 #include "domain/results/arm_results.h"
 #include "domain/results/reported.h"
+#include "evidenced/domain/analysis/sorted_names.h"
 #include "evidenced/domain/studies/chart.h"
 #include "evidenced/records/bson.h"
 
@@ -15,6 +17,7 @@ enum { EXPECTED_STUDIES = 1024, UNNAMED_ARM_COUNT = 2 };
 
 struct copying {
     const struct evd_review_data *data;
+    const struct evd_form_data *form;
     const struct evd_elements *elements;
     struct evd_study_data *study;
     struct evd_study_arm **arm_of; /* by element; NULL for one that is no arm */
@@ -28,6 +31,31 @@ static struct evd_term copy_term(const struct copying *copying, struct evd_term 
 
 static struct evd_term copy_name(const struct copying *copying, struct evd_text name) {
     return copy_term(copying, evd_term_of(name, copying->scratch));
+}
+
+static void add_traits(const struct copying *copying, const struct evd_element *element, struct evd_text *traits) {
+    const struct evd_form_data *form = copying->form;
+    for (size_t at = 0; at < element->answer_count; at++)
+        for (size_t i = 0; i < form->moderator_count; i++) {
+            const struct evd_dataset_answer *answer = &element->answers[at];
+            const struct evd_answer_value *value = &answer->revision->value;
+            if (!evd_text_equal(form->moderators[i].id, answer->question->id)) continue;
+            if (value->kind == EVD_ANSWER_BOOLEAN)
+                traits[i] = value->boolean ? EVD_TEXT("Yes") : EVD_TEXT("No");
+            else
+                traits[i] =
+                    copy_name(copying, evd_elements_answer_text(copying->elements, answer, copying->scratch)).name;
+        }
+}
+
+/* The answers in the element and in those that enclose it, apart from the study. */
+static struct evd_text *traits_of(const struct copying *copying, const struct evd_element *element) {
+    struct evd_text *traits = EVD_NEW_ARRAY(copying->arena, struct evd_text, copying->form->moderator_count);
+    do {
+        add_traits(copying, element, traits);
+        element = element->parent;
+    } while (element != NULL && element->parent != NULL);
+    return traits;
 }
 
 /* Arms. */
@@ -72,6 +100,7 @@ static void copy_arms(struct copying *copying) {
         arm->name = copy_name(copying, element->name);
         arm->experiment = copy_name(copying, experiment_of(element, copying->scratch));
         arm->list = (size_t)(element->parent - elements->items);
+        if (copying->form->has_arm_moderators) arm->traits = traits_of(copying, element);
         if (evd_element_measured(element, EVD_MEASURE_CONTROL, EVD_ANSWER_BOOLEAN, &value) == 1)
             arm->is_control = value->boolean;
         if (evd_element_measured(element, EVD_MEASURE_CONTROL, EVD_ANSWER_TEXTS, &value) == 1)
@@ -207,10 +236,23 @@ static void copy_results(const struct copying *copying, const struct evd_effect_
     struct evd_study_data *study = copying->study;
     struct evd_found_result *found;
     size_t count = evd_arm_results_find(form, copying->elements, copying->scratch, &found);
-    for (size_t i = 0; i < count; i++)
-        if (outcomes->arena == NULL ||
-            evd_uuid_map_get(outcomes, evd_term_of(found[i].result.subject.outcome, copying->scratch).key) != NULL)
+    struct evd_term *typed = EVD_NEW_ARRAY(copying->scratch, struct evd_term, count);
+    struct evd_uuid_map seen;
+    evd_uuid_map_init(&seen, copying->scratch, count + 1);
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_result *result = &found[i].result;
+        const struct evd_term outcome = evd_term_of(result->subject.outcome, copying->scratch);
+        bool is_typed = result->value.size_bytes > 0 && !evd_term_is_empty(outcome) &&
+                        evd_uuid_map_get(&copying->form->offered_outcomes, outcome.key) == NULL;
+        if (is_typed && evd_uuid_map_get(&seen, outcome.key) == NULL) {
+            evd_uuid_map_put(&seen, outcome.key, typed);
+            typed[study->typed_outcome_count++] = copy_term(copying, outcome);
+        }
+        if (outcomes->arena == NULL || evd_uuid_map_get(outcomes, outcome.key) != NULL)
             found[study->result_count++] = found[i];
+    }
+    if (study->typed_outcome_count > 0)
+        study->typed_outcomes = evd_arena_copy(copying->arena, typed, study->typed_outcome_count * sizeof *typed);
     if (copying->data->item_count + study->result_count > EVD_MOST_ANALYSED_ITEMS) return;
     study->results = EVD_NEW_ARRAY(copying->arena, struct evd_study_result, study->result_count);
     for (size_t i = 0; i < study->result_count; i++)
@@ -218,22 +260,6 @@ static void copy_results(const struct copying *copying, const struct evd_effect_
 }
 
 /* Studies and forms. */
-
-static void copy_traits(const struct copying *copying, const struct evd_form_data *form) {
-    const struct evd_element *root = &copying->elements->items[0];
-    struct evd_text *traits = copying->study->traits =
-        EVD_NEW_ARRAY(copying->arena, struct evd_text, form->question_count);
-    for (const struct evd_dataset_answer *answer = root->answers; answer < root->answers + root->answer_count; answer++)
-        for (size_t i = 0; i < form->question_count; i++) {
-            const struct evd_answer_value *value = &answer->revision->value;
-            if (!evd_text_equal(form->questions[i].id, answer->question->id)) continue;
-            if (value->kind == EVD_ANSWER_BOOLEAN)
-                traits[i] = value->boolean ? EVD_TEXT("Yes") : EVD_TEXT("No");
-            else
-                traits[i] =
-                    copy_name(copying, evd_elements_answer_text(copying->elements, answer, copying->scratch)).name;
-        }
-}
 
 static void copy_bias(const struct copying *copying, const struct evd_result_study *from, size_t column_count) {
     struct evd_study_data *study = copying->study;
@@ -249,14 +275,11 @@ static void copy_bias(const struct copying *copying, const struct evd_result_stu
 }
 
 static struct evd_form_data *add_form(struct evd_review_data *data, const struct evd_result_form *from) {
-    const struct evd_form_version *version = evd_definition_version(from->definition);
     struct evd_arena *arena = data->arena;
     struct evd_form_data *form = EVD_NEW(arena, struct evd_form_data);
     *form = (struct evd_form_data){.next = data->forms,
                                    .id = from->id,
                                    .name = evd_text_copy(arena, from->name),
-                                   .questions =
-                                       EVD_NEW_ARRAY(arena, struct evd_subgroup_question, version->questions.count),
                                    .bias_columns = EVD_NEW_ARRAY(arena, struct evd_text, from->bias.count),
                                    .bias_column_count = from->bias.count,
                                    .has_results = from->effects.has_results,
@@ -264,13 +287,7 @@ static struct evd_form_data *add_form(struct evd_review_data *data, const struct
     evd_uuid_map_init(&form->by_study, arena, EXPECTED_STUDIES);
     for (size_t i = 0; i < from->bias.count; i++)
         form->bias_columns[i] = evd_text_copy(arena, from->bias.columns[i]->label);
-    for (size_t i = 0; form->has_results && i < version->questions.count; i++) {
-        const struct evd_question *question = &version->questions.items[i];
-        bool is_choice = question->kind.value == EVD_QUESTION_CHOICE || question->kind.value == EVD_QUESTION_BOOLEAN;
-        if (is_choice && evd_question_within(from->definition, question) == NULL)
-            form->questions[form->question_count++] = (struct evd_subgroup_question){
-                .id = evd_text_copy(arena, question->id), .label = evd_text_copy(arena, question->label)};
-    }
+    if (form->has_results) evd_form_data_add_questions(form, from->definition, arena);
     data->forms = form;
     return form;
 }
@@ -282,13 +299,16 @@ struct evd_form_data *evd_review_data_form(const struct evd_review_data *data, e
     return each;
 }
 
-void evd_review_data_restrict(struct evd_review_data *data, const struct evd_analysis *analyses, size_t count) {
+void evd_review_data_restrict(struct evd_review_data *data, const struct evd_analysis_plan *plan,
+                              const struct evd_analysis *analyses, size_t count) {
     assert(data->forms == NULL);
-    evd_uuid_map_init(&data->outcomes, data->arena, count + 1);
-    for (size_t i = 0; i < count; i++)
-        for (size_t at = 0; at < analyses[i].definition->outcomes.count; at++)
-            evd_uuid_map_put(&data->outcomes, evd_term_of(analyses[i].definition->outcomes.items[at], data->arena).key,
-                             data);
+    evd_uuid_map_init(&data->outcomes, data->arena, count + evd_outcome_sorting_of(plan)->outcomes.count + 1);
+    const struct evd_sorted_names sorted = evd_sorted_names_of(plan, data->arena);
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_texts names = evd_analysis_outcome_names(&sorted, analyses[i].definition, data->arena);
+        for (size_t at = 0; at < names.count; at++)
+            evd_uuid_map_put(&data->outcomes, evd_term_of(names.items[at], data->arena).key, data);
+    }
 }
 
 void evd_review_data_add(struct evd_review_data *data, const struct evd_result_form *form,
@@ -297,11 +317,16 @@ void evd_review_data_add(struct evd_review_data *data, const struct evd_result_f
     struct evd_form_data *to = evd_review_data_form(data, form->id);
     if (to == NULL) to = add_form(data, form);
     struct evd_study_data *copy = EVD_NEW(data->arena, struct evd_study_data);
-    struct copying copying = {
-        .data = data, .elements = &study->elements, .study = copy, .arena = data->arena, .scratch = scratch};
+    struct copying copying = {.data = data,
+                              .form = to,
+                              .elements = &study->elements,
+                              .study = copy,
+                              .arena = data->arena,
+                              .scratch = scratch};
     copy->id = study->labelled->id;
     copy->label = evd_text_copy(data->arena, study->labelled->label);
     copy->reason = study->reason;
+    if (study->study != NULL) copy->year = (int)study->study->year;
     if (copy->reason == EVD_NOT_OMITTED) {
         copy_bias(&copying, study, form->bias.count);
         if (evd_reported_is_superseded(form->definition, &study->elements)) copy->reason = EVD_OMITTED_FORM_CHANGED;
@@ -309,7 +334,7 @@ void evd_review_data_add(struct evd_review_data *data, const struct evd_result_f
     if (copy->reason == EVD_NOT_OMITTED && to->has_results) {
         copy_arms(&copying);
         copy_results(&copying, &form->effects);
-        copy_traits(&copying, to);
+        copy->traits = traits_of(&copying, &study->elements.items[0]);
     }
     *(to->last_study == NULL ? &to->studies : &to->last_study->next) = copy;
     to->last_study = copy;

@@ -73,14 +73,19 @@ static void transfer_result(struct transfer *transfer, const struct evd_study_da
 
 static void transfer_study(struct transfer *transfer, const struct evd_form_data *form, struct evd_study_data *study) {
     transfer_texts(transfer, &study->label, 1);
-    TRANSFER(transfer, study->traits, form->question_count);
-    transfer_texts(transfer, study->traits, form->question_count);
+    TRANSFER(transfer, study->traits, form->moderator_count);
+    transfer_texts(transfer, study->traits, form->moderator_count);
     TRANSFER(transfer, study->arms, study->arm_count);
     for (size_t i = 0; i < study->arm_count; i++) {
         transfer_texts(transfer, &study->arms[i].name.name, 1);
         transfer_texts(transfer, &study->arms[i].experiment.name, 1);
         transfer_arm(transfer, study, &study->arms[i].control);
+        TRANSFER(transfer, study->arms[i].traits, form->moderator_count);
+        transfer_texts(transfer, study->arms[i].traits, form->moderator_count);
     }
+    TRANSFER(transfer, study->typed_outcomes, study->typed_outcome_count);
+    for (size_t i = 0; i < study->typed_outcome_count; i++)
+        transfer_texts(transfer, &study->typed_outcomes[i].name, 1);
     TRANSFER(transfer, study->results, study->result_count);
     for (size_t i = 0; i < study->result_count; i++)
         transfer_result(transfer, study, &study->results[i]);
@@ -96,10 +101,13 @@ static void transfer_form(struct transfer *transfer, struct evd_form_data *form)
     transfer_texts(transfer, &form->name, 1);
     TRANSFER(transfer, form->bias_columns, form->bias_column_count);
     transfer_texts(transfer, form->bias_columns, form->bias_column_count);
-    TRANSFER(transfer, form->questions, form->question_count);
-    for (size_t i = 0; i < form->question_count; i++)
-        transfer_view(transfer, &evd_type_subgroup_question, &form->questions[i]);
-    if (transfer->out == NULL) evd_uuid_map_init(&form->by_study, transfer->arena, form->study_count);
+    TRANSFER(transfer, form->moderators, form->moderator_count);
+    for (size_t i = 0; i < form->moderator_count; i++)
+        transfer_view(transfer, &evd_type_moderator_question, &form->moderators[i]);
+    if (transfer->out == NULL) {
+        form->offered_outcomes = (struct evd_uuid_map){0};
+        evd_uuid_map_init(&form->by_study, transfer->arena, form->study_count);
+    }
     for (struct evd_study_data **study = &form->studies; *study != NULL; study = &(*study)->next) {
         TRANSFER(transfer, *study, 1);
         transfer_study(transfer, form, *study);

@@ -1,20 +1,23 @@
 #include "evidenced/domain/analysis/proposals.h"
 
 #include "domain/analysis/candidate.h"
+#include "domain/analysis/sortable_names.h"
 #include "domain/analysis/suggested_arms.h"
 #include "domain/analysis/tally.h"
 
 #include <assert.h>
+#include <math.h>
 
 /* The results of one outcome, in a whole form or in one comparison. */
 struct group {
     const struct evd_form_data *form;
     struct evd_text intervention, comparator;
-    struct evd_name_tally times, units;
+    struct evd_name_tally times, units, subgroups;
     size_t giving[EVD_END_OF_effect_measure], scores[EVD_END_OF_score_type];
 };
 
 struct survey {
+    struct evd_sorted_names names;
     struct evd_uuid_map arms;
     struct evd_name_tally comparisons; /* named by their outcomes, each with a group */
     struct evd_arena *arena;
@@ -26,7 +29,9 @@ static struct group *add_to_group(struct evd_name_tally *tally, struct evd_term 
     struct evd_name_count *count = evd_name_tally_add(tally, term, study, arena);
     if (count->extra == NULL) count->extra = EVD_NEW(arena, struct group);
     struct group *group = count->extra;
+    const struct evd_term participants = evd_study_result_participants(result, arena);
     evd_name_tally_add(&group->times, result->time, study, arena);
+    if (!evd_term_is_empty(participants)) evd_name_tally_add(&group->subgroups, participants, study, arena);
     evd_name_tally_add(&group->units, result->unit, study, arena)->is_better[result->better] = true;
     group->scores[result->score]++;
     for (int measure = EVD_EFFECT_RR; measure < EVD_END_OF_effect_measure; measure++)
@@ -77,7 +82,7 @@ static void add_comparison(struct survey *survey, const struct evd_form_data *fo
 static void add_comparisons(struct survey *survey, const struct evd_form_data *form, const struct evd_study_data *study,
                             const struct evd_study_result *result) {
     const struct evd_study_arm *arm = result->arm;
-    if (result->reason != EVD_NOT_OMITTED) return;
+    if (result->reason != EVD_NOT_OMITTED || evd_follow_up_of(result->time.name).kind == EVD_FOLLOW_UP_BASELINE) return;
     if (result->type >= EVD_RESULT_ESTIMATE) {
         add_comparison(survey, form, study, result, result->comparator);
         return;
@@ -89,16 +94,35 @@ static void add_comparisons(struct survey *survey, const struct evd_form_data *f
             add_comparison(survey, form, study, result, other);
 }
 
+/* Under the review's own names. */
+static void add_result(struct survey *survey, struct evd_name_tally *outcomes, const struct evd_form_data *form,
+                       const struct evd_study_data *study, struct evd_study_result result) {
+    if (result.is_blank || evd_term_is_empty(result.outcome)) return;
+    const struct evd_sorted_name outcome = evd_sorted_name_find(&survey->names.outcomes, study->id, result.outcome),
+                                 time = evd_sorted_name_find(&survey->names.times, study->id, result.time);
+    if (outcome.is_ignored || time.is_ignored) return;
+    if (!evd_terms_equal(result.outcome, outcome.term)) result.outcome = outcome.term;
+    result.time = time.term;
+    add_to_group(outcomes, result.outcome, study, &result, survey->arena);
+    add_comparisons(survey, form, study, &result);
+}
+
+static void show_questions(const struct evd_form_data *form, struct evd_analysed_form *view, struct evd_arena *arena) {
+    view->moderators.items = form->moderators;
+    view->moderators.count = form->moderator_count;
+    view->questions.items = EVD_NEW_ARRAY(arena, struct evd_subgroup_question, form->moderator_count);
+    for (size_t i = 0; i < form->moderator_count; i++)
+        if (form->moderators[i].is_of_study && !form->moderators[i].is_numeric)
+            view->questions.items[view->questions.count++] =
+                (struct evd_subgroup_question){.id = form->moderators[i].id, .label = form->moderators[i].label};
+}
+
 static struct evd_analysed_form survey_form(struct survey *survey, const struct evd_form_data *form) {
     struct evd_arena *arena = survey->arena;
     struct evd_name_tally outcomes = {0}, judged = {0};
     for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next) {
-        for (size_t i = 0; i < study->result_count; i++) {
-            const struct evd_study_result *result = &study->results[i];
-            if (result->is_blank || evd_term_is_empty(result->outcome)) continue;
-            add_to_group(&outcomes, result->outcome, study, result, arena);
-            add_comparisons(survey, form, study, result);
-        }
+        for (size_t i = 0; i < study->result_count; i++)
+            add_result(survey, &outcomes, form, study, study->results[i]);
         for (size_t i = 0; i < study->bias_count; i++)
             if (study->bias_rows[i].name.size_bytes > 0)
                 evd_name_tally_add(&judged, evd_term_of(study->bias_rows[i].name, arena), study, arena);
@@ -110,16 +134,17 @@ static struct evd_analysed_form survey_form(struct survey *survey, const struct 
         .has_results = form->has_results,
         .judges_bias = form->bias_column_count > 0,
         .outcomes = {EVD_NEW_ARRAY(arena, struct evd_reported_outcome, outcomes.count), outcomes.count},
-        .questions = {form->questions, form->question_count},
         .bias_results = {evd_name_tally_show(&judged, arena), judged.count}};
+    show_questions(form, &view, arena);
     evd_name_tally_sort(&outcomes);
     for (size_t i = 0; i < outcomes.count; i++) {
         struct group *group = outcomes.items[i]->extra;
-        view.outcomes.items[i] =
-            (struct evd_reported_outcome){.name = outcomes.items[i]->term.name,
-                                          .study_count = (int64_t)outcomes.items[i]->study_count,
-                                          .times = {evd_name_tally_show(&group->times, arena), group->times.count},
-                                          .units = {evd_name_tally_show(&group->units, arena), group->units.count}};
+        view.outcomes.items[i] = (struct evd_reported_outcome){
+            .name = outcomes.items[i]->term.name,
+            .study_count = (int64_t)outcomes.items[i]->study_count,
+            .times = {evd_name_tally_show(&group->times, arena), group->times.count},
+            .units = {evd_name_tally_show(&group->units, arena), group->units.count},
+            .subgroups = {evd_name_tally_show(&group->subgroups, arena), group->subgroups.count}};
     }
     return view;
 }
@@ -136,6 +161,42 @@ static evd_uuid bias_form_for(const struct evd_form_data *form, const struct evd
     return found;
 }
 
+/* By what factor two follow-ups differ. Infinite unless both are lengths of time. */
+static double distance(struct evd_text a, struct evd_text b) {
+    const struct evd_follow_up first = evd_follow_up_of(a), second = evd_follow_up_of(b);
+    if (first.kind != EVD_FOLLOW_UP_DAYS || second.kind != EVD_FOLLOW_UP_DAYS) return INFINITY;
+    return fmax(first.length / second.length, second.length / first.length);
+}
+
+/* Adds the studies that report the time. False if all were there. */
+static bool adds_study(struct evd_uuid_map *studies, const struct evd_name_count *time) {
+    bool adds = false;
+    for (struct evd_name_use *use = time->uses; use != NULL; use = use->earlier) {
+        adds |= evd_uuid_map_get(studies, use->study->id) == NULL;
+        evd_uuid_map_put(studies, use->study->id, use);
+    }
+    return adds;
+}
+
+/* The most frequent time, then those of less than twice or more than half its length that bring in another study. */
+static struct evd_texts times_of(const struct evd_name_tally *sorted, size_t study_count, struct evd_arena *arena) {
+    size_t count = sorted->count < EVD_LIMIT_ANALYSIS_NAMES ? sorted->count : EVD_LIMIT_ANALYSIS_NAMES;
+    struct evd_texts times = {.items = EVD_NEW_ARRAY(arena, struct evd_text, count)};
+    double *distances = EVD_NEW_ARRAY(arena, double, count);
+    struct evd_uuid_map studies;
+    evd_uuid_map_init(&studies, arena, study_count);
+    for (size_t i = 1; i < count; i++)
+        distances[i] = distance(sorted->items[0]->term.name, sorted->items[i]->term.name);
+    for (size_t nearest = 0; distances[nearest] < 2;) {
+        if (adds_study(&studies, sorted->items[nearest]))
+            times.items[times.count++] = sorted->items[nearest]->term.name;
+        distances[nearest] = INFINITY;
+        for (size_t i = count; i-- > 0;)
+            if (distances[i] <= distances[nearest]) nearest = i;
+    }
+    return times;
+}
+
 /* The measure that most results give, at the time and in the unit that most studies use. */
 static struct evd_analysis_proposal proposal_of(struct evd_name_count *comparison, const struct evd_review_data *data,
                                                 struct evd_arena *arena) {
@@ -148,7 +209,8 @@ static struct evd_analysis_proposal proposal_of(struct evd_name_count *compariso
     for (int other = measure; other < EVD_END_OF_effect_measure; other++)
         if (group->giving[other] > group->giving[measure]) measure = other;
     if (measure == EVD_EFFECT_MD && has_scales && group->giving[EVD_EFFECT_SMD] > 0) measure = EVD_EFFECT_SMD;
-    bool has_time = !evd_text_equal(time->name, EVD_TEXT("Not specified")); /* the outcomes template's word for none */
+    const struct evd_texts times = times_of(&group->times, comparison->study_count, arena);
+    bool has_time = times.count == 1 && !evd_time_is_unstated(time->name);
     struct evd_analysis_definition definition = {
         .name = evd_text_cut(evd_names_join(comparison->term.name, " at ", has_time ? time->name : EVD_TEXT(""), arena),
                              EVD_LIMIT_NAME_BYTES),
@@ -156,7 +218,7 @@ static struct evd_analysis_proposal proposal_of(struct evd_name_count *compariso
         .intervention = group->intervention,
         .comparator = group->comparator,
         .outcomes = {&comparison->term.name, 1},
-        .times = {&time->name, 1},
+        .times = times,
         .measure = evd_name_of(measure),
         .unit = unit->name,
         .better = unit->better,
@@ -171,13 +233,18 @@ static struct evd_analysis_proposal proposal_of(struct evd_name_count *compariso
                                           .units = {unit, group->units.count}};
 }
 
+static bool is_of_baseline(const struct evd_analysis_definition *definition) {
+    return definition->window == NULL && definition->times.count == 1 &&
+           evd_follow_up_of(definition->times.items[0]).kind == EVD_FOLLOW_UP_BASELINE;
+}
+
 static void drop_stored(struct survey *survey, const struct evd_analysis_plan *plan) {
     for (size_t i = 0; survey->comparisons.count > 0 && i < plan->analyses.count; i++) {
         const struct evd_analysis_definition *stored = plan->analyses.items[i].definition;
-        for (size_t at = 0; at < stored->outcomes.count; at++) {
-            struct evd_name_count *same =
-                evd_uuid_map_get(&survey->comparisons.by_key,
-                                 comparison_key(stored, evd_term_of(stored->outcomes.items[at], survey->arena)));
+        for (size_t at = 0; !is_of_baseline(stored) && at < stored->outcomes.count; at++) {
+            const struct evd_term name = evd_term_of(stored->outcomes.items[at], survey->arena),
+                                  own = evd_sorted_name_find(&survey->names.outcomes, evd_uuid_nil(), name).term;
+            struct evd_name_count *same = evd_uuid_map_get(&survey->comparisons.by_key, comparison_key(stored, own));
             if (same != NULL) same->study_count = 0;
         }
     }
@@ -191,13 +258,15 @@ struct evd_analysis_proposals evd_analyses_propose(const struct evd_analysis_pla
     assert(data->item_count <= EVD_MOST_ANALYSED_ITEMS);
     view.outcome_sorting = evd_arena_copy(arena, evd_outcome_sorting_of(plan), sizeof *view.outcome_sorting);
     evd_arms_suggest(plan->sorting, data, &view, arena);
-    struct survey survey = {.arms = evd_arm_sorting_index(view.sorting, arena), .arena = arena};
+    struct survey survey = {
+        .names = evd_sorted_names_of(plan, arena), .arms = evd_arm_sorting_index(view.sorting, arena), .arena = arena};
     for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next)
         form_count++;
     view.forms.items = EVD_NEW_ARRAY(arena, struct evd_analysed_form, form_count);
     for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next)
         if (form->has_results || form->bias_column_count > 0)
             view.forms.items[view.forms.count++] = survey_form(&survey, form);
+    evd_sortable_names_show(&survey.names, data, &view, arena);
     drop_stored(&survey, plan);
     evd_name_tally_sort(&survey.comparisons);
     for (size_t i = 0; i < survey.comparisons.count && i < EVD_LIMIT_ANALYSES; i++) {

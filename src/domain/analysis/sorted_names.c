@@ -10,8 +10,8 @@ static void add_own_name(struct evd_name_index *index, struct evd_term name, str
 
 static struct evd_name_index index_of(const struct evd_name_assignment *items, size_t count, term_reader *term_of,
                                       struct evd_arena *arena) {
-    struct evd_name_index index = {0};
     struct evd_sorted_name *sorted = EVD_NEW_ARRAY(arena, struct evd_sorted_name, count);
+    struct evd_name_index index = {.assignments = items, .sorted = sorted, .count = count};
     evd_uuid_map_init(&index.by_key, arena, 2 * count + EVD_LIMIT_ANALYSES);
     for (size_t i = 0; i < count; i++) {
         const struct evd_term name = term_of(items[i].name, arena), own = term_of(items[i].sorted_as, arena);
@@ -47,11 +47,10 @@ struct evd_sorted_name evd_sorted_name_find(const struct evd_name_index *index, 
     return found == NULL ? (struct evd_sorted_name){.term = name} : *found;
 }
 
-struct evd_texts evd_analysis_outcome_names(const struct evd_analysis_plan *plan, const struct evd_sorted_names *names,
+struct evd_texts evd_analysis_outcome_names(const struct evd_sorted_names *names,
                                             const struct evd_analysis_definition *definition, struct evd_arena *arena) {
-    const struct evd_outcome_sorting *sorting = evd_outcome_sorting_of(plan);
-    struct evd_texts found = {
-        .items = EVD_NEW_ARRAY(arena, struct evd_text, 2 * definition->outcomes.count + sorting->outcomes.count)};
+    struct evd_texts found = {.items = EVD_NEW_ARRAY(arena, struct evd_text, 2 * definition->outcomes.count)};
+    size_t capacity = 2 * definition->outcomes.count;
     struct evd_uuid_map own;
     evd_uuid_map_init(&own, arena, definition->outcomes.count + 1);
     for (size_t i = 0; i < definition->outcomes.count; i++) {
@@ -61,12 +60,14 @@ struct evd_texts evd_analysis_outcome_names(const struct evd_analysis_plan *plan
         if (!evd_terms_equal(name, sorted)) found.items[found.count++] = sorted.name;
         evd_uuid_map_put(&own, sorted.key, found.items);
     }
-    for (size_t i = 0; i < sorting->outcomes.count; i++) {
-        const struct evd_name_assignment *each = &sorting->outcomes.items[i];
-        struct evd_arena_mark mark = evd_arena_mark(arena);
-        if (each->sorted_as.size_bytes > 0 && evd_uuid_map_get(&own, evd_term_of(each->sorted_as, arena).key) != NULL)
-            found.items[found.count++] = each->name;
-        evd_arena_rewind(arena, mark);
-    }
+    for (size_t i = 0; i < names->outcomes.count; i++)
+        capacity += evd_uuid_map_get(&own, names->outcomes.sorted[i].term.key) != NULL;
+    const struct evd_text *first = found.items;
+    found.items = EVD_NEW_ARRAY(arena, struct evd_text, capacity);
+    for (size_t i = 0; i < found.count; i++)
+        found.items[i] = first[i];
+    for (size_t i = 0; i < names->outcomes.count; i++)
+        if (evd_uuid_map_get(&own, names->outcomes.sorted[i].term.key) != NULL)
+            found.items[found.count++] = names->outcomes.assignments[i].name;
     return found;
 }

@@ -3,36 +3,24 @@
 #include "domain/analysis/tally.h"
 #include "evidenced/domain/results/arm_name.h"
 
-struct arm_use {
-    struct arm_use *earlier;
-    const struct evd_study_data *study;
-    bool is_control;
-};
-
 static struct evd_name_tally tally_arms(const struct evd_review_data *data, struct evd_arena *arena) {
     struct evd_name_tally tally = {0};
     for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next)
         for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next)
             for (size_t i = 0; i < study->arm_count; i++) {
                 struct evd_name_count *count = evd_name_tally_add(&tally, study->arms[i].name, study, arena);
-                const struct arm_use use = {
-                    .earlier = count->extra, .study = study, .is_control = study->arms[i].is_control};
-                if (use.earlier == NULL || use.earlier->study != study)
-                    count->extra = evd_arena_copy(arena, &use, sizeof use);
+                count->uses->is_marked |= study->arms[i].is_control;
             }
     evd_name_tally_sort(&tally);
     return tally;
 }
 
 static struct evd_reported_arm show_arm(const struct evd_name_count *count, struct evd_arena *arena) {
-    struct evd_reported_arm arm = {
-        .name = count->term.name,
-        .studies = {EVD_NEW_ARRAY(arena, struct evd_arm_study, count->study_count), count->study_count}};
-    size_t at = count->study_count, controls = 0;
-    for (const struct arm_use *use = count->extra; use != NULL; use = use->earlier) {
-        arm.studies.items[--at] = (struct evd_arm_study){.id = use->study->id, .label = use->study->label};
-        controls += use->is_control;
-    }
+    struct evd_reported_arm arm = {.name = count->term.name,
+                                   .studies = {evd_name_count_studies(count, arena), count->study_count}};
+    size_t controls = 0;
+    for (const struct evd_name_use *use = count->uses; use != NULL; use = use->earlier)
+        controls += use->is_marked;
     arm.is_control = 2 * controls > count->study_count;
     return arm;
 }

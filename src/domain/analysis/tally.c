@@ -23,8 +23,10 @@ struct evd_name_count *evd_name_tally_add(struct evd_name_tally *tally, struct e
         tally->items[tally->count++] = count;
         evd_uuid_map_put(&tally->by_key, term.key, count);
     }
-    count->study_count += count->last_study != study;
-    count->last_study = study;
+    if (count->uses != NULL && count->uses->study == study) return count;
+    const struct evd_name_use use = {.earlier = count->uses, .study = study};
+    count->uses = evd_arena_copy(arena, &use, sizeof use);
+    count->study_count++;
     return count;
 }
 
@@ -48,4 +50,12 @@ struct evd_reported_name *evd_name_tally_show(struct evd_name_tally *tally, stru
             names[i].better = evd_name_of(each->is_better[EVD_BENEFIT_LOWER] ? EVD_BENEFIT_LOWER : EVD_BENEFIT_HIGHER);
     }
     return names;
+}
+
+struct evd_arm_study *evd_name_count_studies(const struct evd_name_count *count, struct evd_arena *arena) {
+    struct evd_arm_study *studies = EVD_NEW_ARRAY(arena, struct evd_arm_study, count->study_count);
+    size_t at = count->study_count;
+    for (const struct evd_name_use *use = count->uses; use != NULL; use = use->earlier)
+        studies[--at] = (struct evd_arm_study){.id = use->study->id, .label = use->study->label};
+    return studies;
 }

@@ -1,15 +1,18 @@
 #include "evidenced/domain/checks/analysed.h"
 
 #include "evidenced/base/arena.h"
-#include "evidenced/domain/analysis/plan.h"
+#include "evidenced/domain/analysis/sorted_names.h"
 
 struct evd_analysed evd_analysed_of(struct evd_checks *checks, const struct evd_analysis_plan *plan, evd_uuid form) {
     struct evd_analysed analysed = {.arms = evd_arm_sorting_index(plan->sorting, checks->arena)};
     evd_uuid_map_init(&analysed.outcomes, checks->arena, plan->analyses.count + 1);
+    const struct evd_sorted_names sorted = evd_sorted_names_of(plan, checks->scratch);
     for (size_t i = 0; i < plan->analyses.count; i++) {
         const struct evd_analysis_definition *definition = plan->analyses.items[i].definition;
-        for (size_t at = 0; evd_uuid_equal(definition->form, form) && at < definition->outcomes.count; at++) {
-            const evd_uuid key = evd_term_of(definition->outcomes.items[at], checks->scratch).key;
+        if (!evd_uuid_equal(definition->form, form)) continue;
+        const struct evd_texts names = evd_analysis_outcome_names(&sorted, definition, checks->scratch);
+        for (size_t at = 0; at < names.count; at++) {
+            const evd_uuid key = evd_term_of(names.items[at], checks->scratch).key;
             const struct evd_outcome_analysis entry = {.definition = definition,
                                                        .next = evd_uuid_map_get(&analysed.outcomes, key)};
             evd_uuid_map_put(&analysed.outcomes, key, evd_arena_copy(checks->arena, &entry, sizeof entry));

@@ -1,6 +1,7 @@
 #include "evidenced/domain/checks/gold.h"
 
 #include "evidenced/base/buffer.h"
+#include "evidenced/domain/analysis/sorted_names.h"
 #include "evidenced/domain/checks/registrations.h"
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/stages/summary.h"
@@ -241,10 +242,13 @@ void evd_form_checks_add(struct evd_form_checks *results, const struct evd_resul
 }
 
 void evd_form_checks_finish(struct evd_form_checks *results, const struct evd_analysis_plan *plan) {
+    struct evd_arena *scratch = results->checks->scratch;
+    const struct evd_sorted_names sorted = evd_sorted_names_of(plan, scratch);
     for (size_t i = 0; i < plan->analyses.count; i++) {
         const struct evd_analysis_definition *definition = plan->analyses.items[i].definition;
         if (evd_uuid_equal(definition->form, results->form->id))
-            evd_analysis_groups_join(&results->groups, definition->outcomes, results->checks->scratch);
+            evd_analysis_groups_join(&results->groups, evd_analysis_outcome_names(&sorted, definition, scratch),
+                                     scratch);
     }
     check_groups(results);
     evd_comparison_checks_finish(&results->comparisons, results->checks, results->form->id, &results->analysed);

@@ -15,6 +15,7 @@ struct evd_study_arm {
     size_t list;                         /* only arms of one list are compared */
     const struct evd_study_arm *control; /* the one that it names, or NULL */
     bool is_control;
+    struct evd_text *traits; /* its own answers to the form's `moderators`, and its experiment's; may be NULL */
 };
 
 struct evd_study_result {
@@ -44,7 +45,10 @@ struct evd_study_data {
     struct evd_study_result *results;
     struct evd_bias_row *bias_rows;
     size_t arm_count, result_count, bias_count;
-    struct evd_text *traits; /* its answers to the form's `questions`; NULL with a reason */
+    struct evd_text *traits;         /* its answers to the form's `moderators`; NULL with a reason */
+    struct evd_term *typed_outcomes; /* the names that the form does not offer, also of results that are not kept */
+    size_t typed_outcome_count;
+    int year; /* of publication, or 0 */
 };
 
 struct evd_form_data {
@@ -53,10 +57,11 @@ struct evd_form_data {
     struct evd_text name;
     struct evd_study_data *studies, *last_study; /* in the order of their labels */
     struct evd_uuid_map by_study;
-    struct evd_subgroup_question *questions;
-    struct evd_text *bias_columns; /* the domains, then the overall judgement if there is one */
-    size_t study_count, question_count, bias_column_count;
-    bool has_results, has_overall_bias;
+    struct evd_moderator_question *moderators;
+    struct evd_uuid_map offered_outcomes; /* only while studies are added */
+    struct evd_text *bias_columns;        /* the domains, then the overall judgement if there is one */
+    size_t study_count, moderator_count, bias_column_count;
+    bool has_results, has_overall_bias, has_arm_moderators;
 };
 
 struct evd_review_data {
@@ -68,7 +73,8 @@ struct evd_review_data {
 };
 
 /** Keep the results of these analyses' outcomes only. Call it before adding studies. */
-void evd_review_data_restrict(struct evd_review_data *data, const struct evd_analysis *analyses, size_t count);
+void evd_review_data_restrict(struct evd_review_data *data, const struct evd_analysis_plan *plan,
+                              const struct evd_analysis *analyses, size_t count);
 
 /** Copies the study's summary to the data's arena, if it is included. */
 void evd_review_data_add(struct evd_review_data *data, const struct evd_result_form *form,

@@ -5,20 +5,43 @@
 #include "evidenced/domain/analysis/form_data.h"
 #include "evidenced/domain/analysis/meta.h"
 
+/* Why a total over the subgroups might count somebody twice. Of several reasons, the last here is given. */
+enum evd_analysis_overlap {
+    EVD_OVERLAP_NONE,
+    EVD_OVERLAP_CONTROL,    /* arms in several subgroups have one control */
+    EVD_OVERLAP_UNDECLARED, /* nobody has said that the subgroups of participants share nobody */
+    EVD_OVERLAP_PARTICIPANTS
+};
+
+/* What the files say about a row, apart from its numbers. */
+struct evd_pooled_row {
+    struct evd_texts times; /* none if unstated, several if its experiments differ */
+    int year;
+    bool is_change_negated, shares_control;
+};
+
 struct evd_pooling {
-    struct evd_analysis_result view; /* without the plots and the methods */
+    struct evd_analysis_result view; /* without what the writers of the plots and the methods give */
     struct evd_meta_result meta;
-    int better; /* a benefit_direction; 0: unknown */
+    const struct evd_pooled_row *details; /* one for each row */
+    int better;                           /* a benefit_direction; 0: unknown */
+    struct evd_text outcome, unit;        /* of the rows */
     struct evd_text subgroup_by;
+    struct evd_texts subgroup_order;
+    enum evd_analysis_overlap overlap;
+    size_t excess_row_count;             /* how many rows there would be, if that is more than the limit */
     const struct evd_text *bias_columns; /* none unless a row is judged */
     size_t bias_column_count;
 };
 
 /** In the arena. Borrows its arguments. `data` must hold the analysis's forms and outcomes. */
-struct evd_pooling *evd_analysis_pool(const struct evd_analysis *analysis, const struct evd_arm_sorting *sorting,
+struct evd_pooling *evd_analysis_pool(const struct evd_analysis *analysis, const struct evd_analysis_plan *plan,
                                       const struct evd_review_data *data, struct evd_arena *arena);
 
 /** Adds the numbers of `meta` to the view. */
 void evd_pooling_show_numbers(struct evd_pooling *pooling, struct evd_arena *arena);
+
+/** Why the regression is not fitted. Empty if it is, or if there is none. */
+struct evd_text evd_pooling_regression_refusal(const struct evd_meta_result *meta, struct evd_arena *arena);
 
 #endif

@@ -13,6 +13,9 @@ struct evd_sorted_name {
 
 struct evd_name_index {
     struct evd_uuid_map by_key;
+    const struct evd_name_assignment *assignments;
+    const struct evd_sorted_name *sorted; /* one for each of them */
+    size_t count;
     bool has_exceptions;
 };
 
@@ -27,7 +30,7 @@ struct evd_sorted_names evd_sorted_names_of(const struct evd_analysis_plan *plan
 struct evd_sorted_name evd_sorted_name_find(const struct evd_name_index *index, evd_uuid study, struct evd_term name);
 
 /** The reported names that may be the definition's outcome in some study, and its own. Borrows from both. */
-struct evd_texts evd_analysis_outcome_names(const struct evd_analysis_plan *plan, const struct evd_sorted_names *names,
+struct evd_texts evd_analysis_outcome_names(const struct evd_sorted_names *names,
                                             const struct evd_analysis_definition *definition, struct evd_arena *arena);
 
 #endif

@@ -1,0 +1,19 @@
+/* The risk of bias of the result that a study gives to an analysis. Pure. */
+#ifndef DOMAIN_ANALYSIS_RISK_H
+#define DOMAIN_ANALYSIS_RISK_H
+
+#include "domain/analysis/rules.h"
+
+struct evd_risk {
+    const enum evd_judgement *judgements; /* NULL: not judged */
+    enum evd_judgement overall;
+};
+
+/** The worst of the assessments that apply. A tool without an overall judgement gives its worst domain. */
+struct evd_risk evd_risk_of(const struct evd_analysis_rules *rules, const struct evd_form_data *bias_form,
+                            evd_uuid study);
+
+/** High, serious or critical. */
+bool evd_risk_is_high(struct evd_risk risk);
+
+#endif

@@ -1,0 +1,240 @@
+#include "domain/analysis/rows.h"
+
+#include "evidenced/records/list.h"
+
+#include <assert.h>
+#include <math.h>
+
+static void find_questions(struct evd_analysis_rows *rows) {
+    const struct evd_texts wanted = rows->rules->definition->moderators;
+    assert(wanted.count <= EVD_META_MAX_MODERATORS);
+    for (size_t i = 0; i < wanted.count; i++)
+        for (size_t at = 0; at < rows->form->moderator_count; at++)
+            if (evd_text_equal(rows->form->moderators[at].id, wanted.items[i]))
+                rows->questions[rows->question_count++] = at;
+    if (rows->question_count < wanted.count) rows->question_count = 0;
+}
+
+struct evd_analysis_rows evd_analysis_rows_new(const struct evd_analysis_rules *rules,
+                                               const struct evd_form_data *form) {
+    struct evd_arena *arena = rules->arena;
+    bool has_one_each = !rules->definition->experiments_apart && rules->split == EVD_SPLIT_NONE;
+    size_t most =
+        has_one_each && form->study_count < EVD_LIMIT_ANALYSIS_ROWS ? form->study_count : EVD_LIMIT_ANALYSIS_ROWS;
+    struct evd_analysis_rows rows = {.rules = rules,
+                                     .form = form,
+                                     .items = EVD_NEW_ARRAY(arena, struct evd_meta_row, most),
+                                     .views = EVD_NEW_ARRAY(arena, struct evd_analysis_row, most),
+                                     .details = EVD_NEW_ARRAY(arena, struct evd_pooled_row, most),
+                                     .subgroups = EVD_NEW_ARRAY(arena, struct evd_subgroup, most)};
+    if (rules->split == EVD_SPLIT_ARMS && rules->definition->shared_control.value == EVD_SHARED_CONTROL_COMBINED)
+        rows.total_items = EVD_NEW_ARRAY(arena, struct evd_meta_row, most);
+    evd_uuid_map_init(&rows.spellings, arena, most + 1);
+    evd_uuid_map_init(&rows.outcomes, arena, rules->definition->outcomes.count + 1);
+    find_questions(&rows);
+    return rows;
+}
+
+/* The candidates of one row. */
+struct source {
+    const struct evd_study_data *study;
+    struct evd_risk risk;
+    struct evd_text label;
+    struct evd_candidate *const *items;
+    size_t count;
+};
+
+/* Moderators. */
+
+static struct evd_meta_value value_of(struct evd_text answer, bool is_numeric, struct evd_arena *arena) {
+    double number = is_numeric ? evd_result_number(answer, arena) : 0;
+    return (struct evd_meta_value){
+        .is_present = answer.size_bytes > 0 && isfinite(number), .number = number, .choice = answer};
+}
+
+/* The answer that all of the row's treated arms have. */
+static struct evd_meta_value value_of_arms(const struct source *source, size_t question, bool is_numeric,
+                                           struct evd_arena *arena) {
+    struct evd_meta_value found = {0};
+    for (size_t i = 0; i < source->count; i++)
+        for (const struct evd_candidate_member *each = source->items[i]->members; each != NULL; each = each->next) {
+            const struct evd_study_arm *arm =
+                each->side == EVD_SIDE_INTERVENTION ? each->result->arm : each->result->comparator;
+            if (arm == NULL) continue;
+            const struct evd_meta_value value =
+                value_of(arm->traits == NULL ? EVD_TEXT("") : arm->traits[question], is_numeric, arena);
+            bool is_same = is_numeric ? value.number == found.number : evd_text_equal(value.choice, found.choice);
+            if (!value.is_present || (found.is_present && !is_same)) return (struct evd_meta_value){0};
+            found = value;
+        }
+    return found;
+}
+
+static const struct evd_meta_value *moderators_of(const struct evd_analysis_rows *rows, const struct source *source) {
+    struct evd_arena *arena = rows->rules->arena;
+    if (rows->question_count == 0) return NULL;
+    struct evd_meta_value *values = EVD_NEW_ARRAY(arena, struct evd_meta_value, rows->question_count);
+    for (size_t i = 0; i < rows->question_count; i++) {
+        size_t at = rows->questions[i];
+        const struct evd_moderator_question *question = &rows->form->moderators[at];
+        values[i] = question->is_of_study ? value_of(source->study->traits[at], question->is_numeric, arena)
+                                          : value_of_arms(source, at, question->is_numeric, arena);
+    }
+    return values;
+}
+
+/* Rows. */
+
+static struct evd_pooled_row detail_of(struct evd_analysis_rows *rows, const struct source *source) {
+    struct evd_arena *arena = rows->rules->arena;
+    struct evd_pooled_row detail = {.year = source->study->year,
+                                    .times.items = EVD_NEW_ARRAY(arena, struct evd_text, source->count)};
+    for (size_t i = 0; i < source->count; i++) {
+        struct evd_candidate *each = source->items[i];
+        detail.is_change_negated |= each->is_change_negated;
+        detail.shares_control |= each->shares_control;
+        if (evd_term_is_empty(each->time.term)) continue;
+        if (evd_uuid_map_get(&rows->spellings, each->time.term.key) == NULL)
+            evd_uuid_map_put(&rows->spellings, each->time.term.key, &each->time.term.name);
+        const struct evd_text *name = evd_uuid_map_get(&rows->spellings, each->time.term.key);
+        bool is_new = true;
+        for (size_t at = 0; at < detail.times.count; at++)
+            is_new &= !evd_text_equal(detail.times.items[at], *name);
+        if (is_new) detail.times.items[detail.times.count++] = *name;
+    }
+    return detail;
+}
+
+static struct evd_meta_row row_of(const struct evd_analysis_rows *rows, const struct source *source) {
+    struct evd_arena *arena = rows->rules->arena;
+    struct evd_meta_row row = {.label = source->label,
+                               .study_id = source->study->id,
+                               .judgements = source->risk.judgements,
+                               .moderators = moderators_of(rows, source)};
+    struct evd_meta_row *experiments = EVD_NEW_ARRAY(arena, struct evd_meta_row, source->count);
+    for (size_t i = 0; i < source->count; i++) {
+        row.conversions |= source->items[i]->conversions;
+        for (const struct evd_candidate_member *each = source->items[i]->members; each != NULL; each = each->next)
+            row.is_from_figure |= each->result->is_from_figure;
+    }
+    for (size_t i = 0; i < source->count; i++) {
+        experiments[i] = row;
+        experiments[i].data = source->items[i]->data;
+    }
+    return evd_meta_rows_combine(experiments, source->count, arena);
+}
+
+static struct evd_analysis_row view_of(const struct evd_meta_row *row, const struct source *source,
+                                       struct evd_arena *arena) {
+    struct evd_analysis_row view = {.study = row->study_id,
+                                    .label = row->label,
+                                    .subgroup = row->subgroup,
+                                    .is_change = row->data.is_change,
+                                    .is_reversed = row->data.is_reversed};
+    size_t total = 0;
+    if (row->judgements != NULL) view.risk = evd_text_from(evd_judgement_name(source->risk.overall));
+    for (size_t i = 0; i < source->count; i++)
+        for (const struct evd_candidate_member *each = source->items[i]->members; each != NULL; each = each->next)
+            total++;
+    view.sources.items = EVD_NEW_ARRAY(arena, struct evd_analysis_source, total);
+    for (size_t i = 0; i < source->count; i++)
+        for (const struct evd_candidate_member *each = source->items[i]->members; each != NULL; each = each->next) {
+            const struct evd_study_result *result = each->result;
+            const char *side = each->side == EVD_SIDE_INTERVENTION ? "intervention" : "comparator";
+            view.sources.items[view.sources.count++] = (struct evd_analysis_source){
+                .part = evd_text_from(result->type == EVD_RESULT_ESTIMATE ? "effect" : side),
+                .arm = result->arm == NULL ? ((struct evd_text){0}) : result->arm->name.name,
+                .result = source->items[i]->label,
+                .numbers = {result->numbers, result->number_count}};
+        }
+    return view;
+}
+
+/* With its first spelling. */
+static const struct evd_subgroup *add_subgroup(struct evd_analysis_rows *rows, struct evd_subgroup subgroup) {
+    for (size_t i = 0; i < rows->subgroup_count; i++)
+        if (evd_terms_equal(rows->subgroups[i].term, subgroup.term)) return &rows->subgroups[i];
+    rows->subgroups[rows->subgroup_count] = subgroup;
+    return &rows->subgroups[rows->subgroup_count++];
+}
+
+static void note_subject(struct evd_analysis_rows *rows, const struct source *source) {
+    for (size_t i = 0; i < source->count; i++) {
+        const struct evd_term outcome =
+            evd_sorted_name_find(&rows->rules->names.outcomes, source->study->id, source->items[i]->first->outcome)
+                .term;
+        rows->has_other_unit |= source->items[i]->has_other_unit;
+        if (evd_uuid_map_get(&rows->outcomes, outcome.key) != NULL) continue;
+        evd_uuid_map_put(&rows->outcomes, outcome.key, source->items[i]);
+        rows->outcome = evd_names_join(rows->outcome, " or ", outcome.name, rows->rules->arena);
+    }
+}
+
+/* The next row of these candidates, from `first`. */
+static struct source source_at(const struct evd_analysis_rows *rows, struct source study,
+                               struct evd_candidates selected, size_t first) {
+    study.items = &selected.items[first];
+    study.count = rows->rules->definition->experiments_apart ? 1 : selected.count;
+    if (study.count < selected.count)
+        study.label = evd_names_join(study.label, ", ", study.items[0]->name, rows->rules->arena);
+    return study;
+}
+
+static void add_row(struct evd_analysis_rows *rows, const struct source *source, struct evd_subgroup subgroup) {
+    size_t at = rows->count++;
+    if (at >= EVD_LIMIT_ANALYSIS_ROWS) return;
+    rows->details[at] = detail_of(rows, source);
+    rows->items[at] = row_of(rows, source);
+    if (!evd_term_is_empty(subgroup.term)) rows->items[at].subgroup = add_subgroup(rows, subgroup)->term.name;
+    rows->items[at].is_subgroup_unstated = subgroup.is_unstated;
+    rows->views[at] = view_of(&rows->items[at], source, rows->rules->arena);
+    for (size_t i = 0; i < rows->details[at].times.count; i++)
+        rows->views[at].time =
+            evd_names_join(rows->views[at].time, ", ", rows->details[at].times.items[i], rows->rules->arena);
+    note_subject(rows, source);
+}
+
+void evd_analysis_rows_add(struct evd_analysis_rows *rows, const struct evd_study_data *study, struct evd_risk risk,
+                           const struct evd_study_parts *parts) {
+    const struct source whole = {.study = study, .risk = risk, .label = study->label};
+    const size_t first = rows->count;
+    struct source source;
+    for (const struct evd_study_part *part = parts->items; part < parts->items + parts->count; part++)
+        for (size_t i = 0; i < part->selected.count; i += source.count) {
+            source = source_at(rows, whole, part->selected, i);
+            add_row(rows, &source, part->subgroup);
+        }
+    if (rows->total_items == NULL || rows->count > EVD_LIMIT_ANALYSIS_ROWS) return;
+    /* Arms that give no row alone may give one together. */
+    size_t most_in_total =
+        rows->total_count + (parts->combined.count > 0 ? parts->combined.count : rows->count - first);
+    if (most_in_total > EVD_LIMIT_ANALYSIS_ROWS) {
+        rows->count = most_in_total;
+        return;
+    }
+    for (size_t i = first; parts->combined.count == 0 && i < rows->count; i++)
+        rows->total_items[rows->total_count++] = rows->items[i];
+    for (size_t i = 0; i < parts->combined.count; i += source.count) {
+        source = source_at(rows, whole, parts->combined, i);
+        rows->total_items[rows->total_count++] = row_of(rows, &source);
+        rows->has_combined_total = true;
+    }
+}
+
+static bool comes_before(const struct evd_subgroup *a, const struct evd_subgroup *b) {
+    if (a->listed != b->listed) return a->listed < b->listed;
+    return a->is_unstated != b->is_unstated ? b->is_unstated : a->size < b->size;
+}
+
+struct evd_texts evd_analysis_rows_subgroup_order(const struct evd_analysis_rows *rows) {
+    const struct evd_texts names = {EVD_NEW_ARRAY(rows->rules->arena, struct evd_text, rows->subgroup_count),
+                                    rows->subgroup_count};
+    for (size_t i = 0; i < names.count; i++) {
+        const struct evd_subgroup *each = &rows->subgroups[i];
+        size_t place = 0;
+        for (size_t j = 0; j < names.count; j++)
+            place += j < i ? !comes_before(each, &rows->subgroups[j]) : comes_before(&rows->subgroups[j], each);
+        names.items[place] = each->term.name;
+    }
+    return names;
+}

@@ -1,0 +1,40 @@
+/* The rows of an analysis, as the studies' parts are added. Pure. */
+#ifndef DOMAIN_ANALYSIS_ROWS_H
+#define DOMAIN_ANALYSIS_ROWS_H
+
+#include "domain/analysis/risk.h"
+#include "domain/analysis/study_parts.h"
+
+struct evd_analysis_rows {
+    const struct evd_analysis_rules *rules;
+    const struct evd_form_data *form;
+    size_t questions[EVD_META_MAX_MODERATORS], question_count; /* of the regression, among the form's moderators */
+    /* These are parallel. Past EVD_LIMIT_ANALYSIS_ROWS, rows are only counted. */
+    struct evd_meta_row *items;
+    struct evd_analysis_row *views;
+    struct evd_pooled_row *details;
+    size_t count;
+    /* The same, with the arms that share a control combined. NULL unless the definition asks for that. */
+    struct evd_meta_row *total_items;
+    size_t total_count;
+    bool has_combined_total;
+    struct evd_subgroup *subgroups; /* in the order of their first rows */
+    size_t subgroup_count;
+    struct evd_uuid_map spellings; /* the first of each time */
+    struct evd_text outcome;       /* the review's names of those that the rows report */
+    struct evd_uuid_map outcomes;
+    bool has_other_unit; /* some row is not converted to the analysis's */
+};
+
+/** Has no questions if the form lacks one of the definition's moderators. */
+struct evd_analysis_rows evd_analysis_rows_new(const struct evd_analysis_rules *rules,
+                                               const struct evd_form_data *form);
+
+/** `parts` has subgroups if the analysis has. */
+void evd_analysis_rows_add(struct evd_analysis_rows *rows, const struct evd_study_data *study, struct evd_risk risk,
+                           const struct evd_study_parts *parts);
+
+/** The listed ones first, then by time, dose or risk, and the unstated last. */
+struct evd_texts evd_analysis_rows_subgroup_order(const struct evd_analysis_rows *rows);
+
+#endif

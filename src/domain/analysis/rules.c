@@ -1,0 +1,304 @@
+#include "domain/analysis/rules.h"
+
+#include "domain/analysis/candidate.h"
+
+#include <assert.h>
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* 12 weeks are a little less than 3 months, so a window's neighbours are reported. */
+static const double near_miss = 0.1;
+
+bool evd_word_is_among(struct evd_text word, const char *list) {
+    for (; *list != '\0'; list += strcspn(list, "|") + 1)
+        if (evd_text_equal_ignoring_case(word, (struct evd_text){list, strcspn(list, "|")})) return true;
+    return false;
+}
+
+/* Outcomes and scales. */
+
+bool evd_analysis_has_outcome(const struct evd_analysis_rules *rules, evd_uuid study, struct evd_term outcome) {
+    const struct evd_sorted_name sorted = evd_sorted_name_find(&rules->names.outcomes, study, outcome);
+    return !(sorted.is_ignored && sorted.is_exception) && evd_uuid_map_get(&rules->outcomes, sorted.term.key) != NULL;
+}
+
+/* Such as "weeks", "kg" or "mmol/l". */
+static bool is_physical(struct evd_text unit) {
+    static const char units[] =
+        "s|sec|second|seconds|ms|min|mins|minute|minutes|h|hr|hrs|hour|hours|d|day|days|night|nights|wk|week|weeks|"
+        "month|months|year|years|kg|g|mg|mcg|ug|\u00b5g|\u03bcg|ng|pg|lb|lbs|oz|gram|grams|kilograms|pounds|km|m|cm|mm|"
+        "\u00b5m|\u03bcm|metres|meters|feet|ft|inch|inches|m2|cm2|mm2|cm3|mm3|l|dl|ml|cc|litres|liters|mol|mmol|umol|"
+        "\u00b5mol|\u03bcmol|nmol|pmol|meq|iu|miu|u|mmhg|mm hg|kpa|cmh2o|kcal|kj|mj|";
+    for (size_t start = 0, end = 0; start <= unit.size_bytes; start = ++end) {
+        while (end < unit.size_bytes && unit.bytes[end] != '/')
+            end++;
+        if (!evd_word_is_among(evd_text_trim((struct evd_text){unit.bytes + start, end - start}), units)) return false;
+    }
+    return true;
+}
+
+bool evd_analysis_has_same_scale(const struct evd_analysis_rules *rules, struct evd_term unit) {
+    if (evd_terms_equal(unit, rules->unit)) return true;
+    return rules->measure != EVD_META_SMD && !evd_term_is_empty(unit) && !evd_term_is_empty(rules->unit) &&
+           is_physical(unit.name) && is_physical(rules->unit.name);
+}
+
+/* Times. */
+
+struct evd_term evd_time_keyed_by_length(struct evd_term time) {
+    const struct evd_follow_up follow_up = evd_follow_up_of(time.name);
+    const int64_t minutes = llround(follow_up.length * 24 * 60);
+    const struct evd_text part = {(const char *)&minutes, sizeof minutes};
+    if (follow_up.kind == EVD_FOLLOW_UP_DAYS) time.key = evd_uuid_derive("minutes", &part, 1);
+    return evd_time_is_unstated(time.name) ? (struct evd_term){.name = EVD_TEXT("")} : time;
+}
+
+static struct evd_follow_up end_of(struct evd_text end) {
+    return evd_follow_up_of(evd_text_trim(end));
+}
+
+/* Sets the rank if the window holds the time. */
+static enum evd_time_status place_in_window(const struct evd_time_window *window, struct evd_follow_up time,
+                                            double *ret_rank) {
+    const struct evd_follow_up from = end_of(window->from), to = end_of(window->to), best = end_of(window->preferred);
+    const double first = from.length * (1 - 1e-9), last = to.length > 0 ? to.length * (1 + 1e-9) : INFINITY;
+    if (time.kind == EVD_FOLLOW_UP_BASELINE) return EVD_TIME_EXCLUDED;
+    if (time.kind == EVD_FOLLOW_UP_UNKNOWN || (from.length > 0 && from.kind != time.kind) ||
+        (to.length > 0 && to.kind != time.kind) || (best.length > 0 && best.kind != time.kind))
+        return EVD_TIME_UNSORTED;
+    if (time.length < first * (1 - near_miss) || time.length > last * (1 + near_miss)) return EVD_TIME_EXCLUDED;
+    if (time.length < first || time.length > last) return EVD_TIME_OTHER;
+    /* After all listed times. Of two that are equally near, the later. */
+    double distance = best.length > 0 ? fabs(time.length - best.length) : 0;
+    *ret_rank = EVD_LIMIT_ANALYSIS_NAMES + distance + (best.length > 0 ? 1e-4 : 1) / (1 + time.length);
+    return EVD_TIME_COUNTS;
+}
+
+static void try_window(const struct evd_time_window *window, struct evd_analysed_time *time, size_t listed) {
+    if (window == NULL) return;
+    enum evd_time_status status = place_in_window(window, evd_follow_up_of(time->term.name), &time->rank);
+    if (status < time->status) time->status = status;
+    if (status == EVD_TIME_COUNTS) time->listed = listed;
+}
+
+/* A subgroup's `includes` and window add times to the analysis. Its name alone does not. */
+static void find_subgroup_by_time(const struct evd_analysis_rules *rules, struct evd_analysed_time *time) {
+    const struct evd_listed_subgroup *all = rules->definition->subgroups.items,
+                                     *named = evd_uuid_map_get(&rules->subgroups, time->term.key);
+    for (size_t i = 0; named != NULL && i < named->includes.count; i++) {
+        const struct evd_term each = evd_term_of_time(named->includes.items[i], rules->arena);
+        if (!evd_terms_equal(time->term, evd_time_keyed_by_length(
+                                             evd_sorted_name_find(&rules->names.times, evd_uuid_nil(), each).term)))
+            continue;
+        time->status = EVD_TIME_COUNTS;
+        time->rank = (double)i;
+        time->listed = (size_t)(named - all);
+        return;
+    }
+    for (size_t i = 0; time->listed == EVD_NOT_LISTED && i < rules->definition->subgroups.count; i++)
+        try_window(all[i].window, time, i);
+    if (time->listed == EVD_NOT_LISTED && named != NULL) time->listed = (size_t)(named - all);
+}
+
+static bool has_window(const struct evd_analysis_definition *definition) {
+    for (size_t i = 0; i < definition->subgroups.count; i++)
+        if (definition->subgroups.items[i].window != NULL) return true;
+    return definition->window != NULL;
+}
+
+struct evd_analysed_time evd_analysis_time(const struct evd_analysis_rules *rules, evd_uuid study,
+                                           struct evd_term time) {
+    const struct evd_analysis_definition *definition = rules->definition;
+    const struct evd_sorted_name sorted = evd_sorted_name_find(&rules->names.times, study, time);
+    const struct evd_text *listed = evd_uuid_map_get(&rules->times, sorted.term.key);
+    struct evd_analysed_time found = {
+        .status = EVD_TIME_EXCLUDED, .term = evd_time_keyed_by_length(sorted.term), .listed = EVD_NOT_LISTED};
+    if (sorted.is_ignored && (sorted.is_exception || listed == NULL)) return found;
+    if (!has_window(definition) && evd_follow_up_of(sorted.term.name).kind != EVD_FOLLOW_UP_BASELINE)
+        found.status = EVD_TIME_OTHER;
+    if (listed != NULL) {
+        found.status = EVD_TIME_COUNTS;
+        found.rank = (double)(listed - definition->times.items);
+    } else {
+        try_window(definition->window, &found, EVD_NOT_LISTED);
+    }
+    if (definition->subgroups_within.value == EVD_WITHIN_TIME) find_subgroup_by_time(rules, &found);
+    /* The lead has seen this name, and has left it without a length. */
+    if (found.status == EVD_TIME_UNSORTED && sorted.is_sorted) found.status = EVD_TIME_OTHER;
+    return found;
+}
+
+/* Subgroups. */
+
+static bool is_unstated(struct evd_term name) {
+    return evd_word_is_among(name.name, "Not stated|Not reported|All participants|");
+}
+
+static struct evd_subgroup listed_subgroup(const struct evd_analysis_rules *rules, size_t listed) {
+    const struct evd_term name = evd_term_of(rules->definition->subgroups.items[listed].name, rules->arena);
+    return (struct evd_subgroup){.term = name, .listed = listed, .is_unstated = is_unstated(name)};
+}
+
+struct evd_subgroup evd_subgroup_named(const struct evd_analysis_rules *rules, struct evd_term name) {
+    bool is_of_participants = rules->definition->subgroups_within.value == EVD_WITHIN_PARTICIPANTS;
+    if (evd_term_is_empty(name))
+        name = evd_term_of(is_of_participants ? EVD_TEXT("All participants") : EVD_TEXT("Not stated"), rules->arena);
+    const struct evd_listed_subgroup *listed = evd_uuid_map_get(&rules->subgroups, name.key);
+    if (listed != NULL) return listed_subgroup(rules, (size_t)(listed - rules->definition->subgroups.items));
+    return (struct evd_subgroup){.term = name, .listed = EVD_NOT_LISTED, .is_unstated = is_unstated(name)};
+}
+
+struct evd_subgroup evd_subgroup_of_arm(const struct evd_analysis_rules *rules, const struct evd_study_arm *arm) {
+    assert(rules->split == EVD_SPLIT_ARMS);
+    if (rules->question != EVD_NO_QUESTION)
+        return evd_subgroup_named(
+            rules, evd_term_of(arm->traits == NULL ? EVD_TEXT("") : arm->traits[rules->question], rules->arena));
+    struct evd_subgroup subgroup = evd_subgroup_named(rules, arm->name);
+    const char *name = evd_text_copy(rules->arena, subgroup.term.name).bytes;
+    subgroup.size = strtod(name + strcspn(name, "0123456789"), NULL);
+    return subgroup;
+}
+
+struct evd_term evd_study_result_participants(const struct evd_study_result *result, struct evd_arena *arena) {
+    const struct evd_text experiment = result->arm == NULL ? EVD_TEXT("") : result->arm->experiment.name;
+    struct evd_text name = result->subgroup.name;
+    if (experiment.size_bytes > 0 && evd_text_starts_with(name, experiment)) {
+        size_t skipped = experiment.size_bytes + (name.size_bytes > experiment.size_bytes);
+        name = evd_text_trim((struct evd_text){name.bytes + skipped, name.size_bytes - skipped});
+    }
+    bool is_everybody = evd_word_is_among(name, "all|all participants|all patients|everybody|overall|total|");
+    return evd_term_of(is_everybody ? EVD_TEXT("") : name, arena);
+}
+
+struct evd_subgroup evd_subgroup_of_result(const struct evd_analysis_rules *rules, evd_uuid study,
+                                           const struct evd_study_result *result) {
+    int within = rules->definition->subgroups_within.value;
+    assert(rules->split == EVD_SPLIT_RESULTS);
+    if (within == EVD_WITHIN_SCALE) return evd_subgroup_named(rules, result->unit);
+    if (within == EVD_WITHIN_OUTCOME)
+        return evd_subgroup_named(rules, evd_sorted_name_find(&rules->names.outcomes, study, result->outcome).term);
+    if (within == EVD_WITHIN_PARTICIPANTS)
+        return evd_subgroup_named(rules, evd_study_result_participants(result, rules->arena));
+    const struct evd_analysed_time time = evd_analysis_time(rules, study, result->time);
+    if (time.listed != EVD_NOT_LISTED) return listed_subgroup(rules, time.listed);
+    if (evd_term_is_empty(time.term)) return evd_subgroup_named(rules, time.term);
+    const struct evd_follow_up follow_up = evd_follow_up_of(time.term.name);
+    return (struct evd_subgroup){.term = time.term,
+                                 .listed = EVD_NOT_LISTED,
+                                 .size = follow_up.kind == EVD_FOLLOW_UP_UNKNOWN ? INFINITY : follow_up.length};
+}
+
+/* Preparing the look-ups. Of equal names, the first wins. */
+
+static struct evd_uuid_map map_for(size_t count, struct evd_arena *arena) {
+    struct evd_uuid_map map;
+    evd_uuid_map_init(&map, arena, count + 1);
+    return map;
+}
+
+static struct evd_uuid_map index_of(struct evd_texts names, const struct evd_name_index *sorting,
+                                    struct evd_term (*term_of)(struct evd_text, struct evd_arena *),
+                                    struct evd_arena *arena) {
+    struct evd_uuid_map index = map_for(names.count, arena);
+    for (size_t i = names.count; i-- > 0;)
+        evd_uuid_map_put(&index, evd_sorted_name_find(sorting, evd_uuid_nil(), term_of(names.items[i], arena)).term.key,
+                         &names.items[i]);
+    return index;
+}
+
+static evd_uuid subgroup_key(const struct evd_analysis_rules *rules, struct evd_text name) {
+    if (rules->definition->subgroups_within.value != EVD_WITHIN_TIME || evd_text_equal(name, EVD_TEXT("Not stated")))
+        return evd_term_of(name, rules->arena).key;
+    const struct evd_term time = evd_term_of_time(name, rules->arena);
+    return evd_time_keyed_by_length(evd_sorted_name_find(&rules->names.times, evd_uuid_nil(), time).term).key;
+}
+
+static void index_lists(struct evd_analysis_rules *rules) {
+    const struct evd_analysis_definition *definition = rules->definition;
+    rules->scales = map_for(definition->scales.count, rules->arena);
+    rules->changes = map_for(definition->changes.count, rules->arena);
+    rules->subgroups = map_for(definition->subgroups.count + EVD_LIMIT_ANALYSIS_NAMES, rules->arena);
+    for (size_t i = 0; i < definition->scales.count; i++)
+        evd_uuid_map_put(&rules->scales, evd_term_of(definition->scales.items[i].unit, rules->arena).key,
+                         &definition->scales.items[i]);
+    rules->bias_results = map_for(definition->bias_results.count, rules->arena);
+    for (size_t i = 0; i < definition->bias_results.count; i++)
+        evd_uuid_map_put(&rules->bias_results, evd_term_of(definition->bias_results.items[i], rules->arena).key,
+                         &definition->bias_results.items[i]);
+    for (size_t i = 0; i < definition->changes.count; i++)
+        evd_uuid_map_put(&rules->changes, definition->changes.items[i].study, &definition->changes.items[i]);
+    for (size_t i = definition->subgroups.count; i-- > 0;) {
+        struct evd_listed_subgroup *each = &definition->subgroups.items[i];
+        evd_uuid_map_put(&rules->subgroups, subgroup_key(rules, each->name), each);
+        for (size_t at = 0; at < each->includes.count; at++)
+            evd_uuid_map_put(&rules->subgroups, subgroup_key(rules, each->includes.items[at]), each);
+    }
+}
+
+/*
+ * The first direction that a result states. Results on the analysis's own scale are pooled as they are, so another
+ * scale gives it only if there are none. A change gives it last, because it may be printed as an improvement.
+ */
+static int first_direction(const struct evd_analysis_rules *rules, const struct evd_form_data *form) {
+    bool has_scales = evd_meta_measure_info(rules->measure)->kind == EVD_META_MEANS, has_own_scale = false;
+    int of_change = 0, of_other_scale = 0;
+    for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next)
+        for (size_t i = 0; i < study->result_count; i++) {
+            const struct evd_study_result *result = &study->results[i];
+            if (!evd_study_result_gives(result, rules->definition->measure.value) ||
+                !evd_analysis_has_outcome(rules, study->id, result->outcome))
+                continue;
+            bool is_own = !has_scales || evd_analysis_has_same_scale(rules, result->unit);
+            if (is_own && result->better != 0 && result->score != EVD_SCORE_CHANGE) return result->better;
+            has_own_scale |= is_own;
+            if (is_own && of_change == 0) of_change = result->better;
+            if (of_other_scale == 0) of_other_scale = result->better;
+        }
+    return has_own_scale ? of_change : of_other_scale;
+}
+
+static enum evd_meta_measure measure_of(const struct evd_analysis_definition *definition) {
+    static const enum evd_meta_measure measures[EVD_END_OF_effect_measure] = {
+        [EVD_EFFECT_RR] = EVD_META_RR,     [EVD_EFFECT_OR] = EVD_META_OR,
+        [EVD_EFFECT_RD] = EVD_META_RD,     [EVD_EFFECT_MD] = EVD_META_MD,
+        [EVD_EFFECT_SMD] = EVD_META_SMD,   [EVD_EFFECT_HR] = EVD_META_HR,
+        [EVD_EFFECT_IRR] = EVD_META_IRR,   [EVD_EFFECT_PROPORTION] = EVD_META_PROPORTION,
+        [EVD_EFFECT_RATE] = EVD_META_RATE, [EVD_EFFECT_CORRELATION] = EVD_META_CORRELATION};
+    if (definition->peto) return EVD_META_PETO_OR;
+    return definition->ratio_of_means ? EVD_META_ROM : measures[definition->measure.value];
+}
+
+static void find_subgroup_question(struct evd_analysis_rules *rules, const struct evd_form_data *form) {
+    const struct evd_analysis_definition *definition = rules->definition;
+    for (size_t i = 0; i < form->moderator_count; i++) {
+        const struct evd_moderator_question *each = &form->moderators[i];
+        if (each->is_numeric || !evd_text_equal(each->id, definition->subgroup_question) ||
+            (!each->is_of_study && !evd_effect_measure_compares(definition->measure)))
+            continue;
+        rules->question = i;
+        if (!each->is_of_study) rules->split = EVD_SPLIT_ARMS;
+    }
+}
+
+struct evd_analysis_rules evd_analysis_rules_of(const struct evd_analysis_definition *definition,
+                                                const struct evd_analysis_plan *plan, const struct evd_form_data *form,
+                                                struct evd_arena *arena) {
+    int within = definition->subgroups_within.value;
+    struct evd_analysis_rules rules = {.definition = definition,
+                                       .names = evd_sorted_names_of(plan, arena),
+                                       .arms = evd_arm_sorting_index(plan->sorting, arena),
+                                       .unit = evd_term_of(definition->unit, arena),
+                                       .measure = measure_of(definition),
+                                       .better = definition->better.value,
+                                       .question = EVD_NO_QUESTION,
+                                       .arena = arena};
+    if (within != 0) rules.split = within == EVD_WITHIN_ARM ? EVD_SPLIT_ARMS : EVD_SPLIT_RESULTS;
+    if (definition->outcomes.count == 1) rules.only_outcome = evd_term_of(definition->outcomes.items[0], arena);
+    rules.outcomes = index_of(definition->outcomes, &rules.names.outcomes, evd_term_of, arena);
+    rules.times = index_of(definition->times, &rules.names.times, evd_term_of_time, arena);
+    index_lists(&rules);
+    find_subgroup_question(&rules, form);
+    if (rules.better == 0) rules.better = first_direction(&rules, form);
+    return rules;
+}

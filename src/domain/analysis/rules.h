@@ -1,0 +1,85 @@
+/* A definition, prepared for look-ups: which results it asks for, and in which subgroup. Pure. */
+#ifndef DOMAIN_ANALYSIS_RULES_H
+#define DOMAIN_ANALYSIS_RULES_H
+
+#include "evidenced/domain/analysis/follow_up.h"
+#include "evidenced/domain/analysis/form_data.h"
+#include "evidenced/domain/analysis/meta_row.h"
+#include "evidenced/domain/analysis/sorted_names.h"
+
+#define EVD_NO_QUESTION SIZE_MAX
+#define EVD_NOT_LISTED  SIZE_MAX
+
+/* What divides a study between subgroups. */
+enum evd_split { EVD_SPLIT_NONE, EVD_SPLIT_RESULTS, EVD_SPLIT_ARMS };
+
+struct evd_analysis_rules {
+    const struct evd_analysis_definition *definition;
+    struct evd_sorted_names names;
+    /* To the items of the sorting and the definition. Outcomes and times have the keys of the review's own names. */
+    struct evd_uuid_map arms, outcomes, times, scales, changes, subgroups, bias_results;
+    struct evd_term unit;
+    struct evd_term only_outcome; /* empty if the definition names several */
+    enum evd_meta_measure measure;
+    int better;      /* a benefit_direction; 0: unknown */
+    size_t question; /* the form's moderator that forms the subgroups */
+    enum evd_split split;
+    /* What the other studies' rows mean for a change whose direction nobody has stated. */
+    bool asks_change;     /* it waits */
+    int rare_change_sign; /* 1 or -1: it is a finding if it has this sign in both arms */
+    struct evd_arena *arena;
+};
+
+/** Borrows its arguments. */
+struct evd_analysis_rules evd_analysis_rules_of(const struct evd_analysis_definition *definition,
+                                                const struct evd_analysis_plan *plan, const struct evd_form_data *form,
+                                                struct evd_arena *arena);
+
+bool evd_analysis_has_outcome(const struct evd_analysis_rules *rules, evd_uuid study, struct evd_term outcome);
+
+/** Is it the analysis's unit, or a physical unit like it, so that it runs in the same direction? */
+bool evd_analysis_has_same_scale(const struct evd_analysis_rules *rules, struct evd_term unit);
+
+/* Of a study's times that do not count, the one that comes first here is reported. */
+enum evd_time_status {
+    EVD_TIME_COUNTS,
+    EVD_TIME_UNSORTED, /* a window cannot place it */
+    EVD_TIME_OTHER,    /* it is not listed, or just misses a window */
+    EVD_TIME_EXCLUDED  /* a baseline, outside the windows, or sorted as not analysed */
+};
+
+/** With one key for all names of a length of time, such as "Week 12" and "12 weeks". Empty if it is unstated. */
+struct evd_term evd_time_keyed_by_length(struct evd_term time);
+
+struct evd_analysed_time {
+    enum evd_time_status status;
+    struct evd_term term; /* the review's name, keyed by its length */
+    double rank;          /* if it counts: the lower, the more it is preferred */
+    size_t listed;        /* its subgroup by time, or EVD_NOT_LISTED */
+};
+
+struct evd_analysed_time evd_analysis_time(const struct evd_analysis_rules *rules, evd_uuid study,
+                                           struct evd_term time);
+
+struct evd_subgroup {
+    struct evd_term term;
+    size_t listed;    /* its place in the definition, or EVD_NOT_LISTED */
+    double size;      /* the time, dose or risk that orders those that are not listed */
+    bool is_unstated; /* "Not stated", or all participants */
+};
+
+/** The subgroup that holds this answer or judgement, which may be empty. */
+struct evd_subgroup evd_subgroup_named(const struct evd_analysis_rules *rules, struct evd_term name);
+
+/** For EVD_SPLIT_ARMS, and for EVD_SPLIT_RESULTS. */
+struct evd_subgroup evd_subgroup_of_arm(const struct evd_analysis_rules *rules, const struct evd_study_arm *arm);
+struct evd_subgroup evd_subgroup_of_result(const struct evd_analysis_rules *rules, evd_uuid study,
+                                           const struct evd_study_result *result);
+
+/** The name of its participants without that of its experiment. Empty for everybody. */
+struct evd_term evd_study_result_participants(const struct evd_study_result *result, struct evd_arena *arena);
+
+/** Is the word in this list, whose entries end in "|"? Ignores ASCII case. */
+bool evd_word_is_among(struct evd_text word, const char *list);
+
+#endif

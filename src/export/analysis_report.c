@@ -1,0 +1,77 @@
+#include "export/analysis_report.h"
+
+#include "evidenced/domain/analysis/follow_up.h"
+
+static void add_studies(struct evd_meta_report *report, const struct evd_analysis_result *view,
+                        struct evd_arena *arena) {
+    struct evd_meta_omission *omissions = EVD_NEW_ARRAY(arena, struct evd_meta_omission, view->studies.count),
+                             *notes = EVD_NEW_ARRAY(arena, struct evd_meta_omission, view->rows.count);
+    for (size_t i = 0; i < view->studies.count; i++) {
+        const struct evd_analysis_study *study = &view->studies.items[i];
+        const struct evd_meta_omission line = {.label = study->label, .reason = study->explanation};
+        report->omits_by_choice |= evd_text_equal(study->reason, EVD_TEXT("excluded"));
+        if (study->reason.size_bytes > 0)
+            omissions[report->omission_count++] = line;
+        else if (study->explanation.size_bytes > 0)
+            notes[report->note_count++] = line;
+    }
+    report->omissions = omissions;
+    report->notes = notes;
+}
+
+static struct evd_meta_row_detail detail_of(const struct evd_pooled_row *row, struct evd_arena *arena) {
+    struct evd_meta_time *times = EVD_NEW_ARRAY(arena, struct evd_meta_time, row->times.count);
+    for (size_t i = 0; i < row->times.count; i++) {
+        const struct evd_follow_up follow_up = evd_follow_up_of(row->times.items[i]);
+        times[i] = (struct evd_meta_time){
+            .name = row->times.items[i], .has_days = follow_up.kind == EVD_FOLLOW_UP_DAYS, .days = follow_up.length};
+    }
+    return (struct evd_meta_row_detail){.times = times,
+                                        .time_count = row->times.count,
+                                        .year = row->year,
+                                        .is_change_negated = row->is_change_negated,
+                                        .shares_control = row->shares_control};
+}
+
+static struct evd_meta_axis_ends axis_of(const struct evd_analysis_definition *definition, struct evd_arena *arena) {
+    struct evd_meta_axis_ends axis = {.has_lower = definition->axis_from.size_bytes > 0,
+                                      .has_upper = definition->axis_to.size_bytes > 0};
+    if (axis.has_lower) axis.lower = evd_result_number(definition->axis_from, arena);
+    if (axis.has_upper) axis.upper = evd_result_number(definition->axis_to, arena);
+    return axis;
+}
+
+struct evd_meta_report evd_analysis_report(const struct evd_pooling *pooling, struct evd_arena *arena) {
+    static const enum evd_meta_direction directions[] = {
+        [EVD_BENEFIT_LOWER] = EVD_META_LOWER_IS_BETTER, [EVD_BENEFIT_HIGHER] = EVD_META_HIGHER_IS_BETTER};
+    static const enum evd_meta_order orders[EVD_END_OF_row_order] = {[EVD_ROW_ORDER_YEAR] = EVD_META_ORDER_YEAR,
+                                                                     [EVD_ROW_ORDER_EFFECT] = EVD_META_ORDER_EFFECT,
+                                                                     [EVD_ROW_ORDER_WEIGHT] = EVD_META_ORDER_WEIGHT};
+    const struct evd_analysis_result *view = &pooling->view;
+    const struct evd_analysis_definition *definition = view->analysis->definition;
+    struct evd_meta_row_detail *details = EVD_NEW_ARRAY(arena, struct evd_meta_row_detail, view->rows.count);
+    struct evd_meta_report report = {.result = &pooling->meta,
+                                     .title = definition->name,
+                                     .intervention = view->intervention,
+                                     .comparator = view->comparator,
+                                     .outcome = pooling->outcome,
+                                     .unit = pooling->unit,
+                                     .subgroup_by = pooling->subgroup_by,
+                                     .direction = directions[pooling->better],
+                                     .omits_high_risk = definition->without_high_risk,
+                                     .bias_columns = pooling->bias_columns,
+                                     .bias_column_count = pooling->bias_column_count,
+                                     .details = details,
+                                     .listed_times = definition->times.items,
+                                     .listed_time_count = definition->times.count,
+                                     .has_overlap = pooling->overlap != EVD_OVERLAP_NONE,
+                                     .excess_row_count = pooling->excess_row_count,
+                                     .order = orders[definition->order.value],
+                                     .subgroup_order = pooling->subgroup_order.items,
+                                     .subgroup_order_count = pooling->subgroup_order.count,
+                                     .axis = axis_of(definition, arena)};
+    for (size_t i = 0; i < view->rows.count; i++)
+        details[i] = detail_of(&pooling->details[i], arena);
+    add_studies(&report, view, arena);
+    return report;
+}
