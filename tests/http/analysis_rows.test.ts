@@ -9,7 +9,7 @@ import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { deleteProject, dump, load } from './support/dump.js';
 import { ctl, dataOf } from './support/integrity.js';
-import { add, reviewOf } from './support/outcome-form.js';
+import { add, ask, reviewOf } from './support/outcome-form.js';
 import type { Tree } from './support/results.js';
 import type { Review } from './support/review.js';
 import { body } from './support/screening.js';
@@ -184,6 +184,47 @@ test('one review is shown by time, by dose and by sex, and nobody counts twice',
   assert.deepEqual([result.pooled!.rowCount, result.pooled!.studyCount, result.regression!.rowCount], [4, 3, 4]);
   assert.deepEqual(await findings(review), []);
   await verified(review);
+});
+
+test('a question about the experiment forms subgroups and is a moderator, in three levels', async () => {
+  const experiment = (species: string, mean: number, at: number): Tree => ({
+    experiment: `Experiment ${at}`,
+    ...(species && { species }),
+    arm: {
+      instances: [
+        { arm: 'Drug', control: false, participants: 8, mean: `${mean}`, sd: '1' },
+        { arm: 'Vehicle', control: true, participants: 8, mean: '0', sd: '1' },
+      ],
+    },
+  });
+  const means: Record<string, number> = { rat: 2, mouse: 5, '': 9 };
+  const paper =
+    (...species: string[]) =>
+    () => ({ experiment: { instances: species.map((each, at) => experiment(each, means[each]!, at)) } });
+  const options = ['rat', 'mouse'].map((id) => ({ id, label: id }));
+  const review = await reviewOf(daemon, [paper('mouse', 'rat'), paper('rat', 'mouse'), paper('')], [
+    { id: 'experiment', label: 'Experiments', kind: 'unit' },
+    { id: 'species', label: 'Species', kind: 'choice', unit: 'experiment', options },
+    ask('arm', 'unit', 'experiment'),
+    ask('control', 'boolean', 'arm'),
+    ask('participants', 'integer', 'arm'),
+    ...['mean', 'sd'].map((id) => ask(id, 'decimal', 'arm')),
+  ] as typeof TRIAL_QUESTIONS);
+  assert.deepEqual((await proposed(review)).forms[0]!.moderators, [
+    { id: 'species', label: 'Species', numeric: false, ofStudy: false, choices: ['rat', 'mouse'] },
+  ]);
+  const nested = { experimentsApart: true, threeLevel: true, moderators: ['species'] };
+  const bySpecies = { subgroupQuestionId: 'species', subgroups: [{ name: 'rat' }] };
+  const result = await pooled(review, await confirm(review, { ...nested, ...bySpecies }));
+  assert.deepEqual(subtotals(result), ['rat: 2', 'mouse: 5', 'Not stated: 9']);
+  assert.deepEqual([result.pooled!.rowCount, result.pooled!.studyCount, result.subgroupTest!.df], [5, 3, 1]);
+  assert.ok(Number(result.pooled!.tau2Within) > 0);
+  assert.deepEqual(
+    result.regression!.coefficients.map((term) => `${term.name} ${rounded(term)}`),
+    ['Intercept 2', 'Species: mouse v rat 3'],
+  );
+  assert.deepEqual(result.regression!.lacking, ['S2 n.d.']);
+  assert.match((await edited(review, result, { moderators: ['gone'] })).warning!, /^There is no meta-regression/);
 });
 
 test('a client that does not know a setting cannot drop it unawares', async () => {
