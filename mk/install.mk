@@ -57,7 +57,7 @@ dist:
 	    "$$(sed -n 's/^Maintainer: //p' debian/control)" "$$(git log -1 --format=%cD)" >$(DIST_TREE)/debian/changelog
 	tar -C $(DIST) --sort=name --owner=0 --group=0 --mtime=@$$(git log -1 --format=%ct) -czf $(DIST_TREE).tar.gz $(DIST_NAME)
 
-## make deb             a Debian package for this system, built from that tarball; needs: sh deploy/bootstrap package
+## make deb             a Debian package for this system, built from the last commit; needs: sh deploy/bootstrap package
 deb: dist
 	rm -rf $(DIST_TREE) && tar -C $(DIST) -xzf $(DIST_TREE).tar.gz
 	cd $(DIST_TREE) && MAKEFLAGS= PROFILE=release BUILD=build dpkg-buildpackage --build=binary --no-sign
