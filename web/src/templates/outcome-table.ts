@@ -131,7 +131,7 @@ export const OUTCOMES = template(
     measured('subgroup', 'Subgroup', 'text', {
       unit: 'result',
       maxLength: 100,
-      ...when('estimate', 'proportion', 'incidence', 'correlation', 'diagnostic'),
+      ...when(...(Object.keys(FORMATS) as Format[])),
     }),
     ...NUMBERS,
     measured('notReported', 'Not reported', 'multichoice', {

@@ -14,6 +14,7 @@ import {
   outcomeListOf,
   outcomesIn,
   replacedByTables,
+  withArmSubgroups,
   withOutcomeBias,
   withOutcomes,
   withOutcomeTables,
@@ -46,6 +47,7 @@ export function Builder({ draft, reopen }: { draft: FormDraft; reopen: () => Pro
   const problems = found.filter(({ question }) => draft.questions.includes(question));
   const [status, tone] = statusOf(draft);
   const outcomeList = outcomeListOf(draft.questions);
+  const withSubgroups = withArmSubgroups(draft.questions);
 
   async function save() {
     checked.current = draft.questions;
@@ -121,6 +123,12 @@ export function Builder({ draft, reopen }: { draft: FormDraft; reopen: () => Pro
             newId={provisionalId}
             onChange={(outcomes, step) => draft.edit(withOutcomes(draft.questions, outcomeList, outcomes), step)}
           />
+          {withSubgroups && (
+            <div class="row">
+              <span>Let reviewers enter each arm’s numbers for men and women, or other subgroups:</span>
+              <Button onClick={() => draft.edit(withSubgroups)}>Allow subgroups</Button>
+            </div>
+          )}
           {!draft.questions.some(judgesBias) && (
             <div class="row">
               <span>Judge the risk of bias of each outcome:</span>

@@ -44,6 +44,18 @@ function tableQuestions(existing: Question[], arms?: Question): Question[] {
   });
 }
 
+const conditionOf = (questions: Question[], measure: Question['measures']) =>
+  questions.find(({ measures, parent }) => measures === measure && parent)?.parent;
+
+/** Tables that release 0.5.0 made ask for a subgroup only in rows without an arm. Undefined if nothing is missing. */
+export function withArmSubgroups(questions: Question[]): Question[] | undefined {
+  const subgroup = questions.find(({ measures }) => measures === 'subgroup');
+  const [own, ofArms] = [subgroup?.parent, conditionOf(questions, 'arm')];
+  if (!subgroup || !own?.anyOf || !ofArms?.anyOf || own.questionId !== ofArms.questionId) return undefined;
+  const anyOf = [...new Set([...own.anyOf, ...ofArms.anyOf])];
+  return anyOf.length > own.anyOf.length ? update(questions, subgroup.id, { parent: { ...own, anyOf } }) : undefined;
+}
+
 /** Asks the tool's judgements for each reported outcome. */
 export function withOutcomeBias(questions: Question[], list: Question, tool: Tool): Question[] {
   const unit = containerOf(new FormTree(questions, []), list);

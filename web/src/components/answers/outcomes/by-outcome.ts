@@ -2,6 +2,7 @@
 import { NO_TIME, ROW_NAME } from '../../../templates/outcome-table';
 import { columnsOf, fitsCell } from '../table/cells';
 import {
+  compareNames,
   elementOf,
   keyOf,
   type Answer,
@@ -64,8 +65,32 @@ export const resultsOf = (tree: FormTree, arm: Answer): Answer[] =>
     )
     .flatMap(({ path }) => (path?.length && tree.answerAt({ question: path.at(-1)!.question, path })) || []);
 
-/** Each arm has a row, which is stored with its first value. A result without arms starts with one row. */
-function rowsOf(tree: FormTree, list: Node, label: string): ResultRow[] {
+/** The question by which the rows of one arm differ, if they have it. */
+const subgroupNode = (nodes: Node[]) =>
+  measuring(nodes, 'arm')?.question.kind === 'reference'
+    ? nodes.find(({ question }) => question.measures === 'subgroup' && question.kind === 'text')
+    : undefined;
+
+const subgroupOf = (nodes: Node[]) => String(subgroupNode(nodes)?.answer?.value ?? '').trim();
+
+/** Those that the outcome's rows name, and those that were added and have no value yet. */
+function subgroupsOf(times: Instance[], added: string[]): string[] {
+  const stored = times.flatMap(({ children }) => children[0]!.elements.map((row) => subgroupOf(row.children)));
+  const names = new Map([...added, ...stored].filter(Boolean).map((name) => [folded(name), name]));
+  return [...names.values()].sort(compareNames);
+}
+
+export const renameSubgroup = ({ times }: Outcome, from: string, to: string): Edit[] =>
+  times
+    .flatMap(({ rows }) => rows)
+    .filter(({ instance, subgroup }) => instance && subgroup === from)
+    .map(({ nodes }) => ({ ...subgroupNode(nodes)!.answer!, value: to }));
+
+/**
+ * Each arm has a row for all its participants and one for each subgroup. A row is stored with its first value.
+ * A result without arms starts with one row.
+ */
+function rowsOf(tree: FormTree, list: Node, label: string, subgroups: string[]): ResultRow[] {
   const blank = (id?: string) => {
     const instance = newInstance(list.question, list.path, ROW_NAME, id);
     return { nodes: tree.blankNodes(instance.path), creation: [instance] };
@@ -74,30 +99,39 @@ function rowsOf(tree: FormTree, list: Node, label: string): ResultRow[] {
   const first = blank();
   const link = measuring(first.nodes, 'arm')?.question;
   const arms = link?.kind === 'reference' ? tree.options(link) : [];
-  const ofArms = arms.flatMap(({ id, label: arm }): ResultRow[] => {
-    const own = stored.filter(({ nodes }) => armIdOf(nodes) === id);
-    const named = { arm, label: joined(label, arm) };
+  const part = subgroupNode(first.nodes)?.question;
+
+  function armRows({ id, label: arm }: Option, subgroup: string): ResultRow[] {
+    const own = stored.filter(({ nodes }) => armIdOf(nodes) === id && folded(subgroupOf(nodes)) === folded(subgroup));
+    const named = { arm, subgroup: subgroup || undefined, label: joined(label, subgroup, arm) };
     if (own.length > 0) return own.map((row, index) => ({ ...row, ...named, key: `${id} ${index}` }));
     const { nodes, creation } = blank(crypto.randomUUID());
-    const reference = { question: link!.id, path: creation[0]!.path, value: [id] };
-    return [{ ...named, key: `${id} 0`, nodes, creation: [...creation, reference] }];
-  });
+    const { path } = creation[0]!;
+    const presets = [
+      { question: link!.id, path, value: [id] },
+      ...(subgroup ? [{ question: part!.id, path, value: subgroup }] : []),
+    ];
+    return [{ ...named, key: `${id} 0`, nodes, creation: [...creation, ...presets] }];
+  }
+
+  const ofSubgroup = (subgroup: string) => arms.flatMap((arm) => armRows(arm, subgroup));
   const others = stored.filter(({ nodes }) => !arms.some(({ id }) => id === armIdOf(nodes)));
   const rest = link || others.length > 0 ? others : [first];
   return [
-    ...ofArms,
+    ...ofSubgroup(''),
     ...rest.map((row, index) => ({
       ...row,
       key: String(index),
       label: index > 0 ? `${label}, row ${index + 1}` : label,
     })),
+    ...(part ? subgroups.flatMap(ofSubgroup) : []),
   ];
 }
 
-function timeOf(tree: FormTree, outcome: string, { answer, children }: Instance): TimePoint {
+function timeOf(tree: FormTree, outcome: string, { answer, children }: Instance, subgroups: string[]): TimePoint {
   const list = children[0]!;
   const name = answer.value === NO_TIME ? '' : String(answer.value);
-  const rows = rowsOf(tree, list, joined(outcome, name));
+  const rows = rowsOf(tree, list, joined(outcome, name), subgroups);
   const canGrow = rows[0]?.instance && !measuring(rows[0].nodes, 'arm');
   return {
     key: keyOf(answer),
@@ -109,16 +143,32 @@ function timeOf(tree: FormTree, outcome: string, { answer, children }: Instance)
   };
 }
 
-function outcomeOf(tree: FormTree, { answer, children }: Instance, needsAttention: NeedsAttention): Outcome {
+/** Whether the row's place in the table shows the answer, so that it needs no column. */
+function isImplied(tree: FormTree, node: Node, row: ResultRow): boolean {
+  const { question, answer } = node;
+  return (
+    question.measures === 'notReported' ||
+    (row.arm !== undefined && (question.measures === 'arm' || node === subgroupNode(row.nodes))) ||
+    (question.kind === 'reference' && !answer && tree.options(question).length === 0)
+  );
+}
+
+type View = {
+  needsAttention: NeedsAttention;
+  /** By the outcome's key: subgroups that get rows although none of them is stored yet. */
+  addedSubgroups: Record<string, string[]>;
+};
+
+function outcomeOf(tree: FormTree, { answer, children }: Instance, { needsAttention, addedSubgroups }: View): Outcome {
   const name = nameOf(answer);
   const list = measuring(children, 'time')!;
   const choice = measuring(children, 'listedOutcome');
   const listed = choice?.question.options?.find(({ id, outcome }) => outcome && id === choice.answer?.value);
-  const times = list.elements.map((time) => timeOf(tree, name, time)).sort((a, b) => compareTimes(a.name, b.name));
-  const isImplied = ({ question, answer: given }: Node, row: ResultRow) =>
-    question.measures === 'notReported' ||
-    (question.measures === 'arm' && row.arm !== undefined) ||
-    (question.kind === 'reference' && !given && tree.options(question).length === 0);
+  const subgroups = subgroupsOf(list.elements, addedSubgroups[keyOf(answer)] ?? []);
+  const times = list.elements
+    .map((time) => timeOf(tree, name, time, subgroups))
+    .sort((a, b) => compareTimes(a.name, b.name));
+  const rows = times.flatMap((time) => time.rows);
   // An outcome that the reviewer named can be assigned to one that was listed later.
   const hidesChoice =
     choice && !needsAttention(choice) && (listed?.label === name || choice.question.options?.length === 1);
@@ -143,19 +193,16 @@ function outcomeOf(tree: FormTree, { answer, children }: Instance, needsAttentio
     ),
     shared: [],
     lists: [list, ...list.elements.flatMap((time) => time.children)],
-    columns: columnsOf(
-      tree,
-      times.flatMap(({ rows }) => rows),
-      (node, row) => !isImplied(node, row) || needsAttention(node),
-    ),
+    columns: columnsOf(tree, rows, (node, row) => !isImplied(tree, node, row) || needsAttention(node)),
     times,
     addTime: (time) => [newInstance(list.question, list.path, time)],
+    subgroups: rows.some(({ arm, nodes }) => arm !== undefined && subgroupNode(nodes)) ? subgroups : undefined,
   };
 }
 
 /** In the order of the review's list, followed by the others. */
-export function outcomesOf(tree: FormTree, node: Node, needsAttention: NeedsAttention): Outcome[] {
+export function outcomesOf(tree: FormTree, node: Node, view: View): Outcome[] {
   const order = listedOutcomes(tree, node.question);
   const rank = ({ listed }: Outcome) => (listed ? order.indexOf(listed) : order.length);
-  return node.elements.map((instance) => outcomeOf(tree, instance, needsAttention)).sort((a, b) => rank(a) - rank(b));
+  return node.elements.map((instance) => outcomeOf(tree, instance, view)).sort((a, b) => rank(a) - rank(b));
 }

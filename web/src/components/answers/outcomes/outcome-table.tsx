@@ -10,6 +10,7 @@ import { NameInput } from './name-input';
 import { joined, measuring, type Outcome, type TimePoint } from './outcome';
 import { OutcomeBias } from './outcome-bias';
 import { OutcomeSettings } from './outcome-settings';
+import { SubgroupHead } from './subgroup-head';
 
 type Props = {
   outcome: Outcome;
@@ -19,6 +20,8 @@ type Props = {
   taken: string[];
   editor: Editor;
   onPerRow?: () => void;
+  /** Sets the subgroups that have rows even while those are empty. */
+  onSubgroups?: (names: string[]) => void;
 };
 
 function TimeHead({
@@ -54,15 +57,23 @@ function TimeHead({
   );
 }
 
-export function OutcomeTable({ outcome, previous, taken, editor, onPerRow }: Props) {
+export function OutcomeTable({ outcome, previous, taken, editor, onPerRow, onSubgroups }: Props) {
   const { form, readOnly } = editor;
-  const { name, listed, instances, columns, times, addTime } = outcome;
+  const { name, listed, instances, columns, times, addTime, subgroups } = outcome;
   const label = name || 'Unnamed';
   const hasOwnScale = measuring(outcome.fields, 'scale')?.answer ?? measuring(outcome.fields, 'direction')?.answer;
   const { unit, direction } = (hasOwnScale ? undefined : listed?.outcome) ?? {};
-  const groups = times
-    .filter(({ rows }) => !readOnly || rows.some(({ instance }) => instance))
-    .map((time) => ({ ...time, head: <TimeHead time={time} outcome={outcome} editor={editor} /> }));
+  const blocksOf = (time: TimePoint) =>
+    [undefined, ...(subgroups ?? [])].map((subgroup) => ({
+      key: joined(time.key, subgroup),
+      rows: time.rows.filter((row) => row.subgroup === subgroup),
+      head: subgroup ? (
+        <SubgroupHead name={subgroup} time={time} outcome={outcome} editor={editor} onSubgroups={onSubgroups} />
+      ) : (
+        <TimeHead time={time} outcome={outcome} editor={editor} />
+      ),
+    }));
+  const groups = times.flatMap(blocksOf).filter(({ rows }) => !readOnly || rows.some(({ instance }) => instance));
   const rows = groups.flatMap((group) => group.rows);
   const rename = (value: string) => value && form.apply(instances.map((instance) => ({ ...instance, value })));
   return (
@@ -86,7 +97,10 @@ export function OutcomeTable({ outcome, previous, taken, editor, onPerRow }: Pro
       {rows.length > 0 && columns.length > 0 && (
         <AnswerTable
           label={label}
-          headings={{ group: addTime && 'Time', row: rows.some(({ arm }) => arm) ? 'Arm' : undefined }}
+          headings={{
+            group: addTime && (subgroups?.[0] ? 'Time, subgroup' : 'Time'),
+            row: rows.some(({ arm }) => arm) ? 'Arm' : undefined,
+          }}
           columns={columns}
           groups={groups}
           headOf={({ arm }) => <span>{arm ?? 'No arm'}</span>}
@@ -94,12 +108,22 @@ export function OutcomeTable({ outcome, previous, taken, editor, onPerRow }: Pro
         />
       )}
       {addTime && !readOnly && (
-        <NameInput
-          label="Add a time point"
-          placeholder="+ Add a time point"
-          taken={times.map((time) => time.name)}
-          onCommit={(time) => form.apply(addTime(time))}
-        />
+        <div class="row tight outcome-additions">
+          <NameInput
+            label="Add a time point"
+            placeholder="+ Add a time point"
+            taken={times.map((time) => time.name)}
+            onCommit={(time) => form.apply(addTime(time))}
+          />
+          {subgroups && onSubgroups && (
+            <NameInput
+              label="Add a subgroup"
+              placeholder="+ Add a subgroup, such as men"
+              taken={subgroups}
+              onCommit={(subgroup) => onSubgroups([...subgroups, subgroup])}
+            />
+          )}
+        </div>
       )}
       <OutcomeBias outcome={outcome} previous={previous} editor={editor} />
     </div>

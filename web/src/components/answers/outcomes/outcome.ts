@@ -11,7 +11,8 @@ import {
   type Question,
 } from '../../../rules/tree';
 
-export type ResultRow = Row & { arm?: string };
+/** `subgroup` is set for an arm's row that describes only some of its participants, such as the men. */
+export type ResultRow = Row & { arm?: string; subgroup?: string };
 
 export type TimePoint = {
   key: string;
@@ -38,6 +39,8 @@ export type Outcome = {
   columns: Question[];
   times: TimePoint[];
   addTime?: (name: string) => Edit[];
+  /** The subgroups that have a row for each arm. Unset if the form does not ask arms' rows for one. */
+  subgroups?: string[];
 };
 
 /** Whether a question that the layout implies must be shown after all, for an error or a difference. */

@@ -1,4 +1,5 @@
 // The review's outcomes to tick, and a table for each one that the study reports.
+import { useState } from 'preact/hooks';
 import { Choice } from '../../../ui/controls';
 import { needsAttention, type NodeProps } from '../editor';
 import { removeInstances } from '../remove';
@@ -11,7 +12,11 @@ import { OutcomeTable } from './outcome-table';
 export function Outcomes({ node, editor }: NodeProps) {
   const { form, readOnly } = editor;
   useTopic(form, TABLES_TOPIC);
-  const outcomes = outcomesOf(form.tree, node, (inner) => needsAttention(editor, inner));
+  const [addedSubgroups, setAddedSubgroups] = useState<Record<string, string[]>>({});
+  const outcomes = outcomesOf(form.tree, node, {
+    needsAttention: (inner) => needsAttention(editor, inner),
+    addedSubgroups,
+  });
   const names = outcomes.map(({ name }) => name);
   const add = (name: string) => form.apply(addOutcome(form.tree, node, name));
   const instancesOf = (option: Option) =>
@@ -35,7 +40,14 @@ export function Outcomes({ node, editor }: NodeProps) {
         </div>
       )}
       {outcomes.map((outcome, at) => (
-        <OutcomeTable key={outcome.key} outcome={outcome} previous={outcomes[at - 1]} taken={names} editor={editor} />
+        <OutcomeTable
+          key={outcome.key}
+          outcome={outcome}
+          previous={outcomes[at - 1]}
+          taken={names}
+          editor={editor}
+          onSubgroups={(subgroups) => setAddedSubgroups({ ...addedSubgroups, [outcome.key]: subgroups })}
+        />
       ))}
       {!readOnly && <NameInput label="Add an outcome" placeholder="+ Add an outcome" taken={names} onCommit={add} />}
     </>
