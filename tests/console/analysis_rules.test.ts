@@ -1,7 +1,18 @@
 // Changes to a definition that could silently give a wrong number, and rounding.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { combined, unitChange, type Definition } from '../../web/src/pages/analyses/definition.js';
+import {
+  applicable,
+  combined,
+  groupingChange,
+  measureChange,
+  modelChange,
+  modelOf,
+  unitChange,
+  type Definition,
+} from '../../web/src/pages/analyses/definition.js';
+import { applyNameSteps, sortable, withSuggestions } from '../../web/src/pages/analyses/sorting/names.js';
+import type { Step } from '../../web/src/pages/analyses/sorting/sorting.js';
 import { effectText } from '../../web/src/pages/analyses/wording.js';
 
 const base: Definition = {
@@ -33,6 +44,51 @@ test('another unit drops the factors, and each scale keeps its direction', () =>
 test('a factor is not combined with a colleague’s other unit', () => {
   const mine = { ...base, scales: [{ unit: 'inches', factor: '25.4' }] };
   assert.deepEqual(combined(base, mine, { ...base, unit: 'cm', name: 'Theirs' }), { ...mine, name: 'Theirs' });
+});
+
+test('another measure keeps only a model that can pool it', () => {
+  const counts: Definition = { ...base, measure: 'OR', hartungKnapp: true, ...modelChange('mantelHaenszelRandom') };
+  assert.equal(modelOf(applicable(counts)), 'mantelHaenszelRandom');
+  assert.equal(modelOf(applicable({ ...counts, ...measureChange('MD') })), 'derSimonianLaird');
+  const peto = applicable({ ...counts, ...measureChange('peto') });
+  assert.deepEqual([peto.measure, modelOf(peto), peto.hartungKnapp], ['OR', 'inverseVariance', undefined]);
+});
+
+test('the declaration that subgroups share nobody does not pass to other subgroups', () => {
+  const bySex: Definition = { ...base, subgroupsWithin: 'participants', totals: 'all' };
+  const byTime = { ...base, ...groupingChange(base, 'within time') };
+  assert.equal(groupingChange(bySex, 'within time').totals, undefined);
+  assert.equal(combined(bySex, { ...bySex, ...groupingChange(bySex, 'within time') }, bySex).totals, undefined);
+  assert.equal(combined(byTime, { ...byTime, totals: 'all' }, { ...bySex, totals: undefined }).subgroupsWithin, 'time');
+});
+
+const unsorted = { version: 0, outcomes: [], times: [] };
+const move = (name: string, to: string | null): Step => ({ kind: 'move', names: [name], to });
+const sorted = (...steps: Step[]) =>
+  Object.fromEntries(
+    applyNameSteps(unsorted, 'outcomes', steps).outcomes.map(({ name, sortedAs }) => [name, sortedAs]),
+  );
+
+test('no outcome is sorted as a name that is itself sorted as another', () => {
+  const death = move('Death', 'Mortality');
+  assert.deepEqual(sorted(death, move('Died', 'death')), { Death: 'Mortality', Died: 'Mortality' });
+  assert.deepEqual(sorted(death, move('Mortality', 'All deaths')), { Death: 'All deaths', Mortality: 'All deaths' });
+  assert.deepEqual(sorted(death, { kind: 'rename', from: 'Mortality', to: 'Death' }), {
+    Death: 'Death',
+    Mortality: 'Death',
+  });
+  assert.deepEqual(sorted(move('Mortality', null), death), { Death: 'Mortality', Mortality: 'Mortality' });
+});
+
+test('saving accepts the suggested times, and leaves results without a time alone', () => {
+  const reported = sortable([
+    { name: '', new: true, studies: [] },
+    { name: '6 weeks', new: false, studies: [] },
+    { name: 'Week 6', new: false, suggestion: '6 weeks', studies: [] },
+  ]);
+  assert.deepEqual(withSuggestions(unsorted, 'times', reported).times, [
+    { name: 'Week 6', studyId: undefined, sortedAs: '6 weeks' },
+  ]);
 });
 
 test('rounding hides neither a narrow interval nor a limit near zero', () => {

@@ -5,9 +5,9 @@ import { DefinitionsPage } from '../pages/forms/definitions';
 import { DuplicatesPage } from '../pages/duplicates/duplicates';
 import { ExportsPage } from '../pages/exports/exports';
 import { AnalysesPage } from '../pages/analyses/analyses-page';
-import { ArmsPage } from '../pages/analyses/arms/arms-page';
 import { AnalysisEditorPage } from '../pages/analyses/editor/editor-page';
 import { ProposalsPage } from '../pages/analyses/proposals/proposals-page';
+import { ArmSortingPage, OutcomeSortingPage, TimeSortingPage } from '../pages/analyses/sorting/sorting-page';
 import { SourcesPage } from '../pages/analyses/sources/sources-page';
 import { ChecksPage } from '../pages/checks/checks-page';
 import { PrismaPage } from '../pages/prisma/reports';
@@ -108,7 +108,9 @@ export const MENU: { group?: string; roles?: Schemas['Role'][]; routes: PageRout
       { path: 'analyses/:id', page: AnalysesPage, parent: 'analyses' },
       { path: 'analyses/:id/edit', page: AnalysisEditorPage, parent: 'analyses' },
       { path: 'sources/:id/:study', page: SourcesPage, parent: 'analyses' },
-      { path: 'arms', page: ArmsPage, parent: 'analyses' },
+      { path: 'arms', page: ArmSortingPage, parent: 'analyses' },
+      { path: 'outcomes', page: OutcomeSortingPage, parent: 'analyses' },
+      { path: 'times', page: TimeSortingPage, parent: 'analyses' },
       { path: 'prisma', page: PrismaPage, label: 'PRISMA', tab: 'Diagram' },
       { path: 'retrieval', page: RetrievalPage, parent: 'prisma', tab: 'Retrieval', roles: ['admin', 'reviewer'] },
       { path: 'links', page: LinkSuggestionsPage, parent: 'prisma', tab: 'Reports of one study', roles: ADMIN },

@@ -15,6 +15,9 @@ export function AnalysesPage({ id }: { id?: string }) {
       <a class="button" href={link(shown ? `arms?analysis=${shown.id}` : 'arms')}>
         Sort the arms
       </a>
+      <a class="button" href={link(shown ? `outcomes?analysis=${shown.id}` : 'outcomes')}>
+        Sort outcomes and times
+      </a>
       <a class="button" href={link('analyses', 'proposals')}>
         New analysis
       </a>

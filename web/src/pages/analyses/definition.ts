@@ -9,12 +9,18 @@ export type Direction = Schemas['BenefitDirection'];
 export type ReportedName = Schemas['ReportedName'];
 type Scale = Schemas['AnalysisScale'];
 
-export const MEASURES: Record<Measure, string> = {
+/** The editor offers a measure or a model with its variants as one choice. */
+export type MeasureChoice = Measure | 'peto' | 'ratioOfMeans';
+export type ModelChoice = Model | 'mantelHaenszelRandom' | 'threeLevel';
+
+export const MEASURES: Record<MeasureChoice, string> = {
   RR: 'Risk ratio',
   OR: 'Odds ratio',
+  peto: 'Peto odds ratio',
   RD: 'Risk difference',
   MD: 'Mean difference',
   SMD: 'Standardised mean difference',
+  ratioOfMeans: 'Ratio of means',
   HR: 'Hazard ratio',
   IRR: 'Rate ratio',
   proportion: 'Proportion in one group',
@@ -22,11 +28,18 @@ export const MEASURES: Record<Measure, string> = {
   correlation: 'Correlation',
 };
 
-export const MODELS: Record<Model, string> = {
+export const MODELS: Record<ModelChoice, string> = {
   reml: 'Random effects (REML)',
   derSimonianLaird: 'Random effects (DerSimonian-Laird)',
+  mantelHaenszelRandom: 'Random effects (Mantel-Haenszel)',
+  threeLevel: 'Three levels: experiments within studies',
   inverseVariance: 'Common effect (inverse variance)',
   mantelHaenszel: 'Common effect (Mantel-Haenszel)',
+};
+
+export const CHANGE_DIRECTIONS: Record<Direction, string> = {
+  lower: 'A lower change is better',
+  higher: 'A higher change is better',
 };
 
 export const SETTINGS: Record<keyof Definition, string> = {
@@ -51,25 +64,117 @@ export const SETTINGS: Record<keyof Definition, string> = {
   withoutHighRisk: 'Leave out studies at high risk of bias',
   exclusions: 'Studies left out',
   choices: 'Chosen results',
+  window: 'Window of time',
+  changes: 'Direction of changes from baseline',
+  peto: 'Effect measure',
+  ratioOfMeans: 'Effect measure',
+  mantelHaenszelRandom: 'Model',
+  threeLevel: 'Model',
+  conventions: 'Formulas',
+  moderators: 'Meta-regression',
+  subgroupsWithin: 'Subgroups',
+  subgroups: 'Subgroups',
+  onlyListedSubgroups: 'Leave out the other subgroups',
+  totals: 'Totals',
+  sharedControl: 'A control that rows share',
+  order: 'Order of the rows',
+  axisFrom: 'Left end of the axis',
+  axisTo: 'Right end of the axis',
 };
 
 export const comparesArms = ({ measure }: Definition) => !['proportion', 'rate', 'correlation'].includes(measure);
-export const convertsUnits = ({ measure }: Definition) => measure === 'MD' || measure === 'rate';
-export const hasUnit = (definition: Definition) => convertsUnits(definition) || definition.measure === 'SMD';
-export const isRandom = ({ model = 'reml' }: Definition) => model === 'reml' || model === 'derSimonianLaird';
-export const allowsModel = ({ measure }: Definition, model?: string) =>
-  model !== 'mantelHaenszel' || ['RR', 'OR', 'RD', 'IRR'].includes(measure);
+export const convertsUnits = ({ measure, ratioOfMeans }: Definition) =>
+  (measure === 'MD' && !ratioOfMeans) || measure === 'rate';
+export const hasUnit = ({ measure }: Definition) => ['MD', 'SMD', 'rate'].includes(measure);
+
+export const measureOf = ({ measure, peto, ratioOfMeans }: Definition): MeasureChoice =>
+  (peto && 'peto') || (ratioOfMeans && 'ratioOfMeans') || measure;
+
+/** The ends of the axis are in the old measure. Peto's odds ratio starts with its usual model. */
+export function measureChange(choice: MeasureChoice): Partial<Definition> {
+  const reset = { peto: undefined, ratioOfMeans: undefined, axisFrom: undefined, axisTo: undefined };
+  if (choice === 'peto') return { ...reset, measure: 'OR', peto: true, ...modelChange('inverseVariance') };
+  return choice === 'ratioOfMeans' ? { ...reset, measure: 'SMD', ratioOfMeans: true } : { ...reset, measure: choice };
+}
+
+export const modelOf = ({ model, peto, mantelHaenszelRandom, threeLevel }: Definition): ModelChoice =>
+  (threeLevel && 'threeLevel') ||
+  (mantelHaenszelRandom && 'mantelHaenszelRandom') ||
+  (model ?? (peto ? 'inverseVariance' : 'reml'));
+
+export function modelChange(choice: ModelChoice): Partial<Definition> {
+  const reset = { mantelHaenszelRandom: undefined, threeLevel: undefined };
+  if (choice === 'threeLevel') return { ...reset, model: 'reml', threeLevel: true, experimentsApart: true };
+  if (choice === 'mantelHaenszelRandom') return { ...reset, model: 'derSimonianLaird', mantelHaenszelRandom: true };
+  return { ...reset, model: choice };
+}
+
+export const allowsModel = (definition: Definition, model: string) =>
+  !model.startsWith('mantelHaenszel') || ['RR', 'OR', 'RD', 'IRR'].includes(measureOf(definition));
+export const allowsHartungKnapp = (definition: Definition) =>
+  ['reml', 'derSimonianLaird', 'mantelHaenszelRandom'].includes(modelOf(definition));
+
+/** What a model pools in place of the measure, as words that precede its name. */
+export function modelScale(definition: Definition): string {
+  const measure = measureOf(definition);
+  if (measure === 'proportion') return 'logit of the ';
+  if (measure === 'correlation') return 'Fisher’s z of the ';
+  return ['RD', 'MD', 'SMD'].includes(measure) ? '' : 'logarithm of the ';
+}
+
+// One choice sets the subgroups: a question's id, or one of these. No question's id has spaces.
+export const BY_BIAS = 'Overall risk of bias';
+export const WITHIN = 'within ';
+
+export const groupingOf = ({ subgroupsWithin, subgroupsByBias, subgroupQuestionId }: Definition) =>
+  (subgroupsWithin && WITHIN + subgroupsWithin) ?? (subgroupsByBias ? BY_BIAS : subgroupQuestionId);
+export const isGrouped = (definition: Definition) => groupingOf(definition) !== undefined;
+
+/** Other subgroups have other names, and nobody has declared yet that they share no participants. */
+export function groupingChange({ totals }: Definition, grouping?: string): Partial<Definition> {
+  const within = grouping?.startsWith(WITHIN) ? (grouping.slice(WITHIN.length) as Schemas['SubgroupKind']) : undefined;
+  return {
+    subgroupsWithin: within,
+    subgroupsByBias: grouping === BY_BIAS || undefined,
+    subgroupQuestionId: within || grouping === BY_BIAS ? undefined : grouping,
+    subgroups: undefined,
+    onlyListedSubgroups: undefined,
+    totals: totals === 'none' ? totals : undefined,
+  };
+}
 
 export const nameKey = (name = '') => name.trim().normalize().toLowerCase();
 export const sameName = (a?: string, b?: string) => nameKey(a) === nameKey(b);
 
 /** Without the settings that its other settings rule out, which the editor hides. */
-export const applicable = (definition: Definition): Definition => ({
-  ...definition,
-  ...(!comparesArms(definition) && { interventionId: undefined, comparatorId: undefined }),
-  ...(!allowsModel(definition, definition.model) && { model: 'inverseVariance' }),
-  ...(!isRandom(definition) && { hartungKnapp: undefined }),
-  ...(!definition.biasFormId && { subgroupsByBias: undefined, withoutHighRisk: undefined, biasResults: undefined }),
+export function applicable(input: Definition): Definition {
+  const isMantelHaenszelOut = !allowsModel(input, modelOf(input));
+  const definition: Definition = {
+    ...input,
+    ...(!comparesArms(input) && { interventionId: undefined, comparatorId: undefined, sharedControl: undefined }),
+    ...(!comparesArms(input) && input.subgroupsWithin === 'arm' && groupingChange(input)),
+    ...(isMantelHaenszelOut && modelChange(input.mantelHaenszelRandom ? 'derSimonianLaird' : 'inverseVariance')),
+    ...(input.ratioOfMeans && { score: undefined }),
+    ...(input.threeLevel && { experimentsApart: true }),
+    ...(!input.biasFormId && { subgroupsByBias: undefined, withoutHighRisk: undefined, biasResults: undefined }),
+  };
+  return {
+    ...definition,
+    ...(!allowsHartungKnapp(definition) && { hartungKnapp: undefined }),
+    ...(!(isGrouped(definition) && definition.subgroups?.length) && {
+      subgroups: undefined,
+      onlyListedSubgroups: undefined,
+    }),
+  };
+}
+
+/** States the direction of one study's changes, or without `studyId` of all the others'. */
+export const changesChange = (
+  { changes = [] }: Definition,
+  better?: Direction,
+  studyId?: string,
+): Partial<Definition> => ({
+  changes: [...changes.filter((each) => each.studyId !== studyId), ...(better ? [{ studyId, better }] : [])],
 });
 
 export const scaleOf = ({ scales }: Definition, unit?: string) => scales?.find((each) => sameName(each.unit, unit));
@@ -101,12 +206,29 @@ export const changedSettings = (from: Definition, to: Definition) =>
     (key) => JSON.stringify(from[key]) !== JSON.stringify(to[key]),
   );
 
-/** `theirs`, with the settings that `mine` changed. Factors and directions stay with the unit that they refer to. */
+/** Settings that one choice sets, and that two people's changes must not mix. */
+const BUNDLES: (keyof Definition)[][] = [
+  ['measure', 'peto', 'ratioOfMeans'],
+  ['model', 'mantelHaenszelRandom', 'threeLevel'],
+];
+const OF_UNIT: (keyof Definition)[] = ['unit', 'better', 'scales'];
+const OF_GROUPING: (keyof Definition)[] = [
+  'subgroupsWithin',
+  'subgroupsByBias',
+  'subgroupQuestionId',
+  'subgroups',
+  'onlyListedSubgroups',
+  'totals',
+];
+
+/** `theirs`, with the settings that `mine` changed. Factors stay with their unit, and headings with their subgroups. */
 export function combined(base: Definition, mine: Definition, theirs: Definition): Definition {
-  const ofUnit: (keyof Definition)[] = ['unit', 'better', 'scales'];
-  const keys = changedSettings(base, mine).flatMap((key) =>
-    ofUnit.includes(key) && !sameName(mine.unit, theirs.unit) ? ofUnit : key,
-  );
+  const bundles = [
+    ...BUNDLES,
+    sameName(mine.unit, theirs.unit) ? [] : OF_UNIT,
+    groupingOf(mine) === groupingOf(theirs) ? [] : OF_GROUPING,
+  ];
+  const keys = changedSettings(base, mine).flatMap((key) => bundles.find((bundle) => bundle.includes(key)) ?? key);
   return { ...theirs, ...Object.fromEntries(keys.map((key) => [key, mine[key]])) };
 }
 

@@ -17,6 +17,12 @@ export const comparisonText = ({ interventionId, comparatorId }: Definition, sor
     .flatMap((id) => sorting.interventions.find((each) => each.id === id)?.name ?? [])
     .join(' versus ');
 
+/** A row's label, with its subgroup if the study has other rows. */
+export const rowText = (row: Schemas['AnalysisRow'], { rows }: Schemas['AnalysisResult']) =>
+  row.subgroup && rows.some((other) => other !== row && other.label === row.label)
+    ? `${row.label}, ${row.subgroup}`
+    : row.label;
+
 /** Two decimals, or more where those would hide the interval's width or show a limit as zero. */
 function valueText(value: string, { lower, upper }: Interval): string {
   const zeros = (number: number) => (number ? -Math.floor(Math.log10(Math.abs(number))) : 0);

@@ -1,5 +1,5 @@
-import { armsText, type Sorting } from '../arms/sorting';
-import { comparesArms, MEASURES, SETTINGS } from '../definition';
+import { armsText, type Sorting } from '../sorting/sorting';
+import { comparesArms, groupingChange, measureChange, measureOf, MEASURES, SETTINGS } from '../definition';
 import { Select } from '../select';
 import { optionsOf, type FieldsProps } from './fields';
 
@@ -12,15 +12,21 @@ export function ComparisonFields({ definition, survey, sorting, onChange }: Fiel
           label={SETTINGS.formId}
           options={optionsOf(forms)}
           value={definition.formId}
-          onChange={(formId) => onChange({ formId, subgroupQuestionId: undefined })}
+          onChange={(formId) =>
+            onChange({
+              formId,
+              moderators: undefined,
+              ...(definition.subgroupQuestionId && groupingChange(definition)),
+            })
+          }
         />
       )}
       <div>
         <Select
           label={SETTINGS.measure}
           options={Object.entries(MEASURES)}
-          value={definition.measure}
-          onChange={(measure) => onChange({ measure })}
+          value={measureOf(definition)}
+          onChange={(measure) => measure && onChange(measureChange(measure))}
         />
         <small>
           Usually a risk ratio for events, a mean difference for one scale, and a standardised one for several.

@@ -4,7 +4,7 @@ import { Button, Field } from '../../../ui/controls';
 import { useAction, useNavigate } from '../../../ui/hooks';
 import { Card, ErrorNote, Note } from '../../../ui/layout';
 import { useUnsent } from '../../../ui/unsent';
-import { SuggestedArms } from '../arms/suggested-arms';
+import { SuggestedArms } from '../sorting/suggested-arms';
 import { applicable, combined, SETTINGS, type Analysis, type Definition } from '../definition';
 import { NoData } from '../proposals/no-data';
 import { explainStale } from '../stale';
@@ -12,6 +12,8 @@ import { ChangedNote } from './changed-note';
 import { ComparisonFields } from './comparison-fields';
 import { MoreFields } from './more-fields';
 import { OutcomeFields } from './outcome-fields';
+import { PlotFields } from './plot-fields';
+import { RegressionFields } from './regression-fields';
 import { UnitFields } from './unit-fields';
 
 type Props = { source?: string; isCopy: boolean; list: Schemas['AnalysisList']; survey: Schemas['AnalysisProposals'] };
@@ -53,7 +55,7 @@ export function Editor(props: Props) {
         ? api.post(
             '/analyses/{analysis}',
             { analysis: base.id },
-            { baseVersion: base.version, definition },
+            { baseVersion: base.version, definition, resetsOmitted: true },
             { refresh: false },
           )
         : api.post('/analyses', {}, { definition, sorting: suggested }, { refresh: false });
@@ -75,7 +77,9 @@ export function Editor(props: Props) {
           <ComparisonFields {...fields} sorting={suggested ?? list.sorting} />
           <OutcomeFields {...fields} />
           <UnitFields {...fields} />
-          <MoreFields {...fields} />
+          <MoreFields {...fields} sorting={suggested ?? list.sorting} />
+          <RegressionFields {...fields} />
+          <PlotFields {...fields} />
         </Card>
       </fieldset>
       <div class="card row toolbar">

@@ -1,17 +1,28 @@
 import { Choice } from '../../../ui/controls';
-import { allowsModel, isRandom, MODELS, SETTINGS } from '../definition';
+import {
+  allowsHartungKnapp,
+  allowsModel,
+  CHANGE_DIRECTIONS,
+  changesChange,
+  isGrouped,
+  measureOf,
+  modelChange,
+  modelOf,
+  MODELS,
+  SETTINGS,
+} from '../definition';
 import { Select } from '../select';
-import { formOf, optionsOf, type FieldsProps } from './fields';
+import type { Sorting } from '../sorting/sorting';
+import { optionsOf, type FieldsProps } from './fields';
 import { NameChoices } from './name-choices';
+import { SubgroupFields } from './subgroup-fields';
+import { SubgroupList } from './subgroup-list';
 
-/** No question's id has spaces. */
-const BY_BIAS = 'Overall risk of bias';
-
-export function MoreFields(props: FieldsProps) {
+export function MoreFields(props: FieldsProps & { sorting: Sorting }) {
   const { definition, survey, onChange } = props;
-  const { measure, biasFormId } = definition;
+  const { biasFormId } = definition;
+  const measure = measureOf(definition);
   const biasForms = survey.forms.filter(({ judgesBias }) => judgesBias);
-  const subgroups = [...(formOf(props)?.questions ?? []), ...(biasFormId ? [{ id: BY_BIAS, label: BY_BIAS }] : [])];
   const flag = (key: 'hartungKnapp' | 'experimentsApart' | 'withoutHighRisk') => (
     <Choice checked={definition[key] ?? false} onChange={() => onChange({ [key]: !definition[key] })}>
       {SETTINGS[key]}
@@ -25,18 +36,16 @@ export function MoreFields(props: FieldsProps) {
           <Select
             label={SETTINGS.model}
             options={Object.entries(MODELS).filter(([model]) => allowsModel(definition, model))}
-            value={definition.model ?? 'reml'}
-            onChange={(model) => onChange({ model })}
+            value={modelOf(definition)}
+            onChange={(model) => model && onChange(modelChange(model))}
           />
           <Select
-            label={SETTINGS.subgroupQuestionId}
-            none="None"
-            options={subgroups.map(({ id, label }) => [id, label])}
-            value={definition.subgroupsByBias ? BY_BIAS : definition.subgroupQuestionId}
-            onChange={(id) =>
-              onChange({ subgroupsByBias: id === BY_BIAS, subgroupQuestionId: id === BY_BIAS ? undefined : id })
-            }
+            label={SETTINGS.conventions}
+            options={Object.entries({ metafor: 'As in R’s metafor', revman5: 'As in RevMan 5, to continue a review' })}
+            value={definition.conventions ?? 'metafor'}
+            onChange={(conventions) => onChange({ conventions })}
           />
+          <SubgroupFields {...props} />
           {(biasFormId || biasForms[0]) && (
             <Select
               label={SETTINGS.biasFormId}
@@ -58,10 +67,20 @@ export function MoreFields(props: FieldsProps) {
               onChange={(score) => onChange({ score })}
             />
           )}
+          {measure === 'MD' && (
+            <Select
+              label={SETTINGS.changes}
+              none="Ask for each study"
+              options={Object.entries(CHANGE_DIRECTIONS)}
+              value={definition.changes?.find(({ studyId }) => !studyId)?.better}
+              onChange={(better) => onChange(changesChange(definition, better))}
+            />
+          )}
         </div>
+        {isGrouped(definition) && <SubgroupList {...props} />}
         <div class="row tight">
-          {isRandom(definition) && flag('hartungKnapp')}
-          {flag('experimentsApart')}
+          {allowsHartungKnapp(definition) && flag('hartungKnapp')}
+          {!definition.threeLevel && flag('experimentsApart')}
           {biasFormId && flag('withoutHighRisk')}
         </div>
         <NameChoices

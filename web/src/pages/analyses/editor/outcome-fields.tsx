@@ -1,12 +1,15 @@
+import { useState } from 'preact/hooks';
 import { Button } from '../../../ui/controls';
 import { SETTINGS } from '../definition';
 import { timeText } from '../wording';
 import { chosenOutcomes, formOf, type FieldsProps } from './fields';
 import { NameChoices } from './name-choices';
+import { WindowFields } from './window-fields';
 
 export function OutcomeFields(props: FieldsProps) {
   const { definition, onChange } = props;
   const { times } = definition;
+  const [startsWithWindow] = useState(Boolean(definition.window));
 
   /** Another outcome must not inherit the unit, direction and judgements of the one that it replaces. */
   function chooseOutcomes(outcomes: string[]) {
@@ -15,10 +18,11 @@ export function OutcomeFields(props: FieldsProps) {
     onChange({
       outcomes,
       name: definition.name || first.name,
-      times: times.length > 0 ? times : first.times.slice(0, 1).map(({ name }) => name),
+      times: times.length > 0 || definition.window ? times : first.times.slice(0, 1).map(({ name }) => name),
       unit: first.units[0]?.name || undefined,
       better: first.units[0]?.better,
       scales: undefined,
+      changes: undefined,
       biasResults: undefined,
     });
   }
@@ -40,7 +44,7 @@ export function OutcomeFields(props: FieldsProps) {
         textOf={timeText}
         onChange={(next) => onChange({ times: next })}
       />
-      {times.length > 1 && (
+      {times.length > 1 && definition.subgroupsWithin !== 'time' && (
         <div class="row" role="group" aria-label="Order of the time points">
           <small>Each study gives the first of these that it reports:</small>
           {times.map((time, at) => (
@@ -55,6 +59,15 @@ export function OutcomeFields(props: FieldsProps) {
           ))}
         </div>
       )}
+      <details open={startsWithWindow}>
+        <summary>{SETTINGS.window}</summary>
+        <p class="muted">
+          A study without a ticked time gives its result in this window that is nearest to the preferred time.
+        </p>
+        <div class="analysis-fields">
+          <WindowFields window={definition.window} onChange={(window) => onChange({ window })} />
+        </div>
+      </details>
     </>
   );
 }

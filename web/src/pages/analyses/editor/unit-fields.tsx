@@ -57,7 +57,11 @@ export function UnitFields(props: FieldsProps) {
           </Field>
         ))}
       {others
-        .filter((unit) => definition.measure === 'SMD' || scaleOf(definition, unit)?.better)
+        .filter(
+          (unit) =>
+            (hasUnit(definition) && !convertsUnits(definition)) ||
+            (comparesArms(definition) && scaleOf(definition, unit)),
+        )
         .map((unit) => (
           <Select
             key={unit}

@@ -2,7 +2,7 @@ import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../../api/context';
 import { Button } from '../../../ui/controls';
 import type { Action } from '../../../ui/hooks';
-import { armsText, type Arm, type Sorting } from '../arms/sorting';
+import { armsText, type Arm, type Sorting } from '../sorting/sorting';
 import { comparesArms, convertsUnits, hasUnit, MEASURES, type ReportedName } from '../definition';
 import { comparisonText, studiesText, timeText, unitText } from '../wording';
 

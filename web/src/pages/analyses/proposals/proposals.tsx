@@ -2,7 +2,8 @@ import { useProject } from '../../../api/context';
 import { useGet } from '../../../api/query';
 import { useAction, useNavigate } from '../../../ui/hooks';
 import { Card, Empty, ErrorNote, Loaded } from '../../../ui/layout';
-import { SuggestedArms } from '../arms/suggested-arms';
+import { NewOutcomes } from '../sorting/new-outcomes';
+import { SuggestedArms } from '../sorting/suggested-arms';
 import type { Definition } from '../definition';
 import { explainStale } from '../stale';
 import { NoData } from './no-data';
@@ -22,10 +23,11 @@ export function Proposals() {
 
   return (
     <Loaded from={survey}>
-      {({ proposals, sorting, arms, forms }) =>
+      {({ proposals, sorting, arms, forms, outcomes: names }) =>
         forms.some(({ outcomes }) => outcomes.length > 0) ? (
           <>
             <SuggestedArms sorting={sorting} arms={arms} />
+            <NewOutcomes outcomes={names} />
             <Card
               title="What the studies allow you to pool"
               actions={<a href={link('analyses', 'new')}>Define your own</a>}

@@ -4,20 +4,28 @@ import { Empty, Note } from '../../../ui/layout';
 import { useQueryState } from '../../../ui/location';
 import { LeaveOneOut } from './leave-one-out';
 import { Plot } from './plot';
+import { Regression } from './regression';
 import { RowTable } from './row-table';
 import { useUpdate, type Result } from './use-result';
 
-const VIEWS = { forest: 'Forest plot', table: 'Table', influence: 'Leave one out', funnel: 'Funnel plot' };
+const VIEWS = {
+  forest: 'Forest plot',
+  table: 'Table',
+  influence: 'Leave one out',
+  funnel: 'Funnel plot',
+  regression: 'Meta-regression',
+};
 
 export function Figures({ result }: { result: Result }) {
   const { archived } = useProject();
   const update = useUpdate(result);
   const [query] = useQueryState();
-  const view = Object.keys(VIEWS).find((name) => name === query['view']) ?? 'forest';
+  const views = Object.entries(VIEWS).filter(([name]) => name !== 'regression' || result.regression);
+  const view = views.find(([name]) => name === query['view'])?.[0] ?? 'forest';
   return (
     <>
       <div class="tabs analysis-views" role="group" aria-label="Views">
-        {Object.entries(VIEWS).map(([name, label]) => (
+        {views.map(([name, label]) => (
           <a href={`${location.hash.split('?')[0]}?view=${name}`} aria-current={name === view && 'page'}>
             {label}
           </a>
@@ -30,6 +38,7 @@ export function Figures({ result }: { result: Result }) {
       {view === 'forest' && <Plot label={VIEWS.forest} svg={result.forestSvg} result={result} />}
       {view === 'table' && <RowTable result={result} />}
       {view === 'influence' && <LeaveOneOut result={result} />}
+      {view === 'regression' && <Regression result={result} regression={result.regression!} />}
       {view === 'funnel' &&
         (result.funnelSvg ? (
           <>
@@ -40,7 +49,10 @@ export function Figures({ result }: { result: Result }) {
             </small>
           </>
         ) : (
-          <Empty>A funnel plot needs ten studies. With fewer, its shape is mostly chance.</Empty>
+          <Empty>
+            A funnel plot needs {result.totals !== 'all' && 'a total of '}ten studies. With fewer, its shape is mostly
+            chance.
+          </Empty>
         ))}
       {result.suggestsHartungKnapp && (
         <Note>

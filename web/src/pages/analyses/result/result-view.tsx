@@ -3,7 +3,7 @@ import { useGet } from '../../../api/query';
 import { Button } from '../../../ui/controls';
 import { useNavigate } from '../../../ui/hooks';
 import { Card, Loaded } from '../../../ui/layout';
-import type { Sorting } from '../arms/sorting';
+import type { Sorting } from '../sorting/sorting';
 import type { Analysis } from '../definition';
 import { explainStale } from '../stale';
 import { StudyLists } from '../studies/study-lists';
@@ -42,7 +42,10 @@ export function ResultView({ analysis, sorting }: { analysis: Analysis; sorting:
   );
   return (
     <>
-      <Card title={[definition.name, comparisonText(definition, sorting)].filter(Boolean).join(': ')} actions={actions}>
+      <Card
+        title={[result.value?.title ?? definition.name, comparisonText(definition, sorting)].filter(Boolean).join(': ')}
+        actions={actions}
+      >
         <Loaded from={result}>
           {(value) => (
             <>

@@ -1,43 +1,69 @@
 import type { Schemas } from '@evidenced/client';
+import type { ComponentChild } from 'preact';
 import { Table } from '../../../ui/layout';
-import { comparesArms, MEASURES } from '../definition';
 import { effectText, intervalText, numbersText, numberText, percentText, pText, sizeText, testText } from '../wording';
-import { useSourceLink, type Result, type Row } from './use-result';
+import { Facts } from './facts';
+import { inPlotOrder, isWithinSubgroups, useSourceLink, type Result, type Row } from './use-result';
 
-function statisticsOf({ analysis: { definition }, pooled, subgroupTest, egger }: Result) {
-  const { p, i2, heterogeneity, tau2, tau2Interval, prediction, rowCount = 0 } = pooled ?? {};
+function statisticsOf({ pooled, subgroupTest, egger, testsEffect }: Result) {
+  const { p, i2, heterogeneity, tau2, tau2Interval, tau2Between, tau2Within, prediction, rowCount = 0 } = pooled ?? {};
   const range = tau2Interval ? ` (${numberText(tau2Interval.lower, 3)} to ${numberText(tau2Interval.upper, 3)})` : '';
-  return Object.entries({
-    'Test for an effect': p && (comparesArms(definition) || definition.measure === 'correlation') && pText(p),
+  return {
+    'Test for an effect': p && testsEffect && pText(p),
     Heterogeneity: heterogeneity && `I² = ${percentText(i2)}; ${testText('Q', heterogeneity)}`,
-    'Variance between studies': tau2 && `τ² = ${numberText(tau2, 3)}${range}`,
+    'Variance between studies': tau2 && `τ² = ${numberText(tau2Between ?? tau2, 3)}${range}`,
+    'Variance within studies': tau2Within && `τ² = ${numberText(tau2Within, 3)}`,
     'Prediction interval': prediction && rowCount > 2 && intervalText(prediction),
     'Subgroup differences': subgroupTest && testText('Q', subgroupTest),
     'Egger’s test': egger && testText('t', egger),
-  }).filter(([, text]) => text);
+  };
 }
+
+const remarksOf = ({ change, reversed }: Row) =>
+  [change && 'change from baseline', reversed && 'sign reversed'].filter(Boolean).join(', ');
+
+/** `total` is its cell in the line of a total. */
+type Column = {
+  heading: string;
+  cell: (row: Row) => ComponentChild;
+  total?: (name: string, fit?: Schemas['AnalysisFit']) => string;
+};
 
 export function RowTable({ result }: { result: Result }) {
   const sourceLink = useSourceLink(result);
-  const { rows, subgroups, pooled, analysis } = result;
-  const sides = (['intervention', 'comparator'] as const).filter((side) => rows.some((row) => numbersText(row[side])));
-  const bias = rows.some(({ riskOfBias }) => riskOfBias) ? ['Risk of bias'] : [];
-  const line = (row: Row) => [
-    <a href={sourceLink(row)}>{row.label}</a>,
-    ...sides.map((part) => numbersText(row[part]) && <a href={sourceLink(row, { part })}>{numbersText(row[part])}</a>),
-    row.notEstimable ? `Not estimable: ${row.notEstimable}` : effectText(row),
-    percentText(row.weight, 1),
-    ...bias.map(() => row.riskOfBias),
+  const { subgroups, pooled, totals } = result;
+  const rows = inPlotOrder(result.rows);
+  const optional = (heading: string, cell: Column['cell']): Column[] => (rows.some(cell) ? [{ heading, cell }] : []);
+  const side = (part: 'intervention' | 'comparator') =>
+    optional(
+      result[part] ?? 'Numbers',
+      (row) => numbersText(row[part]) && <a href={sourceLink(row, { part })}>{numbersText(row[part])}</a>,
+    );
+  const columns: Column[] = [
+    {
+      heading: 'Study',
+      cell: (row) => (
+        <>
+          <a href={sourceLink(row)}>{row.label}</a> <small>{remarksOf(row)}</small>
+        </>
+      ),
+      total: (name, fit) => (fit ? `${name} (${sizeText(fit)})` : name),
+    },
+    ...(totals === 'none' ? optional('Subgroup', (row) => row.subgroup) : []),
+    ...(rows.some(({ time }) => time !== rows[0]!.time) ? optional('Time', (row) => row.time) : []),
+    ...side('intervention'),
+    ...side('comparator'),
+    {
+      heading: `${result.measureName} (95% CI)`,
+      cell: (row) => (row.notEstimable ? `Not estimable: ${row.notEstimable}` : effectText(row)),
+      total: (_, fit) => effectText(fit),
+    },
+    ...optional(isWithinSubgroups(result) ? 'Weight in its subgroup' : 'Weight', (row) => percentText(row.weight, 1)),
+    ...optional('Risk of bias', (row) => row.riskOfBias),
   ];
-  const total = (name: string, fit?: Schemas['AnalysisFit']) => [
-    <b>
-      {name} {fit && `(${sizeText(fit)})`}
-    </b>,
-    ...sides.map(() => ''),
-    <b>{effectText(fit)}</b>,
-    '',
-    ...bias.map(() => ''),
-  ];
+  const line = (row: Row) => columns.map(({ cell }) => cell(row));
+  const total = (name: string, fit?: Schemas['AnalysisFit']) =>
+    columns.map((column) => <b>{column.total?.(name, fit)}</b>);
   const grouped = subgroups.flatMap((group) => [
     ...rows.filter(({ subgroup }) => subgroup === group.name).map(line),
     total(`Subtotal: ${group.name}`, group.pooled),
@@ -45,23 +71,13 @@ export function RowTable({ result }: { result: Result }) {
   return (
     <div class="stack analysis-table">
       <Table
-        columns={[
-          'Study',
-          ...sides.map((side) => result[side] ?? 'Numbers'),
-          `${MEASURES[analysis.definition.measure]} (95% CI)`,
-          'Weight',
-          ...bias,
+        columns={columns.map(({ heading }) => heading)}
+        rows={[
+          ...(subgroups.length > 0 && totals !== 'none' ? grouped : rows.map(line)),
+          ...(totals === 'all' ? [total('Total', pooled)] : []),
         ]}
-        rows={[...(subgroups.length > 0 ? grouped : rows.map(line)), total('Total', pooled)]}
       />
-      <dl class="analysis-facts">
-        {statisticsOf(result).map(([name, text]) => (
-          <>
-            <dt>{name}</dt>
-            <dd>{text}</dd>
-          </>
-        ))}
-      </dl>
+      <Facts facts={statisticsOf(result)} />
     </div>
   );
 }

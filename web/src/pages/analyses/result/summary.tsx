@@ -1,11 +1,13 @@
 import { count } from '../../../rules/format';
 import { Note } from '../../../ui/layout';
-import { convertsUnits, MEASURES } from '../definition';
+import { convertsUnits } from '../definition';
 import { effectText, sizeText } from '../wording';
 import { DoubtfulNumbers } from './doubtful-numbers';
+import { OverlapNote } from './overlap-note';
 import type { Result } from './use-result';
 
-export function Summary({ result: { analysis, pooled, rows, studies, warning } }: { result: Result }) {
+export function Summary({ result }: { result: Result }) {
+  const { analysis, pooled, rows, studies, warning, cautions } = result;
   const { definition } = analysis;
   const waiting = studies.filter(({ needsAttention }) => needsAttention);
   return (
@@ -13,7 +15,7 @@ export function Summary({ result: { analysis, pooled, rows, studies, warning } }
       <div class="row">
         {pooled && (
           <p class="pooled" role="status">
-            {MEASURES[definition.measure]}
+            {result.measureName}
             {convertsUnits(definition) && definition.unit && ` (${definition.unit})`}:{' '}
             <b>{effectText(pooled, '95% CI ')}</b>, {sizeText(pooled)}
           </p>
@@ -26,6 +28,8 @@ export function Summary({ result: { analysis, pooled, rows, studies, warning } }
         )}
       </div>
       {warning && <Note tone="warn">{warning}</Note>}
+      {cautions && <Note tone="warn">{cautions}</Note>}
+      <OverlapNote result={result} />
     </>
   );
 }

@@ -8,6 +8,13 @@ export type Result = Schemas['AnalysisResult'];
 export type Row = Schemas['AnalysisRow'];
 export type StudyProps = { result: Result; study: Schemas['AnalysisStudy'] };
 
+/** From the top of the forest plot to its bottom. */
+export const inPlotOrder = (rows: Row[]) => [...rows].sort((a, b) => a.position - b.position);
+
+/** Weights and leave-one-out refer to the subtotals if there is no total, or if it combines a study's rows. */
+export const isWithinSubgroups = ({ totals, rows }: Result) =>
+  totals !== 'all' || rows.reduce((sum, { weight = 0 }) => sum + Number(weight), 0) > 150;
+
 /** Changes the version that the result shows. */
 export function useUpdate({ analysis: { id, version, definition } }: Result) {
   const { api } = useProject();
@@ -16,7 +23,7 @@ export function useUpdate({ analysis: { id, version, definition } }: Result) {
       .post(
         '/analyses/{analysis}',
         { analysis: id },
-        { baseVersion: version, definition: { ...definition, ...change } },
+        { baseVersion: version, definition: { ...definition, ...change }, resetsOmitted: true },
       )
       .catch(explainStale);
 }
@@ -25,5 +32,5 @@ export function useUpdate({ analysis: { id, version, definition } }: Result) {
 export function useSourceLink({ analysis }: Result) {
   const { link } = useProject();
   return (row: Row, clicked?: { part: string; value?: string }) =>
-    `${link('sources', analysis.id, row.studyId)}?${new URLSearchParams({ row: row.label, ...clicked })}`;
+    `${link('sources', analysis.id, row.studyId)}?${new URLSearchParams({ row: String(row.position), ...clicked })}`;
 }

@@ -6,9 +6,8 @@ import { passageOf } from '../../../rules/quote';
 import { compareNames, keyOf } from '../../../rules/tree';
 import { Card, Note } from '../../../ui/layout';
 import { useQueryState } from '../../../ui/location';
-import { MEASURES } from '../definition';
 import type { Result, Row } from '../result/use-result';
-import { effectText } from '../wording';
+import { effectText, rowText } from '../wording';
 import { CorrectButton } from './correct-button';
 
 /** By experiment, and then in the order of the plot's columns. */
@@ -19,7 +18,7 @@ const sourcesOf = (row?: Row) =>
 
 /** The number that was clicked if it has a quote, or else the first with one on that side of the row. */
 function firstQuoted(rows: Row[], { row, part, value }: Record<string, string | undefined>) {
-  const sources = sourcesOf(rows.find(({ label }) => label === row) ?? rows[0]);
+  const sources = sourcesOf(rows.find(({ position }) => String(position) === row) ?? rows[0]);
   const ofPart = sources.filter((source) => source.part === part);
   const quoted = (ofPart[0] ? ofPart : sources).flatMap(({ numbers }) => numbers).filter(({ quotes }) => quotes[0]);
   return quoted.find((number) => value && Number(number.value) === Number(value.replace('−', '-'))) ?? quoted[0];
@@ -47,11 +46,11 @@ export function SourceNumbers({ result, study }: { result: Result; study: string
       )}
       {rows.map((row) => (
         <Card
-          key={row.label}
-          title={row.label}
+          key={row.position}
+          title={rowText(row, result)}
           actions={
             <span>
-              {MEASURES[analysis.definition.measure]}: <b>{effectText(row)}</b>
+              {result.measureName}: <b>{effectText(row)}</b>
             </span>
           }
         >

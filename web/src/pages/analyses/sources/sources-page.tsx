@@ -13,7 +13,7 @@ export function SourcesPage({ id, study }: { id: string; study: string }) {
   return (
     <Page
       title="Where the numbers come from"
-      lead={result.value?.analysis.definition.name}
+      lead={result.value?.title}
       actions={
         <a class="button" href={link('analyses', `${id}?study=${study}`)}>
           Back to the plot

@@ -1,30 +1,37 @@
 import { useProject } from '../../../api/context';
 import { DIRECTIONS } from '../../../templates/outcome-table';
 import { Button, Field, Form, textOf } from '../../../ui/controls';
-import { MoveForm } from '../arms/move-form';
-import { applyStep, type Sorting } from '../arms/sorting';
+import { MoveForm } from '../sorting/move-form';
+import { applyStep, type Sorting } from '../sorting/sorting';
 import { directionChange, scaleChange } from '../definition';
-import { useUpdate, type Result } from '../result/use-result';
+import { useUpdate, type StudyProps } from '../result/use-result';
 import { explainStale } from '../stale';
 import { armText, factorLabel, timeText, unitText } from '../wording';
+import { NameRemedy } from './name-remedy';
 
-type Props = { result: Result; sorting: Sorting; reason: string; name: string };
+type Props = StudyProps & { sorting: Sorting; reason: string; name: string };
 
-/** Settles one arm, time or unit, for every study that has it. */
-export function ObstacleRemedy({ result, sorting, reason, name }: Props) {
+/** Settles one arm, outcome, time or unit. */
+export function ObstacleRemedy({ result, study, sorting, reason, name }: Props) {
   const { api } = useProject();
   const update = useUpdate(result);
   const { definition } = result.analysis;
   const sort = (to: string | null) =>
     api
-      .post('/interventions', {}, { sorting: applyStep(sorting, { kind: 'move', arms: [name], to }) })
+      .post('/interventions', {}, { sorting: applyStep(sorting, { kind: 'move', names: [name], to }) })
       .catch(explainStale);
   switch (reason) {
     case 'unsortedArm':
       return <MoveForm label={`Intervention for “${armText(name)}”`} sorting={sorting} onMove={sort} />;
+    case 'unsortedOutcome':
+      return <NameRemedy result={result} study={study} list="outcomes" name={name} />;
+    case 'unsortedTime':
     case 'otherTime':
       return (
-        <Button onClick={() => update({ times: [...definition.times, name] })}>Also pool “{timeText(name)}”</Button>
+        <>
+          {reason === 'unsortedTime' && name && <NameRemedy result={result} study={study} list="times" name={name} />}
+          <Button onClick={() => update({ times: [...definition.times, name] })}>Also pool “{timeText(name)}”</Button>
+        </>
       );
     case 'otherUnit':
       return (

@@ -9,7 +9,9 @@ const EDITS: Record<string, string> = {
   otherDirection: 'Change the outcome or measure',
   otherMeasure: 'Change the measure',
   otherScore: 'Change the measure or score',
+  otherSubgroup: 'Change the subgroups',
   otherUnit: 'Change the measure',
+  outsideWindow: 'Change the times',
   tooMany: 'Narrow the analysis',
 };
 
@@ -18,7 +20,8 @@ export function ReasonRemedy({ result: { analysis }, study }: StudyProps) {
   const { link } = useProject();
   const { id, reason = '', needsAttention, obstacles } = study;
   const lacksAnswers = reason === 'noGold' || reason === 'notJudged';
-  const mayBeMisread = needsAttention && obstacles.length === 0 && !['needsChoice', 'tooMany'].includes(reason);
+  const mayBeMisread =
+    needsAttention && obstacles.length === 0 && !['needsChoice', 'tooMany', 'unknownChange'].includes(reason);
   return (
     <>
       {lacksAnswers && (
@@ -39,6 +42,11 @@ export function ReasonRemedy({ result: { analysis }, study }: StudyProps) {
       {(reason === 'oneSide' || reason === 'otherComparison') && (
         <a class="button" href={link(`arms?analysis=${analysis.id}`)}>
           Check its arms
+        </a>
+      )}
+      {reason === 'unsortedOutcome' && (
+        <a class="button" href={link(`outcomes?analysis=${analysis.id}`)}>
+          Sort all outcomes
         </a>
       )}
       {EDITS[reason] && (

@@ -3,7 +3,7 @@ import { useEffect } from 'preact/hooks';
 import { groupBy } from '../../../rules/tree';
 import { Card } from '../../../ui/layout';
 import { useQueryState } from '../../../ui/location';
-import type { Sorting } from '../arms/sorting';
+import type { Sorting } from '../sorting/sorting';
 import type { Result } from '../result/use-result';
 import { StudyRow } from './study-row';
 
@@ -11,7 +11,7 @@ const LISTS = [
   { key: 'waiting', title: 'Need your attention', isOpen: true },
   { key: 'leftOut', title: 'Left out by choice', isOpen: true },
   { key: 'pooled', title: 'In the plot' },
-  { key: 'other', title: 'Without this outcome or comparison' },
+  { key: 'other', title: 'Without this outcome, time or comparison' },
 ];
 
 function listOf({ needsAttention, reason }: Schemas['AnalysisStudy']): string {

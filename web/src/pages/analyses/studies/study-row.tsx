@@ -2,9 +2,10 @@ import { useState } from 'preact/hooks';
 import { useProject } from '../../../api/context';
 import { Button } from '../../../ui/controls';
 import { ReasonDialog } from '../../../ui/reason-dialog';
-import type { Sorting } from '../arms/sorting';
+import type { Sorting } from '../sorting/sorting';
 import { withoutStudy } from '../definition';
 import { useUpdate, type StudyProps } from '../result/use-result';
+import { ChangeDirection } from './change-direction';
 import { ObstacleRemedy } from './obstacle-remedy';
 import { ReasonRemedy } from './reason-remedy';
 import { ResultChoice } from './result-choice';
@@ -36,8 +37,15 @@ export function StudyRow({ result, study, sorting }: StudyProps & { sorting: Sor
       {!archived && reason !== 'excluded' && (
         <div class="row inline">
           {study.obstacles.map((obstacle) => (
-            <ObstacleRemedy key={obstacle.reason + obstacle.name} result={result} sorting={sorting} {...obstacle} />
+            <ObstacleRemedy
+              key={obstacle.reason + obstacle.name}
+              result={result}
+              study={study}
+              sorting={sorting}
+              {...obstacle}
+            />
           ))}
+          <ChangeDirection result={result} study={study} />
           <ResultChoice result={result} study={study} />
           <ReasonRemedy result={result} study={study} />
         </div>

@@ -5,15 +5,16 @@ import { nameKey, sameName, type Analysis } from '../definition';
 import { armText } from '../wording';
 
 export type Sorting = Schemas['ArmSorting'];
-export type Arm = Schemas['ReportedArm'];
+/** A reported arm. The pages show outcomes and times in the same shape. */
+export type Arm = Schemas['SortableName'] & { control?: boolean };
 /** Without an intervention, the arms that are not analysed. */
 export type Group = { intervention?: Schemas['Intervention']; arms: Arm[] };
 
 /** Steps use the interventions' names, so they also apply to a colleague's sorting, whose new ids may mean something else. */
 export type Step =
-  | { kind: 'move'; arms: string[]; studyId?: string; to: string | null }
+  | { kind: 'move'; names: string[]; studyId?: string; to: string | null }
   | { kind: 'rename'; from: string; to: string }
-  | { kind: 'dropException'; arms: string[]; studyId: string };
+  | { kind: 'dropException'; names: string[]; studyId: string };
 
 export const NOT_ANALYSED = 'Not analysed';
 
@@ -37,12 +38,12 @@ export function applyStep(sorting: Sorting, step: Step): Sorting {
     };
   }
   const { studyId } = step;
-  const moved = new Set(step.arms.map(nameKey));
+  const moved = new Set(step.names.map(nameKey));
   const others = sorting.arms.filter((each) => each.studyId !== studyId || !moved.has(nameKey(each.arm)));
   if (step.kind === 'dropException') return { ...sorting, arms: others };
   const next = step.to === null ? sorting : withIntervention(sorting, step.to);
   const interventionId = step.to === null ? undefined : interventionNamed(next, step.to)?.id;
-  return { ...next, arms: [...others, ...step.arms.map((arm) => ({ arm, studyId, interventionId }))] };
+  return { ...next, arms: [...others, ...step.names.map((arm) => ({ arm, studyId, interventionId }))] };
 }
 
 export const comparedIds = (analyses: Analysis[]) =>
@@ -82,6 +83,10 @@ export function groupsOf(sorting: Sorting, arms: Arm[]): Group[] {
     arms: byId.get(intervention?.id ?? '') ?? [],
   }));
 }
+
+export const armsOf = ({ arms }: Sorting, id?: string) => [
+  ...new Set(arms.filter(({ interventionId }) => id && interventionId === id).map(({ arm }) => arm)),
+];
 
 /** The reported arms of one intervention. */
 export function armsText(sorting: Sorting, arms: Arm[], id?: string): string {

@@ -2,9 +2,9 @@ import { useId } from 'preact/hooks';
 import { Button, Field, Form, textOf } from '../../../ui/controls';
 import { NOT_ANALYSED, type Sorting } from './sorting';
 
-type Props = { label: string; sorting: Sorting; onMove: (intervention: string | null) => unknown };
+type Props = { label: string; sorting: Sorting; onMove: (group: string | null) => unknown };
 
-/** Asks for an existing intervention, a new one or none. */
+/** Asks for an existing group, a new one or none. */
 export function MoveForm({ label, sorting, onMove }: Props) {
   const list = useId();
   return (

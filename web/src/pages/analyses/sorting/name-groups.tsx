@@ -6,8 +6,10 @@ import { nameKey, type Analysis } from '../definition';
 import { armText, studiesText } from '../wording';
 import { RenameDialog } from './rename-dialog';
 import { comparedIds, groupsOf, NOT_ANALYSED, type Arm, type Sorting, type Step } from './sorting';
+import type { Subject } from './subjects';
 
 type Props = {
+  subject: Subject;
   sorting: Sorting;
   arms: Arm[];
   analyses: Analysis[];
@@ -21,7 +23,7 @@ type Props = {
 const aboutArm = ({ studies, control }: Arm) =>
   (studies.length === 1 ? studies[0]!.label : studiesText(studies.length)) + (control ? ', control' : '');
 
-export function ArmGroups({ sorting, arms, analyses, filter, onFilter, selected, onSelect, onStep }: Props) {
+export function NameGroups({ subject, sorting, arms, analyses, filter, onFilter, selected, onSelect, onStep }: Props) {
   const [renamed, setRenamed] = useState<string>();
   const found = arms.filter(({ name }) => nameKey(name).includes(nameKey(filter)));
   const compared = comparedIds(analyses);
@@ -40,10 +42,14 @@ export function ArmGroups({ sorting, arms, analyses, filter, onFilter, selected,
           onInput={(event) => onFilter(event.currentTarget.value)}
         />
         <Button onClick={() => tick(found)}>Tick all shown</Button>
-        <Button onClick={() => tick(found.filter(({ control }) => control))}>Tick the controls</Button>
-        <Button onClick={() => tick(found.filter(({ control }) => !control))}>Tick all but the controls</Button>
+        {subject.path === 'arms' && (
+          <>
+            <Button onClick={() => tick(found.filter(({ control }) => control))}>Tick the controls</Button>
+            <Button onClick={() => tick(found.filter(({ control }) => !control))}>Tick all but the controls</Button>
+          </>
+        )}
       </div>
-      {found.length === 0 && <Empty>No arm has such a name.</Empty>}
+      {found.length === 0 && <Empty>No {subject.path.slice(0, -1)} has such a name.</Empty>}
       <div class="arm-groups">
         {groups.map(({ intervention, arms: own }) => (
           <div
@@ -86,7 +92,13 @@ export function ArmGroups({ sorting, arms, analyses, filter, onFilter, selected,
         ))}
       </div>
       {renamed && (
-        <RenameDialog sorting={sorting} from={renamed} onStep={onStep} onClose={() => setRenamed(undefined)} />
+        <RenameDialog
+          subject={subject}
+          sorting={sorting}
+          from={renamed}
+          onStep={onStep}
+          onClose={() => setRenamed(undefined)}
+        />
       )}
     </Card>
   );

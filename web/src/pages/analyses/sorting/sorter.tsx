@@ -8,28 +8,47 @@ import { useQueryState } from '../../../ui/location';
 import { useUnsent } from '../../../ui/unsent';
 import type { Analysis } from '../definition';
 import { explainStale } from '../stale';
-import { ArmGroups } from './arm-groups';
 import { Exceptions } from './exceptions';
 import { MoveForm } from './move-form';
-import { applySteps, type Arm, type Sorting, type Step } from './sorting';
+import { NameGroups } from './name-groups';
+import type { Arm, Sorting, Step } from './sorting';
+import type { Subject } from './subjects';
 
-type Props = { current: Sorting; arms: Arm[]; analyses: Analysis[] };
+/** `S` is the sorting as the service stores it. */
+type Props<S> = {
+  subject: Subject;
+  current: S;
+  names: Arm[];
+  analyses: Analysis[];
+  apply: (base: S, steps: Step[]) => S;
+  show: (sorting: S) => Sorting;
+  save: (sorting: S) => Promise<unknown>;
+};
 
-export function ArmSorter({ current, arms, analyses }: Props) {
-  const { api, link } = useProject();
+export function Sorter<S extends { version: number }>({
+  subject,
+  current,
+  names,
+  analyses,
+  apply,
+  show,
+  save,
+}: Props<S>) {
+  const { link } = useProject();
   const navigate = useNavigate();
   const action = useAction();
   const [{ analysis = 'proposals' }] = useQueryState();
-  const [draft, setDraft] = useUnsent<{ base: Sorting; steps: Step[] }>('arm sorting');
+  const [draft, setDraft] = useUnsent<{ base: S; steps: Step[] }>(`${subject.path.slice(0, -1)} sorting`);
   const [selected, setSelected] = useState<string[]>([]);
   const [filter, setFilter] = useState('');
   const { base, steps } = draft ?? { base: current, steps: [] };
-  const sorting = applySteps(base, steps, analyses);
+  const changed = apply(base, steps);
+  const sorting = show(changed);
   const setSteps = (next: Step[]) => setDraft(next.length > 0 ? { base, steps: next } : undefined);
   const addStep = (step: Step) => setSteps([...steps, step]);
 
   function move(to: string | null) {
-    addStep({ kind: 'move', arms: selected, to });
+    addStep({ kind: 'move', names: selected, to });
     setSelected([]);
     setFilter('');
   }
@@ -39,13 +58,12 @@ export function ArmSorter({ current, arms, analyses }: Props) {
     navigate(link('analyses', analysis));
   }
 
-  const save = () => api.post('/interventions', {}, { sorting }, { refresh: false }).then(leave, explainStale);
-
   return (
     <>
-      <ArmGroups
+      <NameGroups
+        subject={subject}
         sorting={sorting}
-        arms={arms}
+        arms={names}
         analyses={analyses}
         filter={filter}
         onFilter={setFilter}
@@ -53,14 +71,15 @@ export function ArmSorter({ current, arms, analyses }: Props) {
         onSelect={setSelected}
         onStep={addStep}
       />
-      <Exceptions sorting={sorting} arms={arms} onStep={addStep} />
+      <Exceptions subject={subject} sorting={sorting} arms={names} onStep={addStep} />
       <div class="card row toolbar arm-toolbar">
         {base.version === current.version ? (
           <ErrorNote error={action.error} />
         ) : (
           <Note tone="warn">
             <span class="grow">
-              Somebody else has sorted arms since you began. Your changes are kept, but not saved.
+              Somebody else has sorted {subject.path === 'arms' ? 'arms' : 'outcomes or times'} since you began. Your
+              changes are kept, but not saved.
             </span>
             <Button action={action} onClick={() => setDraft({ base: current, steps })}>
               Add my changes to theirs
@@ -70,7 +89,7 @@ export function ArmSorter({ current, arms, analyses }: Props) {
         {selected.length > 0 ? (
           <>
             <MoveForm
-              label={`Intervention for ${count(selected.length, 'ticked name')}`}
+              label={`${subject.group} for ${count(selected.length, 'ticked name')}`}
               sorting={sorting}
               onMove={move}
             />
@@ -79,7 +98,7 @@ export function ArmSorter({ current, arms, analyses }: Props) {
         ) : (
           <>
             <span class="status muted" role="status">
-              {count(arms.length, 'name')}, {count(sorting.interventions.length, 'intervention')}
+              {count(names.length, 'name')}, {count(sorting.interventions.length, subject.group.toLowerCase())}
               {draft && `; ${count(steps.length, 'change')} to save`}
             </span>
             {draft && (
@@ -90,7 +109,7 @@ export function ArmSorter({ current, arms, analyses }: Props) {
             <Button action={action} confirm={draft && 'Discard your changes?'} onClick={leave}>
               {draft ? 'Discard' : 'Cancel'}
             </Button>
-            <Button kind="primary" action={action} onClick={save}>
+            <Button kind="primary" action={action} onClick={() => save(changed).then(leave, explainStale)}>
               Save
             </Button>
           </>

@@ -6,13 +6,16 @@ import { Select } from '../select';
 import { armText } from '../wording';
 import { MoveForm } from './move-form';
 import { NOT_ANALYSED, type Arm, type Sorting, type Step } from './sorting';
+import type { Subject } from './subjects';
 
-export function Exceptions({ sorting, arms, onStep }: { sorting: Sorting; arms: Arm[]; onStep: (step: Step) => void }) {
+type Props = { subject: Subject; sorting: Sorting; arms: Arm[]; onStep: (step: Step) => void };
+
+export function Exceptions({ subject, sorting, arms, onStep }: Props) {
   const [study, setStudy] = useState<string>();
   const labels = new Map(arms.flatMap(({ studies }) => studies.map(({ id, label }) => [id, label] as const)));
 
   function add(arm: string, to: string | null) {
-    onStep({ kind: 'move', arms: [arm], studyId: study, to });
+    onStep({ kind: 'move', names: [arm], studyId: study, to });
     setStudy(undefined);
   }
 
@@ -26,7 +29,7 @@ export function Exceptions({ sorting, arms, onStep }: { sorting: Sorting; arms: 
                 “{armText(arm)}” in {labels.get(studyId) ?? 'a study without results now'}:{' '}
                 <b>{sorting.interventions.find(({ id }) => id === interventionId)?.name ?? NOT_ANALYSED}</b>
               </span>
-              <Button kind="quiet" onClick={() => onStep({ kind: 'dropException', arms: [arm], studyId })}>
+              <Button kind="quiet" onClick={() => onStep({ kind: 'dropException', names: [arm], studyId })}>
                 Remove
               </Button>
             </div>
@@ -34,7 +37,7 @@ export function Exceptions({ sorting, arms, onStep }: { sorting: Sorting; arms: 
       )}
       <Select
         label="Add an exception for a study"
-        hint="For a name that means something else there, such as a “Control” that was an active drug."
+        hint={subject.exceptionHint}
         none="Choose a study"
         options={[...labels].sort(([, a], [, b]) => compareNames(a, b))}
         value={study}
@@ -45,7 +48,7 @@ export function Exceptions({ sorting, arms, onStep }: { sorting: Sorting; arms: 
         .map(({ name }) => (
           <MoveForm
             key={name}
-            label={`Intervention for “${armText(name)}” in this study`}
+            label={`${subject.group} for “${armText(name)}” in this study`}
             sorting={sorting}
             onMove={(to) => add(name, to)}
           />

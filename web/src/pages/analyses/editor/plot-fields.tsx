@@ -1,0 +1,29 @@
+import { SETTINGS } from '../definition';
+import { Select } from '../select';
+import type { FieldsProps } from './fields';
+import { TextField } from './text-field';
+
+export function PlotFields({ definition, onChange }: FieldsProps) {
+  return (
+    <details>
+      <summary>Order of the rows, and axis</summary>
+      <div class="analysis-fields">
+        <Select
+          label={SETTINGS.order}
+          options={Object.entries({ label: 'By name', year: 'By year', effect: 'By effect', weight: 'By weight' })}
+          value={definition.order ?? 'label'}
+          onChange={(order) => onChange({ order })}
+        />
+        {(['axisFrom', 'axisTo'] as const).map((end) => (
+          <TextField
+            key={end}
+            label={SETTINGS[end]}
+            placeholder="Automatic"
+            value={definition[end]}
+            onChange={(text) => onChange({ [end]: text?.trim().replace('−', '-') || undefined })}
+          />
+        ))}
+      </div>
+    </details>
+  );
+}

@@ -1,0 +1,71 @@
+import { comparesArms, groupingChange, groupingOf, hasUnit, isGrouped, SETTINGS, BY_BIAS, WITHIN } from '../definition';
+import { Select } from '../select';
+import { formOf, type FieldsProps } from './fields';
+
+function groupings(props: FieldsProps): [string, string][] {
+  const { definition } = props;
+  const form = formOf(props);
+  const inner = form?.moderators.filter(({ numeric, ofStudy }) => !numeric && !ofStudy) ?? [];
+  const within = {
+    time: 'By time',
+    arm: comparesArms(definition) && 'By arm or dose',
+    scale: hasUnit(definition) && 'By scale',
+    participants: 'By participants, such as men and women',
+  };
+  return [
+    ...Object.entries(within).flatMap(([kind, label]): [string, string][] => (label ? [[WITHIN + kind, label]] : [])),
+    ...[...(form?.questions ?? []), ...inner].map(({ id, label }): [string, string] => [id, label]),
+    ...(definition.biasFormId ? [[BY_BIAS, BY_BIAS] as [string, string]] : []),
+  ];
+}
+
+export function SubgroupFields(props: FieldsProps) {
+  const { definition, onChange } = props;
+  const { subgroupsWithin, subgroupQuestionId, sharedControl } = definition;
+  const isOfStudy = formOf(props)?.questions.some(({ id }) => id === subgroupQuestionId);
+  const maySplitArms = subgroupsWithin === 'arm' || (subgroupQuestionId && !isOfStudy) || definition.experimentsApart;
+  return (
+    <>
+      <Select
+        label={SETTINGS.subgroups}
+        none="None"
+        options={groupings(props)}
+        value={groupingOf(definition)}
+        onChange={(grouping) => onChange(groupingChange(definition, grouping))}
+      />
+      {isGrouped(definition) ? (
+        <Select
+          label={SETTINGS.totals}
+          none="A total if nobody counts twice"
+          options={[
+            ['all', subgroupsWithin === 'participants' ? 'A total: the subgroups share nobody' : 'Total and subtotals'],
+            ['subtotals', 'Only subtotals'],
+            ['none', 'No pooling'],
+          ]}
+          value={definition.totals}
+          onChange={(totals) => onChange({ totals })}
+        />
+      ) : (
+        <Select
+          label={SETTINGS.totals}
+          none="A total"
+          options={[['none', 'No pooling']]}
+          value={definition.totals && definition.totals !== 'all' ? 'none' : undefined}
+          onChange={(totals) => onChange({ totals })}
+        />
+      )}
+      {comparesArms(definition) && (sharedControl || maySplitArms) && (
+        <Select
+          label={SETTINGS.sharedControl}
+          none="Show it in each row, without a total"
+          options={[
+            ['divided', 'Divide it between the rows'],
+            ['combined', 'Combine the arms for the total'],
+          ]}
+          value={sharedControl}
+          onChange={(next) => onChange({ sharedControl: next })}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,68 @@
+import type { Schemas } from '@evidenced/client';
+import { useProject } from '../../../api/context';
+import { useGet } from '../../../api/query';
+import { Loaded, Page } from '../../../ui/layout';
+import { useQueryState } from '../../../ui/location';
+import type { Analysis } from '../definition';
+import { NoData } from '../proposals/no-data';
+import { applyNameSteps, asGroups, sortable, withSuggestions } from './names';
+import { Sorter } from './sorter';
+import { applySteps } from './sorting';
+import { ARMS, OUTCOMES, TIMES, type Subject } from './subjects';
+
+function SortingPage({ subject }: { subject: Subject }) {
+  const { api, link } = useProject();
+  const [{ analysis }] = useQueryState();
+  const survey = useGet('/analysis-proposals', {});
+  const list = useGet('/analyses', {});
+
+  function sorterOf(found: Schemas['AnalysisProposals'], analyses: Analysis[]) {
+    const { path } = subject;
+    const names = path === 'arms' ? found.arms : sortable(found[path]);
+    if (names.length === 0) return <NoData forms={found.forms} />;
+    if (path === 'arms')
+      return (
+        <Sorter
+          subject={subject}
+          current={found.sorting}
+          names={names}
+          analyses={analyses}
+          apply={(base, steps) => applySteps(base, steps, analyses)}
+          show={(sorting) => sorting}
+          save={(sorting) => api.post('/interventions', {}, { sorting }, { refresh: false })}
+        />
+      );
+    return (
+      <Sorter
+        key={path}
+        subject={subject}
+        current={withSuggestions(found.outcomeSorting, path, names)}
+        names={names}
+        analyses={[]}
+        apply={(base, steps) => applyNameSteps(base, path, steps)}
+        show={(sorting) => asGroups(sorting[path], names)}
+        save={(outcomeSorting) => api.post('/outcome-sorting', {}, { outcomeSorting }, { refresh: false })}
+      />
+    );
+  }
+
+  return (
+    <Page title={subject.title} lead={subject.lead}>
+      <div class="tabs" role="group" aria-label="What to sort">
+        {[ARMS, OUTCOMES, TIMES].map(({ path, tab }) => (
+          <a
+            href={link(analysis ? `${path}?analysis=${analysis}` : path)}
+            aria-current={path === subject.path && 'page'}
+          >
+            {tab}
+          </a>
+        ))}
+      </div>
+      <Loaded from={list}>{({ items }) => <Loaded from={survey}>{(found) => sorterOf(found, items)}</Loaded>}</Loaded>
+    </Page>
+  );
+}
+
+export const ArmSortingPage = () => <SortingPage subject={ARMS} />;
+export const OutcomeSortingPage = () => <SortingPage subject={OUTCOMES} />;
+export const TimeSortingPage = () => <SortingPage subject={TIMES} />;

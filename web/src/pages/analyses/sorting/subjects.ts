@@ -1,0 +1,38 @@
+// What can be sorted, and the words for it.
+
+export type Subject = {
+  path: 'arms' | 'outcomes' | 'times';
+  tab: string;
+  title: string;
+  lead: string;
+  /** What names are sorted into. */
+  group: string;
+  exceptionHint: string;
+};
+
+export const ARMS: Subject = {
+  path: 'arms',
+  tab: 'Arms',
+  title: 'Sort the arms',
+  lead: 'Tick the names that mean the same, and put them into one intervention. This applies to all analyses.',
+  group: 'Intervention',
+  exceptionHint: 'For a name that means something else there, such as a “Control” that was an active drug.',
+};
+
+export const OUTCOMES: Subject = {
+  path: 'outcomes',
+  tab: 'Outcomes',
+  title: 'Sort the outcomes',
+  lead: 'Tick the names that mean the same, and put them into one outcome. Saving accepts the other boxes as they are.',
+  group: 'Outcome',
+  exceptionHint: 'For a name that means something else there, such as a “Death” that counted only cardiac deaths.',
+};
+
+export const TIMES: Subject = {
+  path: 'times',
+  tab: 'Times',
+  title: 'Sort the times',
+  lead: 'Tick the names that mean the same time, and put them into one, such as “8 weeks”. Saving accepts the other boxes as they are.',
+  group: 'Time',
+  exceptionHint: 'For a name whose length differs between studies, such as “End of treatment”.',
+};

@@ -1,0 +1,33 @@
+import { Button } from '../../../ui/controls';
+import { CHANGE_DIRECTIONS, changesChange, type Direction } from '../definition';
+import { useUpdate, type StudyProps } from '../result/use-result';
+
+/** Which way a study's changes from baseline run. Shown while it is unknown, and to correct it afterwards. */
+export function ChangeDirection({ result, study }: StudyProps) {
+  const update = useUpdate(result);
+  const { definition } = result.analysis;
+  const stated = definition.changes?.find(({ studyId }) => studyId === study.id)?.better;
+  const isAsked = [study, ...study.obstacles].some(({ reason }) => reason === 'unknownChange');
+  const hasChanges = definition.measure === 'MD' && result.rows.some((row) => row.studyId === study.id && row.change);
+  if (!isAsked && !stated && !hasChanges) return null;
+  const state = (better?: Direction) => update(changesChange(definition, better, study.id));
+  return (
+    <div class="row tight" role="group" aria-label="Direction of its changes">
+      {isAsked && (
+        <small>If less pain is printed as −8, lower is better. If it is an improvement of 8, higher is.</small>
+      )}
+      {stated ? (
+        <>
+          <span>{CHANGE_DIRECTIONS[stated]}.</span>
+          <Button kind="quiet" onClick={() => state()}>
+            Forget this
+          </Button>
+        </>
+      ) : (
+        (['lower', 'higher'] as const).map((better) => (
+          <Button onClick={() => state(better)}>{CHANGE_DIRECTIONS[better]}</Button>
+        ))
+      )}
+    </div>
+  );
+}

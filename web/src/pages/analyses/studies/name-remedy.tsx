@@ -1,0 +1,37 @@
+import { useProject } from '../../../api/context';
+import { useGet } from '../../../api/query';
+import { Button, Field, Form, textOf } from '../../../ui/controls';
+import type { StudyProps } from '../result/use-result';
+import { applyNameSteps, type NameList } from '../sorting/names';
+import { explainStale } from '../stale';
+
+/** Sorts one outcome for all studies, or one time for this study. */
+export function NameRemedy({ result, study, list, name }: StudyProps & { list: NameList; name: string }) {
+  const { api } = useProject();
+  const stored = useGet('/analyses', {}).value?.outcomeSorting;
+  const [outcome = ''] = result.analysis.definition.outcomes;
+  if (!stored) return null;
+  const sort = (to: string, studyId?: string) =>
+    api
+      .post(
+        '/outcome-sorting',
+        {},
+        { outcomeSorting: applyNameSteps(stored, list, [{ kind: 'move', names: [name], studyId, to }]) },
+      )
+      .catch(explainStale);
+  if (list === 'times')
+    return (
+      <Form inline submit="Save the time" onSubmit={(data) => sort(textOf(data, 'time'), study.id)}>
+        <Field label={`When is “${name}” in this study?`}>
+          <input name="time" required pattern=".*\d.*" placeholder="Such as 8 weeks" />
+        </Field>
+      </Form>
+    );
+  return (
+    <div class="row tight" role="group" aria-label={`Is “${name}” this outcome?`}>
+      <span>“{name}” is</span>
+      <Button onClick={() => sort(outcome)}>The same as “{outcome}”</Button>
+      <Button onClick={() => sort(name)}>Another outcome</Button>
+    </div>
+  );
+}
