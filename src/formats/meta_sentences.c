@@ -73,20 +73,27 @@ void evd_meta_add_exceptions(const struct evd_meta_report *report, struct evd_bu
     add_exact_intervals(result, &survey, out);
 }
 
+/* Empty unless the settings rule out a test that the subtotals would allow. */
+static const char *untested_sentence(const struct evd_meta_report *report) {
+    const struct evd_meta_settings *settings = &report->result->settings;
+    if (settings->totals == EVD_META_NO_TOTALS || !settings->omits_subgroup_test) return "";
+    if (report->has_overlap)
+        return "The subgroups may share participants, so they are neither added up nor tested for differences.";
+    if (evd_meta_has_mark(report, EVD_META_MARK_SHARED))
+        return "The subgroups share control groups, so they are not tested for differences.";
+    return "The subgroups are not tested for differences.";
+}
+
 void evd_meta_add_subgroup_rules(const struct evd_meta_report *report, struct evd_buffer *out) {
     const struct evd_meta_result *result = report->result;
-    bool has_total = evd_meta_fit_pools(&result->overall);
-    if (result->subgroup_count < 2) return;
-    evd_meta_add_if(has_total && result->total_rows != result->rows,
+    const char *untested = untested_sentence(report);
+    evd_meta_add_if(evd_meta_fit_pools(&result->overall) && result->total_rows != result->rows,
                     "For the total, a study's arms with the same control group are combined, so that nobody counts "
                     "twice.",
                     out);
-    if (report->has_overlap && !has_total)
-        evd_meta_add("The subgroups may share participants, so they are neither added up nor tested for differences.",
-                     out);
-    else
-        evd_meta_add_if(result->settings.omits_subgroup_test && result->settings.totals != EVD_META_NO_TOTALS,
-                        "The subgroups share participants, so they are not tested for differences.", out);
+    evd_meta_add_if(report->has_overlap && result->subgroup_count < 2,
+                    "Several rows may share participants, so there is no total.", out);
+    evd_meta_add_if(result->subgroup_count > 1 && untested[0] != '\0', untested, out);
     for (size_t i = 0; result->subgroup_test.df > 0 && i < result->subgroup_count; i++)
         evd_meta_add_if(result->subgroups[i].is_unstated,
                         EVD_META_PRINT(out->arena, "The test for differences leaves out “%s”.",

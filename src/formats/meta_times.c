@@ -45,14 +45,20 @@ bool evd_meta_times_differ(const struct evd_meta_report *report, bool is_estimab
     return set.earliest != set.latest || (set.earliest != NULL) + set.named_count + set.has_unstated > 1;
 }
 
+/* A series of measurements has times without a unit, and "at 7" alone would not read as a time. */
+static const char *name_of(const struct evd_meta_time *time, struct evd_arena *arena) {
+    const char *name = evd_meta_name(time->name, "", arena);
+    return name[strspn(name, "0123456789.-")] == '\0' ? EVD_META_PRINT(arena, "time %s", name) : name;
+}
+
 static const char *describe(const struct time_set *set, struct evd_arena *arena) {
     const char *parts[MOST_NAMED_TIMES + 3], *text = "";
     size_t count = 0;
-    if (set->earliest != NULL) parts[count++] = evd_meta_name(set->earliest->name, "", arena);
+    if (set->earliest != NULL) parts[count++] = name_of(set->earliest, arena);
     if (set->earliest != set->latest)
-        parts[0] = EVD_META_PRINT(arena, "%s to %s", parts[0], evd_meta_name(set->latest->name, "", arena));
+        parts[0] = EVD_META_PRINT(arena, "%s to %s", parts[0], name_of(set->latest, arena));
     for (size_t i = 0; i < set->named_count; i++)
-        parts[count++] = evd_meta_name(set->named[i]->name, "", arena);
+        parts[count++] = name_of(set->named[i], arena);
     if (set->has_more_names) parts[count++] = "other times";
     if (set->has_unstated && count > 0) parts[count++] = "an unstated time";
     for (size_t i = 0; i < count; i++)

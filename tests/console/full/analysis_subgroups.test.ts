@@ -26,7 +26,7 @@ async function edit(page: Page, section: string, change: () => Promise<unknown>)
   await click(page, 'Save and show the plot');
 }
 
-story('two reviewers enter men and women in another order, and get subtotals and then a total', async () => {
+story('two reviewers enter men and women in another order, and get a row for each and a total', async () => {
   const { review, ada, ben, show } = await trial(
     listing({ Death: { type: 'events', direction: 'lower', times: ['1 year'] } }),
   );
@@ -57,9 +57,8 @@ story('two reviewers enter men and women in another order, and get subtotals and
   await visit(page, 'Analyses');
   await click(page, 'Create the forest plot');
   await edit(page, 'Model, subgroups', () => choose(page, 'Subgroups', 'By participants, such as men and women'));
-  await sees(page, 'may share participants');
+  await sees(page.locator('.plot'), 'Subgroup differences');
   assert.deepEqual(await labels(page), ['Abbott', 'Abbott']);
-  await click(page, 'They share nobody');
   await pooled(page, /0\.50.*2 comparisons from 1 study/);
 });
 

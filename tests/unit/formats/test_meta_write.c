@@ -148,6 +148,7 @@ END_TEST
 static const struct evd_meta_time weeks_36 = {.name = EVD_TEXT_INIT("36 weeks"), .has_days = true, .days = 252},
                                   years_3 = {.name = EVD_TEXT_INIT("3 years"), .has_days = true, .days = 1096},
                                   months_36 = {.name = EVD_TEXT_INIT("36 months"), .has_days = true, .days = 1096},
+                                  day_7 = {.name = EVD_TEXT_INIT("7")},
                                   discharge = {.name = EVD_TEXT_INIT("discharge")};
 
 static void set_times(const struct evd_meta_time *first, const struct evd_meta_time *second) {
@@ -170,6 +171,7 @@ START_TEST(a_title_names_the_times_that_were_pooled) {
         {"Death at 36 weeks to 3 years", &years_3, &weeks_36, "Death at 36 weeks to 3 years"},
         {"Death at home", &discharge, &weeks_36, "Death at home (results at 36 weeks or discharge)"},
         {"Death", &years_3, &years_3, "Death"},
+        {"Weight at 7", &day_7, &day_7, "Weight at time 7"},
         {"Death", NULL, NULL, "Death"},
     };
     analyse_trials(2);

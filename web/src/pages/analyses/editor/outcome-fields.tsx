@@ -31,7 +31,7 @@ export function OutcomeFields(props: FieldsProps) {
     <>
       <NameChoices
         label={SETTINGS.outcomes}
-        hint="Tick several names only if they mean the same."
+        hint="Tick several only if they mean the same, or to show them as subgroups."
         reported={formOf(props)?.outcomes ?? []}
         chosen={definition.outcomes}
         onChange={chooseOutcomes}

@@ -10,6 +10,7 @@ function groupings(props: FieldsProps): [string, string][] {
     time: 'By time',
     arm: comparesArms(definition) && 'By arm or dose',
     scale: hasUnit(definition) && 'By scale',
+    outcome: (definition.outcomes.length > 1 || definition.subgroupsWithin === 'outcome') && 'By outcome',
     participants: 'By participants, such as men and women',
   };
   return [
@@ -24,6 +25,10 @@ export function SubgroupFields(props: FieldsProps) {
   const { subgroupsWithin, subgroupQuestionId, sharedControl } = definition;
   const isOfStudy = formOf(props)?.questions.some(({ id }) => id === subgroupQuestionId);
   const maySplitArms = subgroupsWithin === 'arm' || (subgroupQuestionId && !isOfStudy) || definition.experimentsApart;
+  const declaration: [string, string][] =
+    subgroupsWithin === 'participants' || definition.totals === 'all'
+      ? [['all', 'A total: the subgroups share nobody']]
+      : [];
   return (
     <>
       <Select
@@ -37,11 +42,7 @@ export function SubgroupFields(props: FieldsProps) {
         <Select
           label={SETTINGS.totals}
           none="A total if nobody counts twice"
-          options={[
-            ['all', subgroupsWithin === 'participants' ? 'A total: the subgroups share nobody' : 'Total and subtotals'],
-            ['subtotals', 'Only subtotals'],
-            ['none', 'No pooling'],
-          ]}
+          options={[...declaration, ['subtotals', 'Only subtotals'], ['none', 'No pooling']]}
           value={definition.totals}
           onChange={(totals) => onChange({ totals })}
         />

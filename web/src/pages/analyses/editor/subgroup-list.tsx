@@ -14,6 +14,7 @@ type Subgroup = Schemas['ListedSubgroup'];
 function knownNames(props: Props): string[] {
   const { definition, sorting } = props;
   const kind = definition.subgroupsWithin;
+  if (kind === 'outcome') return definition.outcomes;
   if (kind === 'arm') return armsOf(sorting, definition.interventionId);
   if (definition.subgroupsByBias) return ['Low', 'Some concerns', 'Unclear', 'Moderate', 'High', 'Serious', 'Critical'];
   if (!kind) return formOf(props)?.moderators.find(({ id }) => id === definition.subgroupQuestionId)?.choices ?? [];
