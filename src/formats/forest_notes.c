@@ -55,6 +55,14 @@ static void draw_cautions(struct notes *notes, const struct evd_meta_report *rep
     notes->y += FOREST_GAP / 2;
 }
 
+/* Several times are in the title and beside the rows. One that all rows share may be in neither. */
+static void draw_time(struct notes *notes, const struct evd_meta_report *report) {
+    struct evd_arena *arena = notes->out->arena;
+    const char *time = evd_meta_pooled_times(report, arena);
+    draw_if(notes, !evd_meta_times_differ(report, false) && strstr(evd_meta_title(report, arena), time) == NULL,
+            EVD_META_PRINT(arena, "All results are at %s.", time));
+}
+
 static void draw_model(struct notes *notes, const struct evd_meta_report *report) {
     const struct evd_meta_result *result = report->result;
     const struct evd_meta_survey survey = evd_meta_survey_of(result);
@@ -180,6 +188,7 @@ static void draw_not_estimable(struct notes *notes, const struct evd_meta_result
 int evd_forest_draw_notes(const struct evd_meta_report *report, int y, int width, struct evd_buffer *out) {
     struct notes notes = {.out = out, .y = y, .width = width};
     draw_cautions(&notes, report);
+    draw_time(&notes, report);
     draw_model(&notes, report);
     draw_pooling(&notes, report);
     for (enum evd_meta_mark mark = 0; mark < EVD_META_MARKS; mark++)

@@ -155,11 +155,11 @@ story('each study that waits has its remedy beside it, and a late name is not so
 
 story('a finding leads to the study in its analysis', async () => {
   const { page, add } = await analysedReview();
-  await add({ Abbott: {}, Baker: {}, Chen: { time: '2 months' } });
+  await add({ Abbott: {}, Baker: {}, Chen: { time: '1 year' } });
   await firstPlot(page);
   await visit(page, 'Checks');
   await click(page, 'Open the analysis');
-  await sees(page.locator('.analysis-study:focus'), 'Also pool “2 months”');
+  await sees(page.locator('.analysis-study:focus'), 'Also pool “1 year”');
 });
 
 story('an analysis is defined, viewed, downloaded, copied, edited beside a colleague, and deleted', async () => {

@@ -96,6 +96,7 @@ story('a lead sorts outcomes, settles a change, and shapes the plot with subgrou
     Fofana: { time: 'End of treatment' },
   });
   await edit(page, 'Window of time', async () => {
+    assert.equal(await page.getByRole('checkbox', { name: 'Week 6' }).count(), 0, 'it is sorted as 6 weeks');
     await textbox(page, 'From').fill('4 weeks');
     await textbox(page, 'To').fill('12 weeks');
   });
@@ -107,7 +108,7 @@ story('a lead sorts outcomes, settles a change, and shapes the plot with subgrou
   await plotRow(page, 'Evans', '−14.00').waitFor();
   await enter(page, 'When is “End of treatment” in this study?', '8 weeks');
   await pooled(page, /−10\.00.*6 studies/);
-  await page.getByRole('heading', { name: 'Pain at 6 weeks to 8 weeks' }).waitFor();
+  await page.getByRole('heading', { name: 'Pain (results at 6 weeks to 8 weeks)' }).waitFor();
 
   await edit(page, 'Meta-regression', async () => {
     await page.getByRole('checkbox', { name: 'Mean age' }).check();

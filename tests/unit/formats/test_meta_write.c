@@ -190,6 +190,7 @@ START_TEST(rows_show_their_times_only_when_these_differ) {
     report.outcome = EVD_TEXT("Death");
     set_times(&years_3, &years_3);
     LACKS(FOREST, "Trial, ");
+    HAS(FOREST, "All results are at 3 years.");
     HAS(METHODS, "For Death at 3 years (drug versus placebo)");
     set_times(&years_3, &weeks_36);
     HAS(FOREST, "Trial, 3 years");

@@ -4,6 +4,7 @@ import { Button, Field } from '../../../ui/controls';
 import { useAction, useNavigate } from '../../../ui/hooks';
 import { Card, ErrorNote, Note } from '../../../ui/layout';
 import { useUnsent } from '../../../ui/unsent';
+import { withSortedNames } from '../sorting/names';
 import { SuggestedArms } from '../sorting/suggested-arms';
 import { applicable, combined, SETTINGS, type Analysis, type Definition } from '../definition';
 import { NoData } from '../proposals/no-data';
@@ -21,8 +22,9 @@ type Props = { source?: string; isCopy: boolean; list: Schemas['AnalysisList']; 
 type Draft = { base?: Analysis; input: Definition };
 
 function firstDraft({ source, isCopy, survey }: Props, stored?: Analysis): Draft | undefined {
-  if (stored && isCopy) return { input: { ...stored.definition, name: `${stored.definition.name} (copy)` } };
-  if (source) return stored && { base: stored, input: stored.definition };
+  const input = stored && withSortedNames(stored.definition, survey.outcomeSorting);
+  if (input && isCopy) return { input: { ...input, name: `${input.name} (copy)` } };
+  if (source) return input && { base: stored, input };
   const form = survey.forms.find(({ outcomes }) => outcomes.length > 0);
   return form && { input: { name: '', formId: form.id, measure: 'RR', outcomes: [], times: [] } };
 }

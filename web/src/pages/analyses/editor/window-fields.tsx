@@ -5,8 +5,8 @@ type Window = Schemas['TimeWindow'];
 type Props = { window?: Window; onChange: (window: Window | undefined) => void };
 
 const PARTS = [
-  { key: 'from', label: 'From', placeholder: 'Such as 3 months' },
-  { key: 'to', label: 'To', placeholder: 'Such as 6 months' },
+  { key: 'from', label: 'From', placeholder: 'e.g. 3 months' },
+  { key: 'to', label: 'To', placeholder: 'e.g. 6 months' },
   { key: 'preferred', label: 'Preferred time', placeholder: 'The latest' },
 ] as const;
 

@@ -9,7 +9,7 @@ import type { Result } from './use-result';
 type Props = { result: Result; regression: Schemas['AnalysisRegression'] };
 
 export function Regression({ result, regression }: Props) {
-  const { coefficients, rowCount, lacking, test, heterogeneity, tau2, warning } = regression;
+  const { coefficients, rowCount, lacking, test, heterogeneity, tau2, tau2Between, tau2Within, warning } = regression;
   const { definition } = result.analysis;
   const number = (value: string) => numberText(value, 3);
   return (
@@ -37,7 +37,8 @@ export function Regression({ result, regression }: Props) {
           'Rows with all values': String(rowCount),
           'Test of the moderators': test && testText(definition.hartungKnapp ? 'F' : 'Q', test),
           'Residual heterogeneity': heterogeneity && testText('Q', heterogeneity),
-          'Residual variance': tau2 && `τ² = ${number(tau2)}`,
+          'Residual variance between studies': tau2 && `τ² = ${number(tau2Between ?? tau2)}`,
+          'Residual variance within studies': tau2Within && `τ² = ${number(tau2Within)}`,
           'Left out for lack of a value': lacking.join('; '),
         }}
       />

@@ -1,6 +1,6 @@
 // Sorting outcomes and times into the review's own names, with the steps that sort arms. Pure.
 import type { Schemas } from '@evidenced/client';
-import { nameKey, sameName } from '../definition';
+import { nameKey, sameName, type Definition } from '../definition';
 import type { Sorting, Step } from './sorting';
 
 export type NameSorting = Schemas['OutcomeSorting'];
@@ -43,6 +43,14 @@ export const applyNameSteps = (base: NameSorting, list: NameList, steps: Step[])
   ...base,
   [list]: steps.reduce(applyToEntries, base[list]),
 });
+
+/** The definition in the review's present names, which the editor offers. */
+export function withSortedNames(definition: Definition, sorting: NameSorting): Definition {
+  const sorted = (list: NameList) => [
+    ...new Set(definition[list].map((name) => entryOf(sorting[list], name)?.sortedAs ?? name)),
+  ];
+  return { ...definition, outcomes: sorted('outcomes'), times: sorted('times') };
+}
 
 /** A result without a time has an empty name, which cannot be sorted. */
 export const sortable = (reported: Reported[]): Reported[] =>

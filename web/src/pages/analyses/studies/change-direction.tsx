@@ -13,9 +13,6 @@ export function ChangeDirection({ result, study }: StudyProps) {
   const state = (better?: Direction) => update(changesChange(definition, better, study.id));
   return (
     <div class="row tight" role="group" aria-label="Direction of its changes">
-      {isAsked && (
-        <small>If less pain is printed as −8, lower is better. If it is an improvement of 8, higher is.</small>
-      )}
       {stated ? (
         <>
           <span>{CHANGE_DIRECTIONS[stated]}.</span>
@@ -27,6 +24,9 @@ export function ChangeDirection({ result, study }: StudyProps) {
         (['lower', 'higher'] as const).map((better) => (
           <Button onClick={() => state(better)}>{CHANGE_DIRECTIONS[better]}</Button>
         ))
+      )}
+      {isAsked && (
+        <small>If less pain is printed as −8, lower is better. If it is an improvement of 8, higher is.</small>
       )}
     </div>
   );
