@@ -15,9 +15,12 @@ CONTINUOUS <- "MD"  # or "SMD". Results in different units get separate plots un
 SAME_ARMS <- list()
 # The direction of benefit of scales, in place of the column `better`, such as c("SF-36" = "higher", "VAS" = "lower").
 BETTER <- c()
+# A fall of 8 may be printed as -8 or as an improvement of 8. To pool a study's changes with final scores, give 1 if they
+# are follow-up minus baseline, or -1 if they are the reverse, such as c("Lund 2020" = 1, "Berg 2019" = -1).
+CHANGE_SIGN <- c()
 # Does `subgroup` name experiments, each with its own arms? The download sets this from the form.
 EXPERIMENTS <- FALSE
-stopifnot(BETTER %in% c("lower", "higher"))
+stopifnot(BETTER %in% c("lower", "higher"), CHANGE_SIGN %in% c(1, -1))
 
 read_effects <- function(path) {
   texts <- c("study", "outcome", "time", "subgroup", "treatment", "control", "type", "study_id",
@@ -131,6 +134,9 @@ without_unusable <- function(d) {
   d <- declined(d, raw & d$design == "crossover", "crossover trial without a paired estimate")
   d <- declined(d, raw & d$design == "cluster" & is.na(d$cluster_size * d$icc), "cluster trial without cluster size or ICC")
   d <- declined(d, !raw & d$measure == "RD" & abs(d$yi) > 1, "a risk difference that is not a proportion")
+  finals <- d$study_id[d$pooled & d$score != "change"]
+  unsigned <- d$score == "change" & !d$study %in% names(CHANGE_SIGN) & !d$study_id %in% finals
+  d <- declined(d, unsigned & length(finals) > 0, "the direction of its change is not stated (see CHANGE_SIGN in analysis.R)")
   stated <- d$better != ""
   unclear <- length(distinct(d$better)) > 1 | (any(stated) & !tolower(d$unit) %in% c("", tolower(d$unit[stated])))
   declined(d, d$measure == "SMD" & !stated & unclear, "the direction of its scale is not stated (see BETTER in analysis.R)")
@@ -189,6 +195,7 @@ effect_of <- function(r) {
     correlation = escalc("ZCOR", ri = r$ri, ni = r$ni),
     diagnostic = escalc("OR", ai = r$tp, bi = r$fn, ci = r$fp, di = r$tn),
     estimate = r)
+  if (r$type == "dichotomous" && r$measure == "RD") e$yi <- r$ai / r$n1i - r$ci / r$n2i # only its variance takes 0.5
   as.numeric(c(e$yi, e$vi))
 }
 
@@ -203,6 +210,8 @@ counts_of <- function(r) {
     c("", ""))
 }
 
+group_counts <- function(d) intersect(c("xi", "ni", "ti"), names(d))
+
 # The rows of one experiment as one, with yi and vi. `better` is the plot's direction of benefit.
 with_effect <- function(arms, better) {
   r <- combined_arms(arms)
@@ -211,8 +220,14 @@ with_effect <- function(arms, better) {
   if (r$type == "estimate") {
     r <- noted(r, r$design %in% c("cluster", "crossover"), "check that the estimate allows for the design")
   } else if (r$design == "cluster") {
-    r$vi <- r$vi * (1 + (r$cluster_size - 1) * r$icc) # section 23.1.5
+    design_effect <- 1 + (r$cluster_size - 1) * r$icc # section 23.1.5
+    r$vi <- r$vi * design_effect
+    r[group_counts(r)] <- r[group_counts(r)] / design_effect
     r <- noted(r, 1, "cluster trial, variance multiplied by the design effect")
+  }
+  if (r$score == "change" && isTRUE(CHANGE_SIGN[r$study] == -1)) {
+    r$yi <- -r$yi
+    r <- noted(r, 1, "sign reversed, because its change is baseline minus follow-up")
   }
   if (!r$better %in% c("", better)) {
     r$yi <- -r$yi
@@ -220,6 +235,7 @@ with_effect <- function(arms, better) {
   }
   events <- switch(r$type, dichotomous = r$ai + r$ci, rate = r$x1i + r$x2i, NA)
   r <- declined(r, events %in% 0 && r$measure != "RD", "no events in either arm") # section 10.4.4.2
+  r <- declined(r, r$type == "dichotomous" && r$measure == "OR" && isTRUE(events == r$n1i + r$n2i), "everybody had the event")
   declined(r, !(is.finite(r$yi) && is.finite(r$vi) && r$vi > 0), "no effect size or variance")
 }
 
@@ -229,6 +245,7 @@ combined_experiments <- function(s) {
   r$label <- r$study
   if (nrow(s) == 1) return(r)
   r[c("yi", "vi", "note")] <- list(weighted.mean(s$yi, 1 / s$vi), 1 / sum(1 / s$vi), joined(s$note))
+  r[group_counts(r)] <- lapply(s[group_counts(r)], sum)
   r[c("comparisons", "counts1", "counts2")] <- list(nrow(s), paste(nrow(s), "comparisons"), "")
   r
 }
@@ -248,11 +265,54 @@ study_rows <- function(s, better) {
 
 # Plots and their notes.
 
-draw <- function(model, d, heading, better, notes) {
+is_ratio <- function(measure) measure %in% c("RR", "OR", "HR", "IRR", "DOR")
+
+# From the scale of the model to that of the axis. A ratio's axis is logarithmic.
+on_axis <- function(measure, x) switch(measure, PLO = plogis(x), IRLN = exp(x), ZCOR = tanh(x), x)
+
+# Estimate and limits of one group's counts, or NULL. The 0.5 in a logit or logarithm would show no cases as a risk.
+observed <- function(measure, counts) {
+  x <- sum(counts$xi)
+  n <- sum(counts$ni)
+  if (measure == "PLO" && !is.na(x)) return(c(x / n, qbeta(0.025, x, n - x + 1), qbeta(0.975, x + 1, n - x)))
+  if (measure == "IRLN" && x %in% 0) c(0, 0, qgamma(0.975, 1) / sum(counts$ti))
+}
+
+# The total on the scale of the model. It is exact for a single group, and if nobody or everybody is a case.
+total_of <- function(model, d) {
+  exact <- observed(d$measure[1], d)
+  if (is.null(exact) || (nrow(d) > 1 && !exact[1] %in% 0:1)) return(c(model$b[1], model$ci.lb, model$ci.ub))
+  structure(if (d$measure[1] == "PLO") qlogis(exact) else log(exact), is_exact = TRUE)
+}
+
+# With few studies or a zero cell, the choice of model can decide the result.
+fragility <- function(model, d) {
   measure <- d$measure[1]
-  scale <- switch(measure, RR = , OR = , HR = , IRR = , DOR = list(atransf = exp),
-                  PLO = list(transf = transf.ilogit, refline = NA), IRLN = list(transf = exp, refline = NA, digits = 4),
-                  ZCOR = list(transf = transf.ztor))
+  cells <- switch(d$type[1], dichotomous = with(d, c(ai, n1i - ai, ci, n2i - ci)), rate = c(d$x1i, d$x2i))
+  if (measure %in% c("PLO", "IRLN") || nrow(d) < 2 || (nrow(d) >= 5 && !0 %in% cells)) return(NULL)
+  has_counts <- !is.null(cells) && !anyNA(cells) && all(d$comparisons == 1 & d$design != "cluster")
+  other <- if (has_counts) mantel_haenszel(d) else rma(yi, vi, data = d, method = "FE")
+  side <- function(m) (m$ci.lb > 0) - (m$ci.ub < 0)
+  if (side(other) == side(model)) return(NULL)
+  shown <- on_axis(measure, c(other$b[1], other$ci.lb, other$ci.ub))
+  shown <- signif(if (is_ratio(measure)) exp(shown) else shown, 3)
+  sprintf("The result depends on the model: a common effect%s gives %s (%s to %s)",
+          if (has_counts) " by Mantel-Haenszel" else "", shown[1], shown[2], shown[3])
+}
+
+# Where one side has no events at all, it is undefined without 0.5 in the rows that have a zero cell.
+mantel_haenszel <- function(d) {
+  fit <- function(...) suppressWarnings(
+    if (d$type[1] == "rate") rma.mh(measure = "IRR", x1i = x1i, t1i = t1i, x2i = x2i, t2i = t2i, data = d, ...)
+    else rma.mh(measure = d$measure[1], ai = ai, n1i = n1i, ci = ci, n2i = n2i, data = d, ...))
+  plain <- fit(drop00 = c(TRUE, FALSE))
+  if (isTRUE(plain$se > 1e-9)) plain else fit(add = c(0.5, 0.5), to = c("only0", "only0"), drop00 = FALSE)
+}
+
+draw <- function(model, total, d, heading, better, notes) {
+  measure <- d$measure[1]
+  has_null <- !measure %in% c("PLO", "IRLN")
+  scale <- c(list(digits = if (measure == "IRLN") 4 else 2), if (is_ratio(measure)) list(atransf = exp))
   label <- switch(measure, PLO = "Proportion", IRLN = "Rate", ZCOR = "Correlation", DOR = "Diagnostic OR", measure)
   if (better != "") label <- paste0(label, " (", better, " is better)")
   columns <- switch(measure, PLO = c("Cases", "n"), IRLN = c("Cases", "Time"), ZCOR = c("r", "n"),
@@ -260,16 +320,29 @@ draw <- function(model, d, heading, better, notes) {
                     paste0(c("Treatment\n", "Control\n"), switch(measure, MD = , SMD = "mean (SD), n", IRR = "events/time", "events/n")))
   lines <- strwrap(notes, 180)
   if (length(lines) > 10) lines <- c(lines[1:9], "The notes continue in pooled.csv.")
-  if (model$k > 1)
+  is_exact <- !is.null(attr(total, "is_exact"))
+  if (model$k > 1 && !is_exact)
     lines <- c(sprintf("Heterogeneity: tau\u00b2 = %.4g, I\u00b2 = %.0f%%, Q = %.2f (df = %d, p %s)", model$tau2, model$I2, model$QE,
                        model$k - 1, if (model$QEp < 0.001) "< 0.001" else sprintf("= %.3f", model$QEp)), lines)
-  limits <- c(d$yi - 1.96 * sqrt(d$vi), d$yi + 1.96 * sqrt(d$vi), model$ci.lb, model$ci.ub, if (is.null(scale$refline)) 0)
-  ticks <- pretty(if (is.null(scale$transf)) limits else scale$transf(limits), 4)
+  rows <- t(sapply(seq_len(nrow(d)), function(i) {
+    c(observed(measure, d[i, ]), on_axis(measure, d$yi[i] + c(0, -1, 1) * qnorm(0.975) * sqrt(d$vi[i])))[1:3]
+  }))
+  total <- on_axis(measure, total)
+  weight <- if (is_exact) prop.table(d[[if (measure == "PLO") "ni" else "ti"]]) * 100 else weights(model)
+  # A row with next to no weight does not set the axis. An arrow shows that its interval goes on.
+  ticks <- pretty(c(rows[weight >= min(1, 10 / model$k), ], total, if (has_null) 0), 4)
   across <- function(widths) min(ticks) + widths * diff(range(ticks))
   par(mar = c(5 + length(lines), 4.5, 3, 2))
-  do.call(forest, c(list(model, header = TRUE, main = heading, xlab = label, addfit = model$k > 1, showweights = TRUE, cex = 0.8,
-                         at = ticks, xlim = across(c(-1.9, 1.9)), ilab = cbind(d$counts1, d$counts2),
-                         ilab.xpos = across(c(-0.85, -0.3))), scale))
+  do.call(forest, c(list(rows[, 1], ci.lb = rows[, 2], ci.ub = rows[, 3], slab = d$label, header = TRUE, main = heading,
+                         xlab = label, cex = 0.8, psize = 0.5 + sqrt(weight / max(weight)), refline = if (has_null) 0 else NA,
+                         at = ticks, xlim = across(c(-1.9, 1.9)), ylim = c(if (model$k > 1) -1.5 else 0.5, model$k + 3),
+                         ilab = cbind(d$counts1, d$counts2, sprintf("%.1f%%", weight)),
+                         ilab.xpos = across(c(-0.85, -0.3, 1.15))), scale))
+  if (model$k > 1) {
+    abline(h = 0)
+    do.call(addpoly, c(list(total[1], ci.lb = total[2], ci.ub = total[3], rows = -1, cex = 0.8,
+                            mlab = if (is_exact) "Total (exact interval)" else "Random-effects model"), scale))
+  }
   if (any(d$type != "estimate")) text(across(c(-0.85, -0.3)), model$k + 2, columns, font = 2, cex = 0.8, xpd = TRUE)
   mtext(c(lines, ""), side = 1, line = 3.5 + seq_len(length(lines) + 1), adj = 0, cex = 0.7)
 }
@@ -336,8 +409,11 @@ analyse <- function(d, effects, left_out) {
   model <- tryCatch(rma(yi, vi, slab = label, data = d, control = list(stepadj = 0.5, maxiter = 1000, threshold = 1e-8)),
                     error = conditionMessage)
   if (is.character(model)) return(without_plot(transform(line, notes = joined(c(model, notes), "; ")), heading))
-  draw(model, d, heading, better, line$notes)
-  line[c("k", "estimate", "ci.lb", "ci.ub", "I2")] <- list(model$k, model$b[1], model$ci.lb, model$ci.ub, model$I2)
+  total <- total_of(model, d)
+  line$notes <- joined(c(fragility(model, d), notes), "; ")
+  draw(model, total, d, heading, better, line$notes)
+  is_exact <- !is.null(attr(total, "is_exact"))
+  line[c("k", "estimate", "ci.lb", "ci.ub", "I2")] <- as.list(c(model$k, total, if (is_exact) 0 else model$I2))
   line
 }
 

@@ -1,4 +1,4 @@
-/* Only the lines of rows have yi and vi, so pooling the whole file counts nobody twice. */
+/* Only rows have yi and vi. Pooling the lines whose in_total is 1 counts nobody twice. */
 #include "evidenced/formats/csv_write.h"
 #include "formats/meta_text.h"
 
@@ -17,6 +17,8 @@ struct line {
     const struct evd_meta_row *row; /* each of these may be NULL */
     const struct evd_meta_data *data;
     const struct evd_meta_row_result *computed;
+    struct evd_text time;
+    bool is_in_total;
 };
 
 static void put_text(struct table *table, const char *column, struct evd_text text) {
@@ -49,22 +51,36 @@ static void put_data(struct table *table, const struct line *line) {
 }
 
 static void put_effect(struct table *table, const struct line *line) {
-    const struct evd_meta_result *result = table->report->result;
     const struct evd_meta_row_result *row =
         line->computed != NULL ? line->computed
                                : &(struct evd_meta_row_result){.effect.estimability = EVD_META_UNUSABLE};
-    enum evd_meta_measure measure = result->settings.measure;
     bool has_effect = row->effect.estimability == EVD_META_ESTIMABLE, has_rest = row->without.status == EVD_META_FITTED;
     put_number(table, "zero_cell_corrected", has_effect, row->effect.is_corrected);
     put_number(table, "yi", has_effect, row->effect.estimate);
     put_number(table, "vi", has_effect, row->effect.variance);
-    put_number(table, "estimate", has_effect, evd_meta_to_natural(measure, row->effect.estimate));
-    put_number(table, "ci_lower", has_effect, evd_meta_to_natural(measure, row->interval.lower));
-    put_number(table, "ci_upper", has_effect, evd_meta_to_natural(measure, row->interval.upper));
-    put_number(table, "weight_percent", has_effect && result->overall.status == EVD_META_FITTED, row->weight);
-    put_number(table, "without_estimate", has_rest, evd_meta_to_natural(measure, row->without.estimate));
-    put_number(table, "without_ci_lower", has_rest, evd_meta_to_natural(measure, row->without.interval.lower));
-    put_number(table, "without_ci_upper", has_rest, evd_meta_to_natural(measure, row->without.interval.upper));
+    put_number(table, "estimate", has_effect, row->shown.estimate);
+    put_number(table, "ci_lower", has_effect, row->shown.lower);
+    put_number(table, "ci_upper", has_effect, row->shown.upper);
+    put_number(table, "weight_percent", row->has_weight, row->weight);
+    put_number(table, "without_estimate", has_rest, row->without.shown.estimate);
+    put_number(table, "without_ci_lower", has_rest, row->without.shown.lower);
+    put_number(table, "without_ci_upper", has_rest, row->without.shown.upper);
+}
+
+static void put_moderators(struct table *table, const struct evd_meta_row *row) {
+    const struct evd_meta_settings *settings = &table->report->result->settings;
+    struct evd_arena *arena = table->writer.buffer->arena;
+    for (size_t i = 0; i < settings->moderator_count; i++) {
+        const struct evd_meta_moderator *moderator = &settings->moderators[i];
+        const char *column =
+            table->is_heading ? EVD_META_PRINT(arena, "moderator: %s", evd_meta_name(moderator->name, "", arena)) : "";
+        const struct evd_meta_value value =
+            row == NULL || row->moderators == NULL ? (struct evd_meta_value){0} : row->moderators[i];
+        if (moderator->is_numeric)
+            put_number(table, column, value.is_present, value.number);
+        else
+            put_text(table, column, value.is_present ? value.choice : EVD_TEXT(""));
+    }
 }
 
 static void put_line(struct table *table, struct line line) {
@@ -89,29 +105,46 @@ static void put_line(struct table *table, struct line line) {
     }
     if (table->has_figures)
         put_number(table, "from_figure", line.computed != NULL, line.row != NULL && line.row->is_from_figure);
+    put_text(table, "time", line.time);
+    put_number(table, "change", line.data != NULL, line.data != NULL && line.data->is_change);
+    put_number(table, "in_total", line.computed != NULL, line.is_in_total);
+    put_moderators(table, line.row);
     evd_csv_write_end(&table->writer);
+}
+
+/* The row, and then any experiments that it combines. */
+static void put_row(struct table *table, struct line line) {
+    const struct evd_meta_row *row = line.row;
+    enum evd_meta_estimability estimability = line.computed->effect.estimability;
+    line.label = row->label;
+    line.reason = evd_text_from(evd_meta_estimability_reason(estimability));
+    line.data = &row->data;
+    line.is_in_total &= estimability == EVD_META_ESTIMABLE;
+    put_line(table, line);
+    for (size_t i = 0; i < row->experiment_count; i++)
+        put_line(table,
+                 (struct line){.type = "experiment", .label = row->label, .row = row, .data = &row->experiments[i]});
 }
 
 void evd_meta_write_csv(const struct evd_meta_report *report, struct evd_buffer *out) {
     struct table table = {
         .report = report, .is_heading = true, .has_figures = evd_meta_has_mark(report, EVD_META_MARK_FIGURE)};
     evd_csv_writer_init(&table.writer, out, true);
+    table.writer.is_printable = true;
     put_line(&table, (struct line){0});
     table.is_heading = false;
-    for (size_t i = 0; i < report->result->row_count; i++) {
-        const struct evd_meta_row *row = &report->result->rows[i];
-        const struct evd_meta_row_result *computed = &report->result->row_results[i];
-        struct evd_text reason = evd_text_from(evd_meta_estimability_reason(computed->effect.estimability));
-        put_line(&table, (struct line){.type = "row",
-                                       .label = row->label,
-                                       .reason = reason,
-                                       .row = row,
-                                       .data = &row->data,
-                                       .computed = computed});
-        for (size_t at = 0; at < row->experiment_count; at++)
-            put_line(&table, (struct line){
-                                 .type = "experiment", .label = row->label, .row = row, .data = &row->experiments[at]});
-    }
+    const struct evd_meta_result *result = report->result;
+    for (size_t i = 0; i < result->row_count; i++)
+        put_row(&table, (struct line){.type = "row",
+                                      .row = &result->rows[i],
+                                      .computed = &result->row_results[i],
+                                      .time = evd_text_from(evd_meta_row_times(report, i, out->arena)),
+                                      .is_in_total = !result->is_within_subgroups});
+    for (size_t i = 0; result->total_row_results != result->row_results && i < result->total_row_count; i++)
+        put_row(&table, (struct line){.type = "totalRow",
+                                      .row = &result->total_rows[i],
+                                      .computed = &result->total_row_results[i],
+                                      .is_in_total = true});
     for (size_t i = 0; i < report->omission_count; i++)
         put_line(&table, (struct line){.type = "omitted",
                                        .label = report->omissions[i].label,

@@ -10,6 +10,10 @@
 #include <assert.h>
 #include <jansson.h>
 
+enum { MODERATORS = 3 };
+/* An analysis regresses on as many of them as its `moderators` says. The second is a choice. */
+static const char *const moderator_columns[MODERATORS] = {"dose", "kind", "year"};
+
 static double number(const json_t *object, const char *key) {
     return json_number_value(json_object_get(object, key));
 }
@@ -33,29 +37,56 @@ static struct evd_meta_row read_row(const json_t *json, enum evd_meta_measure me
         .se = number(json, "se"),
         .is_reversed = number(json, "sign") < 0,
     };
+    struct evd_meta_value *moderators = EVD_NEW_ARRAY(arena, struct evd_meta_value, MODERATORS);
+    for (size_t i = 0; i < MODERATORS; i++) {
+        const json_t *value = json_object_get(json, moderator_columns[i]);
+        moderators[i] = (struct evd_meta_value){.is_present = json_is_number(value) || json_is_string(value),
+                                                .number = json_number_value(value),
+                                                .choice = text(json, moderator_columns[i])};
+    }
     return (struct evd_meta_row){.label = study,
+                                 .moderators = moderators,
                                  .study_id = evd_uuid_derive("study", &study, 1),
                                  .subgroup = text(json, "subgroup"),
                                  .judgements = judgement,
                                  .data = data};
 }
 
-static struct evd_meta_result analyse(const json_t *json, struct evd_arena *arena) {
-    const json_t *given = json_object_get(json, "rows");
-    struct evd_meta_settings settings = {
-        .measure = (enum evd_meta_measure)number(json, "measure"),
-        .model = (enum evd_meta_model)number(json, "model"),
-        .is_hartung_knapp = number(json, "knha") > 0,
-        .has_subgroups = json_object_get(json_array_get(given, 0), "subgroup") != NULL,
-    };
+static size_t read_rows(const json_t *given, enum evd_meta_measure measure, struct evd_arena *arena,
+                        const struct evd_meta_row **ret_rows) {
     size_t size = json_array_size(given), count = 0;
     struct evd_meta_row *rows = EVD_NEW_ARRAY(arena, struct evd_meta_row, size);
     for (size_t i = 0, first = 0; i < size; i++) {
-        rows[i] = read_row(json_array_get(given, i), settings.measure, arena);
+        rows[i] = read_row(json_array_get(given, i), measure, arena);
         if (number(json_array_get(given, i), "row") == number(json_array_get(given, i + 1), "row")) continue;
         rows[count++] = evd_meta_rows_combine(&rows[first], i + 1 - first, arena);
         first = i + 1;
     }
+    *ret_rows = rows;
+    return count;
+}
+
+static struct evd_meta_result analyse(const json_t *json, struct evd_arena *arena) {
+    const json_t *given = json_object_get(json, "rows");
+    struct evd_meta_moderator *moderators = EVD_NEW_ARRAY(arena, struct evd_meta_moderator, MODERATORS);
+    static const struct evd_text kinds[] = {{"a", 1}, {"b", 1}, {"c", 1}};
+    for (size_t i = 0; i < MODERATORS; i++)
+        moderators[i] = (struct evd_meta_moderator){
+            .name = evd_text_from(moderator_columns[i]), .is_numeric = i != 1, .choices = kinds, .choice_count = 3};
+    struct evd_meta_settings settings = {
+        .measure = (enum evd_meta_measure)number(json, "measure"),
+        .model = (enum evd_meta_model)number(json, "model"),
+        .conventions = number(json, "revman") > 0 ? EVD_META_REVMAN_5 : EVD_META_METAFOR,
+        .is_hartung_knapp = number(json, "knha") > 0,
+        .has_subgroups = json_object_get(json_array_get(given, 0), "subgroup") != NULL,
+        .totals = (enum evd_meta_totals)number(json, "totals"),
+        .moderators = moderators,
+        .moderator_count = (size_t)number(json, "moderators"),
+    };
+    const struct evd_meta_row *rows;
+    size_t count = read_rows(given, settings.measure, arena, &rows);
+    settings.total_row_count =
+        read_rows(json_object_get(json, "totalRows"), settings.measure, arena, &settings.total_rows);
     return evd_meta_analyse(settings, rows, count, arena);
 }
 
@@ -64,30 +95,63 @@ static void write_fit(const struct evd_meta_fit *fit, struct evd_buffer *out) {
     evd_buffer_print(out, "c(fitted=%d,b=%.17g,se=%.17g,zval=%.17g,pval=%.17g,ci.lb=%.17g,ci.ub=%.17g,",
                      fit->status == EVD_META_FITTED, fit->estimate, fit->se, fit->statistic, fit->p,
                      fit->interval.lower, fit->interval.upper);
+    evd_buffer_print(out, "shown=c(%.17g,%.17g,%.17g),exact=%d,between=%.17g,within=%.17g,disagrees=%d,",
+                     fit->shown.estimate, fit->shown.lower, fit->shown.upper, fit->shown.is_exact,
+                     fit->tau2_between_studies, fit->tau2_within_studies, fit->fragility.models_disagree);
+    evd_buffer_print(out, "other=c(%.17g,%.17g,%.17g),events=c(%.17g,%.17g),n=c(%.17g,%.17g),",
+                     fit->fragility.other.estimate, fit->fragility.other.lower, fit->fragility.other.upper,
+                     fit->sums.intervention.events, fit->sums.comparator.events, fit->sums.intervention.n,
+                     fit->sums.comparator.n);
     evd_buffer_print(out,
                      "QE=%.17g,QEp=%.17g,I2=%.17g,tau2=%.17g,tau2.lb=%.17g,tau2.ub=%.17g,pi.lb=%.17g,pi.ub=%.17g),\n",
                      fit->heterogeneity.q, fit->heterogeneity.p, fit->i2, fit->tau2, fit->tau2_interval.lower,
                      fit->tau2_interval.upper, fit->prediction.lower, fit->prediction.upper);
 }
 
+static void write_regression(const struct evd_meta_regression *regression, struct evd_buffer *out) {
+    assert(regression->status != EVD_META_REGRESSION_NOT_CONVERGED);
+    evd_buffer_print(out, "regression=list(fitted=%d,k=%zu,coefficients=rbind(",
+                     regression->status == EVD_META_REGRESSION_FITTED, regression->row_count);
+    for (size_t i = 0; i < regression->coefficient_count; i++) {
+        const struct evd_meta_coefficient *each = &regression->coefficients[i];
+        evd_buffer_print(out, "c(%.17g,%.17g,%.17g,%.17g,%.17g,%.17g),\n", each->estimate, each->se, each->statistic,
+                         each->p, each->interval.lower, each->interval.upper);
+    }
+    evd_buffer_print(out, "NULL),line=rbind(");
+    for (size_t i = 0; regression->has_bubbles && i < EVD_META_BUBBLE_LINE_POINTS; i += 10)
+        evd_buffer_print(out, "c(%.17g,%.17g,%.17g,%.17g),\n", regression->line[i].x, regression->line[i].effect,
+                         regression->line[i].interval.lower, regression->line[i].interval.upper);
+    evd_buffer_print(out,
+                     "NULL),fit=c(QM=%.17g,QMp=%.17g,QE=%.17g,QEp=%.17g,tau2=%.17g,between=%.17g,within=%.17g)),\n",
+                     regression->joint.q, regression->joint.p, regression->residual.q, regression->residual.p,
+                     regression->tau2, regression->tau2_between_studies, regression->tau2_within_studies);
+}
+
+static void write_rows(const struct evd_meta_row_result *rows, size_t count, const char *name, struct evd_buffer *out) {
+    evd_buffer_print(out, "%s=rbind(", name);
+    for (const struct evd_meta_row_result *row = rows; row < rows + count; row++)
+        if (row->effect.estimability == EVD_META_ESTIMABLE)
+            evd_buffer_print(out, "c(yi=%.17g,vi=%.17g,weight=%.17g,shown=c(%.17g,%.17g,%.17g)),\n",
+                             row->effect.estimate, row->effect.variance, row->weight, row->shown.estimate,
+                             row->shown.lower, row->shown.upper);
+    evd_buffer_print(out, "NULL),without_%s=rbind(", name);
+    for (size_t i = 0; i < count; i++)
+        if (rows[i].without.row_count > 0) write_fit(&rows[i].without, out);
+    evd_buffer_print(out, "NULL),");
+}
+
 static void write_numbers(const struct evd_meta_report *report, struct evd_buffer *out) {
     const struct evd_meta_result *result = report->result;
     evd_buffer_print(out, "list(fit=");
     write_fit(&result->overall, out);
-    evd_buffer_print(out, "rows=rbind(");
-    for (const struct evd_meta_row_result *row = result->row_results; row < result->row_results + result->row_count;
-         row++)
-        if (row->effect.estimability == EVD_META_ESTIMABLE)
-            evd_buffer_print(out, "c(yi=%.17g,vi=%.17g,weight=%.17g),\n", row->effect.estimate, row->effect.variance,
-                             row->weight);
-    evd_buffer_print(out, "NULL),without=rbind(");
-    for (size_t i = 0; i < result->row_count; i++)
-        if (result->row_results[i].without.row_count > 0) write_fit(&result->row_results[i].without, out);
-    evd_buffer_print(out, "NULL),subtotals=rbind(");
+    write_rows(result->row_results, result->row_count, "rows", out);
+    write_rows(result->total_row_results, result->total_row_count, "total", out);
+    if (result->regression != NULL) write_regression(result->regression, out);
+    evd_buffer_print(out, "subtotals=rbind(");
     for (size_t i = 0; i < result->subgroup_count; i++)
         if (result->subgroups[i].fit.row_count > 0) write_fit(&result->subgroups[i].fit, out);
-    evd_buffer_print(out, "NULL),between=c(%.17g,%.17g,%zu),egger=c(%.17g,%.17g,%.17g,%zu))\n", result->subgroup_test.q,
-                     result->subgroup_test.p, result->subgroup_test.df, result->egger.intercept, result->egger.t,
+    evd_buffer_print(out, "NULL),between=c(%.17g,%zu,%.17g),egger=c(%.17g,%.17g,%.17g,%zu))\n", result->subgroup_test.q,
+                     result->subgroup_test.df, result->subgroup_test.p, result->egger.intercept, result->egger.t,
                      result->egger.p, result->egger.df);
 }
 

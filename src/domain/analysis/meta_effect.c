@@ -67,12 +67,22 @@ static struct evd_meta_effect peto(const struct evd_meta_row *row) {
     return (struct evd_meta_effect){.estimate = excess / information, .variance = 1 / information};
 }
 
+/* A stratum in which nobody or everybody had the event says nothing about an odds ratio. */
+static bool has_mixed_stratum(const struct evd_meta_row *row) {
+    const struct evd_meta_data *strata;
+    for (size_t i = 0, count = evd_meta_row_experiments(row, &strata); i < count; i++) {
+        const struct evd_meta_arm *a = &strata[i].intervention, *b = &strata[i].comparator;
+        if (a->events + b->events > 0 && (a->events < a->n || b->events < b->n)) return true;
+    }
+    return false;
+}
+
 static struct evd_meta_effect compare_counts(const struct evd_meta_row *row, enum evd_meta_measure measure) {
     const struct evd_meta_arm *a = &row->data.intervention, *b = &row->data.comparator;
     if (measure != EVD_META_RD && a->events + b->events == 0)
         return (struct evd_meta_effect){.estimability = EVD_META_NO_EVENTS};
-    if ((measure == EVD_META_OR || measure == EVD_META_PETO_OR) && a->events == a->n && b->events == b->n)
-        return (struct evd_meta_effect){.estimability = EVD_META_ALL_EVENTS};
+    if ((measure == EVD_META_OR || measure == EVD_META_PETO_OR) && !has_mixed_stratum(row))
+        return a->events == a->n ? (struct evd_meta_effect){.estimability = EVD_META_ALL_EVENTS} : unusable;
     if (measure == EVD_META_PETO_OR) return peto(row);
     struct evd_meta_effect effect = evd_mantel_haenszel_row(row, measure);
     if (measure == EVD_META_RD && effect.is_corrected) effect.estimate = evd_mantel_haenszel_observed(row, measure);

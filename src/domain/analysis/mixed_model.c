@@ -182,18 +182,29 @@ size_t evd_mixed_dependent_column(const struct evd_mixed_data *data) {
     return factorise_unweighted(data, &fit);
 }
 
-/* A study is explained if projecting its indicator on the design leaves nothing. */
+/*
+ * REML sees only the residuals. Among them, the matrix that marks pairs of rows of one study must not be a multiple of
+ * the identity. So its eigenvalues must differ, which their sum and their sum of squares show.
+ */
 bool evd_mixed_has_levels(const struct evd_mixed_data *data) {
-    struct evd_mixed_fit fit;
-    if (factorise_unweighted(data, &fit) < data->column_count) return false;
-    bool has_several_rows = false, has_unexplained = false;
+    struct evd_mixed_fit fit, products;
+    size_t columns = data->column_count;
+    if (factorise_unweighted(data, &fit) < columns) return false;
+    clear(&products, columns);
+    double sum = 0, squares = 0;
     for (size_t first = 0, row = 0; first < data->row_count; first = row) {
-        double sums[EVD_META_MAX_COEFFICIENTS] = {0};
+        double projected[EVD_META_MAX_COEFFICIENTS] = {0};
         for (; row < data->row_count && data->studies[row] == data->studies[first]; row++)
-            for (size_t j = 0; j < data->column_count; j++)
-                sums[j] += design_row(data, row)[j];
-        has_several_rows |= row - first > 1;
-        has_unexplained |= evd_mixed_variance_at(&fit, sums) < (double)(row - first) * (1 - 1e-6);
+            for (size_t j = 0; j < columns; j++)
+                projected[j] += design_row(data, row)[j];
+        substitute_forward(&fit, projected, projected);
+        add_equation(&products, projected, 0, 1);
+        double size = (double)(row - first), explained = dot(projected, projected, columns);
+        sum += size - explained;
+        squares += size * (size - 2 * explained);
     }
-    return has_several_rows && has_unexplained;
+    for (size_t i = 0; i < columns; i++)
+        for (size_t j = 0; j <= i; j++)
+            squares += (i == j ? 1 : 2) * products.factor[i][j] * products.factor[i][j];
+    return squares - sum * sum / (double)(data->row_count - columns) > 1e-6;
 }

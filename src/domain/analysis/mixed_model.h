@@ -45,7 +45,7 @@ double evd_mixed_joint_statistic(const struct evd_mixed_fit *fit);
 /** The first column that those before it explain, or column_count if there is none. Needs only the design. */
 size_t evd_mixed_dependent_column(const struct evd_mixed_data *data);
 
-/** Can the two variances be told apart? Some study needs several rows, and the design must not explain every study. */
+/** Can the two variances be told apart? Not if each study has one row, or the design explains every study. */
 bool evd_mixed_has_levels(const struct evd_mixed_data *data);
 
 /** REML, from each peak on a grid. Without levels, `between` is 0. False if the search does not converge. */

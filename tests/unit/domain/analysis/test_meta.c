@@ -1,40 +1,6 @@
 /* Expected values are those that metafor 3.8 and R print. check-metafor compares many more. */
-#include "../../../support/test.h"
-
 #include "domain/results/quantile.h"
-#include "evidenced/base/arena.h"
-#include "evidenced/domain/analysis/meta.h"
-
-#include <math.h>
-
-#define NEAR(actual, expected) ck_assert_double_eq_tol(actual, expected, 1e-6 * fabs((double)(expected)) + 1e-300)
-
-static struct evd_arena arena = {.cap_bytes = 1 << 20};
-
-static struct evd_meta_row table(double a, double n1, double c, double n2) {
-    return (struct evd_meta_row){
-        .data = {.intervention = {.events = a, .n = n1}, .comparator = {.events = c, .n = n2}}};
-}
-
-static struct evd_meta_row reported(double estimate, double variance) {
-    return (struct evd_meta_row){.data = {.kind = EVD_META_ESTIMATE, .estimate = estimate, .se = sqrt(variance)}};
-}
-
-/* The first trials of the BCG vaccine in Colditz et al. (1994), by their method of allocation. */
-static struct evd_meta_result bcg(struct evd_meta_settings settings, size_t count) {
-    static const double trials[][4] = {{4, 123, 11, 139},       {6, 306, 29, 303},        {3, 231, 11, 220},
-                                       {62, 13598, 248, 12867}, {33, 5069, 47, 5808},     {180, 1541, 372, 1451},
-                                       {8, 2545, 10, 629},      {505, 88391, 499, 88391}, {29, 7499, 45, 7277},
-                                       {17, 1716, 65, 1665},    {186, 50634, 141, 27338}, {5, 2498, 3, 2341},
-                                       {27, 16913, 29, 17854}};
-    struct evd_meta_row *rows = EVD_NEW_ARRAY(&arena, struct evd_meta_row, count);
-    for (size_t i = 0; i < count; i++) {
-        rows[i] = table(trials[i][0], trials[i][1], trials[i][2], trials[i][3]);
-        rows[i].study_id.bytes[0] = (uint8_t)i;
-        rows[i].subgroup = (struct evd_text){&"rrrraarrrssss"[i], 1};
-    }
-    return evd_meta_analyse(settings, rows, count, &arena);
-}
+#include "meta_rows.h"
 
 START_TEST(each_model_gives_the_values_of_metafor) {
     static const struct {
@@ -131,6 +97,7 @@ START_TEST(far_tails_keep_their_digits) {
     NEAR(evd_t_p_value(-30, 12), 1.1773182e-12);
     NEAR(evd_t_p_value(5, 999), 6.7683619e-07);
     NEAR(evd_chi_squared_critical_value(0.025, 999), 1088.4871);
+    NEAR(evd_f_p_value(900, 1, 12), 1.1773182e-12);
 }
 END_TEST
 
