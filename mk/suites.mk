@@ -62,12 +62,18 @@ $(META_DRIVER): $(META_DRIVER).o $(LIB)
 	@$(CC) $(ALL_LDFLAGS) -o $@ $^ $(ALL_LIBS)
 -include $(META_DRIVER).d
 
+# Debian has no meta. Without micromamba, its tests are skipped unless the R on the PATH has it.
+META_RSCRIPT ?= $(abspath $(BUILD))/tools/r-meta/bin/Rscript
+
+$(abspath $(BUILD))/tools/r-meta/bin/Rscript:
+	@! command -v micromamba >/dev/null || micromamba create -q -y -p $(@D:/bin=) --override-channels -c conda-forge r-meta=8
+
 .PHONY: check-metafor
 
-# check-metafor: compare effects.csv, the analyses and their scripts with metafor (PROFILE=test)
-check-metafor: $(PROGRAMS) $(META_DRIVER) $(NPM_PACKAGES)
+# check-metafor: compare effects.csv, the analyses and their scripts with metafor and meta (PROFILE=test)
+check-metafor: $(PROGRAMS) $(META_DRIVER) $(NPM_PACKAGES) $(META_RSCRIPT)
 	@$(ESBUILD) --platform=node --packages=external --sourcemap --outdir=$(ANALYSIS) $(wildcard tests/analysis/*.test.ts)
-	@$(RUN_NODE) $(ANALYSIS)
+	@META_RSCRIPT=$(META_RSCRIPT) $(RUN_NODE) $(ANALYSIS)
 
 # Reviewers beside background work at full size: forms of up to 2,000 questions, and a sweep of 10,000 sessions.
 

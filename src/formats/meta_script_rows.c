@@ -141,10 +141,13 @@ static void write_raw_effects(const struct evd_meta_script *script) {
                                     "rows$vi <- with(rows, n / (n1i * n2i) + yi^2 / (2 * (n - 3.94)))\n");
         return;
     }
-    const char *options = measure == EVD_META_PETO_OR ? ", add = 0"
-                          : measure == EVD_META_ROM   ? ", correct = FALSE"
-                                                      : "";
-    evd_buffer_print(script->out, "rows <- data.frame(escalc(%s, data = raw%s))\n", script->inputs, options);
+    if (measure == EVD_META_ROM) {
+        evd_meta_script_add(script, "rows <- transform(raw, yi = log(m1i / m2i), "
+                                    "vi = (sd1i / m1i)^2 / n1i + (sd2i / m2i)^2 / n2i)\n");
+        return;
+    }
+    evd_buffer_print(script->out, "rows <- data.frame(escalc(%s, data = raw%s))\n", script->inputs,
+                     measure == EVD_META_PETO_OR ? ", add = 0" : "");
     if (script->info->has_comparator && script->info->scale == EVD_META_LOG &&
         evd_meta_kind_has_counts(script->info->kind))
         evd_buffer_print(script->out, "rows$yi[with(raw, which(%s == 0))] <- NA # no events in either arm\n",

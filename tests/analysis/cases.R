@@ -111,8 +111,7 @@ effects <- function(case) {
   is_reported <- if (is.null(d$se)) logical(nrow(d)) else !is.na(d$se)
   calculated <- function(...) lapply(do.call(metafor::escalc, c(arguments(case), list(...))), as.numeric)
   e <- data.frame(row = d$row, yi = NA, vi = NA)
-  if (!all(is_reported))
-    e[c("yi", "vi")] <- switch(case$measure, PETO = calculated(add = 0), ROM = calculated(correct = FALSE), calculated())
+  if (!all(is_reported)) e[c("yi", "vi")] <- if (case$measure == "PETO") calculated(add = 0) else calculated()
   if (case$measure == "RD") e$yi <- calculated(add = 0)$yi
   if (case$measure %in% c("RR", "OR", "PETO", "IRR")) e$yi[d$e1 + d$e2 == 0] <- NA
   if (case$measure %in% c("OR", "PETO")) e$yi[d$e1 == d$n1 & d$e2 == d$n2] <- NA

@@ -63,20 +63,20 @@ exact <- list(
     count("exact_totals")
   })
 
-# `fit` takes a start, or NULL for metafor's own. metafor climbs to the nearest maximum and stops early on a flat one, so
-# where it differs, it must find our variances at least as likely, and then stay there.
+# `fit` takes variances to fix or start from, or NULL for metafor's own search. That climbs to the nearest maximum and stops
+# early on a flat one. Unless it ends at our variances, metafor must find ours at least as likely, and is compared there.
 likeliest <- function(fit, ours, variances) {
   m <- tryCatch(fit(NULL), error = function(error) NULL)
+  count("agreed_from_own_start", !is.null(m) && all(is_near(ours, variances(m))))
   if (!is.null(m) && all(abs(ours - variances(m)) < 1e-7 * (1e-2 + ours))) return(m)
-  again <- fit(pmax(ours, 1e-12))
-  stopifnot(is.null(m) || logLik(again) > logLik(m) - 1e-7)
+  again <- fit(unname(ours))
+  stopifnot(is.null(m) || logLik(again) > logLik(m) - 1e-9)
   count("local_maxima", !is.null(m) && logLik(again) > logLik(m) + 1e-4)
-  count("differed_from_own_start", is.null(m) || !all(is_near(ours, variances(m))))
   again
 }
 
 three_level_fit <- function(d, ours, mods = ~1) {
-  fit <- function(start) rma.mv(yi, vi, mods = mods, random = ~ 1 | study / row, data = d, control = list(sigma2.init = start))
+  fit <- function(sigma2) rma.mv(yi, vi, mods = mods, random = ~ 1 | study / row, data = d, sigma2 = sigma2)
   likeliest(fit, ours[c("between", "within")], function(m) m$sigma2)
 }
 
@@ -132,10 +132,10 @@ regression <- list(
     agree("fitted", ours$fitted, !is.null(design) && nrow(d) > ncol(design) && qr(design)$rank == ncol(design))
     if (!ours$fitted) return(count("refusals"))
     m <- regression_fit(d, case, reformulate(names), ours$fit)
-    agree_regression(ours, m, 5)
+    agree_regression(ours, m)
     at <- matrix(colMeans(design)[-1], nrow(ours$line), ncol(design) - 1, byrow = TRUE)
     at[, 1] <- ours$line[, 1]
-    agree("line", ours$line[, -1], unlist(unclass(predict(m, newmods = at))[c("pred", "ci.lb", "ci.ub")]), 5)
+    agree("line", ours$line[, -1], unlist(unclass(predict(m, newmods = at))[c("pred", "ci.lb", "ci.ub")]))
     count("fits")
     count("three_levels", !is.null(m$sigma2))
     count("hartung_knapp", case$knha)

@@ -1,61 +1,14 @@
 // Results as papers report them go through the outcomes template into the real metafor, and through analysis.R.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { after, before, test } from 'node:test';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
 import { OUTCOMES } from '../../web/src/templates/outcome-table.js';
-import { confirm, pooled as resultOf } from '../http/support/analyses.js';
 import { parseRecords } from '../http/support/csv.js';
-import { Daemon } from '../http/support/daemon.js';
-import { approve } from '../http/support/gold.js';
 import { CASES, estimated, means, trial } from '../http/support/pooling.js';
 import { republish } from '../http/support/publishing.js';
-import {
-  cells,
-  complete,
-  exported,
-  outcomeTables,
-  questions,
-  type OutcomeTable,
-  type Tree,
-} from '../http/support/results.js';
-import { Review } from '../http/support/review.js';
+import { cells, exported, outcomeTables, questions, type OutcomeTable, type Tree } from '../http/support/results.js';
 import { dataSet, pooled, R, skip } from './r.js';
-
-let daemon: Daemon;
-before(async () => {
-  daemon = await Daemon.start();
-});
-after(() => daemon.done());
-
-/** Two reviewers enter the same, each under their own instance ids. */
-async function extract(studies: (() => Tree)[], asked = OUTCOMES.definition.questions): Promise<Review> {
-  const review = await Review.create(daemon),
-    pair = [await review.member('reviewer'), await review.member('reviewer')];
-  await review.addForm({ target: 2 }, asked);
-  await review.addStudies(studies.map((_, at) => ({ customId: `S${at}` })));
-  for (const [at, tree] of studies.entries())
-    for (const person of pair) await complete(review, person, review.studies[at]!, tree());
-  assert.equal((await approve(review)).approved, studies.length);
-  return review;
-}
-
-/** Runs the served script, and returns its pooled.csv. */
-async function analysed(review: Review, edit = (script: string) => script, withLeftOut = true): Promise<string> {
-  const cwd = mkdtempSync(join(tmpdir(), 'evidenced-analysis-'));
-  try {
-    writeFileSync(join(cwd, 'analysis.R'), edit(await exported(review, 'analysis.R')));
-    writeFileSync(join(cwd, 'effects.csv'), `\ufeff${await exported(review, 'effects.csv')}`);
-    if (withLeftOut) writeFileSync(join(cwd, 'left-out.csv'), `\ufeff${await exported(review, 'left-out.csv')}`);
-    execFileSync('Rscript', ['analysis.R'], { cwd });
-    assert.ok(statSync(join(cwd, 'forest-plots.pdf')).size > 2000);
-    return readFileSync(join(cwd, 'pooled.csv'), 'utf8');
-  } finally {
-    rmSync(cwd, { recursive: true });
-  }
-}
+import { analysed, extract } from './reviews.js';
 
 type Cell = (column: string) => string;
 const bothArms = (format: string, row: (arm: number) => Tree): OutcomeTable => [{ format }, row(1), row(2)];
@@ -406,65 +359,47 @@ test('analysis.R declines subgroups that may overlap, and the checks name them',
   assert.equal((await review.admin.get(`${review.path}/checks`)).text.match(/may share participants/g)?.length, 9);
 });
 
-test('dat.curtis1998 is 102 experiments of 29 studies', { skip }, async () => {
-  const rows = dataSet('dat.curtis1998');
-  const experiment = (row: Record<string, string>): Tree => ({
-    experiment: row['id']!,
-    arm: {
-      instances: [1, 2].map((arm) => ({
-        arm: arm === 1 ? 'Elevated' : 'Ambient',
-        control: arm === 2,
-        n: +row[`n${arm}i`]!,
-        mean: row[`m${arm}i`]!,
-        sd: row[`sd${arm}i`]!,
-      })),
-    },
-  });
+const events = (treated: number, of: number, controls: number, ofControls: number) =>
+  trial(
+    { format: 'events' },
+    { Drug: { events: treated, participants: of }, Placebo: { events: controls, participants: ofControls } },
+  );
+const measuring = (measure: string) => (script: string) =>
+  script.replace('DICHOTOMOUS <- "RR"', `DICHOTOMOUS <- "${measure}"`);
+
+test('analysis.R finds no effect where everybody or nobody had the event', { skip }, async () => {
+  const review = await extract([events(100, 100, 20, 20), events(0, 12, 0, 4), events(38, 40, 38, 40)]);
+  const odds = await analysed(review, measuring('OR'));
+  assert.deepEqual(estimates(odds), ['|1|1.00']);
+  assert.match(odds, /S0 n.d.: not pooled: everybody had the event/);
+  assert.deepEqual(cells(await analysed(review, measuring('RD')), 'k', 'estimate'), ['3|0']);
+});
+
+test('analysis.R warns when Mantel-Haenszel disagrees', { skip }, async () => {
+  const csv = await analysed(await extract([events(172, 4687, 137, 2333), events(2, 52, 0, 53)]));
+  assert.deepEqual(estimates(csv), ['|2|1.02']);
+  assert.match(csv, /a common effect by Mantel-Haenszel gives 0.636 \(0.511 to 0.791\)/);
+});
+
+test('analysis.R starts a total of no cases at 0', { skip }, async () => {
   const review = await extract(
-    [...new Set(rows.map(({ paper }) => paper))].map((paper) => () => ({
-      experiment: { instances: rows.filter((row) => row['paper'] === paper).map(experiment) },
-    })),
-    [
-      { id: 'experiment', label: 'Experiments', kind: 'unit' },
-      { ...questions[2]!, unit: 'experiment' },
-      ...questions.slice(3, 5),
-      ...(['mean', 'sd'] as const).map(
-        (id) => ({ id, label: id, kind: 'decimal', unit: 'arm', measures: id }) as const,
-      ),
-    ],
+    [18, 32, 49].map((participants) => () => outcomeTables([[{ format: 'proportion' }, { cases: 0, participants }]])),
   );
-  const [line, ...others] = parseRecords(await analysed(review, asSmd));
-  assert.deepEqual(
-    [line!['k'], Number(line!['estimate']).toFixed(4), others],
-    [
-      '29',
-      R(
-        'd <- escalc("SMD", m1i = m1i, sd1i = sd1i, n1i = n1i, m2i = m2i, sd2i = sd2i, n2i = n2i, data = dat.curtis1998); ' +
-          'cat(sprintf("%.4f", rma(yi, vi, data = aggregate(d, cluster = paper, struct = "ID"))$b))',
-      ),
-      [],
-    ],
-  );
-  assert.match(line!['notes']!, /^102 comparisons from 29 studies/);
-  const id = await confirm(review, { measure: 'SMD' }),
-    stored = await resultOf(review, id),
-    path = `${review.path}/analyses/${id}`;
-  assert.deepEqual(
-    [stored.rows.length, Number(stored.pooled!.estimate).toFixed(4)],
-    [29, Number(line!['estimate']).toFixed(4)],
-  );
-  await review.admin.post(path, {
-    baseVersion: 1,
-    definition: { ...stored.analysis.definition, experimentsApart: true },
-  });
-  const apart = await resultOf(review, id),
-    script = (await review.admin.get(`${path}/exports/metafor.R`)).text;
-  assert.match(apart.forestSvg, /102 comparisons from 29 studies/);
-  assert.ok(
-    R('setwd(tempdir()); source(file("stdin"), print.eval = TRUE)', script).includes(
-      Number(apart.pooled!.estimate).toFixed(4),
-    ),
-  );
+  const [line] = parseRecords(await analysed(review));
+  const upper = 1 / (1 + Math.exp(-Number(line!['ci.ub'])));
+  assert.deepEqual([line!['estimate'], line!['ci.lb'], upper.toFixed(4)], ['-Inf', '-Inf', '0.0366']);
+});
+
+test('analysis.R pools a change with final scores only once its direction is given', { skip }, async () => {
+  const review = await extract([
+    means({ Drug: 30, Placebo: 38 }, { score: 'final' }),
+    means({ Drug: 20, Placebo: 12 }, { score: 'change' }),
+  ]);
+  const unsigned = await analysed(review);
+  assert.deepEqual(estimates(unsigned), ['|1|-8.00']);
+  assert.match(unsigned, /S1 n.d.: not pooled: the direction of its change is not stated/);
+  const signed = (script: string) => script.replace('CHANGE_SIGN <- c()', 'CHANGE_SIGN <- c("S1 n.d." = -1)');
+  assert.deepEqual(estimates(await analysed(review, signed)), ['|2|-8.00']);
 });
 
 test('analysis.R takes the dose from an arm’s name as the daemon does', { skip }, () => {

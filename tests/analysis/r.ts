@@ -5,6 +5,11 @@ import { parseRecords } from '../http/support/csv.js';
 export const skip =
   spawnSync('Rscript', ['-e', 'library(metafor)']).status !== 0 &&
   'needs R and metafor: sh deploy/bootstrap check-full';
+/** An Rscript that has meta 8. Debian has none, so the Makefile fetches conda-forge's. */
+export const metaRscript = () =>
+  [process.env['META_RSCRIPT'] ?? '', 'Rscript'].find(
+    (rscript) => rscript !== '' && spawnSync(rscript, ['-e', 'stopifnot(packageVersion("meta") >= "8")']).status === 0,
+  );
 export const R = (code: string, input = '') =>
   execFileSync('Rscript', ['-e', `suppressMessages(library(metafor)); ${code}`], { input, encoding: 'utf8' });
 export const dataSet = (name: string) => parseRecords(R(`write.csv(metadat::${name}, row.names = FALSE)`));
