@@ -387,7 +387,7 @@ function answerHeaders(command) {
   if (command.conditional || !command.writes) headers.ETag = ref('headers', command.streamed ? 'ETagOfOnePiece' : 'ETag');
   if (command.method === 'get') headers['Read-Consistency'] = ref('headers', 'ReadConsistency');
   if (isDownload(command)) headers['Preference-Applied'] = ref('headers', 'PreferenceApplied');
-  if (command.path.includes('/exports/')) headers['As-Of'] = ref('headers', 'AsOf');
+  if (command.path.includes('/exports/')) Object.assign(headers, { 'As-Of': ref('headers', 'AsOf'), Withheld: ref('headers', 'Withheld') });
   if (command.idempotencyKey) headers['Idempotency-Replayed'] = ref('headers', 'IdempotencyReplayed');
   if (command.path === operationPath && command.method === 'get') headers['Retry-After'] = ref('headers', 'AskAgain');
   return headers;
@@ -505,6 +505,7 @@ function commonComponents() {
   headers.ETag = { description: 'For `If-None-Match` and, where supported, `If-Match`.', schema: { type: 'string' } };
   headers.ETagOfOnePiece = { description: 'For `If-None-Match`. Present only if the response is not streamed.', schema: { type: 'string' } };
   headers.ReadConsistency = { description: 'How fresh the response is: `authoritative`, `projection`, `hint`, `cut` or `unsealed-cut`. See `docs/api/as-of.md`.', schema: { type: 'string' } };
+  headers.Withheld = { description: 'What blinding leaves out of the file: `blindedVotes`, `blindedAnswers` or both, with a comma. Absent if nothing.', schema: { type: 'string' } };
   headers.AsOf = { description: 'The time that the export shows.', schema: { type: 'string', format: 'date-time' } };
   headers.CacheControl = { description: '`no-store`, or `private, immutable` for what never changes.', schema: { type: 'string' } };
   headers.IdempotencyReplayed = { description: '`true` when this is the stored response of an earlier request.', schema: { type: 'string', const: 'true' } };

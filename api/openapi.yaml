@@ -455,6 +455,7 @@ tags:
       - `notAssigned`: the study is outside the open batches.
       - `reviewedTheStudy`: the caller's own work on the study rules this out.
       - `enrolment`: the project is archived.
+      - `blinded`: strict blinding hides colleagues' work from the caller, who can hand in their own or ask to see it.
       - `ownership`, `statisticsMode`: reserved.
 
       Show `detail`. A retry gets the same response until roles, definitions or the service change.
@@ -10814,6 +10815,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             text/csv:
               schema:
@@ -10957,6 +10960,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             application/octet-stream:
               schema:
@@ -11111,6 +11116,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             application/octet-stream:
               schema:
@@ -33144,6 +33151,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             text/csv:
               schema:
@@ -33274,6 +33283,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             application/octet-stream:
               schema:
@@ -33438,6 +33449,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             text/csv:
               schema:
@@ -33577,6 +33590,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             application/json:
               schema:
@@ -33739,6 +33754,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             application/octet-stream:
               schema:
@@ -33881,6 +33898,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             application/octet-stream:
               schema:
@@ -33999,6 +34018,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             text/csv:
               schema:
@@ -34106,6 +34127,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             application/octet-stream:
               schema:
@@ -34217,6 +34240,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             application/octet-stream:
               schema:
@@ -34362,6 +34387,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             text/csv:
               schema:
@@ -34475,6 +34502,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             text/csv:
               schema:
@@ -34589,6 +34618,12 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: exposure
+          in: query
+          description: Add a last column `exposureClass`. It is empty for adjudications, adopted votes and votes from before 0.6.0.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -34607,6 +34642,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             text/csv:
               schema:
@@ -34730,6 +34767,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             text/csv:
               schema:
@@ -34861,6 +34900,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             text/csv:
               schema:
@@ -34991,6 +35032,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             application/octet-stream:
               schema:
@@ -35131,6 +35174,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             text/csv:
               schema:
@@ -35250,6 +35295,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             text/csv:
               schema:
@@ -35363,6 +35410,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             text/csv:
               schema:
@@ -35465,6 +35514,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             application/octet-stream:
               schema:
@@ -35578,6 +35629,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             text/csv:
               schema:
@@ -35687,6 +35740,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             text/csv:
               schema:
@@ -35795,6 +35850,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             text/csv:
               schema:
@@ -35904,6 +35961,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             text/csv:
               schema:
@@ -36005,6 +36064,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             application/octet-stream:
               schema:
@@ -36109,6 +36170,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             application/octet-stream:
               schema:
@@ -36221,6 +36284,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             text/csv:
               schema:
@@ -36323,6 +36388,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             text/plain:
               schema:
@@ -36442,6 +36509,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             text/csv:
               schema:
@@ -36554,6 +36623,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             application/octet-stream:
               schema:
@@ -36677,6 +36748,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             application/octet-stream:
               schema:
@@ -36810,6 +36883,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             text/csv:
               schema:
@@ -36928,6 +37003,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             application/octet-stream:
               schema:
@@ -37060,6 +37137,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             text/plain:
               schema:
@@ -37159,6 +37238,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             application/octet-stream:
               schema:
@@ -37265,6 +37346,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             application/octet-stream:
               schema:
@@ -37371,6 +37454,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             application/octet-stream:
               schema:
@@ -37477,6 +37562,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             application/octet-stream:
               schema:
@@ -37725,6 +37812,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             text/csv:
               schema:
@@ -37836,6 +37925,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             application/octet-stream:
               schema:
@@ -37961,6 +38052,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             application/octet-stream:
               schema:
@@ -38339,6 +38432,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             application/octet-stream:
               schema:
@@ -38443,6 +38538,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             application/octet-stream:
               schema:
@@ -38547,6 +38644,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             application/octet-stream:
               schema:
@@ -38657,6 +38756,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             text/csv:
               schema:
@@ -38762,6 +38863,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             text/plain:
               schema:
@@ -38861,6 +38964,8 @@ paths:
               $ref: "#/components/headers/PreferenceApplied"
             As-Of:
               $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
           content:
             text/plain:
               schema:
@@ -53774,8 +53879,9 @@ components:
             priority or set aside.
         hidden:
           type: boolean
-          description: The labels include votes that strict blinding hides from the caller. Then `stopping` and `methods` are
-            null, `curve` is empty, each `included` is 0 and the closure's `p` is empty.
+          description: The labels include votes that strict blinding hides from the caller. Then `stopping`, `methods` and
+            `trainedAt` are null, `curve` and the closure's `p` are empty, `trainedOn` and each `included` are 0, and
+            `similarity` is reported as `trained`.
     ReasonRequest:
       type: object
       description: Why it is done.
@@ -59869,6 +59975,11 @@ components:
       schema:
         type: integer
         minimum: 1
+    Withheld:
+      description: "What blinding leaves out of the file: `blindedVotes`, `blindedAnswers` or both, with a comma. Absent if
+        nothing."
+      schema:
+        type: string
     WwwAuthenticate:
       description: What is wrong with the token.
       schema:

@@ -477,6 +477,7 @@ outcomes:
       - `notAssigned`: the study is outside the open batches.
       - `reviewedTheStudy`: the caller's own work on the study rules this out.
       - `enrolment`: the project is archived.
+      - `blinded`: strict blinding hides colleagues' work from the caller, who can hand in their own or ask to see it.
       - `ownership`, `statisticsMode`: reserved.
     do: Show `detail`. A retry gets the same response until roles, definitions or the service change.
     members:

@@ -129,6 +129,11 @@ void evd_edge_consistency_headers(struct evd_edge_request *request, struct evd_e
         evd_edge_reply_header(reply, "As-Of", evd_text_from(as_of));
         consistency = call->cut.is_sealed ? "cut" : "unsealed-cut";
     }
+    if (call->cut.withholds_votes && call->cut.withholds_answers)
+        evd_edge_reply_header(reply, "Withheld", EVD_TEXT("blindedVotes, blindedAnswers"));
+    else if (call->cut.withholds_votes || call->cut.withholds_answers)
+        evd_edge_reply_header(reply, "Withheld",
+                              evd_text_from(call->cut.withholds_votes ? "blindedVotes" : "blindedAnswers"));
     evd_edge_reply_header(reply, "Read-Consistency", evd_text_from(consistency));
 }
 

@@ -146,6 +146,9 @@ enum evd_ctl_exit evd_ctl_ask(struct evd_ctl *ctl, const struct evd_ctl_call *ca
         if (verdict.exit == EVD_CTL_DONE) {
             if (call->progress != NULL) evd_ctl_progress_clear(call->progress);
             if (answer.is_unsealed) warn_unsealed(ctl, answer.as_of);
+            if (answer.is_blinded)
+                evd_ctl_complain(ctl, "This file is incomplete: blinding withholds colleagues' work. See `evidencectl "
+                                      "blinding ask --help`.");
             ctl->has_begun = ctl->has_begun || call->key != NULL;
             *ret_answer = answer;
             return EVD_CTL_DONE;

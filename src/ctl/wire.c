@@ -274,6 +274,7 @@ static void read_answer(struct exchange *exchange) {
     (void)curl_easy_getinfo(handle, CURLINFO_CONTENT_TYPE, &type);
     answer->retry_after_s = (long)retry_after_s;
     (void)snprintf(answer->as_of, sizeof answer->as_of, "%s", response_header(exchange, "As-Of"));
+    answer->is_blinded = response_header(exchange, "Withheld")[0] != '\0';
     answer->is_unsealed = strcmp(response_header(exchange, "Read-Consistency"), "unsealed-cut") == 0;
     bool is_json = type != NULL && (strncasecmp(type, "application/json", 16) == 0 ||
                                     strncasecmp(type, "application/problem+json", 24) == 0);

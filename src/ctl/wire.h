@@ -70,6 +70,7 @@ struct evd_ctl_answer {
     long retry_after_s; /* -1: not told */
     char as_of[32];     /* the time of the cut that it shows; empty: none */
     bool is_unsealed;   /* that cut may lack commands from before that time */
+    bool is_blinded;    /* the file lacks work that the caller may not see */
     char *body;         /* NUL behind it; NULL: none was kept */
     size_t body_bytes;
     json_t *json; /* the body, when it is JSON by its Content-Type and by its syntax; NULL otherwise */

@@ -102,3 +102,18 @@ bool evd_statistics_are_off(const struct evd_workflow *workflow) {
         if (!workflow->stages[i].stage->pending_off) return false;
     return workflow->count > 0;
 }
+
+struct evd_stage_totals *evd_statistics_read(struct evd_call *call, const struct evd_stage_rules *rules,
+                                             bool *ret_is_complete) {
+    const struct evd_stage_totals *stored;
+    EVD_WANT(call, STAGE_TOTALS, rules->stage->base.id, &stored);
+    struct evd_pending pending = evd_statistics_pending(call, EVD_PENDING_READ);
+    if (rules->stage->fold_off) {
+        *ret_is_complete = true;
+        return evd_statistics_count(call, rules);
+    }
+    struct evd_stage_totals *totals = evd_statistics_fold(call, stored, rules, pending);
+    if (!pending.more && !evd_totals_are_complete(totals)) evd_statistics_recount(call, totals, rules);
+    *ret_is_complete = !pending.more && evd_totals_are_complete(totals);
+    return totals;
+}

@@ -7,6 +7,7 @@ queries:
     the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
     characteristics as in 0.4.0. The default is the newest format.
   unsure: Add a last column `unsure`, which is true for a Maybe.
+  exposure: Add a last column `exposureClass`. It is empty for adjudications, adopted votes and votes from before 0.6.0.
   allFields: Add the columns `referenceType`, `publisher`, `editors`, `articleNumber`, `retraction` and `supplementPaths`.
   readable: Head the columns with words for people and the questions' labels. The rows stay the same. These headings may change between releases.
   idsOnly: Leave out bibliographic fields and profile names, so that the same `asOf` always gives the same bytes.

@@ -21,7 +21,7 @@ struct evd_export_archive {
     struct evd_export_part *parts;
     struct evd_archive_file *files; /* parallel to `parts` */
     size_t count, begun;
-    int64_t blinded_outcomes, removed_studies;
+    int64_t blinded_outcomes, blinded_sessions, removed_studies;
     struct evd_text withheld; /* the header of a file that is left out unless it gets a row */
     struct evd_sha256_running digest;
     struct evd_archive_manifest manifest;
@@ -101,7 +101,16 @@ static void list_withheld(struct evd_call *call, const struct evd_export_archive
         {.kind = "blindedVotes",
          .count = archive->blinded_outcomes,
          .applies = archive->blinded_outcomes > 0,
-         .detail = "Colleagues' votes on this many undecided outcomes, because the person who exported also reviews."},
+         .detail =
+             evd_blinding_is_strict(call->membership)
+                 ? "Colleagues' votes on this many undecided outcomes, and their forms in the same stage, because the "
+                   "person who exported could still vote."
+                 : "Colleagues' votes on this many undecided outcomes, because the person who exported also reviews."},
+        {.kind = "blindedAnswers",
+         .count = archive->blinded_sessions,
+         .applies = archive->blinded_sessions > 0,
+         .detail =
+             "This many of colleagues' completed forms, because the person who exported could still fill them in."},
         {.kind = "blindedTags",
          .applies = !evd_open_work_is_visible(call->membership, EVD_SLOT_PROFILE, evd_uuid_nil()),
          .detail = "Colleagues' shared tags on studies that the person who exported may still have to screen."},
@@ -268,7 +277,7 @@ static void add_page(struct evd_export_stream *stream, struct evd_text page) {
     file->size_bytes += (int64_t)page.size_bytes;
     file->records = stream->part.records;
     file->gold = stream->part.gold;
-    if (stream->part.source == &evd_source_outcomes) archive->blinded_outcomes = stream->part.blinded_outcomes;
+    if (stream->part.source == &evd_source_outcomes) archive->blinded_outcomes = stream->part.withheld;
     if (stream->part.source == &evd_source_removed_references) archive->removed_studies = stream->part.records;
 }
 
@@ -292,6 +301,7 @@ static void continue_file(struct evd_call *call, struct evd_export_stream *strea
         if (archive->withheld.size_bytes > 0) add_page(stream, archive->withheld);
     }
     add_page(stream, page);
+    if (!has_more && stream->part.source == &evd_source_answers) archive->blinded_sessions += stream->part.withheld;
     if (!has_more) file->sha256 = evd_export_digest_text(&archive->digest, call->arena);
 }
 

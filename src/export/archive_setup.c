@@ -1,4 +1,5 @@
 /* The files of review.zip about how the review was set up and reported: criteria, stages, tags and frozen flows. */
+#include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/domain/studies/tag.h"
 #include "evidenced/records/keys.h"
@@ -103,6 +104,24 @@ static size_t stage_row(struct evd_sheet_writer *writer, const void *record, con
 
 SOURCE(stages, stages_read, stage_row, "stageId,name,status,profileId,formId,requiresInclude,order");
 
+/* The test's p follows from the verdicts, including those that strict blinding withholds. */
+static void stopping_read(struct evd_call *call, const struct evd_export_stream *stream) {
+    stages_read(call, stream);
+    if (!call->cut.withholds_votes || !evd_blinding_is_strict(call->membership)) return;
+    evd_reader_fetch(call);
+    struct page *page = call->state;
+    for (size_t i = 0; i < page->count; i++) {
+        const struct evd_settings_version *stored = page->related[i];
+        if (stored == NULL || stored->closure == NULL ||
+            evd_totals_are_visible(call->membership, EVD_SLOT_PROFILE, stored->profile))
+            continue;
+        struct evd_settings_version *shown = evd_arena_copy(evd_call_arena(call), stored, sizeof *stored);
+        shown->closure = evd_arena_copy(evd_call_arena(call), stored->closure, sizeof *stored->closure);
+        shown->closure->p = EVD_TEXT("");
+        page->related[i] = shown;
+    }
+}
+
 static size_t stopping_row(struct evd_sheet_writer *writer, const void *record, const void *related) {
     const struct evd_stage *stage = record;
     const struct evd_settings_version *settings = related;
@@ -120,7 +139,7 @@ static size_t stopping_row(struct evd_sheet_writer *writer, const void *record, 
     return 1;
 }
 
-SOURCE(stopping, stages_read, stopping_row,
+SOURCE(stopping, stopping_read, stopping_row,
        "stageId,closedAt,recallTargetPermille,p,targetMet,records,screened,setAside");
 
 /* tags.csv */

@@ -8,6 +8,7 @@
 
 #include "evidenced/base/buffer.h"
 #include "evidenced/base/sha256.h"
+#include "evidenced/domain/forms/form_history.h"
 #include "evidenced/domain/results/dataset.h"
 #include "export/stream.h"
 
@@ -23,8 +24,9 @@ struct evd_export_entry {
     struct evd_pins pins;
     const struct evd_annotation_revision **revisions; /* by pin */
     struct evd_dataset_session answers;
-    bool left_out;   /* its study was removed, a merge superseded it, or it belongs in another file or none */
-    bool is_dormant; /* the caller may see it, but its study is in no stage of the form */
+    bool left_out;    /* its study was removed, a merge superseded it, or it belongs in another file or none */
+    bool is_dormant;  /* the caller may see it, but its study is in no stage of the form */
+    bool is_withheld; /* by strict blinding, and the caller may know that it exists */
     const struct evd_gold_snapshot *gold;
     struct evd_name gold_state; /* none in format version 1 */
     int64_t *tally;             /* which of the part's gold counts it adds to; NULL: none */
@@ -48,7 +50,8 @@ struct evd_export {
 
 /* One run. */
 struct evd_export_page {
-    const struct evd_workflow *blinding;    /* see evd_blinding_read */
+    const struct evd_workflow *blinding;    /* see evd_blinding_read; with strict blinding, that of the cut */
+    const struct evd_form_history *history; /* of the form; read when first needed */
     const struct evd_workflow *workflow;    /* at the cut; read when first needed */
     const struct evd_form *form;            /* the first run's only */
     const struct evd_form_version *version; /* of a run that reads columns */
@@ -88,6 +91,12 @@ void evd_export_pass(struct evd_export *export, struct evd_export_page *page);
 
 /** At the end of a run that wrote sessions: is there another? */
 bool evd_export_goes_on(struct evd_export *export, const struct evd_export_page *page);
+
+/** Name the records that evd_export_is_hidden needs for the page's entries, whose studies are read. Fetches. */
+void evd_export_blinding_read(struct evd_call *call, const struct evd_export_part *part, struct evd_export_page *page);
+
+/** Is the entry a colleague's session that the caller may not see? Sets its `is_withheld`. Reads. */
+bool evd_export_is_hidden(struct evd_call *call, struct evd_export_page *page, struct evd_export_entry *entry);
 
 /** For an export of gold: fill page->heads; each entry's version and `left_out`; each entry's state. All read. */
 void evd_export_scan_gold(struct evd_call *call, struct evd_scan scan, struct evd_export_page *page);

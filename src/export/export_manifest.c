@@ -189,6 +189,7 @@ static void show(struct evd_call *call, const struct evd_export *export, struct 
         .sessions = summary->sessions,
         .answers = summary->answers,
         .dormant_sessions = summary->dormant_sessions,
+        .withheld_sessions = export->part->withheld,
         .gold = export->part->gold};
     show_files(export, evd_call_arena(call), &manifest);
     show_versions(export, evd_call_arena(call), &manifest);

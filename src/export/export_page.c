@@ -1,7 +1,6 @@
 #include "evidenced/domain/forms/answer.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/merge.h"
-#include "evidenced/workflow/review.h"
 #include "evidenced/workflow/revisions.h"
 #include "export/export.h"
 
@@ -93,12 +92,6 @@ static bool follow_merges(struct evd_call *call, const struct evd_export *export
     return entry->study != NULL;
 }
 
-static bool is_blinded(struct evd_call *call, struct evd_export_page *page, const struct evd_export_entry *entry) {
-    if (evd_uuid_equal(entry->version->author, call->caller)) return false;
-    if (page->blinding == NULL) page->blinding = evd_blinding_read(call, entry->study);
-    return !evd_view_sees_form_work(call, page->blinding, entry->study, entry->version->form);
-}
-
 static bool is_dormant(struct evd_call *call, struct evd_export_page *page, const struct evd_export_entry *entry) {
     if (evd_export_is_format_1(call)) return false;
     if (page->workflow == NULL) page->workflow = evd_workflow_at(call, call->cut.stamp);
@@ -147,7 +140,8 @@ static void cut_to_pins(struct evd_call *call, const struct evd_export *export, 
                         entry->version->pin_count > EVD_LIMIT_PINS;
         if (page->corrupt) return;
         if (!export->part->is_gold) {
-            bool is_visible = follow_merges(call, export, entry) && !is_blinded(call, page, entry);
+            bool is_visible = follow_merges(call, export, entry) && !evd_export_is_hidden(call, page, entry);
+            entry->is_withheld = entry->is_withheld && is_dormant(call, page, entry) == export->part->is_dormant;
             entry->is_dormant = is_visible && is_dormant(call, page, entry);
             entry->left_out = !is_visible || entry->is_dormant != export->part->is_dormant;
         }
@@ -204,7 +198,10 @@ static void read_entries(struct evd_call *call, const struct evd_export *export)
         EVD_WANT(call, STUDY, page->entries[i].study_id, &page->entries[i].study);
     }
     evd_reader_fetch(call);
-    if (export->part->is_gold) evd_export_read_gold(call, export->part, page);
+    if (export->part->is_gold)
+        evd_export_read_gold(call, export->part, page);
+    else
+        evd_export_blinding_read(call, export->part, page);
     cut_to_pins(call, export, page);
     if (page->corrupt) return;
     for (size_t i = 0; i < page->count; i++)
@@ -284,6 +281,7 @@ static void go_behind(struct evd_export *export, evd_uuid study, evd_uuid form, 
 void evd_export_pass(struct evd_export *export, struct evd_export_page *page) {
     const struct evd_export_entry *entry = &page->entries[page->written++];
     if (entry->tally != NULL) ++*entry->tally;
+    export->part->withheld += entry->is_withheld;
     go_behind(export, entry->study_id, entry->version->form, entry->session_id);
     export->open.version = evd_uuid_nil();
     export->open.item = 0;

@@ -1,8 +1,10 @@
 /* What the draft of the methods counts: imports, votes and gold. */
 #include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/sessions/exposure.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/gold_state.h"
+#include "evidenced/workflow/independence.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/ranking_rows.h"
 #include "evidenced/workflow/screening_history.h"
@@ -18,6 +20,7 @@ struct evd_report_methods {
     struct evd_report *report;
     struct evd_uuid_map counters;
     struct evd_buffer *extracted; /* by form: the ids of its studies that have gold */
+    struct evd_uuid_map exposed;  /* by session: the first version for which its client declared an exposure */
 };
 
 /* The stage whose order and closure are described for a profile: a closed one if there is any. NULL without a stage. */
@@ -88,6 +91,9 @@ static struct evd_methods_votes read_votes(struct evd_call *call, const struct e
                                            const struct evd_study *study) {
     struct evd_methods_votes votes = {.entry = evd_screening_find(study, profile->base.id),
                                       .is_removed = study->removed != NULL};
+    votes.is_hidden = evd_blinding_is_strict(call->membership) && votes.entry->outcome != NULL &&
+                      votes.entry->outcome->inputs.count > 0 &&
+                      evd_screening_blinds(call->membership, study, profile->base.id);
     size_t count = votes.entry->votes.count;
     const struct evd_decision **decisions = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_decision *, count);
     struct evd_rating *ratings;
@@ -98,7 +104,10 @@ static struct evd_methods_votes read_votes(struct evd_call *call, const struct e
         votes.is_adopted |= !evd_uuid_is_nil(decisions[i]->adopted_by);
         votes.is_merged |= !evd_uuid_equal(decisions[i]->study, decisions[0]->study);
     }
-    votes.rating_count = evd_vote_ratings_read(call, profile, decisions, count, &ratings);
+    struct evd_vote_doubts doubts;
+    votes.rating_count = evd_vote_ratings_read(call, profile, decisions, count, &ratings, &doubts);
+    votes.is_unknown = doubts.is_unknown;
+    votes.is_informed = doubts.is_informed;
     votes.ratings = ratings;
     return votes;
 }
@@ -169,14 +178,38 @@ void evd_report_methods_add(struct evd_call *call, struct evd_report_methods *dr
 
 /* Extraction. */
 
-static struct evd_uuids read_authors(struct evd_call *call, const struct evd_gold_snapshot *gold) {
-    struct evd_uuids authors = {0};
+static void read_exposures(struct evd_call *call, struct evd_report_methods *draft) {
+    struct evd_arena *arena = draft->report->totals;
+    evd_uuid_map_init(&draft->exposed, arena, EXPECTED_COUNTERS);
+    for (struct evd_batch batch = evd_batch_of(EVD_INDEX_exposures_of_session); evd_batch_next(call, &batch);)
+        for (size_t i = 0; i < batch.count; i++) { /* a session's are in the order of its versions */
+            const struct evd_exposure *exposure = batch.records[i];
+            if (exposure->base.stamp <= draft->report->request.stamp &&
+                evd_uuid_map_get(&draft->exposed, exposure->session) == NULL)
+                evd_uuid_map_put(&draft->exposed, exposure->session,
+                                 evd_arena_copy(arena, &exposure->version_seq, sizeof exposure->version_seq));
+        }
+}
+
+static enum evd_exposure_class read_class(struct evd_call *call, const struct evd_report_methods *draft,
+                                          const struct evd_form_session_version *version) {
+    const int64_t *exposed = evd_uuid_map_get(&draft->exposed, version->session);
+    enum evd_exposure_class class = evd_counted_complete_class(version, exposed == NULL ? 0 : *exposed);
+    bool is_in_doubt =
+        class == EVD_EXPOSURE_INDEPENDENT && version->base.stamp > evd_untracked_access_read(call, version);
+    return is_in_doubt ? EVD_EXPOSURE_UNKNOWN : class;
+}
+
+static struct evd_methods_authors read_authors(struct evd_call *call, const struct evd_report_methods *draft,
+                                               const struct evd_gold_snapshot *gold) {
+    struct evd_methods_authors authors = {.worst_class = EVD_EXPOSURE_INDEPENDENT};
     for (size_t i = 0; i < gold->inputs.count; i++) {
         const struct evd_form_session_version *version;
         EVD_WANT(call, FORM_SESSION_VERSION, gold->inputs.items[i], &version);
         evd_reader_fetch(call);
-        if (version != NULL && !evd_uuids_contain(authors, version->author))
-            EVD_LIST_PUT(evd_call_arena(call), authors, NULL, &version->author);
+        if (version == NULL || evd_uuids_contain(authors.ids, version->author)) continue;
+        EVD_LIST_PUT(evd_call_arena(call), authors.ids, NULL, &version->author);
+        authors.worst_class = evd_exposure_worse(authors.worst_class, read_class(call, draft, version));
     }
     return authors;
 }
@@ -203,7 +236,9 @@ static size_t read_subjects(struct evd_call *call, const struct evd_report_form 
 }
 
 /* Returns how many of the studies it has counted. */
-static size_t add_gold(struct evd_call *call, struct evd_report *report, size_t form, struct evd_uuids studies) {
+static size_t add_gold(struct evd_call *call, const struct evd_report_methods *draft, size_t form,
+                       struct evd_uuids studies) {
+    struct evd_report *report = draft->report;
     struct evd_methods_form *counts = &report->methods.forms[form];
     struct evd_gold_subject subjects[BATCH_STUDIES] = {{0}};
     evd_stamp stamp = report->request.stamp;
@@ -215,7 +250,7 @@ static size_t add_gold(struct evd_call *call, struct evd_report *report, size_t 
     counts->unfinished += (int64_t)(count - whole);
     const enum evd_gold_state *states = evd_gold_states_read(call, counts->id, stamp, subjects, whole);
     for (size_t i = 0; i < whole; i++)
-        evd_methods_add_gold(counts, subjects[i].snapshot, states[i], read_authors(call, subjects[i].snapshot),
+        evd_methods_add_gold(counts, subjects[i].snapshot, states[i], read_authors(call, draft, subjects[i].snapshot),
                              report->totals);
     return count;
 }
@@ -264,11 +299,12 @@ void evd_report_methods_finish(struct evd_call *call, struct evd_report_methods 
     report->methods.flow = report->counted.flow;
     for (struct evd_batch batch = evd_batch_of(EVD_INDEX_operations); evd_batch_next(call, &batch);)
         add_imports(call, report, &batch);
+    if (report->form_count > 0) read_exposures(call, draft);
     for (size_t form = 0; form < report->form_count; form++) {
         evd_uuid *studies = (evd_uuid *)draft->extracted[form].bytes;
         for (size_t done = 0, count = draft->extracted[form].size_bytes / sizeof *studies; done < count;) {
             struct evd_reader_scope scope = evd_reader_scope_inherit(call);
-            done += add_gold(call, report, form, (struct evd_uuids){.items = studies + done, .count = count - done});
+            done += add_gold(call, draft, form, (struct evd_uuids){.items = studies + done, .count = count - done});
             evd_reader_scope_end(call, &scope);
         }
     }

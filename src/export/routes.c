@@ -57,7 +57,7 @@ EXPORT(references_ris, "ExportReferencesRis", "exports/references.ris", referenc
        .content_type = EVD_EXPORT_RIS_TYPE, .query = EVD_QUERY(&evd_parameter_bom, &evd_parameter_as_of));
 EXPORT(studies, "ExportStudies", "exports/studies.csv", studies, CSV(STUDIES));
 EXPORT(decisions, "ExportDecisions", "exports/decisions.csv", decisions,
-       CSV(STUDIES, &evd_parameter_names, &evd_parameter_unsure, &evd_parameter_readable));
+       CSV(STUDIES, &evd_parameter_names, &evd_parameter_unsure, &evd_parameter_readable, &evd_parameter_exposure));
 EXPORT(exclusion_quotes, "ExportExclusionQuotes", "exports/exclusion-quotes.csv", exclusion_quotes,
        CSV(STUDIES, &evd_parameter_names));
 EXPORT(outcomes, "ExportOutcomes", "exports/outcomes.csv", outcomes, CSV(STUDIES, &evd_parameter_format_version));

@@ -183,6 +183,7 @@ static void decisions_header(struct evd_study_export_page *page) {
     evd_sheet_header(&page->writer,
                      "decisionId,kind,decision,reason,reasonLabel,subReasons,notes,unblinded,adopted,decidedAt");
     if (page->part->has_unsure) evd_sheet_header(&page->writer, "unsure");
+    if (page->part->has_exposure) evd_sheet_header(&page->writer, "exposureClass");
 }
 
 static bool is_hidden(const struct evd_study_screening *screening, const struct evd_decision *decision) {
@@ -218,6 +219,10 @@ static size_t decision_rows(struct evd_study_export_page *page, const struct evd
             evd_sheet_text(writer, evd_text_from(evd_uuid_is_nil(decision->adopted_by) ? "false" : "true"));
             evd_sheet_time(writer, decision->decided_at);
             if (page->part->has_unsure) evd_sheet_text(writer, evd_text_from(decision->unsure ? "true" : "false"));
+            if (page->part->has_exposure)
+                evd_sheet_text(writer, decision->exposure.value == EVD_NONE_OF_exposure_class
+                                           ? EVD_TEXT("")
+                                           : evd_name_text(&evd_names_exposure_class, decision->exposure));
             evd_sheet_end_row(writer);
         }
     }
@@ -287,7 +292,7 @@ static size_t outcome_rows(struct evd_study_export_page *page, const struct evd_
     for (size_t i = 0; i < page->profile_count; i++) {
         const struct evd_screening_outcome *outcome = entry->screenings[i].outcome;
         if (entry->screenings[i].count == 0) continue;
-        page->part->blinded_outcomes += entry->screenings[i].is_blinded;
+        page->part->withheld += entry->screenings[i].is_blinded;
         key_cells(page, entry->study, page->profiles[i], outcome->profile_seq);
         write_result(&page->writer, &entry->screenings[i]);
         evd_sheet_text(&page->writer, evd_name_text(&evd_names_screening_result, outcome->candidate));

@@ -2,6 +2,7 @@
 
 #include "evidenced/runtime/result_cache.h"
 #include "export/report.h"
+#include "export/withheld.h"
 
 #include <assert.h>
 
@@ -10,6 +11,7 @@ enum { MOST_CACHED_BYTES = EVD_LIMIT_RESULT_CACHE_BYTES / 8 };
 const struct evd_parameter evd_parameter_names = {.name = "names", .kind = EVD_PARAMETER_FLAG};
 const struct evd_parameter evd_parameter_ids_only = {.name = "idsOnly", .kind = EVD_PARAMETER_FLAG};
 const struct evd_parameter evd_parameter_unsure = {.name = "unsure", .kind = EVD_PARAMETER_FLAG};
+const struct evd_parameter evd_parameter_exposure = {.name = "exposure", .kind = EVD_PARAMETER_FLAG};
 const struct evd_parameter evd_parameter_all_fields = {.name = "allFields", .kind = EVD_PARAMETER_FLAG};
 
 const struct evd_parameter evd_parameter_format_version = {
@@ -76,6 +78,7 @@ static struct evd_export_stream *stream_new(struct evd_call *call, const struct 
                                  .form = call->ids.form,
                                  .is_gold = evd_call_argument(call, &evd_parameter_gold).number != 0,
                                  .has_unsure = evd_call_argument(call, &evd_parameter_unsure).number != 0,
+                                 .has_exposure = evd_call_argument(call, &evd_parameter_exposure).number != 0,
                                  .has_all_fields = evd_call_argument(call, &evd_parameter_all_fields).number != 0,
                                  .has_names = evd_call_argument(call, &evd_parameter_names).number != 0,
                                  .has_metadata = evd_call_argument(call, &evd_parameter_ids_only).number == 0};
@@ -127,6 +130,7 @@ void evd_export_stream_read(struct evd_call *call, const struct evd_export_sourc
     struct evd_export_stream *stream = call->stream.carried;
     stream->part_arena.escape = call->arena->escape;
     if (stream->cached.size_bytes > 0) return;
+    if (call->cut.stamp != 0 && !stream->is_rehearsed) evd_rehearsal_begin(call, stream);
     if (call->cut.stamp == 0)
         evd_cut_read(call, &stream->search);
     else if (!stream->sheet.is_staged)
@@ -173,6 +177,12 @@ void evd_export_stream_derive(struct evd_call *call) {
     }
     evd_buffer_init(&out, evd_call_arena(call), 64 * EVD_KIB);
     bool has_more = !stream->sheet.is_staged && stream->part.source->write(call, stream, &out);
+    if (stream->rehearsal != NULL) {
+        evd_rehearsal_advance(call, stream, has_more);
+        call->receipt = EVD_TEXT("");
+        call->stream.more = true;
+        return;
+    }
     if (stream->archive != NULL)
         evd_archive_send(call, stream, evd_buffer_text(&out), has_more);
     else

@@ -29,11 +29,11 @@ struct evd_export_source {
 struct evd_export_part {
     const struct evd_export_source *source;
     evd_uuid form;
-    bool is_gold, has_names, has_metadata, has_unsure, has_all_fields;
+    bool is_gold, has_names, has_metadata, has_unsure, has_exposure, has_all_fields;
     bool is_dormant; /* it holds the sessions on studies that are in no stage of the form, and no others */
     bool has_header;
     int64_t records;
-    int64_t blinded_outcomes;     /* those whose other votes the caller may not see yet */
+    int64_t withheld;             /* outcomes whose other votes the caller may not see, or such sessions */
     struct evd_gold_counts *gold; /* in the call's arena; NULL unless the file is gold with states */
     struct evd_study_cursor after;
     struct evd_export *sessions;
@@ -49,6 +49,8 @@ struct evd_export_stream {
     struct evd_export_part part;
     struct evd_arena part_arena; /* reset for each file */
     struct evd_export_archive *archive;
+    struct evd_export_rehearsal *rehearsal; /* see export/withheld.h; NULL before and after it */
+    bool is_rehearsed;
     evd_uuid cache_id;
     uint64_t revision;      /* of the project in the first run; 0: the file is not to be cached */
     struct evd_text cached; /* the cut, then the whole file; empty after a miss */
@@ -62,7 +64,7 @@ bool evd_export_shows_revision(struct evd_call *call);
 struct evd_outcome evd_export_report_read(struct evd_call *call, unsigned parts, struct evd_report **ret_report);
 
 extern const struct evd_parameter evd_parameter_gold, evd_parameter_names, evd_parameter_ids_only,
-    evd_parameter_format_version, evd_parameter_unsure, evd_parameter_all_fields;
+    evd_parameter_format_version, evd_parameter_unsure, evd_parameter_exposure, evd_parameter_all_fields;
 
 /** Did the request ask for the rows and columns of format version 1? */
 bool evd_export_is_format_1(const struct evd_call *call);

@@ -1,5 +1,6 @@
 #include "verify/verify.h"
 
+#include "evidenced/domain/screening/blinding.h"
 #include "evidenced/records/json.h"
 #include "evidenced/verify/verification.h"
 
@@ -128,6 +129,14 @@ static void update_totals(const struct evd_call *call, const struct evd_verifica
     totals->damaged_files = verification->files.damaged_count;
 }
 
+/* How many sessions and answers there are follows from colleagues' votes and answers. */
+static void add_summary(const struct evd_call *call, struct evd_verification *verification) {
+    struct evd_verification_summary sum = verification->sum;
+    sum.is_hidden = !evd_totals_are_visible(call->membership, EVD_SLOT_FORM, evd_uuid_nil());
+    if (sum.is_hidden) sum.sessions = sum.versions = sum.revisions = sum.exposures = 0;
+    add_line(verification, &(struct evd_verification_line){.summary = &sum});
+}
+
 static void judge_part(struct evd_call *call) {
     struct evd_verification *verification = call->stream.carried;
     struct evd_buffer out;
@@ -139,7 +148,7 @@ static void judge_part(struct evd_call *call) {
     } else {
         call->stream.more = evd_verify_indexes_report(call, verification);
     }
-    if (!call->stream.more) add_line(verification, &(struct evd_verification_line){.summary = &verification->sum});
+    if (!call->stream.more) add_summary(call, verification);
     if (call->request != NULL) update_totals(call, &verification->sum);
     verification->out = NULL;
     call->receipt = evd_buffer_text(&out);

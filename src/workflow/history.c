@@ -45,7 +45,9 @@ struct evd_session_at evd_session_at(struct evd_call *call, const struct evd_for
         return (struct evd_session_at){.version = head->current_version,
                                        .candidate = evd_candidate_version(head->current_version, head->repeats),
                                        .form_version_seq = head->pinned_form_version,
-                                       .is_completed = head->state.value == EVD_SESSION_COMPLETED};
+                                       .is_completed = head->state.value == EVD_SESSION_COMPLETED,
+                                       .is_unfinished =
+                                           head->version_seq > 0 && head->state.value == EVD_SESSION_SAVED_INCOMPLETE};
     const struct evd_value id = {.kind = EVD_VALUE_UUID, .uuid = head->base.id};
     const struct evd_scan scan = {.index = EVD_INDEX_versions_of_session, .equal = &id, .equal_count = 1};
     const struct evd_form_session_version *version =
@@ -55,7 +57,8 @@ struct evd_session_at evd_session_at(struct evd_call *call, const struct evd_for
     return (struct evd_session_at){.version = version->base.id,
                                    .candidate = evd_candidate_version(version->base.id, version->repeats),
                                    .form_version_seq = version->form_version_seq,
-                                   .is_completed = state == EVD_SESSION_COMPLETED};
+                                   .is_completed = state == EVD_SESSION_COMPLETED,
+                                   .is_unfinished = state == EVD_SESSION_SAVED_INCOMPLETE};
 }
 
 const struct evd_screening_outcome *evd_outcome_at(struct evd_call *call, const struct evd_study *study,

@@ -6,6 +6,7 @@
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
+#include "evidenced/workflow/independence.h"
 
 static void restore_policies(struct evd_call *call, struct evd_profile *profile, evd_stamp stamp) {
     const struct evd_scan scan = {.index = EVD_INDEX_definition_events, .limit = EVD_LIMIT_PAGE_DEFAULT};
@@ -192,20 +193,36 @@ static size_t drop_other_records(struct evd_submission *history, size_t count, c
     return kept;
 }
 
+static evd_stamp colleague_since(const struct evd_submission *votes, size_t count, const struct evd_decision *own) {
+    evd_stamp since = 0;
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_decision *vote = votes[i].record;
+        if (!evd_uuid_equal(vote->author, own->author) && (since == 0 || vote->base.stamp < since))
+            since = vote->base.stamp;
+    }
+    return since;
+}
+
 size_t evd_vote_ratings_read(struct evd_call *call, const struct evd_profile *profile,
                              const struct evd_decision *const *votes, size_t vote_count,
-                             struct evd_rating **ret_ratings) {
+                             struct evd_rating **ret_ratings, struct evd_vote_doubts *ret_doubts) {
     struct evd_arena *arena = evd_call_arena(call);
     struct {
         struct evd_submission *items;
         size_t count;
-    } history = {0};
-    for (size_t i = 0; i < vote_count; i++)
+    } history = {0}, all = {0};
+    struct evd_vote_doubts doubts = {0};
+    for (size_t i = 0; i < vote_count; i++) {
+        bool is_first_informed = false;
         for (const struct evd_decision *vote = votes[i]; vote != NULL && vote->profile_seq >= profile->counted_from_seq;
              vote = read_decision(call, vote->previous)) {
             struct evd_submission submission = {vote->author, vote->base.stamp, vote};
             if (!vote->unblinded) EVD_LIST_PUT(arena, history, NULL, &submission);
+            EVD_LIST_PUT(arena, all, NULL, &submission);
+            is_first_informed = vote->unblinded;
         }
+        doubts.is_informed |= is_first_informed;
+    }
     history.count = drop_other_records(history.items, history.count, profile, arena);
     size_t count =
         history.count == 0 ? 0 : evd_submissions_select(history.items, history.count, profile->agreement->reviewers);
@@ -214,6 +231,10 @@ size_t evd_vote_ratings_read(struct evd_call *call, const struct evd_profile *pr
         const struct evd_decision *vote = history.items[i].record;
         struct evd_text verdict = evd_name_text(&evd_names_verdict, vote->verdict);
         (*ret_ratings)[i] = (struct evd_rating){vote->author, evd_uuid_derive("verdict", &verdict, 1), verdict};
+        if (ret_doubts != NULL)
+            doubts.is_unknown |= evd_vote_class_read(call, vote, colleague_since(all.items, all.count, vote)) !=
+                                 EVD_EXPOSURE_INDEPENDENT;
     }
+    if (ret_doubts != NULL) *ret_doubts = doubts;
     return count;
 }

@@ -1,16 +1,14 @@
 // Nothing that a reviewer can read depends on a colleague's verdict. The routes come from the API description.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { until } from './locks/cluster.js';
-import { newKey, type Caller, type Schemas } from './support/caller.js';
-import { operations } from './support/contract.js';
+import type { Caller, Schemas } from './support/caller.js';
 import { parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
 import { linked } from './support/members.js';
 import { read, settled } from './support/publishing.js';
 import { Review, questions } from './support/review.js';
+import { differences, walk } from './support/route_walk.js';
 import { Screening, body } from './support/screening.js';
 
 let daemon: Daemon;
@@ -57,55 +55,6 @@ async function world(roles: Schemas['Role'][], colleague: (typeof colleagues)[nu
   return { review, screening, viewer, study, ids };
 }
 
-/** Each GET route of a project, plain and with the parameters that select other content. */
-function* urls(ids: Record<string, string>): Generator<[name: string, url: string]> {
-  const states = ['untouched', 'inProgress', 'ready'].map((state) => `stage=${ids['stage']}&state=${state}`);
-  const selections = ['vote=none', 'outcome=Pending', 'outcome=Excluded', 'gold=none', 'tag=Remark'].map(
-    (filter) => `stage=${ids['stage']}&${filter}&details=true`,
-  );
-  const queries: Record<string, string[]> = {
-    listStudies: [...states, ...selections],
-    getStudy: ['details=true'],
-    searchStudies: ['q=aspirin'],
-    streamEvents: [`study=${ids['study']}`],
-  };
-  for (const { path, method, operation } of operations) {
-    if (method !== 'get' || !path.startsWith('/v1/projects/{project}')) continue;
-    const url = path.replace(
-      /\{(\w+)\}/g,
-      (_, name: string) => ids[`${path.split('/')[4]}/${name}`] ?? ids[name] ?? newKey(),
-    );
-    const gold = operation.parameters?.some(({ name }) => name === 'gold') ? ['gold=true'] : [];
-    for (const [at, query] of ['', ...(queries[operation.operationId] ?? []), ...gold].entries())
-      yield [`${operation.operationId} ${at}`, `${url}?${query}`];
-  }
-}
-
-/** Ids, aliases, times, stamps and digests differ between any two projects. Values are sorted, because ids order some lists. */
-const comparable = (text: string) =>
-  text
-    .replace(
-      /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|R-[0-9a-f]{8}|[0-9a-f]{32,}|\d{17,}|\d{4}-\d\d-\d\dT[\d:.]+Z/g,
-      '*',
-    )
-    .split(/[\n{}[\]]/)
-    .sort();
-
-async function walk(viewer: Caller, ids: Record<string, string>): Promise<Map<string, string[]>> {
-  const seen = new Map<string, string[]>();
-  for (const [name, url] of urls(ids)) {
-    const { status, text, headers } = await viewer.get(url);
-    if (!/zip|spreadsheetml/.test(headers.get('content-type') ?? '')) seen.set(name, comparable(`${status} ${text}`));
-    else {
-      const response = await fetch(daemon.api + url, { headers: { Authorization: `Bearer ${viewer.token}` } }),
-        file = `${daemon.control}.zip`;
-      writeFileSync(file, new Uint8Array(await response.arrayBuffer()));
-      seen.set(name, comparable(execFileSync('unzip', ['-p', file, '*.*'], { encoding: 'utf8' })));
-    }
-  }
-  return seen;
-}
-
 // A reconciler sees both votes once they are in, so only a plain reviewer is followed past their own vote.
 for (const [roles, votes, isLinked] of [
   [['reviewer'], true],
@@ -118,10 +67,10 @@ for (const [roles, votes, isLinked] of [
       colleagues.map(async (colleague) => {
         const { review, screening, viewer: member, study, ids } = await world(roles, colleague);
         const viewer = isLinked ? await linked(review, member) : member,
-          seen = await walk(viewer, ids);
+          seen = await walk(daemon, viewer, [ids]);
         if (votes) {
           await body(screening.decide(viewer, study, 'exclude'));
-          for (const [name, response] of await walk(viewer, ids)) seen.set(`${name} after voting`, response);
+          for (const [name, response] of await walk(daemon, viewer, [ids])) seen.set(`${name} after voting`, response);
         }
         return seen;
       }),
@@ -130,14 +79,7 @@ for (const [roles, votes, isLinked] of [
       [...walks[0]!.values()].filter((lines) => lines.some((line) => line.startsWith('200 '))).length > 25,
       'the walk reaches the data',
     );
-    const leaks = walks.flatMap((seen, at) =>
-      [...seen].flatMap(([name, lines]) => {
-        const expected = walks[0]!.get(name)!;
-        return lines.join() === expected.join()
-          ? []
-          : [`${name}, ${colleagues[at]}: ${lines.filter((line) => !expected.includes(line))}`];
-      }),
-    );
+    const leaks = walks.flatMap((seen, at) => differences(walks[0]!, seen).map((leak) => `${colleagues[at]}: ${leak}`));
     assert.deepEqual(leaks, []);
   });
 

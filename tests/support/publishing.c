@@ -53,6 +53,9 @@ static const struct {
     {&evd_command_get_integrity, NULL, 3, false},
     {&evd_command_reopen_project, "{'reason':'R'}", 5, false},
     {&evd_command_set_enrolment, "{'enrolled':true}", 6, false},
+    {&evd_command_set_blinding, "{'blinding':'strict'}", 7, false},
+    {&evd_command_request_disclosure, "{'wholeProject':true}", 5, false},
+    {&evd_command_list_disclosures, NULL, 2, false},
 };
 
 static void expect_store_calls(struct house *house, size_t at) {

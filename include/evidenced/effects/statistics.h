@@ -39,6 +39,10 @@ void evd_statistics_recount(struct evd_call *call, struct evd_stage_totals *tota
 /** Counts every study in the call's snapshot, holding one batch in memory at a time. */
 struct evd_stage_totals *evd_statistics_count(struct evd_call *call, const struct evd_stage_rules *rules);
 
+/** The stage's totals as a view shows them. *ret_is_complete: they cover every study and every change. Fetches. */
+struct evd_stage_totals *evd_statistics_read(struct evd_call *call, const struct evd_stage_rules *rules,
+                                             bool *ret_is_complete);
+
 /** True if no stage needs pending records. Writing them anyway is harmless: the fold job deletes them. */
 bool evd_statistics_are_off(const struct evd_workflow *workflow);
 

@@ -16,7 +16,7 @@ struct evd_session_at {
     evd_uuid version;   /* nil: none yet */
     evd_uuid candidate; /* the version that reconciliation takes for it */
     int64_t form_version_seq;
-    bool is_completed;
+    bool is_completed, is_unfinished; /* neither: withdrawn, or not saved yet */
 };
 
 struct evd_session_at evd_session_at(struct evd_call *call, const struct evd_form_session *head, evd_stamp stamp);

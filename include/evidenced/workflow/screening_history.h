@@ -18,9 +18,15 @@ const struct evd_workflow *evd_screening_workflow_at(struct evd_call *call, evd_
 const struct evd_study *evd_screened_study_at(struct evd_call *call, const struct evd_workflow *workflow,
                                               const struct evd_study *study, evd_stamp stamp);
 
-/** One study's independent verdicts, found by following its votes back. Returns their number. */
+struct evd_vote_doubts {
+    bool is_unknown;  /* a verdict among the ratings is not known to be independent */
+    bool is_informed; /* somebody's first vote is left out, because they could see a colleague's */
+};
+
+/** One study's verdicts that are not informed, found by following its votes back. Returns their number. `ret_doubts`
+ * may be NULL. */
 size_t evd_vote_ratings_read(struct evd_call *call, const struct evd_profile *profile,
                              const struct evd_decision *const *votes, size_t vote_count,
-                             struct evd_rating **ret_ratings);
+                             struct evd_rating **ret_ratings, struct evd_vote_doubts *ret_doubts);
 
 #endif

@@ -4,6 +4,8 @@
  */
 #include "commands/change/views.h"
 #include "evidenced/commands/table.h"
+#include "evidenced/domain/screening/blinding.h"
+#include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/effects/notice.h"
 #include "evidenced/records/bson.h"
@@ -170,14 +172,28 @@ static void body_read(struct evd_call *call) {
 static void get_read(struct evd_call *call) {
     body_read(call);
     struct change *change = call->state;
-    if (change->record == NULL || evd_uuid_is_nil(change->record->form)) return;
+    if (change->record == NULL) return;
     EVD_WANT(call, STUDY, change->record->study, &change->study);
     evd_reader_fetch(call);
+}
+
+/* The request holds a colleague's vote or answers. */
+static bool is_hidden(const struct evd_call *call, const struct change *change) {
+    const struct evd_membership *viewer = call->membership;
+    const struct evd_change_request *record = change->record;
+    const struct evd_study *study = change->study;
+    if (!evd_blinding_is_strict(viewer) || study == NULL || evd_uuid_equal(record->requested_by, call->caller))
+        return false;
+    const struct evd_screening_outcome *outcome = evd_screening_find(study, record->profile)->outcome;
+    if (!evd_uuid_is_nil(record->profile) && !evd_screening_is_visible(viewer, study, record->profile, outcome))
+        return true;
+    return !evd_uuid_is_nil(record->form) && !evd_answers_are_visible(viewer, study, record->form);
 }
 
 static struct evd_outcome get_refuse(struct evd_call *call) {
     const struct change *change = call->state;
     if (change->record == NULL) return evd_outcome_of(EVD_NOT_FOUND);
+    if (is_hidden(call, change)) return evd_blinded();
     return evd_outcome_of(change->body == NULL ? EVD_STORE_IS_CORRUPT : EVD_OK);
 }
 
@@ -185,7 +201,7 @@ static void get_derive(struct evd_call *call) {
     const struct change *change = call->state;
     struct evd_change_request_view view = evd_change_request_view_of(change->record);
     struct evd_change_request_details details = {.request = &view, .change = change->body};
-    if (change->study != NULL)
+    if (change->study != NULL && !evd_uuid_is_nil(change->record->form))
         details.session = evd_study_session_id(change->study, change->record->form, change->record->requested_by);
     evd_call_receipt(call, &evd_type_change_request_details, &details);
 }

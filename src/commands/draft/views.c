@@ -3,6 +3,8 @@
  */
 #include "commands/draft/draft.h"
 #include "evidenced/domain/sessions/draft.h"
+#include "evidenced/workflow/merge.h"
+#include "evidenced/workflow/review.h"
 
 struct get_draft {
     const struct evd_session_draft *draft;
@@ -120,6 +122,7 @@ const struct evd_command evd_command_get_draft_copy = {
 struct get_lease {
     const struct evd_session_draft *draft;
     const struct evd_form_session *session;
+    bool hides_size; /* the number of answers follows from what they are */
 };
 
 static void lease_read(struct evd_call *call) {
@@ -127,6 +130,17 @@ static void lease_read(struct evd_call *call) {
     EVD_WANT(call, SESSION_DRAFT, call->ids.session, &state->draft);
     EVD_WANT(call, FORM_SESSION, call->ids.session, &state->session);
     evd_reader_fetch(call);
+    const struct evd_form_session *session = state->session;
+    if (session == NULL || !evd_blinding_is_strict(call->membership) || evd_uuid_equal(session->author, call->caller))
+        return;
+    const struct evd_study *study;
+    EVD_WANT(call, STUDY, session->study, &study);
+    evd_reader_fetch(call);
+    study = evd_study_primary_read(call, study);
+    if (study == NULL || !evd_view_sees_form_work(call, evd_blinding_read(call, study), study, session->form))
+        state->session = NULL;
+    else
+        state->hides_size = !evd_answers_are_visible(call->membership, study, session->form);
 }
 
 static struct evd_outcome lease_refuse(struct evd_call *call) {
@@ -136,11 +150,12 @@ static struct evd_outcome lease_refuse(struct evd_call *call) {
 
 static void lease_derive(struct evd_call *call) {
     const struct get_lease *state = call->state;
+    int64_t places = (int64_t)evd_draft_places(state->draft->content);
     struct evd_draft_lease_view view = {.session = state->session->base.id,
                                         .author = state->session->author,
                                         .study = state->session->study,
                                         .form = state->session->form,
-                                        .places = (int64_t)evd_draft_places(state->draft->content),
+                                        .places = state->hides_size && places > 0 ? 1 : places,
                                         .holder = state->draft->holder,
                                         .lease_generation = state->draft->lease_generation,
                                         .lease_expires_at = state->draft->lease_expires_at,

@@ -4,6 +4,7 @@
  * Its first run takes the snapshot. Later runs send that, then the files, then the last block.
  */
 #include "commands/dump/snapshot.h"
+#include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/studies/file.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
@@ -15,10 +16,14 @@
 enum { REQUEST_VALID_MS = 10 * 60 * 1000, CHUNKS_PER_BLOCK = EVD_DUMP_TARGET_BYTES / EVD_LIMIT_FILE_CHUNK_BYTES };
 
 static struct evd_outcome refuse_caller(struct evd_call *call) {
-    if (call->is_operator || evd_authority_may_dump(call->membership)) return evd_ok();
-    return evd_refused(
-        EVD_REASON_ENROLMENT,
-        EVD_TEXT("A dump holds blinded and private work. Archive the project first, or ask the operator."));
+    if (call->is_operator) return evd_ok();
+    if (!evd_authority_may_dump(call->membership))
+        return evd_refused(
+            EVD_REASON_ENROLMENT,
+            EVD_TEXT("A dump holds blinded and private work. Archive the project first, or ask the operator."));
+    if (evd_totals_are_visible(call->membership, EVD_SLOT_PROFILE, evd_uuid_nil())) return evd_ok();
+    return evd_refused(EVD_REASON_BLINDED,
+                       EVD_TEXT("A dump holds all of your colleagues' work. Ask to see the whole project first."));
 }
 
 static void request_read(struct evd_call *call) {

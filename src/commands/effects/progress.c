@@ -1,5 +1,6 @@
 /* A stage's progress: the folded totals plus what is still pending. */
 #include "commands/support.h"
+#include "evidenced/domain/screening/blinding.h"
 #include "evidenced/effects/statistics.h"
 #include "evidenced/workflow/study_update.h"
 
@@ -12,19 +13,11 @@ struct progress {
 static void progress_read(struct evd_call *call) {
     struct progress *state = EVD_CALL_STATE(call, progress);
     const struct evd_stage_totals *stored;
-    EVD_WANT(call, STAGE_TOTALS, call->ids.stage, &stored);
+    EVD_WANT(call, STAGE_TOTALS, call->ids.stage, &stored); /* fetched with the workflow */
     state->rules = evd_workflow_stage(evd_workflow_read(call), call->ids.stage);
     if (state->rules == NULL) return;
-    struct evd_pending pending = evd_statistics_pending(call, EVD_PENDING_READ);
-    if (state->rules->stage->fold_off) {
-        state->totals = evd_statistics_count(call, state->rules);
-        state->complete = state->fold_off = true;
-        return;
-    }
-    state->totals = evd_statistics_fold(call, stored, state->rules, pending);
-    if (pending.more) return;
-    if (!evd_totals_are_complete(state->totals)) evd_statistics_recount(call, state->totals, state->rules);
-    state->complete = evd_totals_are_complete(state->totals);
+    state->totals = evd_statistics_read(call, state->rules, &state->complete);
+    state->fold_off = state->rules->stage->fold_off;
 }
 
 /*
@@ -48,11 +41,22 @@ static struct evd_own_screening *own_screening(struct evd_call *call, const stru
 
 static struct evd_reviewer_progress row_of(const struct evd_reviewer_totals *totals) {
     return (struct evd_reviewer_progress){.reviewer = totals->reviewer,
+                                          .screened = totals->included + totals->excluded,
                                           .included = totals->included,
                                           .excluded = totals->excluded,
                                           .incomplete = totals->incomplete,
                                           .completed = totals->completed,
                                           .needs_updating = totals->needs_updating};
+}
+
+/* In a stage with a form too, work on the form shows that its author included the study. */
+static void hide_pending(struct evd_reviewer_progress *row, const struct evd_pending_totals *pending) {
+    row->hidden_votes = pending->included + pending->excluded;
+    row->included -= pending->included;
+    row->excluded -= pending->excluded;
+    row->incomplete -= pending->incomplete;
+    row->completed -= pending->completed;
+    row->needs_updating -= pending->needs_updating;
 }
 
 static void progress_derive(struct evd_call *call) {
@@ -71,11 +75,13 @@ static void progress_derive(struct evd_call *call) {
     if (view.screening != NULL && !evd_view_sees_others(call)) blind(&view, evd_call_arena(call));
     /* Not reconcilers: these rows could reveal who wrote a candidate. */
     bool sees_others = evd_authority_has(call->membership, EVD_CAN_ADMINISTER);
+    bool sees_pending = evd_totals_are_visible(call->membership, EVD_SLOT_PROFILE, state->rules->settings->profile);
     for (size_t i = 0; i < totals->reviewers.count; i++) {
         struct evd_reviewer_progress row = row_of(&totals->reviewers.items[i]);
-        bool has_work = row.included + row.excluded + row.incomplete + row.completed + row.needs_updating > 0;
-        if (has_work && (sees_others || evd_uuid_equal(row.reviewer, call->caller)))
-            view.reviewers.items[view.reviewers.count++] = row;
+        bool is_own = evd_uuid_equal(row.reviewer, call->caller);
+        if (!is_own && !sees_pending) hide_pending(&row, totals->reviewers.items[i].pending);
+        bool has_work = row.screened + row.incomplete + row.completed + row.needs_updating > 0;
+        if (has_work && (sees_others || is_own)) view.reviewers.items[view.reviewers.count++] = row;
     }
     evd_call_receipt(call, &evd_type_stage_progress, &view);
 }

@@ -51,7 +51,10 @@ static void comparison_read(struct evd_call *call) {
     if (!evd_study_is_there(state->study) || state->form == NULL) return;
     state->outcome = evd_refused(EVD_REASON_PERMISSION,
                                  EVD_TEXT("Reviewers cannot compare answers while the study still needs votes."));
-    if (!evd_view_sees_form_work(call, evd_blinding_read(call, state->study), state->study, call->ids.form)) return;
+    if (evd_blinding_is_strict(call->membership)) state->outcome = evd_blinded();
+    if (!evd_view_sees_form_work(call, evd_blinding_read(call, state->study), state->study, call->ids.form) ||
+        evd_form_blinds(call->membership, state->study, call->ids.form))
+        return;
     const struct evd_gold_task *task = evd_task_find(state->study, call->ids.form);
     EVD_WANT(call, RECONCILIATION_VERSION, task->saved, &state->saved);
     state->current = evd_task_inputs_read(call, state->study, call->ids.form);

@@ -85,6 +85,7 @@ static void ask_read(struct evd_call *call) {
     const struct evd_disclosure_request *request = call->request;
     struct asking *state = EVD_CALL_STATE(call, asking);
     EVD_WANT(call, STUDY, request->study, &state->study);
+    if (request->is_whole_project) return;
     state->rules = evd_workflow_stage(evd_workflow_read(call), request->stage);
     if (state->rules == NULL) return;
     state->work = (struct evd_disclosed_work){

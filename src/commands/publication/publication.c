@@ -4,6 +4,7 @@
 #include "commands/publication/publication.h"
 #include "evidenced/effects/notice.h"
 #include "evidenced/runtime/bulk_lock.h"
+#include "evidenced/workflow/independence.h"
 
 struct evd_publication *evd_publication_read(struct evd_call *call, evd_uuid preview_digest) {
     struct evd_publication *publication = EVD_NEW(evd_call_arena(call), struct evd_publication);
@@ -17,6 +18,7 @@ struct evd_publication *evd_publication_read(struct evd_call *call, evd_uuid pre
     if (publication->seq == 1) return publication;
     EVD_WANT(call, OPERATION_SCOPE, head->record->id, &publication->running);
     publication->workflow = evd_workflow_read(call);
+    publication->hides_votes = head->form != NULL && evd_form_hides_votes(call, head->record->id);
     return publication;
 }
 
@@ -24,6 +26,7 @@ struct evd_outcome evd_publication_refuse(struct evd_call *call, const struct ev
                                           int64_t base_version) {
     const struct evd_head *head = publication->head;
     if (head == NULL) return evd_outcome_of(EVD_NOT_FOUND);
+    if (publication->hides_votes) return evd_hidden_votes_refusal();
     if (publication->running != NULL)
         return (struct evd_outcome){.code = EVD_PUBLICATION_IN_PROGRESS,
                                     .detail = EVD_TEXT("The previous publication is still updating studies.")};

@@ -20,6 +20,7 @@ struct evd_publication {
     evd_uuid preview_digest;
     const struct evd_preview_usage *usage; /* NULL without a finished preview */
     bool preview_is_stale;
+    bool hides_votes; /* which the impact on the form's sessions would give away */
 };
 
 /** For the form or profile of the call's path; its cost does not depend on the sessions. preview_digest: nil for none.

@@ -43,7 +43,7 @@ types:
       state: What the order rests on.
       trainedAt: When the order was stored.
       stopping: Null in the states `off` and `starting`.
-      hidden: "The labels include votes that strict blinding hides from the caller. Then `stopping` and `methods` are null, `curve` is empty, each `included` is 0 and the closure's `p` is empty."
+      hidden: "The labels include votes that strict blinding hides from the caller. Then `stopping`, `methods` and `trainedAt` are null, `curve` and the closure's `p` are empty, `trainedOn` and each `included` are 0, and `similarity` is reported as `trained`."
       current: The numbers reflect every change so far.
       records: Studies in the stage, including those set aside.
       labels: Studies with a vote.

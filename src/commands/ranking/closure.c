@@ -7,6 +7,7 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/bulk_lock.h"
 #include "evidenced/workflow/definition.h"
+#include "evidenced/workflow/independence.h"
 #include "evidenced/workflow/ranking.h"
 #include "evidenced/workflow/settings.h"
 
@@ -14,6 +15,7 @@ struct closing {
     const struct evd_stage_rules *rules;
     const struct evd_ranking *ranking; /* NULL unless it is current */
     int64_t target_permille;
+    bool hides_votes;
 };
 
 static void reopen_read(struct evd_call *call) {
@@ -27,6 +29,7 @@ static void close_read(struct evd_call *call) {
     EVD_WANT(call, RANKING, call->ids.stage, &state->ranking);
     state->rules = evd_workflow_stage(evd_workflow_read(call), call->ids.stage);
     if (state->rules != NULL && !evd_ranking_is_current(call, state->rules, state->ranking)) state->ranking = NULL;
+    state->hides_votes = state->rules != NULL && evd_stage_hides_votes(call, state->rules);
 }
 
 static struct evd_outcome refused(const char *detail) {
@@ -45,6 +48,7 @@ static struct evd_outcome close_refuse(struct evd_call *call) {
     if (state->ranking == NULL)
         return (struct evd_outcome){
             .code = EVD_FENCED, .detail = EVD_TEXT("The latest changes are still being counted. Try again shortly.")};
+    if (state->hides_votes) return evd_hidden_votes_refusal();
     if (state->ranking->tally->labels == 0) return refused("No study has been screened yet.");
     struct evd_stopping test = evd_stopping_test(state->ranking->tally, state->target_permille);
     if (!test.can_stop && !request->force)

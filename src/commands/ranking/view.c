@@ -1,6 +1,7 @@
 /* A stage's ranking, for administrators: the labels, the curve and the stopping test. */
 #include "commands/support.h"
 #include "evidenced/domain/screening/stopping.h"
+#include "evidenced/workflow/independence.h"
 #include "evidenced/workflow/outcomes.h"
 #include "evidenced/workflow/ranking.h"
 #include "evidenced/workflow/study_update.h"
@@ -14,7 +15,7 @@ struct reading {
     const struct evd_stage_rules *rules;
     const struct evd_ranking *ranking;
     int64_t target_permille;
-    bool is_current;
+    bool is_current, is_hidden;
 };
 
 static void ranking_read(struct evd_call *call) {
@@ -28,6 +29,8 @@ static void ranking_read(struct evd_call *call) {
     if (target.count == 0 && closure != NULL) state->target_permille = closure->target_permille;
     state->is_current =
         !evd_ranking_is_on(state->rules->settings) || evd_ranking_is_current(call, state->rules, state->ranking);
+    state->is_hidden =
+        (evd_ranking_is_on(state->rules->settings) || closure != NULL) && evd_stage_hides_votes(call, state->rules);
 }
 
 static struct evd_outcome ranking_refuse(struct evd_call *call) {
@@ -82,6 +85,21 @@ static struct evd_closure_view *closure_view_of(const struct evd_stage_rules *ru
     return evd_arena_copy(arena, &view, sizeof view);
 }
 
+/* Leaves what counts the labels, and removes what depends on their verdicts. */
+static void hide_verdicts(struct evd_ranking_view *view) {
+    view->is_hidden = true;
+    view->included = view->trained_on = view->trained_at = 0;
+    /* The model is trained once there are labels of both kinds. */
+    if (view->state.value == EVD_RANKING_SIMILARITY) view->state = evd_name_of(EVD_RANKING_TRAINED);
+    view->curve.count = 0;
+    view->stopping = NULL;
+    view->methods = (struct evd_text){0};
+    if (view->closure == NULL) return;
+    view->closure->included = 0;
+    view->closure->p = EVD_TEXT("");
+    view->closure->is_unsupported = false;
+}
+
 static void ranking_derive(struct evd_call *call) {
     const struct reading *state = call->state;
     const struct evd_ranking *ranking = state->ranking;
@@ -106,6 +124,7 @@ static void ranking_derive(struct evd_call *call) {
         view.methods = evd_ranking_methods(state->rules, ranking, arena);
         show_curve(&view, ranking->tally, arena);
     }
+    if (state->is_hidden) hide_verdicts(&view);
     evd_call_receipt(call, &evd_type_ranking_view, &view);
 }
 

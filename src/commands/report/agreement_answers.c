@@ -1,6 +1,8 @@
 /* Agreement between the independent answers to each question of a form, aligned as for reconciliation. */
 #include "commands/report/agreement.h"
 #include "evidenced/domain/reconciliation/equality.h"
+#include "evidenced/domain/screening/blinding.h"
+#include "evidenced/domain/sessions/exposure.h"
 #include "evidenced/domain/stages/position.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
@@ -31,7 +33,7 @@ struct item {
     struct evd_rating *ratings;
 };
 
-/* The completed versions from before the author was questioned or shown another reviewer's answer. */
+/* The completed versions that are not informed. One of unknown class does not replace an independent one. */
 static void read_session(struct evd_call *call, evd_uuid session, struct history *history) {
     const struct evd_form_session_version *const *versions;
     const struct evd_exposure *const *exposures;
@@ -42,10 +44,14 @@ static void read_session(struct evd_call *call, evd_uuid session, struct history
     scan.index = EVD_INDEX_versions_of_session;
     scan.limit = USUAL_VERSIONS;
     size_t count = evd_reader_scan_all(call, scan, &versions);
+    int64_t independent_on = 0; /* the form version of the last independent Complete */
     for (size_t i = 0; i < count; i++) {
-        if (versions[i]->questioned || (exposed > 0 && versions[i]->seq >= exposures[0]->version_seq)) break;
+        enum evd_exposure_class class = evd_version_class(versions[i], exposed > 0 ? exposures[0]->version_seq : 0);
+        if (class == EVD_EXPOSURE_INFORMED) break;
+        if (versions[i]->kind.value != EVD_VERSION_COMPLETE) continue;
+        if (class == EVD_EXPOSURE_INDEPENDENT) independent_on = versions[i]->form_version_seq;
         struct evd_submission submission = {versions[i]->author, versions[i]->base.stamp, versions[i]};
-        if (versions[i]->kind.value == EVD_VERSION_COMPLETE)
+        if (class == EVD_EXPOSURE_INDEPENDENT || versions[i]->form_version_seq != independent_on)
             EVD_LIST_PUT(evd_call_arena(call), *history, NULL, &submission);
     }
 }
@@ -133,7 +139,7 @@ static int64_t compare_after(struct evd_call *call, evd_uuid study, struct histo
 /* Later form versions contribute only the questions that earlier comparisons of the study did not count. */
 static void count_study(struct evd_call *call, const struct evd_study *study) {
     const struct evd_form_summary *entry = evd_summary_find(study->summary, call->ids.form);
-    if (entry == NULL || entry->members.count < 2) return;
+    if (entry == NULL || entry->members.count < 2 || evd_form_blinds(call->membership, study, call->ids.form)) return;
     struct evd_reader_scope study_scope = evd_reader_scope_begin(call);
     struct history history = {0};
     for (size_t i = 0; i < entry->members.count; i++)

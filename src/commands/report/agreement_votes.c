@@ -1,5 +1,6 @@
 /* Agreement between the independent votes of a screening profile. */
 #include "commands/report/agreement.h"
+#include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/stages/position.h"
 #include "evidenced/workflow/screening_history.h"
@@ -12,7 +13,7 @@ static const struct evd_text table_name = EVD_TEXT_INIT("votes");
 static void count_study(struct evd_call *call, const struct evd_profile *profile,
                         const struct evd_decision *const *votes, size_t vote_count) {
     struct evd_rating *ratings;
-    size_t count = evd_vote_ratings_read(call, profile, votes, vote_count, &ratings);
+    size_t count = evd_vote_ratings_read(call, profile, votes, vote_count, &ratings, NULL);
     evd_rating_table_add(&evd_agreement_table(call, table_name)->ratings, ratings, count);
 }
 
@@ -37,8 +38,10 @@ static void votes_read(struct evd_call *call) {
     }
     evd_reader_fetch(call);
     for (size_t i = 0; i < count; i++) {
-        if (evd_position_counts(
-                evd_study_profile_position(workflow, call->ids.profile, studies[i], evd_call_arena(call))))
+        bool is_hidden = evd_blinding_is_strict(call->membership) &&
+                         evd_screening_blinds(call->membership, studies[i], call->ids.profile);
+        if (!is_hidden && evd_position_counts(evd_study_profile_position(workflow, call->ids.profile, studies[i],
+                                                                         evd_call_arena(call))))
             count_study(call, state->profile, state->current[i],
                         evd_screening_find(studies[i], call->ids.profile)->votes.count);
         evd_agreement_pass(call, studies[i]);

@@ -17,6 +17,7 @@ struct changes {
     struct change *items; /* of places */
     size_t count;
     bool corrupt;
+    struct evd_outcome outcome;
 };
 
 static bool unpack(const struct evd_pin_map *map, struct evd_pins *ret_pins) {
@@ -43,10 +44,8 @@ static void changes_read(struct evd_call *call) {
     EVD_WANT(call, FORM_SESSION_VERSION, call->ids.version, &state->version);
     EVD_WANT(call, PIN_MAP, call->ids.version, &state->map);
     evd_reader_fetch(call);
-    if (!evd_session_version_may_be_seen(call, state->version)) {
-        state->version = NULL;
-        return;
-    }
+    state->outcome = evd_session_version_refuse_reader(call, state->version);
+    if (state->outcome.code != EVD_OK) return;
     bool is_first = evd_uuid_is_nil(state->version->base_version);
     EVD_WANT(call, PIN_MAP, state->version->base_version, &state->base_map);
     evd_reader_fetch(call);
@@ -62,7 +61,7 @@ static bool is_whole(const struct evd_pin_change *place, const struct change *ch
 
 static struct evd_outcome changes_refuse(struct evd_call *call) {
     struct changes *state = call->state;
-    if (state->version == NULL) return evd_outcome_of(EVD_NOT_FOUND);
+    if (state->outcome.code != EVD_OK) return state->outcome;
     for (size_t i = 0; i < state->count; i++)
         state->corrupt |= !is_whole(&state->places[i], &state->items[i]);
     return evd_outcome_of(state->corrupt ? EVD_STORE_IS_CORRUPT : EVD_OK);

@@ -85,7 +85,7 @@ static void history_read(struct evd_call *call) {
     evd_reader_fetch(call);
     if (!evd_study_exists(state->study)) state->study = NULL;
     if (state->study == NULL) return;
-    bool all = evd_view_sees_others(call) &&
+    bool all = evd_view_sees_others(call) && !evd_any_form_blinds(call->membership, state->study) &&
                evd_all_form_work_is_visible(call->membership, evd_blinding_read(call, state->study), state->study);
     struct evd_value equal[] = {{.kind = EVD_VALUE_UUID, .uuid = call->ids.study},
                                 {.kind = EVD_VALUE_UUID, .uuid = call->caller}};

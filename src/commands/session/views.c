@@ -8,6 +8,7 @@
 #include "evidenced/domain/sessions/session.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/answers.h"
+#include "evidenced/workflow/independence.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/review.h"
 
@@ -16,19 +17,22 @@ evd_uuid evd_session_named(struct evd_call *call) {
     return evd_path_session_id(call, call->caller);
 }
 
-static bool may_be_seen(struct evd_call *call, evd_uuid author, evd_uuid study_id, evd_uuid form) {
+/* NotFound where even the session's existence is not for the caller to know. */
+static struct evd_outcome refuse_reader(struct evd_call *call, evd_uuid author, evd_uuid study_id, evd_uuid form) {
     const struct evd_study *study;
-    if (evd_uuid_equal(author, call->caller)) return true;
-    if (!evd_view_sees_others(call)) return false;
-    if (!evd_authority_has(call->membership, EVD_CAN_EXTRACT)) return true; /* only reviewers are blinded */
+    if (evd_uuid_equal(author, call->caller)) return evd_ok();
+    if (!evd_view_sees_others(call)) return evd_outcome_of(EVD_NOT_FOUND);
+    if (evd_open_work_is_visible(call->membership, EVD_SLOT_PROFILE, evd_uuid_nil())) return evd_ok();
     EVD_WANT(call, STUDY, study_id, &study);
     evd_reader_fetch(call);
     study = evd_study_primary_read(call, study);
-    return evd_view_sees_form_work(call, evd_blinding_read(call, study), study, form);
+    if (study == NULL || !evd_view_sees_form_work(call, evd_blinding_read(call, study), study, form))
+        return evd_outcome_of(EVD_NOT_FOUND);
+    return evd_answers_are_visible(call->membership, study, form) ? evd_ok() : evd_blinded();
 }
 
-/* The session the path names; NULL also for one the caller may not see, whose existence is not told. */
-static const struct evd_form_session *read_session(struct evd_call *call) {
+/* The session the path names; NULL unless *ret_outcome is OK. */
+static const struct evd_form_session *read_session(struct evd_call *call, struct evd_outcome *ret_outcome) {
     const struct evd_form_session *session;
     EVD_WANT(call, FORM_SESSION, evd_session_named(call), &session);
     evd_reader_fetch(call);
@@ -37,7 +41,9 @@ static const struct evd_form_session *read_session(struct evd_call *call) {
         EVD_WANT(call, FORM_SESSION, evd_session_named(call), &session);
         evd_reader_fetch(call);
     }
-    return session != NULL && may_be_seen(call, session->author, session->study, session->form) ? session : NULL;
+    *ret_outcome = session == NULL ? evd_outcome_of(EVD_NOT_FOUND)
+                                   : refuse_reader(call, session->author, session->study, session->form);
+    return ret_outcome->code == EVD_OK ? session : NULL;
 }
 
 /* The earliest version of the session that others' revisions were shown for; 0: none. */
@@ -50,9 +56,11 @@ static int64_t first_exposed_seq(struct evd_call *call, evd_uuid session) {
     return count == 0 ? 0 : exposures[0]->version_seq;
 }
 
-static struct evd_name class_of(const struct evd_form_session_version *version, int64_t first_exposed) {
-    if (version->questioned) return evd_name_of(EVD_EXPOSURE_INFORMED);
-    return evd_name_of(evd_exposure_class_of(version->seq, version->exposures_declared_so_far, first_exposed));
+/* `untracked_from` is from evd_untracked_access_read. */
+static struct evd_name class_of(const struct evd_form_session_version *version, int64_t first_exposed,
+                                evd_stamp untracked_from) {
+    enum evd_exposure_class class = evd_version_class(version, first_exposed);
+    return evd_name_of(version->base.stamp > untracked_from ? evd_exposure_worse(class, EVD_EXPOSURE_UNKNOWN) : class);
 }
 
 /* As it stands. */
@@ -62,12 +70,14 @@ struct get_session {
     const struct evd_form_session_version *version; /* NULL: nothing was saved yet */
     struct evd_answers answers;
     int64_t first_exposed;
+    evd_stamp untracked_from;
+    struct evd_outcome outcome;
 };
 
 static void get_read(struct evd_call *call) {
     struct get_session *state = EVD_CALL_STATE(call, get_session);
     EVD_WANT(call, SESSION_DRAFT, evd_session_named(call), &state->draft);
-    state->session = read_session(call);
+    state->session = read_session(call, &state->outcome);
     if (state->session == NULL) return;
     EVD_WANT(call, SESSION_DRAFT, state->session->base.id, &state->draft); /* differs for a linked session */
     EVD_WANT(call, PIN_MAP, state->session->current_version, &state->answers.map);
@@ -75,11 +85,12 @@ static void get_read(struct evd_call *call) {
     evd_reader_fetch(call);
     evd_answers_read_current(call, &state->answers, state->session->study, state->session->author);
     state->first_exposed = first_exposed_seq(call, state->session->base.id);
+    state->untracked_from = evd_untracked_access_read(call, state->version);
 }
 
 static struct evd_outcome get_refuse(struct evd_call *call) {
     struct get_session *state = call->state;
-    if (state->session == NULL) return evd_outcome_of(EVD_NOT_FOUND);
+    if (state->session == NULL) return state->outcome;
     bool saved = !evd_uuid_is_nil(state->session->current_version);
     bool there = !saved || (state->version != NULL && state->answers.map != NULL);
     return evd_outcome_of(there && evd_answers_are_whole(&state->answers) ? EVD_OK : EVD_STORE_IS_CORRUPT);
@@ -99,7 +110,8 @@ static void get_derive(struct evd_call *call) {
                                     .form_version = session->pinned_form_version,
                                     .stamp = session->base.stamp,
                                     .draft_etag = state->draft == NULL ? 0 : state->draft->etag};
-    if (state->version != NULL) view.exposure_class = class_of(state->version, state->first_exposed);
+    if (state->version != NULL)
+        view.exposure_class = class_of(state->version, state->first_exposed, state->untracked_from);
     view.answers.items = evd_answers_show(call, &state->answers);
     view.answers.count = state->answers.pins.count;
     evd_call_receipt(call, &evd_type_session_view, &view);
@@ -119,6 +131,8 @@ struct list_versions {
     const struct evd_form_session *session;
     struct evd_page_scan page;
     int64_t first_exposed;
+    evd_stamp untracked_from;
+    struct evd_outcome outcome;
 };
 
 static void show_row(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {
@@ -126,18 +140,18 @@ static void show_row(struct evd_call *call, const struct evd_record *record, siz
     const struct list_versions *state = call->state;
     (void)at;
     enum evd_session_state after = evd_session_state_after((enum evd_version_kind)version->kind.value);
-    *(struct evd_session_version_row *)ret_item =
-        (struct evd_session_version_row){.id = version->base.id,
-                                         .seq = version->seq,
-                                         .kind = version->kind,
-                                         .state = evd_name_of(after),
-                                         .form_version = version->form_version_seq,
-                                         .command_id = version->command_id,
-                                         .stamp = version->base.stamp,
-                                         .saved_at = version->saved_at,
-                                         .answer_count = version->pin_count,
-                                         .changed_count = version->changed_count,
-                                         .exposure_class = class_of(version, state->first_exposed)};
+    *(struct evd_session_version_row *)ret_item = (struct evd_session_version_row){
+        .id = version->base.id,
+        .seq = version->seq,
+        .kind = version->kind,
+        .state = evd_name_of(after),
+        .form_version = version->form_version_seq,
+        .command_id = version->command_id,
+        .stamp = version->base.stamp,
+        .saved_at = version->saved_at,
+        .answer_count = version->pin_count,
+        .changed_count = version->changed_count,
+        .exposure_class = class_of(version, state->first_exposed, state->untracked_from)};
 }
 
 static const struct evd_list_view by_seq = {
@@ -149,11 +163,18 @@ static struct evd_outcome list_parse(struct evd_call *call) {
 
 static void list_read(struct evd_call *call) {
     struct list_versions *state = EVD_CALL_STATE(call, list_versions);
-    state->session = read_session(call);
+    state->session = read_session(call, &state->outcome);
     if (state->session == NULL) return;
     struct evd_value session = {.kind = EVD_VALUE_UUID, .uuid = state->session->base.id};
     evd_list_read(call, &by_seq, &session, 0, &state->page);
     state->first_exposed = first_exposed_seq(call, state->session->base.id);
+    state->untracked_from = evd_untracked_access_read(
+        call, state->page.count == 0 ? NULL : (const struct evd_form_session_version *)state->page.records[0]);
+}
+
+static struct evd_outcome list_refuse(struct evd_call *call) {
+    const struct list_versions *state = call->state;
+    return state->outcome;
 }
 
 static void list_derive(struct evd_call *call) {
@@ -164,7 +185,7 @@ static void list_derive(struct evd_call *call) {
     {                                                                                                                  \
         EVD_VIEW(view_name, view_path "/versions", EVD_CAN_READ),                                                      \
             .answer = &evd_type_session_version_page, .query = EVD_QUERY_PAGE, .parse = list_parse, .read = list_read, \
-            .refuse = evd_view_refuse_missing, .derive = list_derive,                                                  \
+            .refuse = list_refuse, .derive = list_derive,                                                              \
     }
 
 const struct evd_command evd_command_list_session_versions = LIST_VERSIONS("ListSessionVersions", EVD_OWN_SESSION);
@@ -175,12 +196,15 @@ const struct evd_command evd_command_list_session_versions_by_id =
 struct get_version {
     const struct evd_form_session_version *version;
     struct evd_answers answers;
+    struct evd_outcome outcome;
 };
 
-bool evd_session_version_may_be_seen(struct evd_call *call, const struct evd_form_session_version *version) {
+struct evd_outcome evd_session_version_refuse_reader(struct evd_call *call,
+                                                     const struct evd_form_session_version *version) {
     if (version != NULL && !evd_uuid_equal(version->session, evd_session_named(call))) evd_path_study_read(call);
-    return version != NULL && evd_uuid_equal(version->session, evd_session_named(call)) &&
-           may_be_seen(call, version->author, version->study, version->form);
+    if (version == NULL || !evd_uuid_equal(version->session, evd_session_named(call)))
+        return evd_outcome_of(EVD_NOT_FOUND);
+    return refuse_reader(call, version->author, version->study, version->form);
 }
 
 static void version_read(struct evd_call *call) {
@@ -188,15 +212,13 @@ static void version_read(struct evd_call *call) {
     EVD_WANT(call, FORM_SESSION_VERSION, call->ids.version, &state->version);
     EVD_WANT(call, PIN_MAP, call->ids.version, &state->answers.map);
     evd_reader_fetch(call);
-    if (evd_session_version_may_be_seen(call, state->version))
-        evd_answers_read(call, &state->answers);
-    else
-        state->version = NULL;
+    state->outcome = evd_session_version_refuse_reader(call, state->version);
+    if (state->outcome.code == EVD_OK) evd_answers_read(call, &state->answers);
 }
 
 static struct evd_outcome version_refuse(struct evd_call *call) {
     struct get_version *state = call->state;
-    if (state->version == NULL) return evd_outcome_of(EVD_NOT_FOUND);
+    if (state->outcome.code != EVD_OK) return state->outcome;
     bool whole = state->answers.map != NULL && evd_answers_are_whole(&state->answers);
     return evd_outcome_of(whole ? EVD_OK : EVD_STORE_IS_CORRUPT);
 }

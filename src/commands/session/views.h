@@ -11,7 +11,8 @@
 /** The id of the session the path names: by its own id, or the caller's own on that study's form. */
 evd_uuid evd_session_named(struct evd_call *call);
 
-/** Is the version (NULL: none was found) one of the session the path names, and may the caller see it? */
-bool evd_session_version_may_be_seen(struct evd_call *call, const struct evd_form_session_version *version);
+/** OK if the version (NULL: none was found) is one of the session the path names, and the caller may see it. Reads. */
+struct evd_outcome evd_session_version_refuse_reader(struct evd_call *call,
+                                                     const struct evd_form_session_version *version);
 
 #endif

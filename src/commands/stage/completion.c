@@ -12,8 +12,10 @@
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/bulk_lock.h"
 #include "evidenced/workflow/definition.h"
+#include "evidenced/workflow/independence.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/pool_records.h"
+#include "evidenced/workflow/review.h"
 
 /* One step of the verification. */
 struct check {
@@ -93,8 +95,16 @@ static void studies_read(struct evd_call *call, struct evd_phase_step *step) {
     check->arrivals = count_arrivals(call, check, step->count);
 }
 
+/* For the readiness view. A member who is blinded to such work cannot begin a completion. */
+static bool is_hidden(const struct evd_call *call, const struct evd_stage_rules *rules, const struct evd_study *study,
+                      evd_uuid scope) {
+    return evd_blinding_is_strict(call->membership) && call->command->commit == EVD_COMMIT_READ &&
+           !evd_view_sees_form_work(call, rules->workflow, study, scope);
+}
+
 /* In a stage that screens too, the form may be begun before the outcome is known. */
 static bool sessions_count(struct evd_call *call, const struct evd_stage_rules *rules, const struct evd_study *study) {
+    if (is_hidden(call, rules, study, rules->settings->form)) return false;
     struct evd_arena *arena = evd_call_arena(call);
     struct evd_position_facts facts = evd_position_facts_of(rules->workflow, study, arena);
     enum evd_position form = evd_position_in_stage_form(rules->workflow, rules, &facts, arena);
@@ -112,7 +122,7 @@ static void check_study(struct evd_call *call, struct evd_phase_step *step, cons
     if (!evd_position_counts(position)) return;
     for (size_t i = 0; i < summary->claims.count; i++) {
         const struct evd_claim *claim = &summary->claims.items[i];
-        if (evd_uuid_equal(claim->route_stage, rules->stage->base.id) &&
+        if (evd_uuid_equal(claim->route_stage, rules->stage->base.id) && !is_hidden(call, rules, study, claim->scope) &&
             !evd_work_is_dormant(rules, study, claim->reviewer, arena))
             block(call, step, EVD_BLOCKER_CLAIM, study->base.id, claim->reviewer);
     }
@@ -234,9 +244,25 @@ static void stage_read(struct evd_call *call) {
     EVD_WANT(call, STAGE, call->ids.stage, &call->state);
 }
 
+struct completing {
+    const struct evd_stage *stage;
+    bool hides_votes; /* which the blockers on the stage's form would give away */
+};
+
+static void complete_read(struct evd_call *call) {
+    struct completing *state = EVD_CALL_STATE(call, completing);
+    EVD_WANT(call, STAGE, call->ids.stage, &state->stage);
+    evd_reader_fetch(call);
+    if (!evd_blinding_is_strict(call->membership)) return;
+    const struct evd_stage_rules *rules = evd_workflow_stage(evd_workflow_read(call), call->ids.stage);
+    state->hides_votes = rules != NULL && evd_form_hides_votes(call, rules->settings->form);
+}
+
 static struct evd_outcome complete_refuse(struct evd_call *call) {
-    const struct evd_stage *stage = call->state;
+    const struct completing *state = call->state;
+    const struct evd_stage *stage = state->stage;
     if (stage == NULL) return evd_outcome_of(EVD_NOT_FOUND);
+    if (state->hides_votes) return evd_hidden_votes_refusal();
     if (((const struct evd_complete_stage_request *)call->request)->dry_run) return evd_ok();
     if (stage->fence != NULL) return evd_outcome_of(EVD_FENCED);
     if (stage->status.value != EVD_STAGE_STATUS_COMPLETED) return evd_bulk_lock_refuse_project(call);
@@ -249,7 +275,8 @@ static void complete_derive(struct evd_call *call) {
     const struct evd_operation *operation = evd_operation_begin(
         call, &evd_plan_stage_completion, (struct evd_operation_start){.state = &change, .dry_run = request->dry_run});
     if (!request->dry_run) {
-        struct evd_stage *stage = EVD_CHANGE(call, stage, call->state);
+        const struct completing *state = call->state;
+        struct evd_stage *stage = EVD_CHANGE(call, stage, state->stage);
         stage->status = evd_name_of(EVD_STAGE_STATUS_COMPLETING);
         stage->fence = evd_fence_new(call, operation);
         EVD_REPLACE_RECORD(call, stage, stage);
@@ -261,7 +288,7 @@ const struct evd_command evd_command_complete_stage = {
     EVD_DEFINITION_COMMAND("CompleteStage", "/stages/{stage}/complete", complete_stage_request, operation_view),
     .commit = EVD_COMMIT_OPERATION,
     .outcomes = EVD_OUTCOMES(EVD_FENCED, EVD_STAGE_COMPLETED),
-    .read = stage_read,
+    .read = complete_read,
     .refuse = complete_refuse,
     .derive = complete_derive,
 };

@@ -49,8 +49,17 @@ void evd_methods_add_votes(struct evd_methods_screening *screening, const struct
                            const struct evd_methods_votes *votes, struct evd_arena *scratch) {
     const struct evd_profile_summary *entry = votes->entry;
     if (entry == NULL) return;
+    if (votes->is_hidden) {
+        screening->hidden += !votes->is_removed;
+        screening->removed += votes->is_removed;
+        return;
+    }
     int64_t rated = screening->ratings.items;
     if (!votes->is_removed) evd_rating_table_add(&screening->ratings, votes->ratings, votes->rating_count);
+    if (votes->is_adopted)
+        screening->rated_adopted += screening->ratings.items - rated;
+    else if (votes->is_unknown)
+        screening->rated_unknown += screening->ratings.items - rated;
     const struct evd_screening_outcome *outcome = evd_screening_evaluate(entry, profile, scratch);
     if (outcome->final.value != EVD_SCREENING_INCLUDED && outcome->final.value != EVD_SCREENING_EXCLUDED) {
         screening->undecided += screening->ratings.items - rated;
@@ -64,11 +73,12 @@ void evd_methods_add_votes(struct evd_methods_screening *screening, const struct
     add_work(&screening->team, authors, screening->ratings.counters->arena);
     add_settlement(screening, votes, profile, outcome);
     screening->adopted += votes->is_adopted;
+    screening->informed += votes->is_informed;
 }
 
 void evd_methods_add_gold(struct evd_methods_form *form, const struct evd_gold_snapshot *gold,
-                          enum evd_gold_state state, struct evd_uuids authors, struct evd_arena *arena) {
-    if (gold == NULL || authors.count == 0) {
+                          enum evd_gold_state state, struct evd_methods_authors authors, struct evd_arena *arena) {
+    if (gold == NULL || authors.ids.count == 0) {
         form->unfinished++;
         return;
     }
@@ -76,7 +86,8 @@ void evd_methods_add_gold(struct evd_methods_form *form, const struct evd_gold_s
         form->in_doubt++;
         return;
     }
-    add_work(&form->team, authors, arena);
+    add_work(&form->team, authors.ids, arena);
+    form->by_class[authors.worst_class] += authors.ids.count > 1;
     if (evd_uuid_is_nil(gold->saved))
         form->approved++;
     else if (gold->by_consensus)
@@ -128,6 +139,10 @@ static void write_shares(struct evd_buffer *out, const char *start, const struct
 
 static void write_gap(struct evd_buffer *out, const char *what, int64_t n, const char *request) {
     if (n > 0) evd_buffer_print(out, "[%s (n = %lld). %s] ", what, (long long)n, request);
+}
+
+static void write_count(struct evd_buffer *out, const char *what, int64_t n, const char *rest) {
+    if (n > 0) evd_buffer_print(out, "%s (n = %lld). %s", what, (long long)n, rest);
 }
 
 static void end_paragraph(struct evd_buffer *out, const char *end) {
@@ -200,13 +215,19 @@ static void write_agreement(struct evd_buffer *out, const struct evd_methods_scr
     bool is_pair = table->pair_count == 1;
     double kappa = is_pair ? evd_cohen_kappa(table->pairs) : evd_fleiss_kappa(table);
     evd_buffer_print(out, "Where reviewers %s (n = %lld), their agreement was %.1f%% ",
-                     screening->adopted > 0 ? "could be compared" : "voted independently", (long long)table->items,
-                     evd_round(100 * table->agreement / (double)table->items, 1));
+                     screening->rated_adopted + screening->rated_unknown > 0 ? "could be compared"
+                                                                             : "voted independently",
+                     (long long)table->items, evd_round(100 * table->agreement / (double)table->items, 1));
     if (isnan(kappa))
         evd_buffer_print(out, "(kappa is undefined, because all votes were the same). ");
     else
         evd_buffer_print(out, "(%s kappa = %.2f). ", is_pair ? "Cohen's" : "Fleiss'",
                          evd_round(evd_round(kappa, 6), 2)); /* the console gets six places */
+    if (screening->rated_unknown == 0) return;
+    write_count(out, "They voted independently on some of these records",
+                table->items - screening->rated_unknown - screening->rated_adopted, "");
+    write_gap(out, "It is not recorded whether a reviewer had seen a colleague's vote", screening->rated_unknown,
+              "Say whether they had.");
 }
 
 static void write_screening(struct evd_buffer *out, const struct evd_methods_screening *screening) {
@@ -223,8 +244,14 @@ static void write_screening(struct evd_buffer *out, const struct evd_methods_scr
                        doubts = {"such as Maybe votes or duplicates with different outcomes", screening->other_doubts};
     write_shares(out, "The exclusions also count records that were", &removed, 1);
     struct evd_text priority = evd_stopping_methods(&screening->priority, out->arena);
-    if (priority.size_bytes > 0) evd_buffer_print(out, EVD_TEXT_FMT " ", EVD_TEXT_ARG(priority));
+    if (priority.size_bytes > 0 && screening->hidden == 0)
+        evd_buffer_print(out, EVD_TEXT_FMT " ", EVD_TEXT_ARG(priority));
+    write_gap(out, "Blinding hides your colleagues' votes on some undecided records", screening->hidden,
+              priority.size_bytes > 0 ? "They are left out, and so is the description of priority screening."
+                                      : "They are left out.");
     write_agreement(out, screening);
+    write_count(out, "On some records a reviewer could see a colleague's vote before voting", screening->informed,
+                "The agreement leaves those votes out. ");
     write_gap(out, "The agreement includes records without a final decision", screening->undecided, "Settle them.");
     write_shares(out, "Disagreements were settled", settled, COUNT(settled));
     write_shares(out, "A further decision settled other doubts,", &doubts, 1);
@@ -244,13 +271,16 @@ static void write_form(struct evd_buffer *out, const struct evd_methods_form *fo
     if (form->team.reviewers.count == 0)
         evd_buffer_print(out, "[The form “" EVD_TEXT_FMT "” has no usable answers yet.] ", EVD_TEXT_ARG(form->name));
     write_team(out, start, &form->team);
+    write_count(out, "The reviewers worked independently", form->by_class[EVD_EXPOSURE_INDEPENDENT], "");
+    write_count(out, "A reviewer had access to a colleague's answers before finishing",
+                form->by_class[EVD_EXPOSURE_INFORMED], "");
+    write_gap(out, "It is not recorded whether a reviewer had seen a colleague's answers",
+              form->by_class[EVD_EXPOSURE_UNKNOWN], "Say whether they had.");
     write_shares(out, "The answers were", settled, COUNT(settled));
     write_gap(out, "Some studies have no final answers yet", form->unfinished, "They are not counted here.");
     write_gap(out, "The final answers of some studies are outdated or queried", form->in_doubt,
               "They are not counted here, or in the effect table.");
-    evd_buffer_print(out, "[Say what the form collected%s.] ",
-                     form->team.studies[1] + form->team.studies[2] > 0 ? ", and whether reviewers worked independently"
-                                                                       : "");
+    evd_buffer_print(out, "[Say what the form collected.] ");
     end_paragraph(out, "\n\n");
 }
 

@@ -124,19 +124,27 @@ bool evd_all_form_work_is_visible(const struct evd_membership *viewer, const str
     return true;
 }
 
+bool evd_answers_are_visible(const struct evd_membership *viewer, const struct evd_study *study, evd_uuid form) {
+    if (viewer == NULL) return false;
+    const struct evd_form_summary *entry = evd_summary_find(evd_summary_of(study), form);
+    const struct evd_summary_member *own = evd_task_reviewer(study, form, viewer->investigator);
+    bool awaits_viewer =
+        own->state.value == EVD_SESSION_SAVED_INCOMPLETE || evd_task_admits(study, form, viewer->investigator);
+    bool counts =
+        own->state.value == EVD_SESSION_COMPLETED && evd_standing_qualifies((enum evd_standing)own->standing.value);
+    return evd_step_is_visible(viewer,
+                               (struct evd_review_step){.kind = EVD_SLOT_FORM,
+                                                        .scope = form,
+                                                        .study = study,
+                                                        .is_open = entry == NULL || !entry->ready || awaits_viewer,
+                                                        .is_handed_in = counts});
+}
+
 bool evd_form_blinds(const struct evd_membership *viewer, const struct evd_study *study, evd_uuid form) {
     const struct evd_form_summary *entry = evd_summary_find(evd_summary_of(study), form);
     if (!evd_blinding_is_strict(viewer) || entry == NULL) return false;
-    const struct evd_summary_member *own = evd_task_reviewer(study, form, viewer->investigator);
-    const struct evd_review_step step = {.kind = EVD_SLOT_FORM,
-                                         .scope = form,
-                                         .study = study,
-                                         .is_open = !entry->ready || own->state.value == EVD_SESSION_SAVED_INCOMPLETE ||
-                                                    evd_task_admits(study, form, viewer->investigator),
-                                         .is_handed_in =
-                                             own->state.value == EVD_SESSION_COMPLETED &&
-                                             evd_standing_qualifies((enum evd_standing)own->standing.value)};
-    return entry->members.count > (size_t)(own->version_seq > 0) && !evd_step_is_visible(viewer, step);
+    size_t own = evd_task_reviewer(study, form, viewer->investigator)->version_seq > 0;
+    return entry->members.count > own && !evd_answers_are_visible(viewer, study, form);
 }
 
 bool evd_any_form_blinds(const struct evd_membership *viewer, const struct evd_study *study) {

@@ -12,7 +12,7 @@
 #include "evidenced/records/list.h"
 
 /* Change this name when the counting rules change: every stage is then recounted. */
-static const char counting_rules[] = "stageTotals4";
+static const char counting_rules[] = "stageTotals5";
 
 static struct evd_progress_fact *add_fact(struct evd_progress_entry *entry, evd_uuid scope, evd_uuid reviewer,
                                           enum evd_progress_state state) {
@@ -211,8 +211,10 @@ struct evd_stage_totals *evd_totals_resume(const struct evd_stage_totals *stored
     MAKE_MUTABLE(arena, totals->forms);
     MAKE_MUTABLE(arena, totals->tasks);
     MAKE_MUTABLE(arena, totals->for_anybody);
-    for (size_t i = 0; i < totals->reviewers.count; i++)
+    for (size_t i = 0; i < totals->reviewers.count; i++) {
         MAKE_MUTABLE(arena, totals->reviewers.items[i].difference);
+        MAKE_MUTABLE(arena, totals->reviewers.items[i].pending);
+    }
     return totals;
 }
 
@@ -232,7 +234,9 @@ static struct evd_reviewer_totals *reviewer_row(struct evd_stage_totals *totals,
     struct evd_reviewer_totals *row = &totals->reviewers.items[low];
     memmove(row + 1, row, (totals->reviewers.count - low) * sizeof *row);
     totals->reviewers.count++;
-    *row = (struct evd_reviewer_totals){.reviewer = reviewer, .difference = EVD_NEW(arena, struct evd_own_totals)};
+    *row = (struct evd_reviewer_totals){.reviewer = reviewer,
+                                        .difference = EVD_NEW(arena, struct evd_own_totals),
+                                        .pending = EVD_NEW(arena, struct evd_pending_totals)};
     return row;
 }
 
@@ -299,6 +303,14 @@ static void count_waiting(struct evd_stage_totals *totals, const struct evd_wait
     }
 }
 
+static void count_pending(struct evd_pending_totals *totals, const struct evd_progress_fact *fact, int64_t sign) {
+    totals->included += sign * (fact->state.value == EVD_COUNTED_INCLUDED);
+    totals->excluded += sign * (fact->state.value == EVD_COUNTED_EXCLUDED);
+    totals->incomplete += sign * (fact->state.value == EVD_COUNTED_STARTED);
+    totals->completed += sign * (fact->state.value == EVD_COUNTED_DONE);
+    totals->needs_updating += sign * (fact->state.value == EVD_COUNTED_OUTDATED);
+}
+
 void evd_totals_apply(struct evd_stage_totals *totals, const struct evd_stage_rules *rules,
                       const struct evd_progress_entry *entry, struct evd_arena *arena) {
     const struct evd_settings_version *settings = rules->settings;
@@ -324,6 +336,8 @@ void evd_totals_apply(struct evd_stage_totals *totals, const struct evd_stage_ru
         totals->extraction->in_progress += sign * (extraction == EVD_COUNTED_STARTED);
         totals->extraction->ready += sign * (extraction == EVD_COUNTED_DONE);
     }
+    bool is_pending =
+        !evd_uuid_is_nil(settings->profile) && (screening == EVD_COUNTED_UNTOUCHED || screening == EVD_COUNTED_STARTED);
     for (size_t i = 0; i < entry->facts.count; i++) {
         const struct evd_progress_fact *fact = &entry->facts.items[i];
         bool in_stage = evd_uuid_equal(fact->scope, settings->stage) || evd_uuid_equal(fact->scope, settings->form) ||
@@ -335,6 +349,7 @@ void evd_totals_apply(struct evd_stage_totals *totals, const struct evd_stage_ru
         row->incomplete += sign * (fact->state.value == EVD_COUNTED_STARTED);
         row->completed += sign * (fact->state.value == EVD_COUNTED_DONE);
         row->needs_updating += sign * (fact->state.value == EVD_COUNTED_OUTDATED);
+        if (is_pending && !evd_uuid_equal(fact->scope, settings->stage)) count_pending(row->pending, fact, sign);
     }
 }
 
@@ -353,4 +368,12 @@ struct evd_own_totals evd_totals_for(const struct evd_stage_totals *totals, cons
     if (!evd_authority_has(member, EVD_CAN_EXTRACT)) own.votes = own.forms = own.unfinished = 0;
     if (!evd_authority_has(member, EVD_CAN_SEE_OTHERS)) own.conflicts = own.comparisons = 0;
     return own;
+}
+
+bool evd_totals_have_pending_votes(const struct evd_stage_totals *totals, evd_uuid viewer) {
+    for (size_t i = 0; i < totals->reviewers.count; i++) {
+        const struct evd_reviewer_totals *row = &totals->reviewers.items[i];
+        if (!evd_uuid_equal(row->reviewer, viewer) && row->pending->included + row->pending->excluded > 0) return true;
+    }
+    return false;
 }

@@ -12,6 +12,7 @@ static const struct {
 } pinned_collections[] = {
     {1, "project"},
     {2, "membership"},
+    {105, "disclosure"},
     {3, "commandLedger"},
     {4, "form"},
     {5, "formVersion"},
@@ -209,6 +210,7 @@ static const struct {
     {92, EVD_IN_INBOX_ITEM, {"unreadBy", "at"}},
     {93, EVD_IN_PENDING_PROGRESS, {"stamp"}},
     {94, EVD_IN_INTENT, {"queue", "dueAt"}},
+    {106, EVD_IN_DISCLOSURE, {"requestedAt"}},
     {108, EVD_IN_DISCONTINUITY, {"restoredAt"}},
     {109, EVD_IN_COMMAND_LEDGER, {"auditedAt", "stamp"}},
 };

@@ -26,6 +26,9 @@ struct evd_methods_screening {
     int64_t removed;      /* at this step, without a final outcome */
     int64_t undecided;    /* in the ratings, but without a final outcome */
     struct evd_rating_table ratings;
+    int64_t rated_unknown, rated_adopted; /* among the ratings */
+    int64_t informed;                     /* decided, with a first vote that was not independent */
+    int64_t hidden;                       /* left out, because the reader is blinded to their votes */
 };
 
 struct evd_methods_form {
@@ -33,6 +36,7 @@ struct evd_methods_form {
     struct evd_text name;
     struct evd_methods_team team;
     int64_t approved, by_reconciler, by_consensus, unfinished, in_doubt;
+    int64_t by_class[EVD_END_OF_exposure_class]; /* studies with several reviewers, by the worst class among them */
 };
 
 /* The days on which a source's files were imported, as they are printed. */
@@ -56,20 +60,29 @@ struct evd_methods {
 /* One study under one profile. */
 struct evd_methods_votes {
     const struct evd_profile_summary *entry; /* NULL: the study is in no stage of the profile */
-    const struct evd_rating *ratings;        /* the independent verdicts */
+    const struct evd_rating *ratings;        /* the verdicts that are not informed */
     size_t rating_count;
     bool is_adopted;
-    bool is_removed; /* after its first vote */
-    bool is_merged;  /* the votes were cast on several records */
+    bool is_unknown;  /* a rating is not known to be independent */
+    bool is_informed; /* a reviewer's first vote is not among the ratings */
+    bool is_hidden;   /* from the reader */
+    bool is_removed;  /* after its first vote */
+    bool is_merged;   /* the votes were cast on several records */
 };
 
 /** Count one study. Only its ratings count while it has no final outcome. What is kept goes to the ratings' arena. */
 void evd_methods_add_votes(struct evd_methods_screening *screening, const struct evd_profile *profile,
                            const struct evd_methods_votes *votes, struct evd_arena *scratch);
 
-/** Count one study of the form. `gold` is NULL if it has none; `authors` completed the versions that it rests on. */
+/* The reviewers who completed the versions that a study's gold rests on. */
+struct evd_methods_authors {
+    struct evd_uuids ids;
+    enum evd_exposure_class worst_class;
+};
+
+/** Count one study of the form. `gold` is NULL if it has none. */
 void evd_methods_add_gold(struct evd_methods_form *form, const struct evd_gold_snapshot *gold,
-                          enum evd_gold_state state, struct evd_uuids authors, struct evd_arena *arena);
+                          enum evd_gold_state state, struct evd_methods_authors authors, struct evd_arena *arena);
 
 /** Imports arrive oldest first. An ignored one dates its source only if no other does. */
 void evd_methods_add_import(struct evd_methods *methods, struct evd_text source, struct evd_text day, bool is_ignored,

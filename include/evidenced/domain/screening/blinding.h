@@ -69,7 +69,10 @@ bool evd_form_work_is_visible(const struct evd_membership *viewer, const struct 
 bool evd_all_form_work_is_visible(const struct evd_membership *viewer, const struct evd_workflow *workflow,
                                   const struct evd_study *study);
 
-/** Apart from that, is a colleague's session on this form hidden from the viewer by strict blinding? */
+/** Apart from that, may the viewer read colleagues' answers to this form? */
+bool evd_answers_are_visible(const struct evd_membership *viewer, const struct evd_study *study, evd_uuid form);
+
+/** Is there a colleague's session on this form that strict blinding hides from the viewer? */
 bool evd_form_blinds(const struct evd_membership *viewer, const struct evd_study *study, evd_uuid form);
 
 /** The same for any form. */

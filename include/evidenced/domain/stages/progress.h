@@ -23,6 +23,9 @@ void evd_totals_apply(struct evd_stage_totals *totals, const struct evd_stage_ru
 struct evd_own_totals evd_totals_for(const struct evd_stage_totals *totals, const struct evd_stage_rules *rules,
                                      const struct evd_membership *member);
 
+/** Has anybody but the viewer a vote on a study that is still Pending? */
+bool evd_totals_have_pending_votes(const struct evd_stage_totals *totals, evd_uuid viewer);
+
 static inline bool evd_totals_are_complete(const struct evd_stage_totals *totals) {
     return totals->counted_to == INT64_MAX;
 }

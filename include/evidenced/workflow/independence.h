@@ -1,0 +1,27 @@
+/* Reads for blinding and for the classes of work, beyond what a study and a membership hold. The functions fetch. */
+#ifndef EVIDENCED_WORKFLOW_INDEPENDENCE_H
+#define EVIDENCED_WORKFLOW_INDEPENDENCE_H
+
+#include "evidenced/domain/screening/blinding.h"
+#include "evidenced/runtime/reader.h"
+
+/** Does strict blinding hide votes in this stage from the caller? Also true while its totals are being recounted. */
+bool evd_stage_hides_votes(struct evd_call *call, const struct evd_stage_rules *rules);
+
+/** Does a stage that has this form? Counts of the form's sessions then tell how many of those votes include. */
+bool evd_form_hides_votes(struct evd_call *call, evd_uuid form);
+
+/** Refused, for what would give those votes away. */
+struct evd_outcome evd_hidden_votes_refusal(void);
+
+/**
+ * Versions from before 0.6.0 were classed by their author's roles of that moment. Returns the stamp from which an
+ * earlier role may have shown the author of this version a colleague's answers, or UINT64_MAX.
+ */
+evd_stamp evd_untracked_access_read(struct evd_call *call, const struct evd_form_session_version *version);
+
+/** The class of a vote, also of one from before 0.6.0. `colleague_since`: the first vote of anybody else; 0: none. */
+enum evd_exposure_class evd_vote_class_read(struct evd_call *call, const struct evd_decision *vote,
+                                            evd_stamp colleague_since);
+
+#endif

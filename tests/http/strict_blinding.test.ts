@@ -1,0 +1,258 @@
+// A pair who hold every role: what strict blinding hides, what asking shows, and what the marks and methods then say.
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+import { archive } from './support/archive.js';
+import type { Caller, Reply, Schemas } from './support/caller.js';
+import { parseRecords } from './support/csv.js';
+import { Daemon } from './support/daemon.js';
+import { choose, reconcile, taskPath } from './support/gold.js';
+import { settled } from './support/publishing.js';
+import { ranked } from './support/ranking.js';
+import { Review } from './support/review.js';
+import { Screening, body } from './support/screening.js';
+
+let daemon: Daemon;
+before(async () => {
+  daemon = await Daemon.start();
+});
+after(() => daemon.done());
+
+async function pair({ strict = true, order = 'random' } = {}) {
+  const review = await Review.ready(daemon, 2);
+  const { admin: ada, path } = review;
+  const setRoles = (person: Caller, ...roles: Schemas['Role'][]) =>
+    body(ada.post(`${path}/members`, { investigatorId: person.id, roles }));
+  if (strict) await body(ada.post(`${path}/blinding`, { blinding: 'strict' }));
+  await setRoles(ada, 'admin', 'reviewer');
+  const ben = await review.member('reviewer', 'reconciler');
+  await body(ada.post(`${path}/forms/${review.form}/consensus`, { consensus: true }));
+  const screening = await Screening.add(review, { agreement: { mode: 'dual', consensus: true } }, { order });
+  await settled(review);
+  const [first, second] = review.studies as [string, string];
+  return {
+    review,
+    screening,
+    ada,
+    ben,
+    path,
+    first,
+    second,
+    setRoles,
+    ask: (person: Caller, request: Schemas['DisclosureRequest']) => body(person.post(`${path}/disclosures`, request)),
+    vote: (person: Caller, study: string, decision = 'include') => body(screening.decide(person, study, decision)),
+    complete: (person: Caller, study: string) =>
+      body(person.post(`${review.session(study)}/complete`, review.body({ randomised: true }, { exposures: [] }))),
+    voteClass: async (person: Caller, study: string) => (await screening.read(person, study)).own?.exposureClass,
+    formClass: async (person: Caller, study: string) => (await body(person.get(review.session(study)))).exposureClass,
+    methods: async () => (await ada.get(`${path}/exports/methods.txt`)).text,
+  };
+}
+
+const reasonOf = async (request: Promise<Reply>) => (await request).json.reason;
+
+test('a project is created strict, and no other value is taken', async () => {
+  const { admin, path } = await Review.create(daemon);
+  const made = await body(admin.post('/v1/projects', { name: 'Strict', blinding: 'strict' }));
+  assert.equal((await body(admin.get(`/v1/projects/${made.id}`))).blinding, 'strict');
+  assert.equal((await body(admin.get(path))).blinding, undefined);
+  assert.equal((await admin.post('/v1/projects', { name: 'Loose', blinding: 'none' })).status, 400);
+  assert.equal((await admin.post(`/v1/projects/${made.id}/blinding`, { blinding: '' })).status, 400);
+});
+
+test('asking to see one study marks only that study, and the methods count both', async () => {
+  const { review, screening, ada, ben, path, first, second, ask, vote, complete, voteClass, formClass, methods } =
+    await pair();
+  const sessions = [];
+  for (const study of [first, second]) {
+    await vote(ben, study);
+    sessions.push((await complete(ben, study)).sessionId);
+  }
+  assert.equal(await reasonOf(ada.get(`${path}/sessions/${sessions[0]}`)), 'blinded');
+  assert.equal((await screening.read(ada, first)).hidden, true);
+  await ask(ada, { stage: review.stage, study: first });
+  await ask(ada, { stage: screening.stage, study: first });
+  await body(ada.get(`${path}/sessions/${sessions[0]}`));
+  assert.equal((await screening.read(ada, first)).votes?.length, 1);
+  assert.equal(await reasonOf(ada.get(`${path}/sessions/${sessions[1]}`)), 'blinded');
+
+  for (const study of [first, second]) {
+    await vote(ada, study);
+    await complete(ada, study);
+    await reconcile(ada, taskPath(review, study), choose({}));
+  }
+  assert.deepEqual([await voteClass(ada, first), await formClass(ada, first)], ['informed', 'informed']);
+  assert.deepEqual([await voteClass(ada, second), await formClass(ada, second)], ['independent', 'independent']);
+  assert.deepEqual([await voteClass(ben, first), await formClass(ben, first)], ['independent', 'independent']);
+  const decisions = parseRecords((await ada.get(`${path}/exports/decisions.csv?exposure=true`)).text);
+  assert.deepEqual(decisions.map((row) => row['exposureClass']).sort(), [
+    'independent',
+    'independent',
+    'independent',
+    'informed',
+  ]);
+  assert.equal((await body(ada.get(`${path}/forms/${review.form}/agreement`))).questions[0].items, 1);
+  const text = await methods();
+  assert.match(text, /Where reviewers voted independently \(n = 1\)/);
+  assert.match(text, /could see a colleague's vote before voting \(n = 1\)/);
+  assert.match(
+    text,
+    /The reviewers worked independently \(n = 1\)\. A reviewer had access to a colleague's answers before finishing \(n = 1\)/,
+  );
+});
+
+test('a request is listed and audited once, and needs a role that could see the work', async () => {
+  const { review, ada, ben, path, first, ask } = await pair();
+  await ask(ben, { stage: review.stage });
+  await ask(ben, { stage: review.stage, study: first });
+  const { items } = await body(ada.get(`${path}/disclosures`));
+  assert.deepEqual(
+    items.map((row: Schemas['DisclosureView']) => [row.memberId, row.stageId, row.studyId]),
+    [[ben.id, review.stage, undefined]],
+  );
+  assert.match((await ada.get(`${path}/audit-log`)).text, /RequestDisclosure/);
+  const plain = await review.member('reviewer');
+  assert.equal(await reasonOf(plain.post(`${path}/disclosures`, { stage: review.stage })), 'permission');
+  assert.equal((await ada.post(`${path}/disclosures`, {})).status, 400);
+  assert.equal((await ada.post(`${path}/disclosures`, { stage: first })).status, 404);
+  assert.equal((await ada.post(`${path}/disclosures`, { stage: review.stage, study: review.stage })).status, 404);
+});
+
+test('a blinded lead sees how much each person has done, and the verdicts on settled studies', async () => {
+  const { screening, ada, ben, first, second, ask, vote } = await pair({ order: 'priority' });
+  const bens = async () => {
+    const { reviewers } = await body(ada.get(`${screening.path}/progress`));
+    const row = reviewers.find((row: Schemas['ReviewerProgress']) => row.reviewerId === ben.id);
+    return [row.screened, row.included, row.excluded, row.hiddenVotes];
+  };
+  await vote(ada, first);
+  assert.equal((await ranked(screening)).included, 1, 'her own vote is no secret');
+  await vote(ben, first);
+  await vote(ben, second, 'exclude');
+  assert.deepEqual(await bens(), [2, 1, 0, 1]);
+  const ranking = await ranked(screening);
+  assert.deepEqual([ranking.hidden, ranking.labels, ranking.stopping], [true, 2, null]);
+  const close = { baseVersion: ranking.settingsVersion, recallTarget: '0.95', force: true };
+  assert.equal(await reasonOf(ada.post(`${screening.path}/ranking/close`, close)), 'blinded');
+  await ask(ada, { stage: screening.stage });
+  assert.deepEqual(await bens(), [2, 1, 1, undefined]);
+  assert.equal((await ranked(screening)).hidden, undefined);
+});
+
+test('an export says what it withholds, stays the same at its cut, and is whole after asking', async () => {
+  const { review, ada, ben, path, first, ask, vote, complete } = await pair();
+  await vote(ben, first);
+  await complete(ben, first);
+  const zip = await ada.get(`${path}/exports/review.zip`);
+  assert.equal(zip.headers.get('withheld'), 'blindedVotes, blindedAnswers');
+  const { manifest } = await archive(review);
+  const counts = Object.fromEntries(manifest.withheld.map(({ kind, count }: Record<string, unknown>) => [kind, count]));
+  assert.deepEqual([counts['blindedVotes'], counts['blindedAnswers']], [1, 1]);
+  assert.equal((await body(ada.get(`${path}/forms/${review.form}/exports/manifest.json`))).withheldSessions, 1);
+
+  const exported = async (person: Caller) => {
+    const files = [];
+    for (const name of ['exports/decisions.csv', `forms/${review.form}/exports/answers.csv`]) {
+      const { text, headers } = await person.get(`${path}/${name}?asOf=${zip.headers.get('as-of')}`);
+      files.push({ rows: parseRecords(text).length, withheld: headers.get('withheld'), text });
+    }
+    return files;
+  };
+  const partial = await exported(ada);
+  assert.deepEqual(
+    partial.map(({ rows, withheld }) => [rows, withheld]),
+    [
+      [0, 'blindedVotes'],
+      [0, 'blindedAnswers'],
+    ],
+  );
+  await vote(ada, first);
+  await complete(ada, first);
+  assert.deepEqual(await exported(ada), partial);
+  assert.equal((await ada.get(`${path}/exports/review.zip`)).headers.get('withheld'), null);
+  await ask(ada, { wholeProject: true });
+  assert.deepEqual(await exported(ada), await exported(await review.member('reconciler')));
+});
+
+test('a dump needs a request for the whole project', async () => {
+  const { ada, path, ask } = await pair();
+  await body(ada.post(`${path}/enrolment`, { enrolled: false }));
+  assert.equal(await reasonOf(ada.ask('POST', `${path}/dump-requests`)), 'blinded');
+  await ask(ada, { wholeProject: true });
+  await body(ada.ask('POST', `${path}/dump-requests`));
+});
+
+test('an Include does not mark a study as retrieved, which would give it away', async () => {
+  const { review, screening, ada, ben, path, first, vote } = await pair();
+  const fullText = await Screening.add(
+    review,
+    { agreement: { mode: 'dual' } },
+    { name: 'Full text', requiresInclude: screening.profile },
+  );
+  await vote(ada, first);
+  await vote(ben, first);
+  await body(ada.post(`${path}/studies/${first}/retrieval`, { status: 'notRetrieved' }));
+  assert.equal((await fullText.decide(ben, first, 'include')).json.outcome, 'StepLocked');
+  assert.equal((await body(ada.get(`${path}/studies/${first}`))).retrieval, 'notRetrieved');
+});
+
+test('work that was open again after it was settled is hidden, and no longer known to be independent', async () => {
+  const { review, ada, ben, path, first, complete, formClass } = await pair();
+  const cy = await review.member('reviewer');
+  const { sessionId } = await complete(ben, first);
+  const { versionId } = await complete(cy, first);
+  await body(ada.get(`${path}/sessions/${sessionId}`));
+  await body(
+    cy.post(`${review.session(first)}/withdraw`, { stage: review.stage, baseVersion: versionId, draft: null }),
+  );
+  assert.equal(await reasonOf(ada.get(`${path}/sessions/${sessionId}`)), 'blinded');
+  await complete(ada, first);
+  assert.equal(await formClass(ada, first), 'unknown');
+});
+
+test('without strict blinding, a role that could read earlier work makes later work unknown', async () => {
+  const { review, ada, ben, first, second, setRoles, vote, complete, voteClass, formClass, methods } = await pair({
+    strict: false,
+  });
+  await vote(ben, first);
+  await vote(ada, first);
+  await complete(ada, first);
+  await setRoles(ben, 'reviewer');
+  await complete(ada, second);
+  await complete(ben, first);
+  await complete(ben, second);
+  assert.equal(await voteClass(ada, first), 'unknown');
+  assert.deepEqual([await formClass(ben, first), await formClass(ben, second)], ['unknown', 'independent']);
+  await reconcile(ada, taskPath(review, first), choose({}));
+  const text = await methods();
+  assert.doesNotMatch(text, /independently/);
+  assert.match(text, /had seen a colleague's vote \(n = 1\)[^]*had seen a colleague's answers \(n = 1\)/);
+});
+
+test('after the switch, only work that was there before it leaves a doubt', async () => {
+  const { ada, ben, path, first, second, vote, voteClass } = await pair({ strict: false });
+  await vote(ben, first);
+  await body(ada.post(`${path}/blinding`, { blinding: 'strict' }));
+  await vote(ben, second);
+  await vote(ada, first);
+  await vote(ada, second);
+  assert.deepEqual([await voteClass(ada, first), await voteClass(ada, second)], ['unknown', 'independent']);
+});
+
+test('evidencectl turns blinding on, asks and lists', async () => {
+  const { review, ada, ben, path, first, vote } = await pair({ strict: false });
+  const token = `${daemon.control}.token`;
+  writeFileSync(token, ada.token, { mode: 0o600 });
+  const common = ['--token-file', token, '--server', daemon.api, '--project', review.project];
+  const ctl = (...words: string[]) =>
+    spawnSync(`${process.env['EVIDENCED_BIN']}/evidencectl`, [...words, ...common], { encoding: 'utf8' });
+  assert.equal(ctl('blinding', 'strict').status, 0);
+  await vote(ben, first);
+  assert.match(ctl('export', 'decisions').stderr, /This file is incomplete/);
+  assert.equal(ctl('blinding', 'ask', review.stage, '--study', first).status, 0);
+  assert.equal(ctl('blinding', 'ask', 'project').status, 0);
+  assert.equal(ctl('export', 'decisions').stderr, '');
+  assert.equal(ctl('blinding', 'list').stdout.split(ada.id).length - 1, 2);
+  assert.equal((await body(ada.get(path))).blinding, 'strict');
+});

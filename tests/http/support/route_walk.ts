@@ -1,0 +1,81 @@
+// Reads every GET route of a project, from the API description, in a form that can be compared between projects.
+import { strFromU8, unzipSync } from 'fflate';
+import { newKey, type Caller } from './caller.js';
+import { operations } from './contract.js';
+import type { Daemon } from './daemon.js';
+
+export type Walk = Map<string, string[]>;
+
+/** Each GET route of a project, plain and with the parameters that select other content. */
+function* urls(ids: Record<string, string>): Generator<[name: string, url: string]> {
+  const states = ['untouched', 'inProgress', 'ready'].map((state) => `stage=${ids['stage']}&state=${state}`);
+  const selections = ['vote=none', 'outcome=Pending', 'outcome=Excluded', 'gold=none', 'tag=Remark'].map(
+    (filter) => `stage=${ids['stage']}&${filter}&details=true`,
+  );
+  const queries: Record<string, string[]> = {
+    listStudies: [...states, ...selections],
+    getStudy: ['details=true'],
+    searchStudies: ['q=aspirin'],
+    streamEvents: [`study=${ids['study']}`],
+  };
+  for (const { path, method, operation } of operations) {
+    if (method !== 'get' || !path.startsWith('/v1/projects/{project}')) continue;
+    const url = path.replace(
+      /\{(\w+)\}/g,
+      (_, name: string) => ids[`${path.split('/')[4]}/${name}`] ?? ids[name] ?? newKey(),
+    );
+    const gold = operation.parameters?.some(({ name }) => name === 'gold') ? ['gold=true'] : [];
+    for (const [at, query] of ['', ...(queries[operation.operationId] ?? []), ...gold].entries())
+      yield [`${operation.operationId} ${at}`, `${url}?${query}`];
+  }
+}
+
+/** Ids, aliases, times, stamps and digests differ between any two projects. Values are sorted, because ids order some lists. */
+const comparable = (text: string) =>
+  text
+    .replace(
+      /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|R-[0-9a-f]{8}|[0-9a-f]{32,}|\d{17,}|\d{4}-\d\d-\d\dT[\d:.]+Z/g,
+      '*',
+    )
+    .split(/[\n{}[\]]/)
+    .sort();
+
+async function read(daemon: Daemon, viewer: Caller, url: string): Promise<string> {
+  if (!/\.(zip|xlsx)\?/.test(url)) {
+    const { status, text, headers } = await viewer.get(url);
+    return `${status} ${headers.get('withheld')} ${text}`;
+  }
+  const response = await fetch(daemon.api + url, { headers: { Authorization: `Bearer ${viewer.token}` } });
+  const bytes = new Uint8Array(await response.arrayBuffer());
+  const files = response.ok ? Object.values(unzipSync(bytes)) : [bytes];
+  // A sheet's rows become lines without their numbers, because ids order them.
+  const texts = files.map((file) =>
+    strFromU8(file)
+      .replace(/ r="[A-Z]*\d+"/g, '')
+      .replace(/<\/row>/g, '\n'),
+  );
+  return `${response.status} ${response.headers.get('withheld')} ${texts.join('\n')}`;
+}
+
+/** Fills the routes with each set of ids in turn, and reads each resulting URL once. */
+export async function walk(daemon: Daemon, viewer: Caller, idSets: Record<string, string>[]): Promise<Walk> {
+  const names = new Map<string, string>();
+  for (const [at, ids] of idSets.entries())
+    for (const [name, url] of urls(ids)) if (!names.has(url)) names.set(url, `${name} (ids ${at})`);
+  const seen: Walk = new Map();
+  const queue = names.entries();
+  const work = async () => {
+    for (const [url, name] of queue) seen.set(name, comparable(await read(daemon, viewer, url)));
+  };
+  await Promise.all([work(), work()]);
+  return seen;
+}
+
+/** One line for each response that differs. */
+export const differences = (expected: Walk, seen: Walk): string[] =>
+  [...seen].flatMap(([name, lines]) => {
+    const other = expected.get(name) ?? [];
+    if (lines.join() === other.join()) return [];
+    const only = (these: string[], those: string[]) => these.filter((line) => !those.includes(line)).join();
+    return [`${name}: ${only(lines, other)} instead of ${only(other, lines)}`];
+  });

@@ -1,0 +1,68 @@
+import assert from 'node:assert/strict';
+import type { Caller, Schemas } from '../support/caller.js';
+import { Daemon } from '../support/daemon.js';
+import { dump, load } from '../support/dump.js';
+import { Review } from '../support/review.js';
+import { Screening, body } from '../support/screening.js';
+import { since, testUpgrade, upgrade, verified } from '../support/upgrade.js';
+import { join } from 'node:path';
+
+testUpgrade(
+  'old work is not called independent where a role could have shown a colleague’s',
+  { from: since('0.5.0') },
+  async ({ daemon }) => {
+    const review = await Review.ready(daemon, 2);
+    const { admin: ada, path } = review;
+    const [first, second] = review.studies as [string, string];
+    const screening = await Screening.add(review, { agreement: { mode: 'dual' } });
+    const setRoles = (person: Caller, ...roles: Schemas['Role'][]) =>
+      body(ada.post(`${path}/members`, { investigatorId: person.id, roles }));
+    const complete = (person: Caller, study: string) =>
+      body(person.post(`${review.session(study)}/complete`, review.body({ randomised: true }, { exposures: [] })));
+    const classOf = async (person: Caller, study: string) =>
+      (await body(person.get(review.session(study)))).exposureClass;
+    const [ben, cy] = [await review.member('reviewer'), await review.member('reconciler')];
+    await body(screening.decide(ben, first, 'include'));
+    await setRoles(ada, 'admin', 'reviewer');
+    await body(screening.decide(ada, first, 'include'));
+    await body(screening.decide(ada, second, 'include'));
+    await body(screening.decide(ben, second, 'include'));
+    await complete(ben, first);
+    await setRoles(cy, 'reviewer');
+    await complete(cy, first);
+    const { sessionId } = await complete(ben, second);
+    assert.equal(await classOf(cy, first), 'independent');
+
+    await upgrade(daemon);
+    assert.deepEqual([await classOf(ben, first), await classOf(cy, first)], ['independent', 'unknown']);
+    const methods = async () => (await ada.get(`${path}/exports/methods.txt`)).text;
+    assert.match(
+      await methods(),
+      /could be compared \(n = 2\).*some of these records \(n = 1\).*a colleague's vote \(n = 1\)/,
+    );
+    const before = await methods();
+    await body(ada.post(`${path}/blinding`, { blinding: 'strict' }));
+    assert.equal(await methods(), before);
+    assert.equal((await ada.get(`${path}/sessions/${sessionId}`)).json.reason, 'blinded');
+    await complete(ada, second);
+    assert.equal(await classOf(ada, second), 'unknown');
+    await verified(review);
+  },
+);
+
+testUpgrade(
+  'a release without strict blinding refuses a strict project’s dump',
+  { from: since('0.5.0') },
+  async ({ daemon, release, context }) => {
+    await upgrade(daemon);
+    const review = await Review.ready(daemon);
+    await body(review.admin.post(`${review.path}/blinding`, { blinding: 'strict' }));
+    const old = await Daemon.start(
+      { store: 'embedded' },
+      {},
+      join(process.env['RELEASES_DIR'] ?? 'build/released', release),
+    );
+    context.after(() => old.done());
+    assert.match(JSON.stringify(load(old, dump(review), 3)), /newer/);
+  },
+);
