@@ -11,6 +11,7 @@ struct member {
     const struct evd_name_owner *name_owner;
     const struct evd_own_project *own;
     const struct evd_membership *twin; /* has the id of the linked account */
+    const struct evd_project *project;
 };
 
 static evd_uuid owner_id(const struct member *member) {
@@ -24,6 +25,7 @@ static void accounts_read(struct evd_call *call, struct evd_verification *verifi
         const struct evd_membership *membership = page->records[i];
         EVD_WANT(call, PERSON, evd_member_account(membership), &members[i].person);
         EVD_WANT(call, ACCOUNT, evd_member_account(membership), &members[i].account);
+        EVD_WANT(call, PROJECT, call->ids.project, &members[i].project);
         if (evd_uuid_is_nil(membership->account)) continue;
         EVD_WANT(call, OWN_PROJECT, evd_own_project_id(membership->account, call->ids.project), &members[i].own);
         EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, membership->account), &members[i].twin);
@@ -54,6 +56,14 @@ static void check_link(struct evd_call *call, const struct evd_membership *membe
                     EVD_TEXT("a linked account that leads to this member only"), EVD_TEXT("one that does not"));
 }
 
+/* Every call is blinded by the membership's copy of the setting. */
+static void check_blinding(struct evd_call *call, const struct evd_membership *membership,
+                           const struct member *member) {
+    if (member->project != NULL && member->project->is_strict != membership->is_strict)
+        evd_verify_note(call, EVD_CHECK_IDENTITY, EVD_IN_MEMBERSHIP, membership->base.id,
+                        EVD_TEXT("the project's blinding"), EVD_TEXT("another"));
+}
+
 /* A finding names the person only: the other record's id is a hash of the address. */
 static void accounts_check(struct evd_call *call, struct evd_verification *verification) {
     const struct evd_verify_page *page = call->state;
@@ -68,6 +78,7 @@ static void accounts_check(struct evd_call *call, struct evd_verification *verif
                             evd_text_from(owner == NULL ? "one that leads to nobody" : "one that leads to another"));
         check_name(call, &members[i]);
         check_link(call, membership, &members[i]);
+        check_blinding(call, membership, &members[i]);
     }
     evd_verify_page_done(verification, page);
 }
