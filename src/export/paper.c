@@ -194,7 +194,8 @@ static struct evd_outcome paper_refuse(struct evd_call *call, struct evd_export_
         outcome = evd_sheet_refuse(&stream->sheet, call);
     }
     if (outcome.code == EVD_STORE_IS_UNAVAILABLE)
-        outcome.detail = EVD_TEXT("There is no disk space to build the archive. Export single CSV files instead.");
+        outcome.detail = EVD_TEXT(
+            "The server's disk is full, and the archive does not fit in its memory. Export single CSV files instead.");
     return outcome;
 }
 

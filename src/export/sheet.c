@@ -6,6 +6,7 @@
 #include "evidenced/runtime/temporary.h"
 
 #include <inttypes.h>
+#include <sys/sendfile.h>
 #include <unistd.h>
 #include <xlsxwriter.h>
 
@@ -162,28 +163,48 @@ void evd_sheet_end_row(struct evd_sheet_writer *writer) {
         evd_csv_write_end(&writer->csv);
 }
 
-/* libxlsxwriter does not check its writes, so the space is checked beforehand. */
-static bool has_disk_space(const struct evd_export_sheet *sheet, const struct evd_call *call) {
-    return evd_temporary_has_room(call, sheet->disk_bytes);
-}
-
 static const struct evd_outcome no_space = {
     .code = EVD_STORE_IS_UNAVAILABLE,
-    .detail = EVD_TEXT_INIT("There is no disk space to build the workbook. Export CSV instead.")};
+    .detail =
+        EVD_TEXT_INIT("The server's disk is full, and the workbook does not fit in its memory. Export CSV instead.")};
+
+static struct evd_temporary_space space_of(const struct evd_export_sheet *sheet, const struct evd_call *call) {
+    return sheet->is_in_memory ? evd_temporary_memory() : call->temporary;
+}
+
+/* Writes behind what is staged. libxlsxwriter does not check its writes, so the space is checked beforehand. */
+static bool append(struct evd_export_sheet *sheet, const struct evd_call *call, struct evd_text rows) {
+    const struct evd_temporary_space space = space_of(sheet, call);
+    if (sheet->cells == NULL) sheet->cells = evd_temporary_open(space);
+    return sheet->cells != NULL && evd_temporary_has_room(space, sheet->disk_bytes) &&
+           fwrite(rows.bytes, 1, rows.size_bytes, sheet->cells) == rows.size_bytes && fflush(sheet->cells) == 0;
+}
+
+static bool move_to_memory(struct evd_export_sheet *sheet) {
+    const struct evd_temporary_space memory = evd_temporary_memory();
+    if (sheet->is_in_memory || !evd_temporary_has_room(memory, sheet->staged_bytes)) return false;
+    FILE *moved = evd_temporary_open(memory);
+    bool is_copied = moved != NULL;
+    for (off_t at = 0; is_copied && (size_t)at < sheet->staged_bytes;)
+        is_copied = sendfile(fileno(moved), fileno(sheet->cells), &at, sheet->staged_bytes - (size_t)at) > 0;
+    evd_sheet_discard(sheet);
+    sheet->cells = moved;
+    sheet->is_in_memory = true;
+    return is_copied && fseek(moved, 0, SEEK_END) == 0;
+}
 
 static struct evd_outcome stage_rows(struct evd_export_sheet *sheet, struct evd_call *call, struct evd_text rows) {
-    sheet->staged_bytes += rows.size_bytes;
     if (!sheet->is_xlsx) sheet->disk_bytes = rows.size_bytes;
     for (size_t i = 0; sheet->is_xlsx && i < rows.size_bytes; i++)
         sheet->disk_bytes += rows.bytes[i] == '\0' ? DISK_PER_CELL : DISK_PER_BYTE;
-    if (sheet->is_xlsx && sheet->staged_bytes > MAX_STAGED_BYTES)
+    if (sheet->is_xlsx && sheet->staged_bytes + rows.size_bytes > MAX_STAGED_BYTES)
         return (struct evd_outcome){.code = EVD_SIZE_LIMIT_EXCEEDED,
                                     .detail =
                                         EVD_TEXT("An XLSX export holds at most 128 MiB of text. Export CSV instead.")};
-    if (sheet->cells == NULL) sheet->cells = evd_temporary_open(call);
-    bool ok = sheet->cells != NULL && has_disk_space(sheet, call) &&
-              fwrite(rows.bytes, 1, rows.size_bytes, sheet->cells) == rows.size_bytes;
-    return ok ? evd_ok() : no_space;
+    bool is_appended = append(sheet, call, rows) || (move_to_memory(sheet) && append(sheet, call, rows));
+    if (!is_appended) return no_space;
+    sheet->staged_bytes += rows.size_bytes;
+    return evd_ok();
 }
 
 void evd_sheet_stage(struct evd_export_sheet *sheet, struct evd_call *call, struct evd_text rows) {
@@ -261,10 +282,11 @@ static lxw_error write_cells(struct conversion *to, FILE *cells) {
 }
 
 static struct evd_outcome convert(struct evd_export_sheet *sheet, struct evd_call *call) {
-    sheet->workbook = evd_temporary_open(call);
+    const struct evd_temporary_space space = space_of(sheet, call);
+    sheet->workbook = evd_temporary_open(space);
     if (sheet->workbook == NULL || fseek(sheet->cells, 0, SEEK_SET) != 0) return no_space;
     lxw_workbook_options options = {.constant_memory = LXW_TRUE,
-                                    .tmpdir = (char *)(uintptr_t)evd_temporary_directory(call)};
+                                    .tmpdir = (char *)(uintptr_t)evd_temporary_directory(space)};
     const char *path = evd_text_print(evd_call_arena(call), "/proc/self/fd/%d", fileno(sheet->workbook)).bytes;
     struct conversion to = {.book = workbook_new_opt(path, &options), .is_editable = sheet->is_editable};
     if (to.book == NULL) evd_arena_exhausted(evd_call_arena(call));
@@ -283,7 +305,6 @@ struct evd_outcome evd_sheet_refuse(struct evd_export_sheet *sheet, struct evd_c
     if (sheet->error.code == EVD_OK && sheet->is_xlsx && sheet->workbook == NULL) sheet->error = convert(sheet, call);
     if (sheet->error.code != EVD_OK) return sheet->error;
     FILE *file = sheet->is_xlsx ? sheet->workbook : sheet->cells;
-    if (fflush(file) != 0) return no_space;
     char *bytes = evd_arena_alloc(evd_call_arena(call), EVD_LIMIT_EXPORT_PIECE);
     ssize_t size = pread(fileno(file), bytes, EVD_LIMIT_EXPORT_PIECE, (off_t)sheet->sent_bytes);
     if (size < 0) return no_space;

@@ -2,7 +2,7 @@
  * The output of a streamed table export, as CSV or XLSX according to the command's content type.
  *
  * CSV is sent piece by piece. A workbook cannot be sent until it is complete, so its cells are staged in an unnamed
- * file, converted after the last row, and then sent in pieces.
+ * file, converted after the last row, and then sent in pieces. When the disk is full, the files are kept in memory.
  */
 #ifndef EVIDENCED_SRC_EXPORT_SHEET_H
 #define EVIDENCED_SRC_EXPORT_SHEET_H
@@ -19,8 +19,9 @@ extern const struct evd_parameter evd_parameter_readable;
 /* Lives in the call's arena, which closes its files. */
 struct evd_export_sheet {
     bool is_xlsx, is_raw, has_bom, is_readable;
-    bool is_editable; /* XLSX: text columns have the Text format in their empty cells too, so 007 can be typed */
-    bool is_staged;   /* all rows are written: call only evd_sheet_refuse and evd_sheet_send from now on */
+    bool is_editable;  /* XLSX: text columns have the Text format in their empty cells too, so 007 can be typed */
+    bool is_staged;    /* all rows are written: call only evd_sheet_refuse and evd_sheet_send from now on */
+    bool is_in_memory; /* its files, since the disk ran out of room */
     FILE *cells, *workbook;
     size_t staged_bytes, disk_bytes, sent_bytes;
     struct evd_text piece; /* of the workbook, for this run */

@@ -67,7 +67,7 @@ enum MHD_Result evd_http_stream_buffer(struct evd_http_private *exchange) {
         if (exchange->is_cut) return evd_http_exchange_refuse(exchange, failed);
         struct evd_guard_refusal refusal = evd_http_body_append(&exchange->buffered, exchange->piece);
         if (refusal.status != 0) {
-            refusal.what = "The server has no space to buffer this response for HTTP/1.0. Use HTTP/1.1 "
+            refusal.what = "The server has no disk space to buffer this response for HTTP/1.0. Use HTTP/1.1 "
                            "(in nginx: proxy_http_version 1.1).";
             return evd_http_exchange_refuse(exchange, refusal);
         }

@@ -248,16 +248,26 @@ struct search {
     struct evd_sql *matcher; /* owned; may be NULL */
 };
 
+/* Not prepared once, because a pragma takes effect when it is prepared. */
+static void execute(struct evd_sql *sql, const char *statements) {
+    if (sql->error == SQLITE_OK) evd_sql_check(sql, sqlite3_exec(sql->connection, statements, NULL, NULL, NULL));
+}
+
+/*
+ * The changes never reach the disk, which may be full. So their pages must not spill from the cache, and an outermost
+ * savepoint must not be released: that commits its pages even after ROLLBACK TO.
+ */
 static void query_with_changes(struct evd_sql *sql, struct search *search, struct evd_index_result *result) {
     const struct evd_index_changes *changes = search->changes;
-    if (changes->count > 0) evd_sql_run(sql, "SAVEPOINT recent", NULL);
+    bool is_outermost = sql->error == SQLITE_OK && sqlite3_get_autocommit(sql->connection);
+    if (changes->count > 0) execute(sql, "PRAGMA cache_spill = 1000000; SAVEPOINT recent");
     evd_sql_changes_write(sql, changes, false);
     if (search->query->match.bytes != NULL)
         evd_sql_matches_resolve(sql, changes, search->query->also, &search->matches);
     evd_sql_query(sql, search->query, &search->matches, search->deadline_ms, result);
     if (changes->count == 0) return;
-    evd_sql_run(sql, "ROLLBACK TO recent", NULL);
-    evd_sql_run(sql, "RELEASE recent", NULL);
+    execute(sql, is_outermost ? "ROLLBACK" : "ROLLBACK TO recent; RELEASE recent");
+    execute(sql, "PRAGMA cache_spill = 1"); /* the default: when the cache is full */
 }
 
 static enum evd_index_status find_without_file(struct search *search, struct evd_index_result *result) {

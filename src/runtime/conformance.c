@@ -178,7 +178,8 @@ static void check_scope(const struct evd_call *call, const struct evd_write *wri
         violated(call, "an interactive command writes a record that is_uncontended does not list",
                  type_of(write)->name);
     bool refused = call->outcome.code != EVD_OK;
-    if (refused && in != EVD_IN_DRAFT_COPY && in != EVD_IN_RECONCILIATION_DRAFT)
+    bool discards_upload = call->command->stores_file && in == EVD_IN_FILE_CONTENT;
+    if (refused && in != EVD_IN_DRAFT_COPY && in != EVD_IN_RECONCILIATION_DRAFT && !discards_upload)
         violated(call, "a refusal writes something but a copy of a draft", type_of(write)->name);
     if (scope == EVD_WRITES_DRAFTS && !is_of_a_draft(in) && in != EVD_IN_INBOX_ITEM && in != EVD_IN_INTENT)
         violated(call, "a command on a draft writes something else", type_of(write)->name);

@@ -103,7 +103,8 @@ struct evd_index_result evd_study_finder_find(struct evd_study_finder *finder, s
     struct evd_index_result result = {.hits = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_index_hit, query->limit)};
     if (!finder->is_read) read_recent(finder, call);
     enum evd_index_status status = evd_study_index_find(evd_call_index(call), &finder->recent, query, &result);
-    if (status == EVD_INDEXED_OUTDATED || status == EVD_INDEXED_FAILED) { /* a damaged file is gone by now */
+    /* By now a damaged file is gone, and so are the job's updates that a full disk did not take. */
+    if (status != EVD_INDEXED_OK && status != EVD_INDEXED_TIMEOUT) {
         read_recent(finder, call);
         status = evd_study_index_find(evd_call_index(call), &finder->recent, query, &result);
     }

@@ -5,7 +5,7 @@
 #include "evidenced/commands/plans.h"
 #include "evidenced/domain/studies/file.h"
 
-enum { CHUNKS = 20, SIZE_BYTES = CHUNKS * EVD_LIMIT_FILE_CHUNK_BYTES - 7, HOUR_MS = 3600 * 1000 };
+enum { CHUNKS = 20, SIZE_BYTES = CHUNKS * EVD_LIMIT_FILE_CHUNK_BYTES - 7, HOUR_MS = 3600 * 1000, REFUSED_MS = 5000 };
 
 static struct house house;
 static struct evd_arena arena;
@@ -186,6 +186,76 @@ START_TEST(simultaneous_uploads_stay_within_the_limit) {
 }
 END_TEST
 
+/* Leaves the one chunk of "ijkl", beside the attached one of "abcdefgh". */
+static void refuse_stored_upload(void) {
+    scripted_before_commit(house.script, rival_uploads, (char[]){"abcdefgh"});
+    ck_assert_int_eq(upload_small(house.study, "ijkl"), EVD_SIZE_LIMIT_EXCEEDED);
+    ck_assert_uint_eq(stored_chunks(), 2);
+}
+
+START_TEST(a_refused_upload_is_swept_within_seconds) {
+    begin();
+    refuse_stored_upload();
+    evd_test_clock_advance(&house.clock, REFUSED_MS);
+    sweep(3);
+    ck_assert_uint_eq(stored_chunks(), 1);
+    expect_finding(NULL);
+    end();
+}
+END_TEST
+
+static void sweep_before_attaching(void *self, const struct evd_write *writes, size_t count) {
+    (void)self, (void)writes, (void)count;
+    scripted_before_commit(house.script, NULL, NULL);
+    sweep(3);
+    ck_assert_uint_eq(stored_chunks(), 2);
+}
+
+static void stall_before_attaching(void *self, const struct evd_write *writes, size_t count) {
+    (void)self, (void)writes, (void)count;
+    scripted_before_commit(house.script, NULL, NULL);
+    evd_test_clock_advance(&house.clock, 1);
+    sweep(3);
+    ck_assert_uint_eq(stored_chunks(), 1);
+}
+
+static void attach_refused_bytes(void (*before_commit)(void *, const struct evd_write *, size_t)) {
+    begin();
+    const struct evd_ids ids = {.project = house.project, .study = house.study};
+    refuse_stored_upload();
+    evd_test_clock_advance(&house.clock, REFUSED_MS - 1);
+    scripted_before_commit(house.script, before_commit, NULL);
+    struct reply reply = ask_ok(&house, &evd_command_upload_file, ids, person(1), command_id(7000 + keys++), "ijkl");
+    reply_done(&reply);
+    evd_test_clock_advance(&house.clock, HOUR_MS);
+    sweep(3);
+    ck_assert_uint_eq(stored_chunks(), 2);
+    expect_finding(NULL);
+    end();
+}
+
+START_TEST(the_sweep_spares_refused_bytes_that_another_upload_attaches) {
+    attach_refused_bytes(sweep_before_attaching);
+}
+END_TEST
+
+START_TEST(an_upload_that_the_sweep_overtakes_stores_its_bytes_again) {
+    attach_refused_bytes(stall_before_attaching);
+}
+END_TEST
+
+START_TEST(a_refusal_leaves_the_chunks_of_another_upload_alone) {
+    begin();
+    (void)upload(house.study, 5);
+    unsigned stored = stored_chunks();
+    ck_assert_int_eq(upload_small(house.other_study, bytes), EVD_SIZE_LIMIT_EXCEEDED);
+    evd_test_clock_advance(&house.clock, REFUSED_MS);
+    sweep(3);
+    ck_assert_uint_eq(stored_chunks(), stored);
+    end();
+}
+END_TEST
+
 START_TEST(verify_finds_changed_bytes_wrong_counts_and_lost_records) {
     begin();
     (void)upload(house.study, 0);
@@ -218,4 +288,8 @@ END_TEST
 EVD_TEST_MAIN("commands: files", an_interrupted_upload_is_invisible_and_any_upload_of_its_bytes_continues_it,
               an_abandoned_upload_is_swept_after_an_hour,
               bytes_are_freed_with_their_last_file_and_a_half_swept_content_can_be_uploaded_again,
-              simultaneous_uploads_stay_within_the_limit, verify_finds_changed_bytes_wrong_counts_and_lost_records)
+              simultaneous_uploads_stay_within_the_limit, a_refused_upload_is_swept_within_seconds,
+              the_sweep_spares_refused_bytes_that_another_upload_attaches,
+              an_upload_that_the_sweep_overtakes_stores_its_bytes_again,
+              a_refusal_leaves_the_chunks_of_another_upload_alone,
+              verify_finds_changed_bytes_wrong_counts_and_lost_records)

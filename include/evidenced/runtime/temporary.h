@@ -1,4 +1,4 @@
-/* Temporary files of a call, in call->temporary. */
+/* Temporary files, in a call's `temporary` space or in memory. */
 #ifndef EVIDENCED_RUNTIME_TEMPORARY_H
 #define EVIDENCED_RUNTIME_TEMPORARY_H
 
@@ -6,12 +6,15 @@
 
 #include <stdio.h>
 
-const char *evd_temporary_directory(const struct evd_call *call);
+/** For when the disk is full: the system's shared memory, half of which stays free. */
+struct evd_temporary_space evd_temporary_memory(void);
+
+const char *evd_temporary_directory(struct evd_temporary_space space);
 
 /** A new file without a name, for the caller to close. NULL if it cannot be created. */
-FILE *evd_temporary_open(struct evd_call *call);
+FILE *evd_temporary_open(struct evd_temporary_space space);
 
-/** Do so many more bytes fit above the store's reserve? */
-bool evd_temporary_has_room(const struct evd_call *call, uint64_t size_bytes);
+/** Do so many more bytes fit above the space's floor? */
+bool evd_temporary_has_room(struct evd_temporary_space space, uint64_t size_bytes);
 
 #endif

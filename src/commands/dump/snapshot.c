@@ -32,7 +32,7 @@ struct evd_dump_snapshot *evd_dump_snapshot_new(struct evd_call *call) {
 
 static void append(struct writer *writer, FILE *file, const void *bytes, size_t size_bytes) {
     writer->snapshot->is_out_of_space |=
-        !evd_temporary_has_room(writer->call, size_bytes) || fwrite(bytes, size_bytes, 1, file) != 1;
+        !evd_temporary_has_room(writer->call->temporary, size_bytes) || fwrite(bytes, size_bytes, 1, file) != 1;
 }
 
 static void flush_block(struct writer *writer) {
@@ -131,8 +131,8 @@ void evd_dump_snapshot_read(struct evd_dump_snapshot *snapshot, struct evd_call 
     int64_t sealed_ms = evd_stamp_ms(call->long_read.watermark); /* exports may have been made up to then */
     snapshot->position = (struct evd_dump_position){
         .project = call->ids.project, .dumped_at_ms = sealed_ms > call->now_ms ? sealed_ms : call->now_ms};
-    snapshot->blocks = evd_temporary_open(call);
-    snapshot->contents = evd_temporary_open(call);
+    snapshot->blocks = evd_temporary_open(call->temporary);
+    snapshot->contents = evd_temporary_open(call->temporary);
     snapshot->has_backlog = false;
     snapshot->is_out_of_space = snapshot->blocks == NULL || snapshot->contents == NULL;
     if (snapshot->is_out_of_space) return;

@@ -1,11 +1,11 @@
 /*
  * The job that subtracts deleted files from a project's use of space, and then frees the contents without
- * a file: those of deleted files and of abandoned uploads.
+ * a file: those of deleted files and of abandoned or refused uploads.
  */
 #include "commands/support.h"
 #include "evidenced/domain/studies/file.h"
 
-enum { FOLD_CONTENTS = 64, SWEEP_CHUNKS = 16, SWEEP_PERIOD_MS = 2000, SWEEP_IDLE_ROUNDS = 300 };
+enum { FOLD_CONTENTS = 64, SWEEP_CHUNKS = 16, SWEEP_PERIOD_MS = 2000, SWEEP_IDLE_ROUNDS = 300, DUE_SOON_MS = 30000 };
 
 struct sweep {
     const struct evd_file_content *const *changed;
@@ -29,7 +29,12 @@ static void sweep_read(struct evd_call *call) {
         return;
     }
     evd_reader_scan(call, &(struct evd_scan){.index = EVD_INDEX_unused_file_contents, .limit = 1}, &due, &count);
-    if (count == 0 || due[0]->sweep_at > call->now_ms || due[0]->file_count > 0) return;
+    if (count == 0 || due[0]->file_count > 0) return;
+    if (due[0]->sweep_at > call->now_ms) {
+        /* An idle project is not visited for minutes. */
+        if (due[0]->sweep_at - call->now_ms < DUE_SOON_MS) evd_call_wake_jobs(call);
+        return;
+    }
     state->content = due[0];
     for (; state->count < SWEEP_CHUNKS && state->count < due[0]->chunk_count; state->count++)
         EVD_WANT(call, FILE_CHUNK, evd_file_chunk_id(due[0], due[0]->chunk_count - 1 - state->count),

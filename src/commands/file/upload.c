@@ -14,7 +14,7 @@
 #include <assert.h>
 #include <inttypes.h>
 
-enum { ABANDONED_MS = 60 * 60 * 1000, COMPARED_CHUNKS = 8 };
+enum { ABANDONED_MS = 60 * 60 * 1000, REFUSED_MS = 5000, COMPARED_CHUNKS = 8 };
 
 static const char *const kinds[] = {"report", "supplement", NULL};
 static const struct evd_parameter name_parameter = {
@@ -150,6 +150,18 @@ static struct evd_outcome upload_refuse(struct evd_call *call) {
     return refuse_size(call, part, upload->file.size_bytes);
 }
 
+/*
+ * A refusal after the first part hands the stored chunks to the sweep. The delay is for another upload of the same
+ * bytes, whose next commit takes them back. One that stalls for longer conflicts with the sweep and stores them again.
+ */
+static void upload_keep(struct evd_call *call) {
+    const struct part *part = call->state;
+    if (call->parts.committed == 0 || part->content == NULL || part->content->file_count > 0) return;
+    struct evd_file_content content = *part->content;
+    content.sweep_at = call->now_ms + REFUSED_MS;
+    EVD_REPLACE_RECORD(call, file_content, &content);
+}
+
 static void store_chunk(struct evd_call *call, const struct part *part, const struct evd_study_file *file) {
     struct evd_file_content content = {.base.id = file->content,
                                        .sha256 = file->sha256,
@@ -259,4 +271,5 @@ const struct evd_command evd_command_upload_file = {
     .read = upload_read,
     .refuse = upload_refuse,
     .derive = upload_derive,
+    .keep = upload_keep,
 };

@@ -2,6 +2,7 @@
 #include "../../support/test.h"
 #include "index/database.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 static const struct evd_feed_progress progress = {.generation = {{1}}};
@@ -77,4 +78,45 @@ START_TEST(a_match_does_not_apply_to_a_rebuilt_file) {
 }
 END_TEST
 
-EVD_TEST_MAIN("index: matching", a_match_blocks_no_list_search_or_update, a_match_does_not_apply_to_a_rebuilt_file)
+static uint64_t size_on_disk(void) {
+    (void)evd_study_index_list(project.index, 0, NULL);
+    return evd_study_index_metrics(project.index).size_bytes;
+}
+
+/* With `count` new studies that only the query brings. */
+static void expect_no_write(size_t count) {
+    struct evd_study *studies = calloc(count, sizeof *studies);
+    struct evd_index_changes changes = {
+        .base = progress, .items = calloc(count, sizeof *changes.items), .count = count};
+    struct evd_index_hit hit;
+    struct evd_index_result result = {.hits = &hit};
+    const struct evd_index_query query = {.counts = true, .limit = 1};
+    ck_assert(studies != NULL && changes.items != NULL);
+    for (size_t i = 0; i < count; i++) {
+        studies[i].base.id = evd_uuid_derive("study", &(struct evd_text){(const char *)&i, sizeof i}, 1);
+        studies[i].title = EVD_TEXT("Zinc and iron for the common cold in children of school age: a randomised trial");
+        changes.items[i] =
+            (struct evd_index_change){.feed = EVD_FEED_STUDIES, .id = studies[i].base.id, .study = &studies[i]};
+    }
+    uint64_t before = size_on_disk();
+    ck_assert_int_eq(evd_study_index_find(project, &changes, &query, &result), EVD_INDEXED_OK);
+    ck_assert_int_eq(result.total, 2 + (int64_t)count);
+    ck_assert_uint_eq(size_on_disk(), before);
+    free(changes.items);
+    free(studies);
+}
+
+START_TEST(a_query_writes_nothing_to_the_disk) {
+    enum { MORE_THAN_THE_CACHE = 30000 };
+    begin(NULL);
+    expect_no_write(MORE_THAN_THE_CACHE); /* inside the transaction of the updates */
+    ck_assert_int_eq(evd_study_index_commit(project), EVD_INDEXED_OK);
+    expect_no_write(1);
+    expect_no_write(MORE_THAN_THE_CACHE);
+    expect(NULL, EVD_INDEXED_OK, 2);
+    evd_study_index_close(project.index);
+}
+END_TEST
+
+EVD_TEST_MAIN("index: matching", a_query_writes_nothing_to_the_disk, a_match_blocks_no_list_search_or_update,
+              a_match_does_not_apply_to_a_rebuilt_file)
