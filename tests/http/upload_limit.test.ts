@@ -13,10 +13,10 @@ import { onMongoDB, verified } from './support/upgrade.js';
 const UPLOADS = 24;
 const MIB = 1024 * 1024;
 
-/** A slow machine sheds some of the load. */
+/** A slow machine gives some of them Busy or RetryableConflict. */
 async function uploadPatiently(review: Review, study: string, bytes: Uint8Array): Promise<Reply> {
   const reply = await upload(review, review.admin, study, bytes);
-  return reply.problem.outcome === 'Busy' ? uploadPatiently(review, study, bytes) : reply;
+  return reply.problem.retryable ? uploadPatiently(review, study, bytes) : reply;
 }
 
 for (const [fitting, size] of [

@@ -22,12 +22,6 @@ export async function startOnSmallDisk(context: TestContext): Promise<SmallDisk>
   const mount =
     'mkdir "$0" && mount -t tmpfs -o size=160m none "$0" && mount -t tmpfs -o size=64m none /dev/shm && echo && exec cat';
   const holder = spawn('unshare', ['-rm', 'sh', '-c', mount, places.disk], { stdio: ['pipe', 'pipe', 'inherit'] });
-  let daemon: Daemon | undefined;
-  context.after(async () => {
-    await daemon?.done();
-    holder.stdin.end();
-    rmSync(folder, { recursive: true });
-  });
   await once(holder.stdout, 'data');
 
   const program = resolve(process.env['EVIDENCED_BIN'] ?? 'build/test', 'evidenced');
@@ -41,7 +35,11 @@ export async function startOnSmallDisk(context: TestContext): Promise<SmallDisk>
   const starting = Daemon.start({ data: join(places.disk, 'data'), store: 'embedded' }, {}, folder);
   if (usual === undefined) delete process.env['TMPDIR'];
   else process.env['TMPDIR'] = usual;
-  daemon = await starting;
+  context.after(async () => {
+    holder.stdin.end();
+    await starting.then((started) => started.done()).finally(() => rmSync(folder, { recursive: true }));
+  });
+  const daemon = await starting;
 
   return {
     daemon,
