@@ -343,6 +343,7 @@ draw <- function(model, total, d, heading, better, notes) {
     do.call(addpoly, c(list(total[1], ci.lb = total[2], ci.ub = total[3], rows = -1, cex = 0.8,
                             mlab = if (is_exact) "Total (exact interval)" else "Random-effects model"), scale))
   }
+  text(across(1.15), model$k + 2, "Weight", font = 2, cex = 0.8)
   if (any(d$type != "estimate")) text(across(c(-0.85, -0.3)), model$k + 2, columns, font = 2, cex = 0.8, xpd = TRUE)
   mtext(c(lines, ""), side = 1, line = 3.5 + seq_len(length(lines) + 1), adj = 0, cex = 0.7)
 }
