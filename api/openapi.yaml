@@ -55026,7 +55026,7 @@ components:
         screened:
           type: integer
           format: int64
-          description: All votes that count.
+          description: All votes that count. Only with strict blinding.
         hiddenVotes:
           type: integer
           format: int64

@@ -67,8 +67,10 @@ struct evd_outcome evd_members_load(struct evd_membership *const *members, size_
     for (size_t i = 0; i < count && outcome.code == EVD_OK; i++) {
         struct evd_membership *member = members[i];
         evd_uuid account = evd_member_account(member);
-        evd_access_record(member, (evd_stamp)load->now_ms << EVD_STAMP_COUNTER_BITS, arena);
-        if (!is_named[i] && !load->keeps_roles) member->roles.count = 0;
+        if (!is_named[i] && !load->keeps_roles) {
+            evd_access_record(member, (evd_stamp)load->now_ms << EVD_STAMP_COUNTER_BITS, arena);
+            member->roles.count = 0;
+        }
         member->is_unconfirmed = !member->is_unlinked;
         /* Another laptop's dump has another name under the same id. */
         if (evd_account_is_shared(member->investigator)) member->person = member->base.id;

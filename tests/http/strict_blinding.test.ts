@@ -120,7 +120,7 @@ test('a request is listed and audited once, and needs a role that could see the 
 });
 
 test('a blinded lead sees how much each person has done, and the verdicts on settled studies', async () => {
-  const { screening, ada, ben, first, second, ask, vote } = await pair({ order: 'priority' });
+  const { screening, ada, ben, first, second, ask, vote, methods } = await pair({ order: 'priority' });
   const bens = async () => {
     const { reviewers } = await body(ada.get(`${screening.path}/progress`));
     const row = reviewers.find((row: Schemas['ReviewerProgress']) => row.reviewerId === ben.id);
@@ -135,7 +135,9 @@ test('a blinded lead sees how much each person has done, and the verdicts on set
   assert.deepEqual([ranking.hidden, ranking.labels, ranking.stopping], [true, 2, null]);
   const close = { baseVersion: ranking.settingsVersion, recallTarget: '0.95', force: true };
   assert.equal(await reasonOf(ada.post(`${screening.path}/ranking/close`, close)), 'blinded');
+  assert.match(await methods(), /Blinding hides your colleagues' votes on some undecided records \(n = 1\)/);
   await ask(ada, { stage: screening.stage });
+  assert.doesNotMatch(await methods(), /Blinding hides/);
   assert.deepEqual(await bens(), [2, 1, 1, undefined]);
   assert.equal((await ranked(screening)).hidden, undefined);
 });
@@ -255,4 +257,32 @@ test('evidencectl turns blinding on, asks and lists', async () => {
   assert.equal(ctl('export', 'decisions').stderr, '');
   assert.equal(ctl('blinding', 'list').stdout.split(ada.id).length - 1, 2);
   assert.equal((await body(ada.get(path))).blinding, 'strict');
+});
+
+test('a stage with a profile and a form cannot be made to count the sessions on Pending studies', async () => {
+  const { review, ada, ben, path, first, ask } = await pair();
+  const both = await Screening.add(review, { agreement: { mode: 'dual' } }, { name: 'Both', formId: review.form });
+  await settled(review);
+  await body(both.decide(ben, first, 'exclude'));
+  assert.equal(await reasonOf(ada.post(`${both.path}/complete`, { dryRun: true })), 'blinded');
+  assert.equal(await reasonOf(ada.ask('POST', `${path}/forms/${review.form}/previews`)), 'blinded');
+  assert.equal(
+    (await ada.get(`${path}/forms/${review.form}/exports/answers.csv`)).headers.get('withheld'),
+    'blindedVotes',
+  );
+  await ask(ada, { stage: both.stage });
+  await body(ada.finish(`${both.path}/complete`, { body: { dryRun: true } }));
+});
+
+test('a change request that holds a hidden vote is shown only after asking', async () => {
+  const { screening, ada, ben, path, first, ask, vote } = await pair();
+  const { decisionId } = await vote(ben, first);
+  await body(ada.finish(`${screening.path}/complete`, { body: { force: true } }));
+  const change = { decide: { profileVersion: 1, decision: 'exclude', baseDecision: decisionId } };
+  const { id } = await body(
+    ben.post(`${screening.path}/change-requests`, { studyId: first, reason: 'Misread', change }),
+  );
+  assert.equal(await reasonOf(ada.get(`${path}/change-requests/${id}`)), 'blinded');
+  await ask(ada, { stage: screening.stage, study: first });
+  await body(ada.get(`${path}/change-requests/${id}`));
 });

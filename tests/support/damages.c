@@ -41,6 +41,10 @@ static void another_question(void) {
            record->questions.items[1].label = EVD_TEXT("not what was published"));
 }
 
+static void blinded_alone(void) {
+    CHANGE(membership, evd_membership_id(damaged.house->project, damaged.house->admin), record->is_strict = true);
+}
+
 static void no_form_version(void) {
     behind_lose(damaged.house, EVD_IN_FORM_VERSION, damaged.house->form_version);
 }
@@ -373,6 +377,7 @@ static void overdue_assignment(void) {
 
 const struct damage damages[] = {
     {"another question", another_question, "formVersion", "formVersion"},
+    {"a member blinded alone", blinded_alone, "identity", "membership"},
     {"no form version", no_form_version, "formVersion", "formVersion"},
     {"unbound stage", unbound_stage, "binding", "form"},
     {"unbound form", unbound_form, "binding", "form"},

@@ -41,7 +41,6 @@ static struct evd_own_screening *own_screening(struct evd_call *call, const stru
 
 static struct evd_reviewer_progress row_of(const struct evd_reviewer_totals *totals) {
     return (struct evd_reviewer_progress){.reviewer = totals->reviewer,
-                                          .screened = totals->included + totals->excluded,
                                           .included = totals->included,
                                           .excluded = totals->excluded,
                                           .incomplete = totals->incomplete,
@@ -79,8 +78,10 @@ static void progress_derive(struct evd_call *call) {
     for (size_t i = 0; i < totals->reviewers.count; i++) {
         struct evd_reviewer_progress row = row_of(&totals->reviewers.items[i]);
         bool is_own = evd_uuid_equal(row.reviewer, call->caller);
+        if (evd_blinding_is_strict(call->membership)) row.screened = row.included + row.excluded;
         if (!is_own && !sees_pending) hide_pending(&row, totals->reviewers.items[i].pending);
-        bool has_work = row.screened + row.incomplete + row.completed + row.needs_updating > 0;
+        bool has_work =
+            row.hidden_votes + row.included + row.excluded + row.incomplete + row.completed + row.needs_updating > 0;
         if (has_work && (sees_others || is_own)) view.reviewers.items[view.reviewers.count++] = row;
     }
     evd_call_receipt(call, &evd_type_stage_progress, &view);
