@@ -1,8 +1,8 @@
 /*
- * Runs the chain scenario. CHAIN_SEED=N runs one seed and prints its steps; CHAIN_SEEDS=N runs the first N.
- * With CHAIN_RELEASE=DIRECTORY, the build of 0.2.0 there takes the first steps of each.
+ * Runs the chain and independence scenarios. CHAIN_SEED=N runs one seed and prints its steps; CHAIN_SEEDS=N runs the
+ * first N. With CHAIN_RELEASE=DIRECTORY, the build of 0.2.0 there takes the first steps of each.
  */
-#include "steps.h"
+#include "independence.h"
 
 #include "../../support/store_fixture.h"
 
@@ -64,17 +64,9 @@ static size_t take_step(struct chain *chain) {
     for (;;) {
         const struct action *action = draw_action(chain);
         if (chain->release != NULL && !action->is_released) continue;
-        struct target at = {.stage = action->first_stage + below(chain, action->last_stage - action->first_stage + 1)};
-        at.study = below(chain, chain->study_count);
-        at.who = chain->first_reviewer + below(chain, chain->team);
-        evd_arena_done(&chain->arena);
-        evd_arena_init(&chain->arena, EVD_LIMIT_CALL_ARENA_BYTES);
-        chain->action = action->name;
-        chain_select(chain, at.stage, at.study);
+        const struct target at = chain_begin_step(chain, action->name, action->first_stage, action->last_stage);
         if (!action->run(chain, at)) continue;
-        if (getenv("CHAIN_SEED") != NULL)
-            (void)fprintf(stderr, "%u: %s, stage %u, study %u, reviewer %u\n", chain->step, action->name, at.stage,
-                          at.study, at.who);
+        chain_print_step(chain, at);
         end_step(chain);
         return (size_t)(action - actions);
     }
@@ -127,10 +119,14 @@ static void settle_and_complete(struct chain *chain, unsigned stage) {
     end_step(chain);
 }
 
-static void open_chain(struct chain *chain, unsigned seed, const char *release) {
+static void open_house(struct chain *chain, unsigned seed) {
     *chain = (struct chain){.seed = seed, .random = seed, .action = "setting up"};
     evd_arena_init(&chain->arena, EVD_LIMIT_CALL_ARENA_BYTES);
     house_open(&chain->house, 0);
+}
+
+static void open_chain(struct chain *chain, unsigned seed, const char *release) {
+    open_house(chain, seed);
     if (release != NULL)
         release_start(chain, release);
     else if (evd_store_fixture_is_mongo() && seed % 2 == 1)
@@ -255,7 +251,24 @@ START_TEST(every_reader_agrees_about_every_study_and_every_stage_can_be_complete
 }
 END_TEST
 
+START_TEST(every_mark_and_the_methods_follow_what_members_could_read) {
+    unsigned marks[MARKS] = {0};
+    const char *only = getenv("CHAIN_SEED"), *count = getenv("CHAIN_SEEDS");
+    unsigned first = only == NULL ? 1 : (unsigned)strtoul(only, NULL, 10);
+    unsigned seeds = count == NULL ? SEEDS : (unsigned)strtoul(count, NULL, 10);
+    for (unsigned seed = first; seed <= (only == NULL ? seeds : first); seed++) {
+        struct chain chain;
+        open_house(&chain, seed);
+        independence_run(&chain, marks);
+        delete_and_close(&chain);
+    }
+    for (unsigned mark = INDEPENDENT; only == NULL && mark < MARKS; mark++)
+        ck_assert_uint_gt(marks[mark], 0);
+}
+END_TEST
+
 EVD_TEST_MAIN("chain", a_link_outlives_a_publication_a_completed_stage_and_a_restore,
               a_saved_resolution_blocks_completion_only_while_it_has_candidates,
               a_finished_review_has_no_findings_until_prisma_and_the_results_differ,
-              every_reader_agrees_about_every_study_and_every_stage_can_be_completed)
+              every_reader_agrees_about_every_study_and_every_stage_can_be_completed,
+              every_mark_and_the_methods_follow_what_members_could_read)

@@ -1,4 +1,4 @@
-#include "chain.h"
+#include "steps.h"
 
 #include "../../support/publishing.h"
 
@@ -13,6 +13,23 @@ void chain_select(struct chain *chain, unsigned stage, unsigned study) {
     chain->ids.stage = chain->stages[stage].id;
     chain->ids.profile = chain->stages[stage].profile;
     chain->ids.study = chain->studies[study];
+}
+
+struct target chain_begin_step(struct chain *chain, const char *action, unsigned first_stage, unsigned last_stage) {
+    struct target at = {.stage = first_stage + below(chain, last_stage - first_stage + 1)};
+    at.study = below(chain, chain->study_count);
+    at.who = chain->first_reviewer + below(chain, chain->team);
+    evd_arena_done(&chain->arena);
+    evd_arena_init(&chain->arena, EVD_LIMIT_CALL_ARENA_BYTES);
+    chain->action = action;
+    chain_select(chain, at.stage, at.study);
+    return at;
+}
+
+void chain_print_step(const struct chain *chain, struct target at) {
+    if (getenv("CHAIN_SEED") == NULL) return;
+    (void)fprintf(stderr, "%u: %s, stage %u, study %u, reviewer %u\n", chain->step, chain->action, at.stage, at.study,
+                  at.who);
 }
 
 struct asked *chain_request(struct chain *chain, const struct evd_command *command, unsigned who, char *body) {

@@ -21,6 +21,12 @@ static inline unsigned below(struct chain *chain, unsigned bound) {
 #include "steps.def"
 #undef STEP
 
+/** Draw what the next step acts on, and point the requests at it. Frees the last step's memory. */
+struct target chain_begin_step(struct chain *chain, const char *action, unsigned first_stage, unsigned last_stage);
+
+/** Only when one seed is run. */
+void chain_print_step(const struct chain *chain, struct target at);
+
 /** The seed decides the team, the form's capacity and the agreement modes. */
 void chain_set_up(struct chain *chain);
 
