@@ -11,6 +11,7 @@ export type Exported = {
   body: ReadableStream<Uint8Array>;
   /** The cut could not be sealed, so its files may disagree about commands that were in flight. */
   isUnsealed?: boolean;
+  withheld?: string[];
 };
 
 export type ExportResult<P> =
@@ -46,7 +47,8 @@ export class Exports {
     switch (fate.kind) {
       case 'success': {
         const { headers } = fate.answer, isUnsealed = headers.get('read-consistency') === 'unsealed-cut';
-        return { outcome: 'Done', contentType: headers.get('content-type') ?? '', body: body!, ...(isUnsealed && { isUnsealed }) };
+        const withheld = headers.get('withheld')?.split(/\s*,\s*/);
+        return { outcome: 'Done', contentType: headers.get('content-type') ?? '', body: body!, ...(isUnsealed && { isUnsealed }), ...(withheld && { withheld }) };
       }
       case 'refused': return { ...fate.problem, retryAfterMs: fate.retryAfterMs } as never;
       case 'unexpected': return { outcome: 'Unexpected', status: fate.answer.status, text: fate.answer.text };

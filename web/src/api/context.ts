@@ -10,6 +10,8 @@ export type Project = {
   me: string;
   stages: Schemas['StageView'][];
   archived: boolean;
+  /** Strict blinding: colleagues' work on open studies is hidden from administrators too. */
+  isStrict: boolean;
   /** Whether the user has any of these roles. The server enforces them; this only hides what would be refused. */
   hasRole: (...roles: Schemas['Role'][]) => boolean;
   link: (...segments: string[]) => string;

@@ -36,6 +36,9 @@ export function problemOf<O extends AnyProblem['outcome']>(
     : null;
 }
 
+/** Was it refused because it would show work that is hidden from the user? */
+export const isBlinded = (error: unknown): boolean => problemOf(error, 'Refused')?.reason === 'blinded';
+
 /** Why an operation did not succeed. Its report names the cause more exactly than its outcome does. */
 export function failureOf({ refusal, result }: Schemas['OperationView']): Failure {
   const failure = { outcome: refusal ?? 'Refused', detail: 'This could not be finished.' };

@@ -28,8 +28,9 @@ type PostOptions<P extends string> = CommandOptions & {
 };
 type FileProgress = Pick<Patience, 'onWait'> & { onStart?: () => void };
 
-/** The downloads whose parts may disagree about work that was being saved. */
-export const unsealedFiles = new WeakSet<Blob>();
+/** `isUnsealed`: its parts may disagree about work that was being saved. `withheld`: the kinds of hidden work that it lacks. */
+export type FileCaveats = { isUnsealed?: boolean; withheld?: string[] };
+export const fileCaveats = new WeakMap<Blob, FileCaveats>();
 
 export class ProjectApi {
   constructor(
@@ -83,12 +84,12 @@ export class ProjectApi {
     query?: Query<P>,
     { onWait, onStart }: FileProgress = {},
   ): Promise<Blob> {
-    const { body, isUnsealed } = ok(
+    const { body, isUnsealed, withheld } = ok(
       await this.client.exports.open(this.#template(path), this.#request(ids, { query }), { onWait }),
     );
     onStart?.();
     const file = await wholeBlob(body);
-    if (isUnsealed) unsealedFiles.add(file);
+    fileCaveats.set(file, { isUnsealed, withheld });
     return file;
   }
 

@@ -51,6 +51,7 @@ const REFUSALS: Partial<Record<Code, { sentence?: string; remedies?: Remedy[] }>
   BodyTooLarge: { sentence: 'This is too large to send. If it is a file, split it into parts.' },
   AtCapacity: { sentence: 'Other reviewers are already working on this study.', remedies: [WORK] },
   EnoughReviewers: { remedies: [WORK] },
+  blinded: { remedies: [manage('Ask to see it', 'team')] },
   StepLocked: {
     sentence: 'This study is not in this stage: it has not been included at the stage before, or has no full text.',
     remedies: [CONFLICTS, WORK],

@@ -139,7 +139,7 @@ export function ProjectShell({ client, account, id }: { client: Client; account:
         <Loaded from={loading}>{() => <Loaded from={requests}>{noAccess}</Loaded>}</Loaded>
       </main>
     );
-  const { name, roles, stages, memberId, archived = false } = loading.value;
+  const { name, roles, stages, memberId, blinding, archived = false } = loading.value;
   return (
     <ProjectContext.Provider
       value={{
@@ -147,6 +147,7 @@ export function ProjectShell({ client, account, id }: { client: Client; account:
         me: memberId ?? account,
         stages,
         archived,
+        isStrict: blinding === 'strict',
         hasRole: (...wanted) => wanted.some((role) => roles.includes(role)),
         link: (...segments) => projectLink(id, ...segments),
       }}

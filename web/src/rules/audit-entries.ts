@@ -16,6 +16,9 @@ type Request = {
   awaitsConfirmation?: boolean;
   enrolled?: boolean;
   mainReportId?: string;
+  stage?: string;
+  study?: string;
+  wholeProject?: boolean;
   set?: object;
   clear?: string[];
 };
@@ -24,6 +27,8 @@ type Request = {
 const ACTIONS: Record<string, string | null> = {
   CreateProject: 'Created the project',
   RenameProject: 'Renamed the project',
+  SetBlinding: 'Turned on strict blinding',
+  RequestDisclosure: 'Asked to see colleagues’ work',
   RequestProjectDump: 'Requested a complete copy',
   LoadProject: 'Loaded the project from a complete copy',
   SetMember: 'Changed a member’s roles',
@@ -104,6 +109,10 @@ export const idIn = (
   { path }: AuditEntry,
   collection: 'studies' | 'stages' | 'forms' | 'profiles' | 'members',
 ): string | undefined => new RegExp(`/${collection}/([0-9a-f-]{36})`).exec(path)?.[1];
+
+/** The stage and study of a request to see colleagues' work. */
+export const askedFor = (entry: AuditEntry): Pick<Request, 'stage' | 'study'> =>
+  entry.command === 'RequestDisclosure' ? requestOf(entry) : {};
 
 /** Null for a check or a preview. */
 export function actionOf(entry: AuditEntry): string | null {

@@ -1,6 +1,7 @@
 // Buttons, fields and forms that show their own progress and failure.
 import type { ComponentChildren } from 'preact';
-import { unsealedFiles } from '../api/project-api';
+import { fileCaveats, type FileCaveats } from '../api/project-api';
+import { withheldText } from '../rules/blinding';
 import { askToConfirm } from './dialog';
 import { useAction, type Action } from './hooks';
 import { ErrorNote, Note } from './layout';
@@ -12,11 +13,13 @@ export type ButtonProps = Children & {
   kind?: 'primary' | 'danger' | 'quiet';
   disabled?: boolean;
   confirm?: string;
+  /** Paragraphs below the question of `confirm`. */
+  consequences?: string[];
   action?: Action;
 };
 
 /** With a shared `action`, its owner shows the failure. */
-export function Button({ onClick, kind, disabled, confirm, action, children }: ButtonProps) {
+export function Button({ onClick, kind, disabled, confirm, consequences, action, children }: ButtonProps) {
   const own = useAction(),
     { busy, run } = action ?? own;
   return (
@@ -26,7 +29,7 @@ export function Button({ onClick, kind, disabled, confirm, action, children }: B
         class={kind}
         disabled={disabled}
         aria-disabled={busy || undefined}
-        onClick={async () => (!confirm || (await askToConfirm(confirm, children))) && run(onClick)}
+        onClick={async () => (!confirm || (await askToConfirm(confirm, children, consequences))) && run(onClick)}
       >
         {children}
       </button>
@@ -90,17 +93,18 @@ export function Form({ submit, onSubmit, onInput, inline, danger, children }: Fo
   );
 }
 
-/** `load` gives null if the user declined. */
-type DownloadProps = Children & Pick<ButtonProps, 'kind'> & { name: string; load: () => Promise<Blob | null> };
+type DownloadProps = Children & Pick<ButtonProps, 'kind'> & { name: string; load: () => Promise<Blob> };
 
 export function Download({ name, load, kind, children }: DownloadProps) {
-  const [isUnsealed, setUnsealed] = useState(false);
+  const [{ isUnsealed, withheld }, setCaveats] = useState<FileCaveats>({});
   async function save() {
     const file = await load();
-    if (!file) return;
-    setUnsealed(unsealedFiles.has(file));
+    const caveats = fileCaveats.get(file) ?? {};
+    setCaveats(caveats);
+    // A CSV file has no place to say so itself.
+    const download = caveats.withheld ? name.replace(/(\.\w+)?$/, ' (incomplete)$1') : name;
     const href = URL.createObjectURL(file);
-    Object.assign(document.createElement('a'), { href, download: name }).click();
+    Object.assign(document.createElement('a'), { href, download }).click();
     setTimeout(() => URL.revokeObjectURL(href), 60_000);
   }
   return (
@@ -108,6 +112,7 @@ export function Download({ name, load, kind, children }: DownloadProps) {
       <Button kind={kind} onClick={save}>
         {children}
       </Button>
+      {withheld && <Note tone="warn">{withheldText(withheld)}</Note>}
       {isUnsealed && (
         <Note tone="warn">
           The server could not wait for work that was being saved, so numbers in this download may disagree. Download it

@@ -31,7 +31,11 @@ export function Dialog({ title, role, onClose, children }: Props) {
 }
 
 /** Resolves to whether the user agreed. Leaving the page, as with Back, declines. */
-export function askToConfirm(question: string, agree: ComponentChildren): Promise<boolean> {
+export function askToConfirm(
+  question: string,
+  agree: ComponentChildren,
+  consequences: string[] = [],
+): Promise<boolean> {
   const host = document.body.appendChild(document.createElement('div'));
   return new Promise((resolve) => {
     const decline = () => close('');
@@ -44,6 +48,9 @@ export function askToConfirm(question: string, agree: ComponentChildren): Promis
     }
     render(
       <Dialog title={question} role="alertdialog" onClose={close}>
+        {consequences.map((text) => (
+          <p>{text}</p>
+        ))}
         <form method="dialog" class="row">
           <button>Cancel</button>
           <button class="primary" value="agree">

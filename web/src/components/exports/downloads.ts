@@ -21,7 +21,6 @@ export type FormScope = ProjectScope & { form: string };
 export type DownloadFile<Scope> = {
   name: string;
   label?: string;
-  hasOthersAnswers?: boolean;
   load: (scope: Scope) => Promise<Blob>;
 };
 export type DownloadRow<Scope> = { title: string; about: string; files: DownloadFile<Scope>[] };
@@ -80,13 +79,11 @@ export const PROJECT_DOWNLOADS: DownloadRow<ProjectScope>[] = [
     files: [
       {
         name: 'review.zip',
-        hasOthersAnswers: true,
         load: ({ api, names }) => api.file('/exports/review.zip', {}, { names }),
       },
       {
         name: 'review.zip',
         label: 'ZIP with PDFs',
-        hasOthersAnswers: true,
         load: ({ api, names }) => api.file('/exports/review.zip', {}, { names, files: true }),
       },
     ],
@@ -134,7 +131,6 @@ export const PROJECT_DOWNLOADS: DownloadRow<ProjectScope>[] = [
 function tables(table: 'answers' | 'series', gold: boolean): DownloadFile<FormScope>[] {
   return (['xlsx', 'csv'] as const).map((type) => ({
     name: `${table}.${type}`,
-    hasOthersAnswers: !gold,
     load: ({ api, form, names, readable }) =>
       api.file(`/forms/{form}/exports/${table}.${type}`, { form }, { gold, names, readable }),
   }));
@@ -144,7 +140,6 @@ function quotes(gold: boolean): DownloadFile<FormScope> {
   return {
     name: `${gold ? 'final-' : ''}quotes.csv`,
     label: gold ? 'Final' : 'Reviewers’',
-    hasOthersAnswers: !gold,
     load: ({ api, form, names }) => api.file('/forms/{form}/exports/quotes.csv', { form }, { gold, names }),
   };
 }
@@ -152,6 +147,6 @@ function quotes(gold: boolean): DownloadFile<FormScope> {
 export const FORM_DOWNLOADS: DownloadRow<FormScope>[] = [
   { title: 'Final answers', about: 'One reconciled set per study.', files: tables('answers', true) },
   { title: 'Final time series', about: 'One row per reconciled time point.', files: tables('series', true) },
-  { title: 'Reviewers’ answers', about: 'Every completed form.', files: tables('answers', false) },
+  { title: 'Reviewers’ answers', about: 'Each reviewer’s completed forms.', files: tables('answers', false) },
   { title: 'Quotes', about: 'The passage and page behind each answer, as CSV.', files: [quotes(true), quotes(false)] },
 ];

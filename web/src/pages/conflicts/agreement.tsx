@@ -90,7 +90,7 @@ export function AgreementPage() {
   return (
     <Page
       title="Agreement"
-      lead="From the reviewers’ first work. An administrator or reconciler who extracts may have read a colleague’s answers before. Kappa is 1 for full agreement and 0 for what chance would give; it is undefined when every rating is the same. Arms and outcomes count only where the reviewers named them alike."
+      lead="From the reviewers’ first work. It leaves out work that is marked as not independent, and counts work whose independence is not known. Kappa is 1 for full agreement and 0 for what chance would give; it is undefined when every rating is the same. Arms and outcomes count only where the reviewers named them alike."
     >
       {stages.map(
         ({ id, name, profileId, formId }) =>

@@ -1,8 +1,8 @@
 // Reconciling an extraction: the form itself, with the reviewers' answers side by side above each control.
 import { Reconciliation, type Schemas } from '@evidenced/client';
-import { problemOf, type ProjectApi } from '../../api/project-api';
+import { isBlinded, problemOf, type ProjectApi } from '../../api/project-api';
 import { useProject } from '../../api/context';
-import { OthersAnswers } from '../../components/answers/others-answers';
+import { HiddenNote } from '../../components/blinding/hidden-note';
 import { DiscardButton } from '../../components/answers/discard-button';
 import { FormToolbar } from '../../components/answers/form-toolbar';
 import { draftsClosed, holdDraft } from '../../components/answers/hold-draft';
@@ -207,15 +207,19 @@ export function ComparePage({ stage, study }: { stage: Schemas['StageView']; stu
     analysis || finding
       ? { title: 'Correct the final answers', lead: 'Change what is wrong, then finalise to update the results.' }
       : { title: 'Compare extractions', lead: 'Where the reviewers differ, pick one answer or enter your own.' };
+  if (isBlinded(page.error))
+    return (
+      <Page {...heading}>
+        <HiddenNote what="Your colleagues’ answers" stage={stage.id} study={study} onAsked={page.reload} />
+      </Page>
+    );
   return (
     <Page {...heading}>
       <Loaded from={page}>
         {(opened) => (
-          <OthersAnswers {...opened.ids}>
-            <BesideSource study={opened.record}>
-              <Editor stage={stage.id} opened={opened} reopen={page.reload} />
-            </BesideSource>
-          </OthersAnswers>
+          <BesideSource study={opened.record}>
+            <Editor stage={stage.id} opened={opened} reopen={page.reload} />
+          </BesideSource>
         )}
       </Loaded>
     </Page>

@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { Assignment } from './assignment';
 import { MergedOutcomes } from './merged-outcomes';
+import { HiddenNote } from '../../components/blinding/hidden-note';
 import { QuoteList } from '../../components/quotes/quote-list';
 import { DecisionPanel, loadScreening, type Decision } from '../../components/votes/decision';
 import { StudyText } from '../../components/study/study';
@@ -138,6 +139,18 @@ export function AdjudicatePage({ stage, study }: { stage: Schemas['StageView']; 
     navigate(`${next ? link('adjudicate', stage.id, next) : link('conflicts')}?${last}`);
   }
 
+  if (page.value?.state.hidden)
+    return (
+      <Page title="Resolve a conflict" lead={stage.name}>
+        <HiddenNote
+          what="The votes on this study"
+          until="It has no result yet."
+          stage={stage.id}
+          study={study}
+          onAsked={page.reload}
+        />
+      </Page>
+    );
   return (
     <Page title={overrules ? 'Overrule a result' : 'Resolve a conflict'} lead={stage.name}>
       {isSettled ? (

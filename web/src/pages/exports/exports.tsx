@@ -1,8 +1,6 @@
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { Choice, Download } from '../../ui/controls';
-import { askToConfirm } from '../../ui/dialog';
-import { hasStudiesToExtract } from '../../components/answers/still-to-extract';
 import { Card, Loaded, Page } from '../../ui/layout';
 import { useQueryState } from '../../ui/location';
 import { useRead, useAll } from '../../api/query';
@@ -19,20 +17,15 @@ import {
 } from '../../components/exports/downloads';
 import { FlowScope, useAsOf } from '../../components/prisma/flow-scope';
 import { MethodsDraft } from './methods-draft';
+import { WithheldNote } from './withheld-note';
 import { Fold } from './fold';
 import { PaperCard } from './paper-card';
 import { hasJudgements } from '../../rules/measures';
 import { resultDownloads } from './results-downloads';
 
-const UNBLINDS =
-  'This file may show others’ answers for studies that you have yet to extract. If you read them first, yours will not be independent.';
+type DownloadsProps<Scope> = { rows: DownloadRow<Scope>[]; scope: Scope; formName?: string };
 
-type DownloadsProps<Scope> = { rows: DownloadRow<Scope>[]; scope: Scope; form?: string; formName?: string };
-
-function Downloads<Scope>({ rows, scope, form, formName }: DownloadsProps<Scope>) {
-  const project = useProject();
-  const declines = async () =>
-    (await hasStudiesToExtract(project, form)) && !(await askToConfirm(UNBLINDS, 'Download anyway'));
+function Downloads<Scope>({ rows, scope, formName }: DownloadsProps<Scope>) {
   return (
     <ul class="list">
       {rows.map(({ title, about, files }) => (
@@ -41,11 +34,8 @@ function Downloads<Scope>({ rows, scope, form, formName }: DownloadsProps<Scope>
             <strong>{title}</strong>
             <p class="muted">{about}</p>
           </div>
-          {files.map(({ name, label, hasOthersAnswers, load }) => (
-            <Download
-              name={savedName([formName, title, label], name)}
-              load={async () => (hasOthersAnswers && (await declines()) ? null : load(scope))}
-            >
+          {files.map(({ name, label, load }) => (
+            <Download name={savedName([formName, title, label], name)} load={() => load(scope)}>
               {label ?? extensionOf(name).toUpperCase()}
             </Download>
           ))}
@@ -64,12 +54,7 @@ function FormExports({ scope, name, version }: { scope: FormScope; name: string;
     <Loaded from={published}>
       {(questions) => (
         <>
-          <Downloads
-            rows={[...FORM_DOWNLOADS, ...resultDownloads(questions)]}
-            scope={scope}
-            form={form}
-            formName={name}
-          />
+          <Downloads rows={[...FORM_DOWNLOADS, ...resultDownloads(questions)]} scope={scope} formName={name} />
           {isCurrent && hasJudgements(questions) && <BiasFigures form={form} />}
         </>
       )}
@@ -78,7 +63,7 @@ function FormExports({ scope, name, version }: { scope: FormScope; name: string;
 }
 
 export function ExportsPage() {
-  const { api, hasRole } = useProject();
+  const { api } = useProject();
   const forms = useAll('/forms', {});
   const [names, setNames] = useState(false);
   const [readable, setReadable] = useState(true);
@@ -102,6 +87,7 @@ export function ExportsPage() {
           </>
         }
       >
+        <WithheldNote />
         <Fold title="For the manuscript" about="lists of studies, and the methods">
           <Downloads rows={MANUSCRIPT_DOWNLOADS} scope={{ api: scope.api, previous }} />
           <MethodsDraft key={`${previous} ${asOf}`} api={scope.api} previous={previous} />
@@ -116,11 +102,6 @@ export function ExportsPage() {
           }
         </Loaded>
         <Fold title="Project" about="the whole review, references and screening">
-          {hasRole('reviewer') && (
-            <small>
-              Because you also review, these files leave out others’ votes on studies that are still undecided.
-            </small>
-          )}
           <Downloads rows={PROJECT_DOWNLOADS} scope={scope} />
         </Fold>
       </Card>

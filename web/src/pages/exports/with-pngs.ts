@@ -1,5 +1,5 @@
 import { unzipSync, zipSync } from 'fflate';
-import { unsealedFiles } from '../../api/project-api';
+import { fileCaveats } from '../../api/project-api';
 import { pngOf } from '../../components/exports/png';
 
 /** Adds a PNG beside each SVG of an archive. Only a browser can draw them. */
@@ -10,6 +10,6 @@ export async function withPngs(archive: Blob): Promise<Blob> {
     files[path.replace(/svg$/, 'png')] = new Uint8Array(await png.arrayBuffer());
   }
   const complete = new Blob([zipSync(files) as Uint8Array<ArrayBuffer>], { type: 'application/zip' });
-  if (unsealedFiles.has(archive)) unsealedFiles.add(complete);
+  fileCaveats.set(complete, fileCaveats.get(archive) ?? {});
   return complete;
 }

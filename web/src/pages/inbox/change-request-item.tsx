@@ -1,7 +1,8 @@
 import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
+import { isBlinded } from '../../api/project-api';
 import { useProject } from '../../api/context';
-import { OthersAnswers } from '../../components/answers/others-answers';
+import { HiddenNote } from '../../components/blinding/hidden-note';
 import { Button, Field } from '../../ui/controls';
 import { dateTime, words } from '../../rules/format';
 import { useAction } from '../../ui/hooks';
@@ -24,21 +25,15 @@ export function ChangeRequestItem({ stage, request }: Props) {
   const [comment, setComment] = useState('');
   const change = details.value?.change;
   const changesVote = Boolean(change?.decide ?? change?.withdrawVote ?? change?.completeAndDecide);
-  const changesAnswers = Boolean(change?.save ?? change?.complete ?? change?.completeAndDecide);
-  const summary = change && <ChangeSummary stage={stage} session={details.value?.sessionId} change={change} />;
+  const isHidden = isBlinded(details.error);
   const decide = (verdict: 'approve' | 'reject') =>
     api.post(`/change-requests/{change}/${verdict}`, ids, { comment: comment.trim() || undefined });
   return (
     <>
       <div class="grow stack tight">
         {request.studyId && <StudyLink study={request.studyId} />}
-        {changesAnswers ? (
-          <OthersAnswers study={request.studyId!} form={stage.formId!}>
-            {summary}
-          </OthersAnswers>
-        ) : (
-          summary
-        )}
+        {change && <ChangeSummary stage={stage} session={details.value?.sessionId} change={change} />}
+        {isHidden && <HiddenNote what="The requested changes" stage={stage.id} study={request.studyId ?? undefined} />}
         <p class="lines">“{request.reason}”</p>
         <small>
           {hasRole('admin') && `${nameOf(request.requestedBy, members)}, `}
@@ -61,7 +56,7 @@ export function ChangeRequestItem({ stage, request }: Props) {
             </Button>
           </div>
         )}
-        <ErrorNote error={action.error ?? details.error} />
+        <ErrorNote error={action.error ?? (!isHidden && details.error)} />
       </div>
       <Badge tone={TONES[request.state]}>{words(request.state)}</Badge>
     </>

@@ -1,7 +1,6 @@
 import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
-import { OthersAnswers } from '../../components/answers/others-answers';
 import { Button, Field } from '../../ui/controls';
 import { useAction } from '../../ui/hooks';
 import { Badge, ErrorNote, type Tone } from '../../ui/layout';
@@ -44,11 +43,9 @@ export function QueryItem({ stage, query, onResolved }: Props) {
     <>
       <div class="grow stack tight">
         <StudyLink study={query.studyId} />
-        <OthersAnswers study={ids.study} form={ids.form}>
-          {final.value && <AnswerText answer={query.target} tree={final.value.tree} />}
-          <p class="lines">“{query.message}”</p>
-          {query.reply && <p class="muted lines">Reply: {query.reply}</p>}
-        </OthersAnswers>
+        {final.value && <AnswerText answer={query.target} tree={final.value.tree} />}
+        <p class="lines">“{query.message}”</p>
+        {query.reply && <p class="muted lines">Reply: {query.reply}</p>}
         {generation !== undefined && (
           <div class="row inline">
             <Field label="Your reply">

@@ -1,7 +1,6 @@
 import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
-import { OthersAnswers } from '../../components/answers/others-answers';
 import { Button, Field, Form, textOf } from '../../ui/controls';
 import { useNavigate } from '../../ui/hooks';
 import { Badge, Card, Empty, Loaded, Page } from '../../ui/layout';
@@ -26,38 +25,36 @@ export function RaiseQueryPage({ stage, study }: { stage: Schemas['StageView']; 
   return (
     <Page title="Query a final answer" lead={<StudyLink study={study} />}>
       <Card title={stage.name}>
-        <OthersAnswers study={study} form={form}>
-          <Loaded from={final}>
-            {(value) =>
-              !value?.answers.length ? (
-                <Empty>This study has no final answers yet.</Empty>
-              ) : (
-                <ul class="list">
-                  {value.answers.map((answer) => (
-                    <li class="stack tight">
-                      <div class="row">
-                        <div class="grow">
-                          <AnswerText answer={answer} tree={value.tree} />
-                        </div>
-                        {answer.queried && <Badge tone="warn">Queried</Badge>}
-                        <Button kind="quiet" onClick={() => setChosen(answer.revision)}>
-                          Query
-                        </Button>
+        <Loaded from={final}>
+          {(value) =>
+            !value?.answers.length ? (
+              <Empty>This study has no final answers yet.</Empty>
+            ) : (
+              <ul class="list">
+                {value.answers.map((answer) => (
+                  <li class="stack tight">
+                    <div class="row">
+                      <div class="grow">
+                        <AnswerText answer={answer} tree={value.tree} />
                       </div>
-                      {chosen === answer.revision && (
-                        <Form inline submit="Send the query" onSubmit={(data) => raise(answer.revision, data)}>
-                          <Field label="What seems wrong?">
-                            <input name="message" required />
-                          </Field>
-                        </Form>
-                      )}
-                    </li>
-                  ))}
-                </ul>
-              )
-            }
-          </Loaded>
-        </OthersAnswers>
+                      {answer.queried && <Badge tone="warn">Queried</Badge>}
+                      <Button kind="quiet" onClick={() => setChosen(answer.revision)}>
+                        Query
+                      </Button>
+                    </div>
+                    {chosen === answer.revision && (
+                      <Form inline submit="Send the query" onSubmit={(data) => raise(answer.revision, data)}>
+                        <Field label="What seems wrong?">
+                          <input name="message" required />
+                        </Field>
+                      </Form>
+                    )}
+                  </li>
+                ))}
+              </ul>
+            )
+          }
+        </Loaded>
       </Card>
     </Page>
   );

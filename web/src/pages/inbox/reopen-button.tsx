@@ -9,7 +9,7 @@ type Props = { stage: string; study: string; consensus: Schemas['RecordedConsens
 export function ReopenButton({ stage, study, consensus: { decisionId, formId, goldId } }: Props) {
   const { api, link } = useProject();
   const navigate = useNavigate();
-  const options = { label: 'Reopen a consensus' };
+  const options = { label: 'Reopen a consensus', refresh: false };
 
   async function reopenVotes(baseDecision: string) {
     await api.post(

@@ -3,6 +3,7 @@ import { PartnerNote } from '../../components/members/partner-note';
 import { useOverview } from '../../components/overview/use-overview';
 import { stepTitle, type Step } from '../../rules/overview';
 import { Loaded, Note, Page } from '../../ui/layout';
+import { BlindingNote } from './blinding-note';
 import { InvitePartner } from './invite-partner';
 import { OwnForms } from './own-forms';
 import { StepRow } from './step-row';
@@ -33,6 +34,7 @@ function Steps({ steps, ownForms }: { steps: Step[]; ownForms: OwnForm[] }) {
         </Note>
       )}
       {hasRole('admin') && !archived && <TeamNotes steps={steps} />}
+      {hasRole('admin') && !archived && <BlindingNote steps={steps} />}
       {ownForms.length > 0 && <OwnForms forms={ownForms} />}
     </>
   );

@@ -64,7 +64,12 @@ export function NewProjectPage(user: User) {
   async function create(plan: Plan, data: FormData) {
     await saveName(user, data);
     const reviews = plan.team.consensus || data.has('alsoReviews');
-    const body = newReview({ ...plan, name: textOf(data, 'name'), roles: reviews ? ['admin', 'reviewer'] : ['admin'] });
+    const review = newReview({
+      ...plan,
+      name: textOf(data, 'name'),
+      roles: reviews ? ['admin', 'reviewer'] : ['admin'],
+    });
+    const body = { ...review, blinding: 'strict' };
     const { id } = await command<{ id: string }>(
       { label: `Create “${body.name}”`, path: '/v1/projects', body },
       { resultPage: '#/' },

@@ -54,7 +54,7 @@ export function QueuePage({ stage, list }: { stage: Schemas['StageView']; list?:
   return (
     <Page
       title={stage.name}
-      lead={<LastVote stage={stage.id} otherwise="Other reviewers do not see your vote." />}
+      lead={<LastVote stage={stage.id} />}
       actions={
         <>
           {list ? <ListProgress list={list} done={steps.length} /> : <LiveProgress stage={stage.id} />}

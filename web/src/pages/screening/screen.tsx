@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import { ok } from '../../api/project-api';
 import { useProject } from '../../api/context';
 import { Desk } from './desk';
+import { whoSeesVotes } from '../../rules/blinding';
 import { choiceOf, type Decision } from '../../rules/vote';
 import { VoteBadge } from '../../components/votes/vote-badge';
 import { Button } from '../../ui/controls';
@@ -18,7 +19,7 @@ import { outbox } from '../../api/commands';
 import { castVote, unsentVotes } from '../../api/votes';
 
 export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; study: string }) {
-  const { api, link } = useProject(),
+  const { api, isStrict, link } = useProject(),
     navigate = useNavigate(),
     [{ from }] = useQueryState(),
     ids = { stage: stage.id, study };
@@ -66,7 +67,7 @@ export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; stud
 
   const skip = (notes?: string) => api.post('/stages/{stage}/studies/{study}/skip', ids, { notes }).then(advance);
   return (
-    <Page title={stage.name} lead="Other reviewers do not see your vote.">
+    <Page title={stage.name} lead={whoSeesVotes(isStrict)}>
       <Loaded from={page}>
         {({ record, profile, state: { own }, skipNotes }) => (
           <Desk

@@ -3,7 +3,7 @@ import { nameOf, useMembers } from '../../components/members/members';
 import { StudyLink } from '../../components/study/study-link';
 import { dateTime } from '../../rules/format';
 import { Card, Page, PagedList } from '../../ui/layout';
-import { actionOf, idIn, outsiderOf, requestOf, type AuditEntry } from '../../rules/audit-entries';
+import { actionOf, askedFor, idIn, outsiderOf, requestOf, type AuditEntry } from '../../rules/audit-entries';
 
 export function AuditPage() {
   const { api, stages } = useProject();
@@ -15,10 +15,11 @@ export function AuditPage() {
   }
 
   function subjectOf(entry: AuditEntry): string | undefined {
-    const { name, source, investigatorId, memberId, roles } = requestOf(entry);
+    const { name, source, investigatorId, memberId, roles, wholeProject } = requestOf(entry);
+    if (wholeProject) return 'every stage';
     const member = investigatorId ?? memberId ?? idIn(entry, 'members');
     if (member) return nameOf(member, members) + (roles?.length === 0 ? ', who was removed' : '');
-    const id = idIn(entry, 'stages') ?? idIn(entry, 'forms') ?? idIn(entry, 'profiles');
+    const id = idIn(entry, 'stages') ?? idIn(entry, 'forms') ?? idIn(entry, 'profiles') ?? askedFor(entry).stage;
     const stage = id ? stages.find((one) => [one.id, one.formId, one.profileId].includes(id)) : undefined;
     return name ?? source ?? stage?.name;
   }
@@ -26,12 +27,12 @@ export function AuditPage() {
   return (
     <Page
       title="Audit log"
-      lead="What administrators have done, newest first. Votes and answers are in each study’s history."
+      lead="What administrators have done, and who asked to see colleagues’ work, newest first. Votes and answers are in each study’s history."
     >
       <Card>
         <PagedList load={load} empty="Nothing yet.">
           {(entry) => {
-            const study = idIn(entry, 'studies');
+            const study = idIn(entry, 'studies') ?? askedFor(entry).study;
             const { reason } = requestOf(entry);
             return (
               <div class="grow">

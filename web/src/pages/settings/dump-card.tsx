@@ -1,12 +1,15 @@
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
+import { AskButton } from '../../components/blinding/ask-button';
+import { useBlinding } from '../../components/blinding/use-blinding';
 import { savedName } from '../../components/exports/downloads';
 import { Download } from '../../ui/controls';
-import { Card } from '../../ui/layout';
+import { Card, Note } from '../../ui/layout';
 
 export function DumpCard({ title }: { title: string }) {
   const { api, archived } = useProject();
   const [progress, setProgress] = useState('');
+  const mustAsk = useBlinding().isBlinded({});
 
   async function load() {
     setProgress('Preparing the copy…');
@@ -29,7 +32,13 @@ export function DumpCard({ title }: { title: string }) {
         or to undo its deletion. It includes blinded and private work, so{' '}
         {archived ? 'the audit log shows who downloaded it.' : 'you must archive the project first.'}
       </p>
-      {archived && (
+      {archived && mustAsk && (
+        <Note>
+          <span class="grow">The copy has your colleagues’ work on every study, so you must first ask to see it.</span>
+          <AskButton />
+        </Note>
+      )}
+      {archived && !mustAsk && (
         <div class="row">
           <Download name={savedName([title], 'evdump')} load={() => load().finally(() => setProgress(''))}>
             Download a complete copy

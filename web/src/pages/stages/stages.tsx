@@ -8,8 +8,9 @@ import { ProgressBars } from '../../components/stages/progress';
 import { Button, Field, Form, textOf } from '../../ui/controls';
 import { count } from '../../rules/format';
 import { useGet, useAll } from '../../api/query';
-import { Badge, Card, Empty, Loaded, Note, Page, Table } from '../../ui/layout';
+import { Badge, Card, Empty, Loaded, Note, Page } from '../../ui/layout';
 import { AbandonedWork, hasLeft } from './abandoned-work';
+import { ReviewerProgress } from './reviewer-progress';
 import { ChainRepair } from '../../components/stages/chain-repair';
 import { OperationProgress } from '../../ui/operation';
 import { ReviewForm } from '../../components/stages/review-form';
@@ -103,21 +104,6 @@ function StageCard({ stage, members }: Props) {
   const { api, link } = useProject(),
     ids = { stage: stage.id },
     progress = useGet('/stages/{stage}/progress', ids);
-  const columns = [
-    ...(stage.profileId
-      ? ([
-          ['Included', 'included'],
-          ['Excluded', 'excluded'],
-        ] as const)
-      : []),
-    ...(stage.formId
-      ? ([
-          ['Completed', 'completed'],
-          ['Unfinished', 'incomplete'],
-          ['To update', 'needsUpdating'],
-        ] as const)
-      : []),
-  ];
   return (
     <Card
       title={stage.name}
@@ -143,15 +129,7 @@ function StageCard({ stage, members }: Props) {
         {(value) => (
           <>
             <ProgressBars progress={value} />
-            {value.reviewers.length > 0 && (
-              <Table
-                columns={['Reviewer', ...columns.map(([label]) => label)]}
-                rows={value.reviewers.map((row) => [
-                  nameOf(row.reviewerId, members),
-                  ...columns.map(([, field]) => row[field]),
-                ])}
-              />
-            )}
+            <ReviewerProgress stage={stage} progress={value} members={members} />
           </>
         )}
       </Loaded>

@@ -1,6 +1,7 @@
 // Priority screening: the inclusions found so far, and whether screening can stop.
 import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../api/context';
+import { HiddenNote } from '../../components/blinding/hidden-note';
 import { Card, Loaded, Note, Page, Totals } from '../../ui/layout';
 import { useQueryState } from '../../ui/location';
 import { useGet } from '../../api/query';
@@ -38,6 +39,13 @@ export function StoppingPage({ stage }: { stage: Schemas['StageView'] }) {
             {ranking.closure && (
               <ClosureCard closure={ranking.closure} onReopen={() => reopen(ranking.settingsVersion)} />
             )}
+            {ranking.hidden && (
+              <HiddenNote
+                what="The inclusions found and the stopping test"
+                until="They would reveal colleagues’ votes, and appear when every study with a vote has all its votes."
+                stage={stage.id}
+              />
+            )}
             {!ranking.closure && ranking.stopping && (
               <StoppingCard
                 ranking={ranking}
@@ -57,12 +65,12 @@ export function StoppingPage({ stage }: { stage: Schemas['StageView'] }) {
                   <Totals
                     values={{
                       Screened: ranking.labels,
-                      'Included, or with a vote to include': ranking.included,
+                      'Included, or with a vote to include': ranking.hidden ? 'Hidden' : ranking.included,
                       'Awaiting a decision': ranking.undecided,
                       'Not screened': ranking.records - ranking.labels,
                     }}
                   />
-                  <RecallCurve ranking={ranking} />
+                  {!ranking.hidden && <RecallCurve ranking={ranking} />}
                 </>
               )}
             </Card>

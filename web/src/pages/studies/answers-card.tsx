@@ -1,6 +1,5 @@
 import { nullIfMissing, type ProjectApi } from '../../api/project-api';
 import { useProject } from '../../api/context';
-import { OthersAnswers } from '../../components/answers/others-answers';
 import { AnswerText } from '../../components/answers/answer-text';
 import { readFinalAnswers } from '../../components/answers/final-answer-tree';
 import { FinalForm } from '../../components/answers/final-form';
@@ -40,31 +39,29 @@ export function AnswersCard({ stage, study }: { stage: Stage; study: Study }) {
       {hasRole('admin', 'reconciler') && (
         <FinalAnswers stage={stage.id} study={study.id} form={form} isInStage={isIn(study, stage)} />
       )}
-      <OthersAnswers study={study.id} form={form}>
-        <FinalForm tree={value.tree} />
-        <QuotedAnswers tree={value.tree} />
-        <ul class="list">
-          {value.answers
-            .filter((answer) => answer.queried || !value.tree.asks(answer))
-            .map((answer) => (
-              <li class="stack tight">
-                <div class="row">
-                  <div class="grow">
-                    <AnswerText answer={answer} tree={value.tree} />
-                  </div>
-                  {answer.queried && <Badge tone="warn">Queried</Badge>}
+      <FinalForm tree={value.tree} />
+      <QuotedAnswers tree={value.tree} />
+      <ul class="list">
+        {value.answers
+          .filter((answer) => answer.queried || !value.tree.asks(answer))
+          .map((answer) => (
+            <li class="stack tight">
+              <div class="row">
+                <div class="grow">
+                  <AnswerText answer={answer} tree={value.tree} />
                 </div>
-                {value.queries
-                  ?.filter(({ target }) => target.revision === answer.revision)
-                  .map(({ message }) => (
-                    <small>
-                      <a href={link('queries')}>Query:</a> {message}
-                    </small>
-                  ))}
-              </li>
-            ))}
-        </ul>
-      </OthersAnswers>
+                {answer.queried && <Badge tone="warn">Queried</Badge>}
+              </div>
+              {value.queries
+                ?.filter(({ target }) => target.revision === answer.revision)
+                .map(({ message }) => (
+                  <small>
+                    <a href={link('queries')}>Query:</a> {message}
+                  </small>
+                ))}
+            </li>
+          ))}
+      </ul>
     </Card>
   );
 }

@@ -1,8 +1,6 @@
 // The versions of a study's final answers, each with what it changed.
 import type { Schemas } from '@evidenced/client';
-import type { Project } from '../../api/context';
-import { nullIfMissing } from '../../api/project-api';
-import { isStillToExtract } from '../../components/answers/still-to-extract';
+import { nullIfMissing, type ProjectApi } from '../../api/project-api';
 import type { Stage } from '../../components/study/filters';
 import { changesBetween } from '../../rules/answer-changes';
 import { FormTree } from '../../rules/tree';
@@ -20,8 +18,7 @@ function describe({ tree, consensus, retractionReason }: Version, earlier?: Form
   };
 }
 
-export async function readFinalHistory(project: Project, study: string, stage: Stage): Promise<Entry[]> {
-  const { api } = project;
+export async function readFinalHistory(api: ProjectApi, study: string, stage: Stage): Promise<Entry[]> {
   const form = stage.formId!;
   const read = (goldId?: string) =>
     api.get('/studies/{study}/forms/{form}/gold', { study, form }, { goldId, orRetraction: true }).catch(nullIfMissing);
@@ -32,11 +29,10 @@ export async function readFinalHistory(project: Project, study: string, stage: S
       : new FormTree(await api.questions(form, gold.formVersion), gold.answers);
     versions.push({ ...gold, tree });
   }
-  const hidesValues = versions.length > 1 && (await isStillToExtract(project, study, form));
   return versions.map((version, index) => {
     const entry = describe(version, versions.slice(index + 1).find(({ tree }) => tree)?.tree);
     return {
-      ...(hidesValues ? {} : entry),
+      ...entry,
       text: `${stage.name}: ${entry.text}`,
       at: version.publishedAt,
       actor: version.publishedBy,

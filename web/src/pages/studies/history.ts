@@ -4,6 +4,7 @@ import { problemOf, type ProjectApi } from '../../api/project-api';
 import type { Project } from '../../api/context';
 import { RESULTS, type Stage, type Study } from '../../components/study/filters';
 import { screeningIn } from '../../components/study/status';
+import { MARKS } from '../../rules/blinding';
 import { STUDY_FIELDS } from '../../rules/file-options';
 import { words } from '../../rules/format';
 import { readFinalHistory } from './final-history';
@@ -54,12 +55,16 @@ async function readEvents(api: ProjectApi, study: string): Promise<Entry[]> {
   }));
 }
 
+function voteText({ decision, exposureClass: mark }: Schemas['DecisionView']): string {
+  return `vote to ${decision}${mark && mark !== 'independent' ? ` (${MARKS[mark]})` : ''}`;
+}
+
 function causeOf(cause: Schemas['DecisionView'] | null): string {
   if (!cause) return 'the votes were counted again';
   if (cause.withdrawn && cause.inputs?.length) return 'the decision on the conflict was undone';
   if (cause.withdrawn) return cause.actorId ? 'vote withdrawn by an administrator' : 'vote withdrawn';
   if (cause.overruleReason) return `overruled to ${cause.decision}`;
-  return `${cause.inputs?.length ? 'conflict resolved' : 'vote'} to ${cause.decision}`;
+  return cause.inputs?.length ? `conflict resolved to ${cause.decision}` : voteText(cause);
 }
 
 async function readVotes(api: ProjectApi, study: string, stage: Stage): Promise<Entry[]> {
@@ -75,7 +80,7 @@ async function readVotes(api: ProjectApi, study: string, stage: Stage): Promise<
 
 async function readOwnVote(api: ProjectApi, study: string, stage: Stage): Promise<Entry[]> {
   const { own } = await api.get('/studies/{study}/profiles/{profile}', { study, profile: stage.profileId! });
-  return own ? [{ at: own.at, text: `${stage.name}: your vote to ${own.decision}`, note: own.notes }] : [];
+  return own ? [{ at: own.at, text: `${stage.name}: your ${voteText(own)}`, note: own.notes }] : [];
 }
 
 async function readExtractions(api: ProjectApi, study: string, stages: Stage[]): Promise<Entry[]> {
@@ -110,7 +115,7 @@ export async function readHistory(project: Project, study: Study): Promise<Entry
     hasRole('admin') ? readEvents(api, study.id) : [],
     readExtractions(api, study.id, stages),
     readBulkUpdates(api, study.id),
-    ...extracted.map((stage) => readFinalHistory(project, study.id, stage).catch(noneIfHidden)),
+    ...extracted.map((stage) => readFinalHistory(api, study.id, stage).catch(noneIfHidden)),
     ...screened.map((stage) => (screeningIn(study, stage)?.outcome ? readVotes : readOwnVote)(api, study.id, stage)),
   ]);
   return parts.flat();

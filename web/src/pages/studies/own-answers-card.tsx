@@ -5,6 +5,7 @@ import { useRead } from '../../api/query';
 import { FinalForm } from '../../components/answers/final-form';
 import type { Stage, Study } from '../../components/study/filters';
 import { isIn, positionIn } from '../../components/study/status';
+import { MARKS } from '../../rules/blinding';
 import { words } from '../../rules/format';
 import { FormTree } from '../../rules/tree';
 import { Badge, Card, ErrorNote } from '../../ui/layout';
@@ -13,7 +14,11 @@ import { QuotedAnswers } from './quoted-answers';
 async function readOwn(api: ProjectApi, study: string, form: string) {
   const session = await api.get('/studies/{study}/forms/{form}/session', { study, form }).catch(nullIfMissing);
   if (!session?.state) return null;
-  return { state: session.state, tree: new FormTree(await api.questions(form, session.formVersion!), session.answers) };
+  return {
+    state: session.state,
+    mark: session.exposureClass,
+    tree: new FormTree(await api.questions(form, session.formVersion!), session.answers),
+  };
 }
 
 /** What the user last saved in the stage's form. Reading it takes no claim. */
@@ -28,6 +33,9 @@ export function OwnAnswersCard({ stage, study }: { stage: Stage; study: Study })
   if (!value) return <ErrorNote error={error} />;
   return (
     <Card title={`Your answers: ${stage.name}`} actions={<Badge>{words(value.state)}</Badge>}>
+      {value.mark && value.mark !== 'independent' && (
+        <small>Your last saved version is marked as {MARKS[value.mark]}.</small>
+      )}
       <div class="row">
         <button type="button" aria-expanded={isShown} onClick={() => setShown(!isShown)}>
           {isShown ? 'Hide' : 'Show'} your saved answers

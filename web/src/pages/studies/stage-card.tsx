@@ -1,4 +1,5 @@
 import { useProject } from '../../api/context';
+import { HiddenNote } from '../../components/blinding/hidden-note';
 import { choiceOf } from '../../rules/vote';
 import { count, words } from '../../rules/format';
 import { Card } from '../../ui/layout';
@@ -15,6 +16,7 @@ export function StageCard({ stage, study }: { stage: Stage; study: Study }) {
     screening?.outcome?.adjudicationId !== undefined &&
     !['Included', 'Excluded'].includes(screening.outcome.candidateResult);
   const form = study.forms.find(({ formId }) => formId === stage.formId);
+  const hidden = [screening?.hidden && 'votes', form?.hidden && 'answers'].filter(Boolean).join(' and ');
   const isOpen = isIn(study, stage);
   const linkTo = (page: string, text: string, isAllowed: boolean) =>
     isOpen && isAllowed && <a href={link(page, stage.id, study.id)}>{text}</a>;
@@ -43,6 +45,7 @@ export function StageCard({ stage, study }: { stage: Stage; study: Study }) {
           {linkTo('extract', 'Open the form', hasRole('reviewer'))}
         </p>
       )}
+      {hidden && <HiddenNote what={`Your colleagues’ ${hidden}`} stage={stage.id} study={study.id} />}
       {!isOpen && (screening || form) && <small>This work is kept, and counts again if the study returns.</small>}
     </Card>
   );

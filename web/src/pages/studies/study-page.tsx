@@ -9,6 +9,7 @@ import { useReadableFiles } from '../../components/viewer/use-readable-files';
 import { Card, Loaded, Note, Page } from '../../ui/layout';
 import { useGet } from '../../api/query';
 import { AnswersCard } from './answers-card';
+import { ColleaguesWork } from './colleagues-work';
 import { HistoryCard } from './history-card';
 import { ManageCard } from './manage-card';
 import { OwnAnswersCard } from './own-answers-card';
@@ -58,6 +59,7 @@ export function StudyPage({ study: id }: { study: string }) {
                       <OwnAnswersCard stage={stage} study={study} />
                     </>
                   ))}
+                  {!removed && stages.map((stage) => <ColleaguesWork key={stage.id} stage={stage} study={study} />)}
                   {!hasPdf && <HistoryCard study={study} />}
                 </div>
                 <div class="stack">

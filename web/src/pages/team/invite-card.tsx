@@ -5,6 +5,7 @@ import { SecretNote } from '../../components/account/secret-note';
 import { createInvitationLink } from '../../components/members/invitation-link';
 import { nameOf, useMembers } from '../../components/members/members';
 import { useTeamSizes } from '../../components/members/use-team-sizes';
+import { whatRolesSee } from '../../rules/blinding';
 import { ROLES } from '../../rules/roles';
 import { rolesToInvite } from '../../rules/team-size';
 import { Button } from '../../ui/controls';
@@ -23,7 +24,7 @@ const ABILITIES: Record<Role, string> = {
 };
 
 export function InviteCard() {
-  const { api } = useProject();
+  const { api, isStrict } = useProject();
   const [chosen, setRoles] = useState<Role[]>();
   const [invitee, setInvitee] = useState<string>();
   const [link, setLink] = useState<{ url: string; recipient: string }>();
@@ -66,12 +67,7 @@ export function InviteCard() {
                   {ROLES[role]}: {ABILITIES[role]}
                 </small>
               ))}
-              {roles.includes('reviewer') && roles.includes('reconciler') && (
-                <small>
-                  With both roles, they see other votes and answers once a study has all its reviews. Only the exports
-                  and the API show extractions earlier.
-                </small>
-              )}
+              <small>{whatRolesSee(roles, isStrict)}</small>
               <div class="row">
                 <Button kind="primary" disabled={roles.length === 0} onClick={invite}>
                   Create a link

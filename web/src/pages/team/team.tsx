@@ -10,6 +10,7 @@ import { Button } from '../../ui/controls';
 import { count, dateTime, words } from '../../rules/format';
 import { Badge, Card, Note, Page, PagedList } from '../../ui/layout';
 import { hasNamesake, sharedNames } from './namesakes';
+import { DisclosuresCard } from './disclosures-card';
 import { InviteCard } from './invite-card';
 import { RolePicker } from './role-picker';
 import { WithdrawWork } from './withdraw-work';
@@ -195,6 +196,7 @@ export function TeamPage() {
           )}
         </PagedList>
       </Card>
+      <DisclosuresCard />
     </Page>
   );
 }

@@ -1,0 +1,42 @@
+import type { Schemas } from '@evidenced/client';
+import { useProject } from '../../api/context';
+import { AskButton } from '../../components/blinding/ask-button';
+import { useBlinding } from '../../components/blinding/use-blinding';
+import { nameOf, useMembers } from '../../components/members/members';
+import { StudyLink } from '../../components/study/study-link';
+import { dateTime } from '../../rules/format';
+import { Card, PagedList } from '../../ui/layout';
+
+/** Who has asked to see colleagues' work. */
+export function DisclosuresCard() {
+  const { api, stages, isStrict, link } = useProject();
+  const members = useMembers();
+  const mayAsk = useBlinding().isBlinded({});
+
+  function subjectOf({ stageId, studyId }: Schemas['DisclosureView']): string {
+    if (!stageId) return 'all work in the review';
+    const name = stages.find(({ id }) => id === stageId)?.name;
+    return `${studyId ? 'one study' : 'all work'} in ${name ? `“${name}”` : 'a deleted stage'}`;
+  }
+
+  return (
+    <Card title="Who asked to see colleagues’ work" actions={mayAsk && <AskButton />}>
+      {!isStrict && (
+        <p class="muted">
+          In this review, administrators and reconcilers need not ask, so nothing records what they saw.{' '}
+          <a href={link('settings')}>Turn on strict blinding</a> to change that.
+        </p>
+      )}
+      <PagedList load={(page) => api.get('/disclosures', {}, page)} empty={isStrict && 'Nobody has asked.'}>
+        {(disclosure) => (
+          <div class="grow">
+            <p>
+              <strong>{nameOf(disclosure.memberId, members)}</strong> asked to see {subjectOf(disclosure)}
+            </p>
+            {disclosure.studyId && <StudyLink study={disclosure.studyId} />} <small>{dateTime(disclosure.at)}</small>
+          </div>
+        )}
+      </PagedList>
+    </Card>
+  );
+}
