@@ -60,7 +60,8 @@ static int64_t first_exposed_seq(struct evd_call *call, evd_uuid session) {
 static struct evd_name class_of(const struct evd_form_session_version *version, int64_t first_exposed,
                                 evd_stamp untracked_from) {
     enum evd_exposure_class class = evd_version_class(version, first_exposed);
-    return evd_name_of(version->base.stamp > untracked_from ? evd_exposure_worse(class, EVD_EXPOSURE_UNKNOWN) : class);
+    if (version->base.stamp > untracked_from) class = evd_exposure_worse(class, EVD_EXPOSURE_UNKNOWN);
+    return evd_name_of(class);
 }
 
 /* As it stands. */
