@@ -1,6 +1,8 @@
 // What the checks say about results entered in the outcomes template.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { withArmSubgroups } from '../../web/src/pages/forms/outcomes.js';
+import type { Question } from '../../web/src/rules/tree.js';
 import type { Schemas } from '../http/support/caller.js';
 import { Daemon } from '../http/support/daemon.js';
 import { approve } from '../http/support/gold.js';
@@ -150,4 +152,19 @@ test('the table of characteristics ends with the study’s id and the answers ab
       .sort(),
     [review.studies[0], 'Drug: No', 'Placebo: Yes', 'Drug: 5 mg'].sort(),
   );
+});
+
+test('a form of 0.5.0 can allow subgroups for arms, and its results stay pooled', async () => {
+  const released = PAIN.map((question) =>
+    question.measures === 'subgroup'
+      ? { ...question, parent: { questionId: 'format', anyOf: ['estimate'] } }
+      : question,
+  ) as Question[];
+  const { review, findings } = await extracted([means({ Drug: 30, Placebo: 40 })], released);
+  const allowed = withArmSubgroups(released)!;
+  assert.ok(allowed.find(({ id }) => id === 'subgroup')!.parent!.anyOf!.includes('events'));
+  assert.equal(withArmSubgroups(allowed), undefined);
+  await republish(review, allowed);
+  assert.deepEqual(await findings(), []);
+  assert.equal(cells(await exported(review, 'effects.csv'), 'm1i').join(), '30');
 });
