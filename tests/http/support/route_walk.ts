@@ -30,31 +30,35 @@ function* urls(ids: Record<string, string>): Generator<[name: string, url: strin
   }
 }
 
-/** Ids, aliases, times, stamps and digests differ between any two projects. Values are sorted, because ids order some lists. */
+/** Ids, aliases, times, stamps and digests differ between any two projects. */
+const varying =
+  /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|R-[0-9a-f]{8}|[0-9a-f]{32,}|\d{17,}|\d{4}-\d\d-\d\dT[\d:.]+Z/g;
+
+/** Values are sorted, because ids order some lists. */
 const comparable = (text: string) =>
   text
-    .replace(
-      /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|R-[0-9a-f]{8}|[0-9a-f]{32,}|\d{17,}|\d{4}-\d\d-\d\dT[\d:.]+Z/g,
-      '*',
-    )
+    .replace(varying, '*')
     .split(/[\n{}[\]]/)
     .sort();
 
+/** Ids order the rows of a sheet, and the columns of screening.csv. */
+function unordered(name: string, text: string): string {
+  if (name.endsWith('.xml')) return text.replace(/ r="[A-Z]*\d+"/g, '').replace(/<\/row>/g, '\n');
+  if (!name.endsWith('screening.csv')) return text;
+  return text.replace(/[^\r\n]+/g, (line) => line.replace(varying, '*').split(',').sort().join());
+}
+
 async function read(daemon: Daemon, viewer: Caller, url: string): Promise<string> {
-  if (!/\.(zip|xlsx)\?/.test(url)) {
+  const path = url.slice(0, url.indexOf('?'));
+  if (!/\.(zip|xlsx)$/.test(path)) {
     const { status, text, headers } = await viewer.get(url);
-    return `${status} ${headers.get('withheld')} ${text}`;
+    return `${status} ${headers.get('withheld')}\n${status === 200 ? unordered(path, text) : text}`;
   }
   const response = await fetch(daemon.api + url, { headers: { Authorization: `Bearer ${viewer.token}` } });
   const bytes = new Uint8Array(await response.arrayBuffer());
-  const files = response.ok ? Object.values(unzipSync(bytes)) : [bytes];
-  // A sheet's rows become lines without their numbers, because ids order them.
-  const texts = files.map((file) =>
-    strFromU8(file)
-      .replace(/ r="[A-Z]*\d+"/g, '')
-      .replace(/<\/row>/g, '\n'),
-  );
-  return `${response.status} ${response.headers.get('withheld')} ${texts.join('\n')}`;
+  const files = Object.entries(response.ok ? unzipSync(bytes) : { problem: bytes });
+  const texts = files.map(([name, file]) => unordered(name, strFromU8(file)));
+  return `${response.status} ${response.headers.get('withheld')}\n${texts.join('\n')}`;
 }
 
 /** Fills the routes with each set of ids in turn, and reads each resulting URL once. */

@@ -193,8 +193,8 @@ static const struct {
     const char *offered;
 } completions[] = {
     {"evidencectl _",
-     "project member invitation whoami sign-in-link person import search duplicates study retrieval files profile "
-     "highlights conflict form policy definition stage change claim batch session history draft task query "
+     "project blinding member invitation whoami sign-in-link person import search duplicates study retrieval files "
+     "profile highlights conflict form policy definition stage change claim batch session history draft task query "
      "prisma overview checks agreement analysis export bulk-update adoption operation fence backup restore recovery "
      "verify integrity audit store indexes lock homes key token"},
     {"evidencectl fo", "form"},
