@@ -57,7 +57,9 @@ static void write_subgroup_test(const struct evd_meta_script *script) {
                          "wald <- %s[as.character(tested)]\n"
                          "between <- rma(sapply(wald, coef), sapply(wald, vcov), method = \"FE\")\n"
                          "differences <- c(Q = between$QE, df = between$k - 1, p = between$QEp)\n",
-                         result->settings.is_hartung_knapp ? "lapply(groups, pool, test = \"z\")" : "subtotals");
+                         result->settings.is_hartung_knapp && result->settings.conventions == EVD_META_METAFOR
+                             ? "lapply(groups, pool, test = \"z\")"
+                             : "subtotals");
     evd_meta_script_add(script, "cat(\"Subgroup differences:\", paste(names(differences), \"=\", "
                                 "signif(differences, 7)), \"\\n\")\n");
 }

@@ -173,7 +173,8 @@ test('analysis.R names the studies whose numbers were calculated', { skip }, asy
     estimated({ outcome: 'Stroke', estimateType: 'RD', scale: '%' }, ['-8', '-12', '-4']),
   ]);
   assert.deepEqual(cells(await analysed(review), 'notes'), [
-    'SD calculated from a confidence interval: S1 n.d.',
+    'The result depends on the model: a common effect gives -1.9 (-3.11 to -0.693); ' +
+      'SD calculated from a confidence interval: S1 n.d.',
     'Standard error calculated from a confidence interval: S2 n.d.; Converted from percent: S2 n.d.',
   ]);
 });

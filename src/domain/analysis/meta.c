@@ -64,9 +64,9 @@ static struct evd_meta_q_test test_subtotals(const struct evd_meta_result *resul
                                             EVD_NEW_ARRAY(arena, struct evd_meta_effect, result->subgroup_count)};
     for (size_t i = 0; i < result->subgroup_count; i++) {
         const struct evd_meta_fit *fit = &result->subgroups[i].fit;
+        double se = result->settings.conventions == EVD_META_REVMAN_5 ? fit->se : fit->wald_se;
         if (fit->status == EVD_META_FITTED && !result->subgroups[i].is_unstated)
-            evd_meta_sample_add(&subtotals, (struct evd_meta_effect){.estimate = fit->estimate,
-                                                                     .variance = fit->wald_se * fit->wald_se});
+            evd_meta_sample_add(&subtotals, (struct evd_meta_effect){.estimate = fit->estimate, .variance = se * se});
     }
     if (subtotals.count == 0) return evd_meta_q_test_of(0, 0);
     return evd_meta_q_test_of(evd_meta_sample_sums(&subtotals, 0).q, subtotals.count - 1);

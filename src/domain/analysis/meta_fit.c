@@ -371,6 +371,8 @@ static struct evd_meta_fragility fragility_of(struct evd_meta_table *table, stru
     struct evd_meta_fit other = fit_selected(table, counts, (struct method){.model = model});
     if (other.status != EVD_META_FITTED || side_of_null(other.interval) == side_of_null(fit->interval))
         return fragility;
+    /* Without a tau-squared the models agree, and only Hartung-Knapp's interval differs. */
+    if (fit->tau2 == 0 && side_of_null(other.interval) == side_of_null(wald)) return fragility;
     fragility.models_disagree = true;
     fragility.other_model = model;
     fragility.other = other.shown;

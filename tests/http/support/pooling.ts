@@ -116,7 +116,7 @@ export const CASES: Case[] = [
     ].map(([a, n, c]) => counts(of(a!, n!), of(c!, n! / 2))),
     plots: ['|3|3.29'],
     note: /S3 n.d.: not pooled: no events in either arm/,
-    setting: { line: 'DICHOTOMOUS <- "RD"', plots: ['|6|0.01'] },
+    setting: { line: 'DICHOTOMOUS <- "RD"', plots: ['|6|0.00'] },
     findings: {},
   },
   {

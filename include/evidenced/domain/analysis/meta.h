@@ -151,7 +151,7 @@ struct evd_meta_result {
     struct evd_meta_fit overall;
     struct evd_meta_subgroup *subgroups; /* in the order of their first rows */
     size_t subgroup_count;
-    /* Of the subtotals, with their Wald standard errors. In three levels, the joint test of a regression on them. */
+    /* Of the subtotals, by Wald's standard errors or in RevMan Hartung-Knapp's. In three levels, of a regression. */
     struct evd_meta_q_test subgroup_test;
     bool has_funnel;
     struct evd_meta_egger egger;

@@ -122,6 +122,7 @@ START_TEST(an_interval_narrower_than_walds_comes_with_walds) {
     SHOWS(result.overall.shown, -2, -2.25, -1.75);
     ck_assert(result.overall.fragility.is_narrower_than_wald &&
               result.subgroups[0].fit.fragility.is_narrower_than_wald);
+    ck_assert(!result.overall.fragility.models_disagree);
     SHOWS(result.overall.fragility.wald, -2, -4.26, 0.26);
     ck_assert(!bcg((struct evd_meta_settings){.is_hartung_knapp = true}, 13).overall.fragility.is_narrower_than_wald);
 }

@@ -84,6 +84,16 @@ START_TEST(the_total_can_have_rows_in_which_a_shared_control_counts_once) {
 }
 END_TEST
 
+START_TEST(revman_tests_subgroups_with_hartung_knapps_standard_errors) {
+    struct evd_meta_settings settings = {.has_subgroups = true, .is_hartung_knapp = true};
+    NEAR(bcg(settings, BCG_TRIALS).subgroup_test.q, 1.8614449);
+    settings.conventions = EVD_META_REVMAN_5;
+    struct evd_meta_row *rows = nested_rows();
+    rows[8].subgroup = EVD_TEXT("Both");
+    FOUR_DECIMALS(analyse(settings, rows, NESTED_ROWS).subgroup_test.q, 6.005653);
+}
+END_TEST
+
 START_TEST(three_levels_give_the_values_of_rma_mv) {
     const struct evd_meta_settings settings = {.model = EVD_META_THREE_LEVEL, .has_subgroups = true};
     struct evd_meta_result result = evd_meta_analyse(settings, nested_rows(), NESTED_ROWS, &arena);
@@ -174,6 +184,7 @@ END_TEST
 
 EVD_TEST_MAIN("domain: subgroups, levels and regression", an_unstated_subgroup_has_a_subtotal_but_is_not_tested,
               without_a_total_nothing_is_computed_across_subgroups,
-              the_total_can_have_rows_in_which_a_shared_control_counts_once, three_levels_give_the_values_of_rma_mv,
+              the_total_can_have_rows_in_which_a_shared_control_counts_once,
+              revman_tests_subgroups_with_hartung_knapps_standard_errors, three_levels_give_the_values_of_rma_mv,
               leaving_one_of_many_rows_out_finds_the_fit_of_a_full_search, a_regression_gives_the_values_of_metafor,
               a_regression_names_what_it_lacks_or_refuses, a_regression_refuses_more_choices_than_it_can_hold)
