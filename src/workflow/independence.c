@@ -24,6 +24,22 @@ bool evd_form_hides_votes(struct evd_call *call, evd_uuid form) {
     return false;
 }
 
+bool evd_any_form_hides_votes(struct evd_call *call) {
+    if (evd_totals_are_visible(call->membership, EVD_SLOT_PROFILE, evd_uuid_nil())) return false;
+    const struct evd_workflow *workflow = evd_workflow_read(call);
+    for (size_t i = 0; i < workflow->count; i++)
+        if (workflow->stages[i].form != NULL && evd_stage_hides_votes(call, &workflow->stages[i])) return true;
+    return false;
+}
+
+/* The caller's own could begin only while nothing was hidden. */
+bool evd_operation_shows_sessions(const struct evd_call *call, const struct evd_operation *operation) {
+    if (operation == NULL || evd_uuid_equal(operation->requested_by, call->caller)) return false;
+    int kind = operation->kind.value;
+    return kind == EVD_OPERATION_PUBLICATION || kind == EVD_OPERATION_PUBLICATION_PREVIEW ||
+           kind == EVD_OPERATION_STAGE_COMPLETION;
+}
+
 struct evd_outcome evd_hidden_votes_refusal(void) {
     return evd_refused(EVD_REASON_BLINDED,
                        EVD_TEXT("This would show how your colleagues voted on studies that still need a vote. "

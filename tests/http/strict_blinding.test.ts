@@ -271,7 +271,12 @@ test('a stage with a profile and a form cannot be made to count the sessions on 
     'blindedVotes',
   );
   await ask(ada, { stage: both.stage });
-  await body(ada.finish(`${both.path}/complete`, { body: { dryRun: true } }));
+  const { id, result } = await body(ada.finish(`${both.path}/complete`, { body: { dryRun: true } }));
+  const colead = await review.member('admin');
+  assert.notEqual(result, undefined);
+  assert.equal((await body(colead.get(`${path}/operations/${id}`))).result, undefined);
+  assert.equal((await body(colead.get(`${path}/operations`))).items[0].result, undefined);
+  assert.equal(await reasonOf(colead.get(`${path}/operations/${id}/impact`)), 'blinded');
 });
 
 test('a change request that holds a hidden vote is shown only after asking', async () => {

@@ -11,6 +11,12 @@ bool evd_stage_hides_votes(struct evd_call *call, const struct evd_stage_rules *
 /** Does a stage that has this form? Counts of the form's sessions then tell how many of those votes include. */
 bool evd_form_hides_votes(struct evd_call *call, evd_uuid form);
 
+/** Does any stage that has a form? */
+bool evd_any_form_hides_votes(struct evd_call *call);
+
+/** Is it a colleague's publication, preview or completion? Its result counts and lists sessions. False for NULL. */
+bool evd_operation_shows_sessions(const struct evd_call *call, const struct evd_operation *operation);
+
 /** Refused, for what would give those votes away. */
 struct evd_outcome evd_hidden_votes_refusal(void);
 

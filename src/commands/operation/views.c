@@ -4,10 +4,22 @@
 #include "evidenced/workflow/operation_view.h"
 
 #include "commands/support.h"
+#include "evidenced/workflow/independence.h"
+
+static struct evd_operation_view view_of(struct evd_call *call, const struct evd_operation *operation,
+                                         bool hides_votes) {
+    struct evd_operation_view view = evd_operation_view_of(call, operation);
+    if (!hides_votes || !evd_operation_shows_sessions(call, operation)) return view;
+    view.result = NULL;
+    *view.progress = (struct evd_operation_progress){0};
+    view.counts->rows = 0;
+    return view;
+}
 
 struct get_operation {
     const struct evd_operation *operation;
     const struct evd_open_operation *open;
+    bool hides_votes;
 };
 
 static void get_read(struct evd_call *call) {
@@ -15,13 +27,14 @@ static void get_read(struct evd_call *call) {
     EVD_WANT(call, OPERATION, call->ids.operation, &state->operation);
     EVD_WANT(call, OPEN_OPERATION, call->ids.operation, &state->open);
     evd_reader_fetch(call);
+    state->hides_votes = evd_operation_shows_sessions(call, state->operation) && evd_any_form_hides_votes(call);
 }
 
 static void get_derive(struct evd_call *call) {
-    const struct evd_operation *operation = ((const struct get_operation *)call->state)->operation;
-    struct evd_operation_view view = evd_operation_view_of(call, operation);
-    const struct evd_open_operation *open = ((const struct get_operation *)call->state)->open;
-    if (open != NULL) view.lease_expires_at = open->lease_expires_at;
+    const struct get_operation *state = call->state;
+    const struct evd_operation *operation = state->operation;
+    struct evd_operation_view view = view_of(call, operation, state->hides_votes);
+    if (state->open != NULL) view.lease_expires_at = state->open->lease_expires_at;
     bool is_running = operation->status.value == EVD_OPERATION_RUNNING;
     call->progress = is_running ? EVD_PROGRESS_UNDER_WAY : EVD_PROGRESS_SETTLED;
     evd_call_receipt(call, &evd_type_operation_view, &view);
@@ -38,17 +51,19 @@ const struct evd_command evd_command_get_operation = {
 
 /* Newest first. */
 
+struct list_operations {
+    struct evd_page_scan page;
+    bool hides_votes;
+};
+
 static void show(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {
+    const struct list_operations *state = call->state;
     (void)at;
-    *(struct evd_operation_view *)ret_item = evd_operation_view_of(call, (const struct evd_operation *)record);
+    *(struct evd_operation_view *)ret_item = view_of(call, (const struct evd_operation *)record, state->hides_votes);
 }
 
 static const struct evd_list_view by_time = {
     .index = EVD_INDEX_operations, .descending = true, .answer = &evd_type_operation_page, .show = show};
-
-struct list_operations {
-    struct evd_page_scan page;
-};
 
 static struct evd_outcome list_parse(struct evd_call *call) {
     return evd_list_check(call, &by_time);
@@ -58,6 +73,7 @@ static void list_read(struct evd_call *call) {
     struct list_operations *state = EVD_CALL_STATE(call, list_operations);
     evd_reader_fetch(call);
     evd_list_read(call, &by_time, NULL, 0, &state->page);
+    state->hides_votes = evd_any_form_hides_votes(call);
 }
 
 static void list_derive(struct evd_call *call) {

@@ -1,9 +1,11 @@
 /* The impact manifest of a publication, by study. */
 #include "commands/support.h"
+#include "evidenced/workflow/independence.h"
 
 struct manifest {
     const struct evd_operation *operation;
     struct evd_page_scan page;
+    bool hides_votes;
 };
 
 static void show(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {
@@ -26,6 +28,12 @@ static void impact_read(struct evd_call *call) {
     EVD_WANT(call, OPERATION, call->ids.operation, &state->operation);
     evd_reader_fetch(call);
     evd_list_read(call, &entries, &operation, 0, &state->page);
+    state->hides_votes = evd_operation_shows_sessions(call, state->operation) && evd_any_form_hides_votes(call);
+}
+
+static struct evd_outcome impact_refuse(struct evd_call *call) {
+    const struct manifest *state = call->state;
+    return state->hides_votes ? evd_hidden_votes_refusal() : evd_view_refuse_missing(call);
 }
 
 static void impact_derive(struct evd_call *call) {
@@ -38,6 +46,6 @@ const struct evd_command evd_command_list_impact = {
     .query = EVD_QUERY_PAGE,
     .parse = impact_parse,
     .read = impact_read,
-    .refuse = evd_view_refuse_missing,
+    .refuse = impact_refuse,
     .derive = impact_derive,
 };
