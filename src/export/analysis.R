@@ -374,6 +374,8 @@ assumptions <- function(d) {
   c(if (any(d$comparisons > 1))
       sprintf("%d comparisons from %d %s: a study's experiments are taken as independent, and combined",
               sum(d$comparisons), nrow(d), if (nrow(d) == 1) "study" else "studies"),
+    if (any(d$score == "change" & !d$study %in% names(CHANGE_SIGN)))
+      "Changes are taken as follow-up minus baseline (see CHANGE_SIGN in analysis.R)",
     several(d$treatment, "Pooled as one treatment"), several(d$control, "Pooled as one comparator"),
     if (d$measure[1] == "SMD") several(d$unit, "Check the direction of benefit of each scale"))
 }

@@ -401,6 +401,8 @@ test('analysis.R pools a change with final scores only once its direction is giv
   assert.match(unsigned, /S1 n.d.: not pooled: the direction of its change is not stated/);
   const signed = (script: string) => script.replace('CHANGE_SIGN <- c()', 'CHANGE_SIGN <- c("S1 n.d." = -1)');
   assert.deepEqual(estimates(await analysed(review, signed)), ['|2|-8.00']);
+  const changes = await extract([means({ Drug: 20, Placebo: 12 }, { score: 'change' })]);
+  assert.match(await analysed(changes), /Changes are taken as follow-up minus baseline/);
 });
 
 test('analysis.R takes the dose from an arm’s name as the daemon does', { skip }, () => {
