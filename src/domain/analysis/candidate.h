@@ -95,7 +95,7 @@ bool evd_names_are_disjoint(struct evd_term a, struct evd_term b);
 /** Its participants, or its person-time. */
 double evd_candidate_size(const struct evd_candidate *candidate);
 
-/** 1 or -1 for a change of unknown direction that has this sign in both arms, after any reversal. Otherwise 0. */
+/** 1 or -1 for a change that has this sign in both arms, after any reversal. Otherwise 0. */
 int evd_candidate_change_sign(const struct evd_candidate *candidate);
 
 /** Gives the study a reason instead of rows. */

@@ -150,7 +150,7 @@ static void note_subgroups(const struct evd_candidate *candidate, struct evd_can
 
 int evd_candidate_change_sign(const struct evd_candidate *candidate) {
     double treated = candidate->data.intervention.mean, control = candidate->data.comparator.mean;
-    if (!candidate->is_unknown_change || treated * control <= 0) return 0;
+    if (!candidate->data.is_change || treated * control <= 0) return 0;
     return (treated > 0) != candidate->data.is_reversed ? 1 : -1;
 }
 
@@ -170,9 +170,9 @@ static void note_selected(const struct evd_candidate *candidate, struct evd_cand
         evd_analysis_study_warn(study,
                                 "Pooled without these arms, which have no usable result or no link to its control:",
                                 candidate->missing_arms, arena);
-    if (rules->rare_change_sign == 0 || evd_candidate_change_sign(candidate) != rules->rare_change_sign) return;
+    if (!candidate->is_unknown_change || rules->better == 0) return;
     evd_analysis_study_explain(study, unknown_change(candidate, arena), arena);
-    evd_analysis_study_warn(study, "Their sign is the opposite of", EVD_TEXT("other studies'"), arena);
+    study->is_finding = true;
 }
 
 static void note_unused(const struct evd_candidate *candidate, struct evd_analysis_study *study,

@@ -12,7 +12,7 @@ struct run {
     /* What the studies gave. */
     struct evd_analysis_rows rows;
     bool has_final_scores, has_unknown_change;
-    size_t rises, falls; /* the changes of unknown direction that have one sign in both arms */
+    size_t rises, falls; /* the changes that have one sign in both arms */
 };
 
 static struct evd_candidates candidates_of(const struct run *run, const struct evd_study_data *study,
@@ -91,6 +91,7 @@ static void add_studies(struct run *run) {
     size_t at = 0;
     run->rows = evd_analysis_rows_new(&run->rules, run->form);
     run->pooling->overlap = EVD_OVERLAP_NONE;
+    run->has_unknown_change = false;
     for (const struct evd_study_data *study = run->form->studies; study != NULL; study = study->next)
         risks[at++] = evd_risk_of(&run->rules, run->bias_form, study->id);
     for (size_t pass = is_by_bias ? EVD_JUDGEMENT_LOW : (size_t)EVD_JUDGEMENTS; pass <= EVD_JUDGEMENTS; pass++) {
@@ -105,10 +106,10 @@ static void add_studies(struct run *run) {
 static void find_rows(struct run *run) {
     struct evd_arena_mark mark = evd_arena_mark(run->rules.arena);
     add_studies(run);
-    bool has_general_rule = evd_uuid_map_get(&run->rules.changes, evd_uuid_nil()) != NULL;
-    run->rules.asks_change = run->has_unknown_change && (run->has_final_scores || has_general_rule);
-    if (run->rises > 0 && run->falls > 0) run->rules.rare_change_sign = run->rises > run->falls ? -1 : 1;
-    if (!run->rules.asks_change && run->rules.rare_change_sign == 0) return;
+    bool may_cancel =
+        run->has_final_scores || run->rules.definition->changes.count > 0 || (run->rises > 0 && run->falls > 0);
+    run->rules.asks_change = run->has_unknown_change && may_cancel;
+    if (!run->rules.asks_change) return;
     evd_arena_rewind(run->rules.arena, mark);
     add_studies(run);
 }
@@ -133,6 +134,7 @@ static void take_rows(const struct run *run) {
     pooling->view.rows.items = rows->views;
     pooling->view.rows.count = rows->count;
     pooling->details = rows->details;
+    pooling->better = run->has_unknown_change ? 0 : run->rules.better;
     pooling->subgroup_order = evd_analysis_rows_subgroup_order(rows);
     pooling->unit = has_unit && !rows->has_other_unit ? definition->unit : EVD_TEXT("");
     pooling->outcome = rows->outcome;
@@ -267,7 +269,6 @@ struct evd_pooling *evd_analysis_pool(const struct evd_analysis *analysis, const
     for (size_t i = 0; i < definition->exclusions.count; i++)
         evd_uuid_map_put(&run.exclusions, definition->exclusions.items[i].study, &definition->exclusions.items[i]);
     pooling->subgroup_by = subgroup_heading(&run);
-    pooling->better = run.rules.better;
     pooling->view = (struct evd_analysis_result){
         .analysis = evd_arena_copy(arena, analysis, sizeof *analysis),
         .intervention = name_of(plan->sorting, definition->intervention),

@@ -24,9 +24,7 @@ struct evd_analysis_rules {
     int better;      /* a benefit_direction; 0: unknown */
     size_t question; /* the form's moderator that forms the subgroups */
     enum evd_split split;
-    /* What the other studies' rows mean for a change whose direction nobody has stated. */
-    bool asks_change;     /* it waits */
-    int rare_change_sign; /* 1 or -1: it is a finding if it has this sign in both arms */
+    bool asks_change; /* beside the other rows, a change whose direction nobody has stated must wait */
     struct evd_arena *arena;
 };
 

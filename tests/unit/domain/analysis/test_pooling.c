@@ -248,7 +248,9 @@ static const struct example examples[] = {
     {MD CHANGES("lower"), TWO, {CHANGE(-8)}, "-8 10/10"},
     {MD ",'better':'lower'", TWO, {CHANGE(8, .better = EVD_BENEFIT_HIGHER)}, "-8 10/10"},
     {APART, EXPERIMENTS, {R(1, -20, .score = EVD_SCORE_CHANGE), R(2, -12, .score = EVD_SCORE_CHANGE),
-                          R(3, 20, .score = EVD_SCORE_CHANGE), R(4, 12, .score = EVD_SCORE_CHANGE)}, "-8 10/10; 8 10/10!"},
+                          R(3, 20, .score = EVD_SCORE_CHANGE), R(4, 12, .score = EVD_SCORE_CHANGE)}, "unknownChange!"},
+    {MD ",'better':'lower'", TWO, {CHANGE(8)}, "8 10/10!"},
+    {MD, TWO, {CHANGE(8)}, "8 10/10"},
     {EASE(",'better':'higher'") ",'changes':[{'better':'lower'}]", TWO, {CHANGE(8, .unit = "ease")}, "unknownChange!"},
     {MD ",'ratioOfMeans':true", TWO, {R(1, 20), R(2, 40)}, "-0.693 10/10"},
     {MD ",'ratioOfMeans':true", TWO, {CHANGE(8)}, "otherScore!"},
@@ -306,6 +308,18 @@ START_TEST(combined_arms_have_the_sd_of_all_their_participants) {
         .settings = MD, .arms = DOSES, .results = {R(1, 20, .n = 3), R(2, 0), R(3, 80, .n = 3)}};
     evd_arena_init(&arena, EVD_LIMIT_CALL_ARENA_BYTES);
     ck_assert_double_eq_tol(pool(&example)->meta.rows[0].data.intervention.sd, sqrt(5800.0 / 5), 1e-9);
+    evd_arena_done(&arena);
+}
+END_TEST
+
+START_TEST(changes_favour_no_arm_until_their_direction_is_stated) {
+    struct example example = {.settings = MD ",'better':'lower'", .arms = TWO, .results = {CHANGE(8)}};
+    evd_arena_init(&arena, EVD_LIMIT_CALL_ARENA_BYTES);
+    ck_assert_int_eq(pool(&example)->better, 0);
+    ck_assert_str_eq(pool(&example)->view.studies.items[0].obstacles.items[0].reason.bytes, "unknownChange");
+    example.settings = MD CHANGES("higher");
+    ck_assert_int_eq(pool(&example)->better, EVD_BENEFIT_LOWER);
+    ck_assert_str_eq(summary_of(pool(&example)), "-8 10/10");
     evd_arena_done(&arena);
 }
 END_TEST
@@ -427,6 +441,7 @@ START_TEST(one_row_more_than_the_limit_pools_nothing_and_names_the_limit) {
 END_TEST
 
 EVD_TEST_MAIN("domain: from gold to rows", a_study_gives_its_rows_or_a_reason,
+              changes_favour_no_arm_until_their_direction_is_stated,
               combined_arms_have_the_sd_of_all_their_participants, no_total_holds_a_participant_twice,
               swapping_the_arms_or_reversing_the_scale_mirrors_the_result,
               one_row_more_than_the_limit_pools_nothing_and_names_the_limit)
