@@ -88,6 +88,14 @@ test('the follow-ups are proposed, and never the baselines', async () => {
   assert.deepEqual([rounded(result.pooled), result.rows.map((row) => row.time)], [-8, ['8 weeks', '12 weeks']]);
 });
 
+test('a time that cannot be read is not proposed before the follow-ups', async () => {
+  const review = await extracted(
+    trialWith({ '2 weeks before surgery': [50, 50], '8 weeks': [30, 38] }),
+    trialWith({ '2 weeks before surgery': [51, 51], '12 weeks': [31, 39] }),
+  );
+  assert.deepEqual((await proposed(review)).proposals[0]!.definition.times, ['8 weeks', '12 weeks']);
+});
+
 test('the title and the methods name every time that is pooled', async () => {
   const review = await extracted(trialWith({ '3 years': [30, 38] }), trialWith({ '36 weeks': [31, 39] }));
   const first = await pooled(review, await confirm(review));

@@ -8,7 +8,8 @@ enum { MOST_DIGITS = 12 };
 struct reading {
     size_t number_count, unit_count;
     double number, unit_days;
-    bool names_baseline, has_baseline_word, has_other_word;
+    bool names_baseline, names_randomisation, names_later, has_baseline_word, has_other_word;
+    bool has_baseline_remark; /* as in "Visit 1 (baseline)" */
 };
 
 static bool is_digit(char byte) {
@@ -50,15 +51,18 @@ static void read_word(struct reading *reading, struct evd_text word) {
         reading->number = (double)number;
         reading->number_count++;
     } else if (place_in("baseline basal bl pre before pretest pretreatment preintervention preoperative preop predose "
-                        "enrolment enrollment entry start",
+                        "enrolment enrollment entry start base screening run runin initial admission",
                         word) > 0) {
         reading->names_baseline = true;
-    } else if (place_in("t study test treatment intervention operative op dose surgery score scores value values",
-                        word) > 0) {
+    } else if (place_in(
+                   "t study test treatment intervention operative op dose surgery score scores value values line in",
+                   word) > 0) {
         reading->has_baseline_word = true;
-    } else if (place_in("at after of the post follow up followup visit assessment randomisation randomization st nd rd "
-                        "th",
-                        word) == 0) {
+    } else if (place_in("randomisation randomization", word) > 0) {
+        reading->names_randomisation = true;
+    } else if (place_in("after post follow followup", word) > 0) {
+        reading->names_later = true;
+    } else if (place_in("at of the up visit assessment st nd rd th", word) == 0) {
         reading->has_other_word = true;
     }
 }
@@ -87,6 +91,7 @@ static struct reading read_name(struct evd_text name) {
         if (name.bytes[at] == '(') {
             while (end < name.size_bytes && name.bytes[end - 1] != ')')
                 end++;
+            reading.has_baseline_remark |= place_in("(baseline)", (struct evd_text){name.bytes + at, end - at}) > 0;
         } else if (is_digit(name.bytes[at])) {
             end = read_number(&reading, name, at);
         } else if (!is_separator(name.bytes[at])) {
@@ -103,11 +108,13 @@ struct evd_follow_up evd_follow_up_of(struct evd_text name) {
     const struct reading reading = read_name(name);
     const struct evd_follow_up unknown = {.kind = EVD_FOLLOW_UP_UNKNOWN};
     if (reading.has_other_word || reading.number_count > 1 || reading.unit_count > 1) return unknown;
-    if (reading.number_count == 0 ? reading.names_baseline : reading.number <= 0)
+    bool is_start = (reading.names_baseline || reading.names_randomisation) && !reading.names_later;
+    if (reading.number_count == 0 ? is_start : reading.number <= 0)
         return (struct evd_follow_up){.kind = EVD_FOLLOW_UP_BASELINE};
     if (reading.number_count == 0 || reading.names_baseline || reading.has_baseline_word) return unknown;
     if (reading.unit_count == 1)
         return (struct evd_follow_up){.kind = EVD_FOLLOW_UP_DAYS, .length = reading.number * reading.unit_days};
+    if (reading.has_baseline_remark) return (struct evd_follow_up){.kind = EVD_FOLLOW_UP_BASELINE};
     /* "Visit 2" is no length of time. */
     bool is_bare = is_digit(name.bytes[0]) && is_digit(name.bytes[name.size_bytes - 1]);
     return is_bare ? (struct evd_follow_up){.kind = EVD_FOLLOW_UP_NUMBER, .length = reading.number} : unknown;

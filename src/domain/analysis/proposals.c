@@ -178,16 +178,29 @@ static bool adds_study(struct evd_uuid_map *studies, const struct evd_name_count
     return adds;
 }
 
-/* The most frequent time, then those of less than twice or more than half its length that bring in another study. */
-static struct evd_texts times_of(const struct evd_name_tally *sorted, size_t study_count, struct evd_arena *arena) {
+/* The most frequent. A name that is neither readable nor sorted may be a baseline, so it comes last. */
+static size_t main_time(const struct evd_name_tally *sorted, size_t count, const struct evd_name_index *sorting) {
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_term time = sorted->items[i]->term;
+        if (evd_follow_up_of(time.name).kind != EVD_FOLLOW_UP_UNKNOWN || evd_time_is_unstated(time.name) ||
+            evd_sorted_name_find(sorting, evd_uuid_nil(), time).is_sorted)
+            return i;
+    }
+    return 0;
+}
+
+/* The main time, then those of less than twice or more than half its length that bring in another study. */
+static struct evd_texts times_of(const struct evd_name_tally *sorted, size_t study_count, const struct survey *survey) {
+    struct evd_arena *arena = survey->arena;
     size_t count = sorted->count < EVD_LIMIT_ANALYSIS_NAMES ? sorted->count : EVD_LIMIT_ANALYSIS_NAMES;
     struct evd_texts times = {.items = EVD_NEW_ARRAY(arena, struct evd_text, count)};
     double *distances = EVD_NEW_ARRAY(arena, double, count);
     struct evd_uuid_map studies;
     evd_uuid_map_init(&studies, arena, study_count);
-    for (size_t i = 1; i < count; i++)
-        distances[i] = distance(sorted->items[0]->term.name, sorted->items[i]->term.name);
-    for (size_t nearest = 0; distances[nearest] < 2;) {
+    const size_t first = main_time(sorted, count, &survey->names.times);
+    for (size_t i = 0; i < count; i++)
+        distances[i] = i == first ? 0 : distance(sorted->items[first]->term.name, sorted->items[i]->term.name);
+    for (size_t nearest = first; distances[nearest] < 2;) {
         if (adds_study(&studies, sorted->items[nearest]))
             times.items[times.count++] = sorted->items[nearest]->term.name;
         distances[nearest] = INFINITY;
@@ -199,7 +212,8 @@ static struct evd_texts times_of(const struct evd_name_tally *sorted, size_t stu
 
 /* The measure that most results give, at the time and in the unit that most studies use. */
 static struct evd_analysis_proposal proposal_of(struct evd_name_count *comparison, const struct evd_review_data *data,
-                                                struct evd_arena *arena) {
+                                                const struct survey *survey) {
+    struct evd_arena *arena = survey->arena;
     struct group *group = comparison->extra;
     struct evd_reported_name *time = evd_name_tally_show(&group->times, arena),
                              *unit = evd_name_tally_show(&group->units, arena);
@@ -209,11 +223,12 @@ static struct evd_analysis_proposal proposal_of(struct evd_name_count *compariso
     for (int other = measure; other < EVD_END_OF_effect_measure; other++)
         if (group->giving[other] > group->giving[measure]) measure = other;
     if (measure == EVD_EFFECT_MD && has_scales && group->giving[EVD_EFFECT_SMD] > 0) measure = EVD_EFFECT_SMD;
-    const struct evd_texts times = times_of(&group->times, comparison->study_count, arena);
-    bool has_time = times.count == 1 && !evd_time_is_unstated(time->name);
+    const struct evd_texts times = times_of(&group->times, comparison->study_count, survey);
+    bool has_time = times.count == 1 && !evd_time_is_unstated(times.items[0]);
     struct evd_analysis_definition definition = {
-        .name = evd_text_cut(evd_names_join(comparison->term.name, " at ", has_time ? time->name : EVD_TEXT(""), arena),
-                             EVD_LIMIT_NAME_BYTES),
+        .name =
+            evd_text_cut(evd_names_join(comparison->term.name, " at ", has_time ? times.items[0] : EVD_TEXT(""), arena),
+                         EVD_LIMIT_NAME_BYTES),
         .form = group->form->id,
         .intervention = group->intervention,
         .comparator = group->comparator,
@@ -272,7 +287,7 @@ struct evd_analysis_proposals evd_analyses_propose(const struct evd_analysis_pla
     for (size_t i = 0; i < survey.comparisons.count && i < EVD_LIMIT_ANALYSES; i++) {
         struct evd_name_count *each = survey.comparisons.items[i];
         if (each->study_count == 0) break;
-        view.proposals.items[view.proposals.count++] = proposal_of(each, data, arena);
+        view.proposals.items[view.proposals.count++] = proposal_of(each, data, &survey);
     }
     return view;
 }

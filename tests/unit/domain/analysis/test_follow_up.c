@@ -16,6 +16,7 @@ START_TEST(a_length_of_time_is_read_as_papers_print_it) {
                  {"At 8 weeks (end of treatment)", 56},
                  {"eight weeks", 56},
                  {"7th day", 7},
+                 {"8 weeks after randomisation", 56},
                  {"48 h", 2},
                  {"1.5 years", 547.875},
                  {"12-month follow-up", 365.25}};
@@ -28,9 +29,24 @@ START_TEST(a_length_of_time_is_read_as_papers_print_it) {
 END_TEST
 
 START_TEST(a_baseline_has_many_names) {
-    static const char *const names[] = {
-        "Baseline", "At baseline", "Pre-treatment",     "pretest",       "Before surgery", "Week 0", "Day -1",
-        "T0",       "0",           "Baseline (week 0)", "Start of study"};
+    static const char *const names[] = {"Baseline",
+                                        "At baseline",
+                                        "Pre-treatment",
+                                        "pretest",
+                                        "Before surgery",
+                                        "Week 0",
+                                        "Day -1",
+                                        "T0",
+                                        "0",
+                                        "Baseline (week 0)",
+                                        "Start of study",
+                                        "At randomisation",
+                                        "Visit 1 (baseline)",
+                                        "Base line",
+                                        "Screening",
+                                        "Run-in",
+                                        "Initial",
+                                        "Admission"};
     for (size_t i = 0; i < sizeof names / sizeof *names; i++)
         ck_assert_msg(of(names[i]).kind == EVD_FOLLOW_UP_BASELINE, "%s", names[i]);
 }
@@ -47,6 +63,8 @@ START_TEST(a_name_that_leaves_a_doubt_is_unknown) {
                                         "Visit 2",
                                         "T1",
                                         "Before discharge",
+                                        "After randomisation",
+                                        "Initial follow-up",
                                         "Baseline to 12 weeks",
                                         "2 weeks before surgery",
                                         "3 months after treatment",
