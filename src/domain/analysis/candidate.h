@@ -49,6 +49,7 @@ struct evd_candidate {
     struct evd_analysed_time time;
     double rank;                  /* of its time; infinite unless that counts */
     struct evd_text name, label;  /* what tells it from other experiments, and from all other candidates */
+    struct evd_term participants; /* empty for everybody */
     struct evd_text missing_arms; /* of the two interventions, that it has no numbers for */
     struct evd_obstacle obstacle;
     struct evd_meta_data data;
@@ -88,6 +89,13 @@ const struct evd_analysis_choice *evd_analysis_choice_of(const struct evd_analys
 
 /** Might a participant be in both? */
 bool evd_candidates_overlap(const struct evd_candidate *a, const struct evd_candidate *b);
+
+/** Are they of different sexes, so that they share nobody? */
+bool evd_candidates_differ_in_sex(const struct evd_candidate *a, const struct evd_candidate *b);
+
+/** Does its name say that others of the list hold its participants, as men and women hold the smokers? */
+bool evd_candidate_is_among_sexes(const struct evd_candidate *candidate, const struct evd_candidate *const *others,
+                                  size_t count);
 
 /** Neither holds the other, as "Experiment 1" holds "Experiment 1, men". */
 bool evd_names_are_disjoint(struct evd_term a, struct evd_term b);

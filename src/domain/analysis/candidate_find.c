@@ -211,6 +211,7 @@ struct evd_text evd_study_result_kind(const struct evd_study_result *result, str
 static void describe(struct evd_candidate *candidate, struct evd_arena *arena) {
     const struct evd_study_result *result = candidate->first;
     const struct evd_text none = EVD_TEXT("");
+    candidate->participants = evd_study_result_participants(result, arena);
     candidate->name = evd_names_join(result->subgroup.name, ", ",
                                      candidate->stratum == NULL ? none : candidate->stratum->name.name, arena);
     const struct evd_text parts[] = {result->outcome.name,

@@ -20,6 +20,26 @@ bool evd_candidates_overlap(const struct evd_candidate *a, const struct evd_cand
     return a->first->arm->list != b->first->arm->list || a->stratum == b->stratum;
 }
 
+bool evd_candidates_differ_in_sex(const struct evd_candidate *a, const struct evd_candidate *b) {
+    enum evd_sex first = evd_sex_of(a->participants.name), second = evd_sex_of(b->participants.name);
+    return first != EVD_SEX_UNNAMED && second != EVD_SEX_UNNAMED &&
+           (first == EVD_SEX_MEN || first == EVD_SEX_BOYS) != (second == EVD_SEX_MEN || second == EVD_SEX_BOYS);
+}
+
+bool evd_candidate_is_among_sexes(const struct evd_candidate *candidate, const struct evd_candidate *const *others,
+                                  size_t count) {
+    static const char neither[] =
+        "children|infants|adolescents|other|others|non-binary|nonbinary|unknown|not stated|not reported|";
+    bool has_sex[EVD_SEX_GIRLS + 1] = {false};
+    if (evd_sex_of(candidate->participants.name) != EVD_SEX_UNNAMED ||
+        evd_word_is_among(candidate->participants.name, neither))
+        return false;
+    for (size_t i = 0; i < count; i++)
+        if (others[i]->is_selected && evd_candidates_overlap(others[i], candidate))
+            has_sex[evd_sex_of(others[i]->participants.name)] = true;
+    return has_sex[EVD_SEX_MEN] && has_sex[EVD_SEX_WOMEN];
+}
+
 static bool is_preferred(const struct evd_candidate *a, const struct evd_candidate *b, int score) {
     if (a->rank != b->rank) return a->rank < b->rank;
     return score != 0 && a->first->score == score && b->first->score != score && b->first->score != 0;
@@ -60,6 +80,40 @@ static void apply_choice(struct evd_candidates eligible, const struct evd_analys
     for (size_t at = 0; choice != NULL && at < choice->results.count; at++)
         for (size_t i = 0; i < eligible.count; i++)
             eligible.items[i]->is_selected |= evd_text_equal(eligible.items[i]->label, choice->results.items[at]);
+}
+
+/* A named result of the same size may be another analysis of everybody, such as an adjusted one. */
+static bool is_part_of(const struct evd_candidate *part, const struct evd_candidate *whole) {
+    return evd_term_is_empty(whole->participants) && !evd_term_is_empty(part->participants) &&
+           (evd_sex_of(part->participants.name) != EVD_SEX_UNNAMED ||
+            evd_candidate_size(part) < evd_candidate_size(whole));
+}
+
+/* NULL unless it has exactly one. */
+static struct evd_candidate *only_rival(const struct evd_candidate *candidate, struct evd_candidates eligible) {
+    struct evd_candidate *found = NULL;
+    for (size_t i = 0; i < eligible.count; i++) {
+        if (eligible.items[i] == candidate || !evd_candidates_overlap(eligible.items[i], candidate)) continue;
+        if (found != NULL) return NULL;
+        found = eligible.items[i];
+    }
+    return found;
+}
+
+/* Where nothing is chosen, the result for all participants counts. Without one, men and women add up. */
+static void select_everybody(struct evd_candidate *candidate, struct evd_candidates eligible) {
+    bool holds_rivals = true;
+    for (size_t i = 0; i < eligible.count; i++) {
+        const struct evd_candidate *each = eligible.items[i];
+        if (!evd_candidates_overlap(each, candidate)) continue;
+        if (each->is_selected) return;
+        holds_rivals &= each == candidate || is_part_of(each, candidate);
+    }
+    candidate->is_selected = holds_rivals;
+    struct evd_candidate *rival = only_rival(candidate, eligible);
+    if (rival != NULL && evd_candidates_differ_in_sex(candidate, rival) && only_rival(rival, eligible) == candidate &&
+        evd_terms_equal(candidate->first->outcome, rival->first->outcome))
+        candidate->is_selected = rival->is_selected = true;
 }
 
 /* Those that another subgroup has not listed already. */
@@ -130,19 +184,27 @@ double evd_candidate_size(const struct evd_candidate *candidate) {
     return data->intervention.n + data->comparator.n + data->intervention.time + data->comparator.time;
 }
 
-/* A person has said that the subgroups share nobody. Their sizes may say otherwise. */
+/* Unless they are men and women, a person has said that they share nobody. Their names or sizes may say otherwise. */
 static void note_subgroups(const struct evd_candidate *candidate, struct evd_candidates all,
                            struct evd_analysis_study *study, struct evd_arena *arena) {
     double others = 0;
     size_t count = 0;
+    bool is_declared = false;
     for (size_t i = 0; i < all.count; i++) {
         if (all.items[i] == candidate || !all.items[i]->is_selected || !evd_candidates_overlap(all.items[i], candidate))
             continue;
         others += evd_candidate_size(all.items[i]);
+        is_declared |= !evd_candidates_differ_in_sex(all.items[i], candidate);
         count++;
     }
     if (count > 0)
-        evd_analysis_study_note(study, EVD_TEXT("Its subgroups were declared to share no participant."), arena);
+        evd_analysis_study_note(study,
+                                is_declared ? EVD_TEXT("Its subgroups were declared to share no participant.")
+                                            : EVD_TEXT("Its results for each sex count as independent experiments."),
+                                arena);
+    if (count > 1 && evd_candidate_is_among_sexes(candidate, (const struct evd_candidate *const *)all.items, all.count))
+        evd_analysis_study_warn(study, "Its men and women include this subgroup, which counts twice:", candidate->name,
+                                arena);
     if (count > 1 && fabs(others - evd_candidate_size(candidate)) < 0.5)
         evd_analysis_study_warn(
             study, "One is as large as the others together, so they may count twice:", candidate->name, arena);
@@ -200,6 +262,8 @@ struct evd_obstacle evd_candidates_select(struct evd_candidates candidates, cons
     if (eligible.count == 0) return nearest_obstacle(candidates);
     struct evd_texts options = {.items = EVD_NEW_ARRAY(rules->arena, struct evd_text, eligible.count)};
     apply_choice(eligible, evd_analysis_choice_of(rules->definition, study->id));
+    for (size_t i = 0; i < eligible.count; i++)
+        select_everybody(eligible.items[i], eligible);
     bool is_settled = settle(eligible, &options);
     add_options(study, options, rules->arena);
     if (!is_settled) return (struct evd_obstacle){.reason = EVD_UNPOOLED_NEEDS_CHOICE};

@@ -170,13 +170,35 @@ static void note_subject(struct evd_analysis_rows *rows, const struct source *so
     }
 }
 
+/* What tells it from the study's other experiments: "Men, Drug 4 v Vehicle 4". */
+static struct evd_text experiment_name(const struct evd_candidate *candidate, struct evd_arena *arena) {
+    struct evd_text arms[2] = {0};
+    if (candidate->stratum == NULL) return candidate->name;
+    for (const struct evd_candidate_member *each = candidate->members; each != NULL; each = each->next) {
+        assert(each->side < EVD_SIDE_NEITHER);
+        arms[each->side] = evd_names_join(arms[each->side], " + ", each->result->arm->name.name, arena);
+        if (each->result->comparator != NULL) arms[1 - each->side] = each->result->comparator->name.name;
+    }
+    return evd_names_join(candidate->first->subgroup.name, ", ", evd_names_join(arms[0], " v ", arms[1], arena), arena);
+}
+
+/* The subgroup of participants to which the row is limited, unless its heading names that. */
+static struct evd_text only_participants(const struct evd_analysis_rows *rows, const struct source *source) {
+    const struct evd_term first = source->items[0]->participants;
+    if (rows->rules->definition->subgroups_within.value == EVD_WITHIN_PARTICIPANTS) return EVD_TEXT("");
+    for (size_t i = 1; i < source->count; i++)
+        if (!evd_terms_equal(source->items[i]->participants, first)) return EVD_TEXT("");
+    return first.name;
+}
+
 /* The next row of these candidates, from `first`. */
 static struct source source_at(const struct evd_analysis_rows *rows, struct source study,
                                struct evd_candidates selected, size_t first) {
     study.items = &selected.items[first];
     study.count = rows->rules->definition->experiments_apart ? 1 : selected.count;
-    if (study.count < selected.count)
-        study.label = evd_names_join(study.label, ", ", study.items[0]->name, rows->rules->arena);
+    const struct evd_text name = study.count < selected.count ? experiment_name(study.items[0], rows->rules->arena)
+                                                              : only_participants(rows, &study);
+    if (name.size_bytes > 0) study.label = evd_names_join(study.label, ", ", name, rows->rules->arena);
     return study;
 }
 

@@ -3,6 +3,7 @@
 #include "domain/analysis/candidate.h"
 
 #include <assert.h>
+#include <ctype.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -135,6 +136,29 @@ static bool is_unstated(struct evd_term name) {
     return evd_word_is_among(name.name, "Not stated|Not reported|All participants|");
 }
 
+enum evd_sex evd_sex_of(struct evd_text participants) {
+    if (evd_word_is_among(participants, "men|male|males|")) return EVD_SEX_MEN;
+    if (evd_word_is_among(participants, "women|female|females|")) return EVD_SEX_WOMEN;
+    if (evd_word_is_among(participants, "boys|")) return EVD_SEX_BOYS;
+    return evd_word_is_among(participants, "girls|") ? EVD_SEX_GIRLS : EVD_SEX_UNNAMED;
+}
+
+/* One key for "Men" and "Male", and for "10 mg" and "10mg". */
+static evd_uuid key_of_any_spelling(const struct evd_analysis_rules *rules, struct evd_term name) {
+    int within = rules->definition->subgroups_within.value;
+    if (within != EVD_WITHIN_ARM && within != EVD_WITHIN_PARTICIPANTS) return name.key;
+    enum evd_sex sex = evd_sex_of(name.name);
+    if (sex == EVD_SEX_MEN || sex == EVD_SEX_WOMEN)
+        return evd_term_of(sex == EVD_SEX_MEN ? EVD_TEXT("men") : EVD_TEXT("women"), rules->arena).key;
+    const char *from = evd_text_copy(rules->arena, name.name).bytes;
+    char *joined = EVD_NEW_ARRAY(rules->arena, char, name.name.size_bytes + 1);
+    size_t size = 0;
+    for (size_t i = 0; i < name.name.size_bytes; i++)
+        if (from[i] != ' ' || (i > 0 && isdigit((unsigned char)from[i - 1]) && isdigit((unsigned char)from[i + 1])))
+            joined[size++] = from[i];
+    return evd_term_of((struct evd_text){joined, size}, rules->arena).key;
+}
+
 static struct evd_subgroup listed_subgroup(const struct evd_analysis_rules *rules, size_t listed) {
     const struct evd_term name = evd_term_of(rules->definition->subgroups.items[listed].name, rules->arena);
     return (struct evd_subgroup){.term = name, .listed = listed, .is_unstated = is_unstated(name)};
@@ -145,6 +169,8 @@ struct evd_subgroup evd_subgroup_named(const struct evd_analysis_rules *rules, s
     if (evd_term_is_empty(name))
         name = evd_term_of(is_of_participants ? EVD_TEXT("All participants") : EVD_TEXT("Not stated"), rules->arena);
     const struct evd_listed_subgroup *listed = evd_uuid_map_get(&rules->subgroups, name.key);
+    name.key = key_of_any_spelling(rules, name);
+    if (listed == NULL) listed = evd_uuid_map_get(&rules->subgroups, name.key);
     if (listed != NULL) return listed_subgroup(rules, (size_t)(listed - rules->definition->subgroups.items));
     return (struct evd_subgroup){.term = name, .listed = EVD_NOT_LISTED, .is_unstated = is_unstated(name)};
 }
@@ -214,6 +240,14 @@ static evd_uuid subgroup_key(const struct evd_analysis_rules *rules, struct evd_
     return evd_time_keyed_by_length(evd_sorted_name_find(&rules->names.times, evd_uuid_nil(), time).term).key;
 }
 
+static void index_other_spellings(struct evd_analysis_rules *rules, struct evd_text name,
+                                  struct evd_listed_subgroup *subgroup) {
+    const struct evd_term term = evd_term_of(name, rules->arena);
+    const evd_uuid key = key_of_any_spelling(rules, term);
+    if (!evd_uuid_equal(key, term.key) && evd_uuid_map_get(&rules->subgroups, key) == NULL)
+        evd_uuid_map_put(&rules->subgroups, key, subgroup);
+}
+
 static void index_lists(struct evd_analysis_rules *rules) {
     const struct evd_analysis_definition *definition = rules->definition;
     rules->scales = map_for(definition->scales.count, rules->arena);
@@ -233,6 +267,12 @@ static void index_lists(struct evd_analysis_rules *rules) {
         evd_uuid_map_put(&rules->subgroups, subgroup_key(rules, each->name), each);
         for (size_t at = 0; at < each->includes.count; at++)
             evd_uuid_map_put(&rules->subgroups, subgroup_key(rules, each->includes.items[at]), each);
+    }
+    for (size_t i = 0; i < definition->subgroups.count; i++) {
+        struct evd_listed_subgroup *each = &definition->subgroups.items[i];
+        index_other_spellings(rules, each->name, each);
+        for (size_t at = 0; at < each->includes.count; at++)
+            index_other_spellings(rules, each->includes.items[at], each);
     }
 }
 

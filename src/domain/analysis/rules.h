@@ -77,6 +77,11 @@ struct evd_subgroup evd_subgroup_of_result(const struct evd_analysis_rules *rule
 /** The name of its participants without that of its experiment. Empty for everybody. */
 struct evd_term evd_study_result_participants(const struct evd_study_result *result, struct evd_arena *arena);
 
+enum evd_sex { EVD_SEX_UNNAMED, EVD_SEX_MEN, EVD_SEX_WOMEN, EVD_SEX_BOYS, EVD_SEX_GIRLS };
+
+/** What a name of participants, such as "Males", says. */
+enum evd_sex evd_sex_of(struct evd_text participants);
+
 /** Is the word in this list, whose entries end in "|"? Ignores ASCII case. */
 bool evd_word_is_among(struct evd_text word, const char *list);
 

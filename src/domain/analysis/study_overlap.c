@@ -5,24 +5,13 @@
 
 enum { MOST_COMPARED_SUBGROUPS = 12, COUNTS = 6 };
 
-static bool are_men_and_women(const struct evd_candidate *a, const struct evd_candidate *b, struct evd_arena *arena) {
-    static const char men[] = "men|male|males|boys|", women[] = "women|female|females|girls|";
-    const struct evd_text first = evd_study_result_participants(a->first, arena).name,
-                          second = evd_study_result_participants(b->first, arena).name;
-    return (evd_word_is_among(first, men) && evd_word_is_among(second, women)) ||
-           (evd_word_is_among(first, women) && evd_word_is_among(second, men));
-}
-
 /* Of two candidates in different subgroups. */
 static enum evd_analysis_overlap overlap_of(const struct evd_candidate *a, const struct evd_candidate *b,
                                             const struct evd_analysis_rules *rules) {
     if (!evd_candidates_overlap(a, b)) return EVD_OVERLAP_NONE;
     if (rules->definition->subgroups_within.value == EVD_WITHIN_PARTICIPANTS) {
         if (!evd_names_are_disjoint(a->first->subgroup, b->first->subgroup)) return EVD_OVERLAP_PARTICIPANTS;
-        struct evd_arena_mark mark = evd_arena_mark(rules->arena);
-        bool are_apart = are_men_and_women(a, b, rules->arena);
-        evd_arena_rewind(rules->arena, mark);
-        return are_apart ? EVD_OVERLAP_NONE : EVD_OVERLAP_UNDECLARED;
+        return evd_candidates_differ_in_sex(a, b) ? EVD_OVERLAP_NONE : EVD_OVERLAP_UNDECLARED;
     }
     /* A reported estimate has no control that could be divided. */
     bool are_other_arms = rules->split == EVD_SPLIT_ARMS && a->data.kind != EVD_META_ESTIMATE &&
@@ -82,9 +71,10 @@ static bool divide_sample_twice(const struct evd_candidate *const *members, size
     return false;
 }
 
-/* Do the numbers show that the subgroups of this one's experiment share participants? */
-static bool numbers_overlap(const struct evd_candidate *candidate, const struct evd_study_parts *parts,
-                            struct evd_candidates everybody, struct evd_analysis_study *view, struct evd_arena *arena) {
+/* Do the numbers or the names show that the subgroups of this one's experiment share participants? */
+static bool evidently_overlap(const struct evd_candidate *candidate, const struct evd_study_parts *parts,
+                              struct evd_candidates everybody, struct evd_analysis_study *view,
+                              struct evd_arena *arena) {
     const struct evd_candidate *members[MOST_COMPARED_SUBGROUPS] = {candidate};
     double size = evd_candidate_size(candidate);
     size_t count = 1;
@@ -103,6 +93,9 @@ static bool numbers_overlap(const struct evd_candidate *candidate, const struct 
         if (size < evd_candidate_size(whole) - 0.5)
             evd_analysis_study_note(view, EVD_TEXT("These subgroups hold only some of its participants."), arena);
     }
+    if (evd_candidate_is_among_sexes(candidate, members,
+                                     count < MOST_COMPARED_SUBGROUPS ? count : MOST_COMPARED_SUBGROUPS))
+        return true;
     return count <= MOST_COMPARED_SUBGROUPS && divide_sample_twice(members, count);
 }
 
@@ -110,8 +103,8 @@ static void check_participants(struct evd_study_parts *parts, struct evd_candida
                                const struct evd_analysis_rules *rules, struct evd_analysis_study *view) {
     for (size_t i = 0; i < parts->count; i++)
         for (size_t at = 0; at < parts->items[i].selected.count; at++)
-            if (numbers_overlap(parts->items[i].selected.items[at], parts, everybody, view, rules->arena)) {
-                evd_analysis_study_note(view, EVD_TEXT("By their sizes, its subgroups share participants."),
+            if (evidently_overlap(parts->items[i].selected.items[at], parts, everybody, view, rules->arena)) {
+                evd_analysis_study_note(view, EVD_TEXT("By their names or sizes, its subgroups share participants."),
                                         rules->arena);
                 parts->overlap = EVD_OVERLAP_PARTICIPANTS;
                 return;

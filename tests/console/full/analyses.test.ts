@@ -104,7 +104,7 @@ story('each study that waits has its remedy beside it, and a late name is not so
     Chen: { arms: { 'Ibuprofen 600 mg': 30, Placebo: 40 } },
     Diaz: { time: '2 months' },
     Evans: { arms: { Ibuprofen: 3, Placebo: 5 }, outcome: { scale: 'cm' } },
-    Fofana: { estimates: { Men: -6, Women: -12 } },
+    Fofana: { estimates: { Adults: -6, Children: -12 } },
     Gupta: { study: { design: 'cluster' } },
     Haas: { arms: { 'Ibuprofen 800 mg': 30, Placebo: 40 } },
   });
@@ -126,12 +126,12 @@ story('each study that waits has its remedy beside it, and a late name is not so
   await enter(page, 'How many “mm” make one “cm”?', '10');
   await plotRow(page, 'Evans', '−20.00').waitFor();
 
-  await page.getByRole('radio', { name: 'Women' }).check();
+  await page.getByRole('radio', { name: 'Children' }).check();
   await click(page, 'Save the choice');
   await plotRow(page, 'Fofana', '−12.00').waitFor();
   await page.getByText('In the plot (6)').click();
   await click(page, 'These are subgroups that share nobody');
-  await tick(page, ', Men');
+  await tick(page, ', Adults');
   await click(page, 'Save the choice');
   await plotRow(page, 'Fofana', '−9.00').waitFor();
 

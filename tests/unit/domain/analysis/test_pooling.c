@@ -168,6 +168,7 @@ static const char *summary_of(const struct evd_pooling *pooling) {
 #define EASE(way)    MD ",'unit':'pain','better':'lower','scales':[{'unit':'ease','factor':'1'" way "}]"
 #define THREE        {R(1, 30), R(2, 40), R(3, 20)}
 #define AGES         PAIR(2, .subgroup = "young", .n = 4), PAIR(2, .subgroup = "old", .n = 16)
+#define SMOKERS      PAIR(2, .subgroup = "men"), PAIR(2, .subgroup = "women"), PAIR(2, .subgroup = "smokers", .n = 5)
 #define OUTCOMES(list) "|'times':[],'outcomes':[" list "]"
 #define TIMES(list)  "|'outcomes':[],'times':[" list "]"
 
@@ -218,7 +219,14 @@ static const struct example examples[] = {
     {MD, {A("D", .control = 2), A("P", .control = 3), A("Sham")}, {R(1, 30), R(2, 40), R(3, 2)}, "-10 10/10"},
     {MD, {A("D"), A("P"), A("D", .list = 1), A("P", .list = 1)}, FOUR, "needsChoice!"},
     /* The same participants. */
-    {MD, TWO, SEXES, "needsChoice!"},
+    {MD, TWO, SEXES, "1 10/10"},
+    {MD, TWO, {PAIR(1, .n = 20), AGES}, "1 20/20"},
+    {MD, TWO, {AGES}, "needsChoice!"},
+    {MD, TWO, {PAIR(1), PAIR(2, .subgroup = "adjusted")}, "needsChoice!"},
+    {MD, TWO, {PAIR(2, .subgroup = "Male"), PAIR(4, .subgroup = "Female")}, "3 20/20"},
+    {MD, TWO, {SMOKERS}, "needsChoice!"},
+    {CHOOSE("'Pain, week 1, men, means'"), TWO, SEXES, "2 10/10"},
+    {CHOOSE("'Pain, week 1, men, means','Pain, week 1, women, means','Pain, week 1, smokers, means'"), TWO, {SMOKERS}, "2 25/25!"},
     {CHOOSE("'Pain, week 1, means'"), TWO, SEXES, "1 10/10"},
     {CHOOSE("'Pain, week 1, men, means','Pain, week 1, women, means'"), TWO, SEXES, "3 20/20"},
     {CHOOSE("'Pain, week 1, men, means','Pain, week 1, means'"), TWO, SEXES, "needsChoice!"},
@@ -283,6 +291,13 @@ static const struct example examples[] = {
     {BY("participants") ",'totals':'all'", TWO, {AGES}, "young: 2 4/4; old: 2 16/16 = 2 20/20"},
     {BY("participants") ",'totals':'all'", TWO, {AGES, PAIR(2, .subgroup = "men"), PAIR(2, .subgroup = "women")},
      "young: 2 4/4; old: 2 16/16; men: 2 10/10; women: 2 10/10 = participants"},
+    {BY("participants") ",'totals':'all'", TWO, {SMOKERS}, "men: 2 10/10; women: 2 10/10; smokers: 2 5/5 = participants"},
+    {BY("participants") ",'totals':'all'", TWO, {PAIR(2, .subgroup = "men"), PAIR(2, .subgroup = "women"), PAIR(2, .subgroup = "children", .n = 5)},
+     "men: 2 10/10; women: 2 10/10; children: 2 5/5 = 2 25/25"},
+    {BY("participants"), EXPERIMENTS, {PAIR(2, .subgroup = "Men"), R(3, 4, .subgroup = "male"), R(4, 0, .subgroup = "male")}, "Men: 3 20/20 = 3 20/20"},
+    {BY("participants") ",'subgroups':[{'name':'Females'}]", TWO, {PAIR(2, .subgroup = "women")}, "Females: 2 10/10 = 2 10/10"},
+    {BY("arm"), {A("D 10 mg"), A("P"), A("D 10mg")}, THREE, "D 10 mg: -15 20/10 = -15 20/10"},
+    {BY("arm") ",'subgroups':[{'name':'D 10 mg'},{'name':'D 10mg'}]", {A("D 10 mg"), A("P"), A("D 10mg")}, THREE, "D 10 mg: -10 10/10; D 10mg: -20 10/10 = control"},
     /* Designs. */
     {MD, TWO, {PAIR(1, .design_effect = 2)}, "1 5/5"},
     {MD, TWO, {PAIR(1, .design_effect = NAN)}, "cluster!"},
@@ -320,6 +335,19 @@ START_TEST(changes_favour_no_arm_until_their_direction_is_stated) {
     example.settings = MD CHANGES("higher");
     ck_assert_int_eq(pool(&example)->better, EVD_BENEFIT_LOWER);
     ck_assert_str_eq(summary_of(pool(&example)), "-8 10/10");
+    evd_arena_done(&arena);
+}
+END_TEST
+
+START_TEST(a_label_says_who_is_in_the_row) {
+    const struct example cases[] = {
+        {MD, TWO, {PAIR(1, .subgroup = "Men")}, "Lee, Men"},
+        {MD, TWO, {PAIR(1, .subgroup = "Overall")}, "Lee"},
+        {MD, TWO, {PAIR(1, .subgroup = "Men"), PAIR(1, .subgroup = "Women")}, "Lee"},
+        {APART, {A("D1", .control = 2), A("P1"), A("D2", .control = 4), A("P2")}, FOUR, "Lee, D1 v P1"}};
+    evd_arena_init(&arena, EVD_LIMIT_CALL_ARENA_BYTES);
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+        ck_assert_str_eq(evd_text_copy(&arena, pool(&cases[i])->view.rows.items[0].label).bytes, cases[i].expected);
     evd_arena_done(&arena);
 }
 END_TEST
@@ -440,7 +468,7 @@ START_TEST(one_row_more_than_the_limit_pools_nothing_and_names_the_limit) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: from gold to rows", a_study_gives_its_rows_or_a_reason,
+EVD_TEST_MAIN("domain: from gold to rows", a_study_gives_its_rows_or_a_reason, a_label_says_who_is_in_the_row,
               changes_favour_no_arm_until_their_direction_is_stated,
               combined_arms_have_the_sd_of_all_their_participants, no_total_holds_a_participant_twice,
               swapping_the_arms_or_reversing_the_scale_mirrors_the_result,
