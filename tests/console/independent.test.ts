@@ -103,7 +103,7 @@ story('a default pair is independent, except on the one study that a partner ask
   await sees(card(ada, EXTRACTION), 'Your colleagues’ answers are hidden');
   await audit(ada, 'independent-study');
   await ada.getByRole('button', { name: 'Ask to see this study' }).click();
-  await sees(ada.getByRole('alertdialog'), 'is marked as not independent. The methods count those studies separately');
+  await sees(ada.getByRole('alertdialog'), 'is marked as not independent. The methods count it separately');
   await audit(ada, 'independent-asking');
   await click(ada.getByRole('alertdialog'), 'Ask to see this study');
   await ada.getByText('Ben’s answers (completed)').click();
@@ -114,6 +114,9 @@ story('a default pair is independent, except on the one study that a partner ask
   await visit(ada, 'Team');
   await sees(ada, `Ada asked to see one study in “${EXTRACTION}”`);
   await audit(ada, 'independent-team');
+  await visit(ben, 'Conflicts');
+  await click(ben, 'Agreement');
+  await sees(ben, 'Ada asked to see one study');
   await extract(ada, 'No change');
 
   async function marksOf(person: Caller, study: string): Promise<string[]> {

@@ -103,6 +103,7 @@ story('a pair sets up a review, moves in from Rayyan and Covidence, maps columns
   await click(page, 'Rename');
   await sees(page.getByRole('navigation'), 'Rest');
   await click(page, 'Archive');
+  await click(page, 'Ask to see all work');
   assert.match(await download(page, page, 'Download a complete copy'), /^EVDDUMP\n/);
   await page.getByLabel('title to confirm').fill('Rest');
   await audit(page, 'leading-settings');

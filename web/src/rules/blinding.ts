@@ -33,14 +33,11 @@ export const whyHidden = (isReviewer: boolean): string =>
     : 'because, as an administrator, you could still make yourself a reviewer';
 
 /** What asking does, a paragraph each. */
-export function consequencesOfAsking({ stage, study }: Scope, isReviewer: boolean): string[] {
-  const where = study ? 'on this study in this stage' : stage ? 'in this stage' : 'in this review';
-  const effect = `a vote or form that you hand in ${where} after a colleague’s is marked as not independent. The methods count those studies separately, and the agreement leaves that work out.`;
+export function consequencesOfAsking({ study }: Scope, isReviewer: boolean): string[] {
+  const effect = `If you then review ${study ? 'this study' : 'one of these studies'} after a colleague, your work is marked as not independent. The methods count it separately, and the agreement leaves it out.`;
   return [
-    isReviewer
-      ? `From now on, ${effect}`
-      : `The methods do not change while you do not review. If you review later, ${effect}`,
-    'Work that is already handed in keeps its mark. The Team page and the audit log show that you asked, and you cannot undo it.',
+    isReviewer ? effect : `The methods do not change while you do not review. ${effect}`,
+    'Work that is already handed in keeps its mark. Administrators and reconcilers will see that you asked. You cannot undo it.',
   ];
 }
 

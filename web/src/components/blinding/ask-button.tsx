@@ -22,7 +22,7 @@ export function AskButton({ stage, study, onAsked }: AskProps) {
   return (
     <Button
       confirm={`See your colleagues’ work ${subject}?`}
-      consequences={consequencesOfAsking({ stage, study }, hasRole('reviewer'))}
+      consequences={consequencesOfAsking({ study }, hasRole('reviewer'))}
       onClick={ask}
     >
       Ask to see {label}

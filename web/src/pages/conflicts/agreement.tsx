@@ -4,6 +4,7 @@ import { useProject } from '../../api/context';
 import { fixed } from '../../rules/rounding';
 import { Card, Empty, Loaded, Page, Table, Totals } from '../../ui/layout';
 import { useRead, useGet } from '../../api/query';
+import { DisclosuresCard } from '../../components/blinding/disclosures-card';
 import { nameOf, useMembers } from '../../components/members/members';
 
 const kappa = (value: string | null) => (value === null ? 'Undefined' : fixed(Number(value), 2));
@@ -101,6 +102,7 @@ export function AgreementPage() {
             </Card>
           ),
       )}
+      <DisclosuresCard />
     </Page>
   );
 }

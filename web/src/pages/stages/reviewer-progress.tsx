@@ -1,29 +1,32 @@
 import type { Schemas } from '@evidenced/client';
+import { useProject } from '../../api/context';
 import { HiddenNote } from '../../components/blinding/hidden-note';
 import { useBlinding } from '../../components/blinding/use-blinding';
 import { nameOf } from '../../components/members/members';
 import { Table } from '../../ui/layout';
 
-type Column = [label: string, member: Exclude<keyof Schemas['ReviewerProgress'], 'reviewerId'>];
+type Column = [label: string, count: (row: Schemas['ReviewerProgress']) => number];
 type Props = { stage: Schemas['StageView']; progress: Schemas['StageProgress']; members: Schemas['MemberView'][] };
 
 const VOTES: Column[] = [
-  ['Screened', 'screened'],
-  ['Included', 'included'],
-  ['Excluded', 'excluded'],
+  ['Screened', ({ included, excluded, hiddenVotes = 0 }) => included + excluded + hiddenVotes],
+  ['Included', (row) => row.included],
+  ['Excluded', (row) => row.excluded],
 ];
-const HIDDEN: Column = ['Hidden from you', 'hiddenVotes'];
+const HIDDEN: Column = ['Hidden from you', (row) => row.hiddenVotes ?? 0];
 const FORMS: Column[] = [
-  ['Completed', 'completed'],
-  ['Unfinished', 'incomplete'],
-  ['To update', 'needsUpdating'],
+  ['Completed', (row) => row.completed],
+  ['Unfinished', (row) => row.incomplete],
+  ['To update', (row) => row.needsUpdating],
 ];
 
 /** How much each reviewer has done in a stage, and what of it is hidden. */
 export function ReviewerProgress({ stage, progress: { reviewers, extraction }, members }: Props) {
+  const { me } = useProject();
   const isBlinded = useBlinding().isBlinded({ stage: stage.id });
   const hidesVotes = reviewers.some(({ hiddenVotes }) => hiddenVotes);
-  const hidesAnswers = isBlinded && Boolean(extraction?.inProgress);
+  const hidesAnswers =
+    isBlinded && Boolean(extraction?.inProgress) && reviewers.some(({ reviewerId }) => reviewerId !== me);
   const hidden = [hidesVotes && 'votes', hidesAnswers && 'answers'].filter(Boolean).join(' and ');
   const columns = [...(stage.profileId ? VOTES : []), ...(hidesVotes ? [HIDDEN] : []), ...(stage.formId ? FORMS : [])];
   if (reviewers.length === 0) return null;
@@ -31,10 +34,7 @@ export function ReviewerProgress({ stage, progress: { reviewers, extraction }, m
     <>
       <Table
         columns={['Reviewer', ...columns.map(([label]) => label)]}
-        rows={reviewers.map((row) => [
-          nameOf(row.reviewerId, members),
-          ...columns.map(([, member]) => row[member] ?? 0),
-        ])}
+        rows={reviewers.map((row) => [nameOf(row.reviewerId, members), ...columns.map(([, count]) => count(row))])}
       />
       {hidden && (
         <HiddenNote

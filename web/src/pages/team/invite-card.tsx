@@ -36,6 +36,7 @@ export function InviteCard() {
   const kept = returning?.roles ?? [];
   const suggested = kept.length > 0 ? [] : rolesToInvite(sizes.value ?? [], members);
   const roles = [...new Set([...kept, ...(chosen ?? suggested)])];
+  const sight = whatRolesSee(roles, isStrict);
   function choose(id: string) {
     setInvitee(id);
     setRoles(undefined);
@@ -67,7 +68,7 @@ export function InviteCard() {
                   {ROLES[role]}: {ABILITIES[role]}
                 </small>
               ))}
-              <small>{whatRolesSee(roles, isStrict)}</small>
+              {sight && <small>{sight}</small>}
               <div class="row">
                 <Button kind="primary" disabled={roles.length === 0} onClick={invite}>
                   Create a link

@@ -1,15 +1,15 @@
 import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../api/context';
-import { AskButton } from '../../components/blinding/ask-button';
-import { useBlinding } from '../../components/blinding/use-blinding';
-import { nameOf, useMembers } from '../../components/members/members';
-import { StudyLink } from '../../components/study/study-link';
+import { AskButton } from './ask-button';
+import { useBlinding } from './use-blinding';
+import { nameOf, useMembers } from '../members/members';
+import { StudyLink } from '../study/study-link';
 import { dateTime } from '../../rules/format';
 import { Card, PagedList } from '../../ui/layout';
 
 /** Who has asked to see colleagues' work. */
 export function DisclosuresCard() {
-  const { api, stages, isStrict, link } = useProject();
+  const { api, stages, isStrict, link, hasRole } = useProject();
   const members = useMembers();
   const mayAsk = useBlinding().isBlinded({});
 
@@ -24,7 +24,7 @@ export function DisclosuresCard() {
       {!isStrict && (
         <p class="muted">
           In this review, administrators and reconcilers need not ask, so nothing records what they saw.{' '}
-          <a href={link('settings')}>Turn on strict blinding</a> to change that.
+          {hasRole('admin') && <a href={link('settings')}>Turn on strict blinding</a>}
         </p>
       )}
       <PagedList load={(page) => api.get('/disclosures', {}, page)} empty={isStrict && 'Nobody has asked.'}>
