@@ -194,6 +194,26 @@ test('one review is shown by time, by dose and by sex, and nobody counts twice',
   await verified(review);
 });
 
+test('outcomes that run in opposite directions have subtotals, and no total', async () => {
+  const counts = (outcome: string, direction: string, events: number[]) =>
+    trialWith({ '1 year': [{ events }] }, { outcome: { outcome, direction } });
+  const review = await extracted(counts('Relapse', 'lower', [10, 20]), counts('Cure', 'higher', [40, 20]));
+  const both = { outcomes: ['Relapse', 'Cure'], subgroupsWithin: 'outcome', totals: 'all' };
+  const result = await pooled(review, await confirm(review, both));
+  assert.deepEqual(subtotals(result).sort(), ['Cure: 2', 'Relapse: 0.5']);
+  assert.deepEqual([result.pooled, result.subgroupTest], [undefined, undefined]);
+  assert.match(result.warning!, /^There is no total, because lower is better for some/);
+  assert.doesNotMatch(result.forestSvg, /Favours/);
+});
+
+test('a proposal takes the direction that most studies state', async () => {
+  const pain = trialWith({ '8 weeks': [30, 38] }, { outcome: LOWER });
+  const ease = trialWith({ '8 weeks': [38, 30] }, { outcome: { ...LOWER, direction: 'higher' } });
+  const review = await extracted(ease, pain, pain);
+  const result = await pooled(review, await confirm(review));
+  assert.deepEqual([rounded(result.pooled), result.rows.map((row) => !!row.reversed)], [-0.8, [true, false, false]]);
+});
+
 test('a question about the experiment forms subgroups and is a moderator, in three levels', async () => {
   const experiment = (species: string, mean: number, at: number): Tree => ({
     experiment: `Experiment ${at}`,

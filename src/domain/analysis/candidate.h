@@ -58,6 +58,7 @@ struct evd_candidate {
     bool is_unknown_change;          /* a change from baseline whose direction nobody has stated */
     bool is_change_negated;
     bool has_other_unit; /* and is not converted, because its scale is a subgroup of its own */
+    bool is_opposed;     /* its subgroup runs the other way than the analysis, and is not reversed */
     bool shares_control; /* with a candidate in another subgroup */
     bool is_selected;
 };
@@ -103,7 +104,7 @@ bool evd_names_are_disjoint(struct evd_term a, struct evd_term b);
 /** Its participants, or its person-time. */
 double evd_candidate_size(const struct evd_candidate *candidate);
 
-/** 1 or -1 for a change that has this sign in both arms, after any reversal. Otherwise 0. */
+/** 1 or -1 for a change that has this sign in both arms, in the direction of the analysis. Otherwise 0. */
 int evd_candidate_change_sign(const struct evd_candidate *candidate);
 
 /** Gives the study a reason instead of rows. */

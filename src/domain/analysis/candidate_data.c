@@ -201,29 +201,36 @@ static struct evd_obstacle convert_unit(struct evd_candidate *candidate, const s
     return plain(EVD_POOLED);
 }
 
-/* A reviewer's answer comes first, then the lead's word on the scale, then the review's list of outcomes. */
-static int direction_of(const struct evd_study_result *result, const struct evd_analysis_rules *rules) {
-    const struct evd_analysis_scale *scale = evd_uuid_map_get(&rules->scales, result->unit.key);
-    bool is_main_scale = evd_terms_equal(result->unit, rules->unit);
-    int stated = is_main_scale ? rules->definition->better.value : scale == NULL ? 0 : scale->better.value;
-    /* Two listed outcomes, such as death and survival, may share a unit and run in opposite directions. */
-    bool may_override =
-        !result->states_better && (!is_main_scale || evd_terms_equal(result->outcome, rules->only_outcome));
-    return stated != 0 && may_override ? stated : result->better;
+/* An SMD or a converted mean difference is reversed instead, so that it can join a total. */
+static bool keeps_own_direction(const struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
+    struct evd_term unit = candidate->first->unit;
+    bool is_other_scale = !evd_analysis_has_same_scale(rules, unit);
+    if (rules->definition->subgroups_within.value == EVD_WITHIN_OUTCOME)
+        return rules->measure != EVD_META_SMD && !(rules->measure == EVD_META_MD && is_other_scale);
+    return is_other_scale && stands_apart(unit, rules) && (candidate->has_other_unit || rules->measure == EVD_META_ROM);
+}
+
+static int wanted_direction(const struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
+    return candidate->is_opposed ? evd_direction_reversed(rules->better) : rules->better;
 }
 
 static struct evd_obstacle align_scale(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
     const struct evd_study_result *result = candidate->first;
     bool is_of_means = evd_meta_measure_info(rules->measure)->kind == EVD_META_MEANS;
     bool is_other_scale = is_of_means && !evd_analysis_has_same_scale(rules, result->unit);
-    int better = direction_of(result, rules);
+    int better = evd_analysis_direction(rules, result);
     if (better == 0 || rules->better == 0)
         return is_other_scale
                    ? naming(EVD_UNPOOLED_UNKNOWN_DIRECTION, better == 0 ? result->unit : rules->unit, rules->arena)
                    : plain(EVD_POOLED);
-    candidate->data.is_reversed = better != rules->better;
+    candidate->data.is_reversed = better != wanted_direction(candidate, rules);
     bool may_reverse = rules->measure == EVD_META_SMD || (rules->measure == EVD_META_MD && is_other_scale);
-    return plain(candidate->data.is_reversed && !may_reverse ? EVD_UNPOOLED_OTHER_DIRECTION : EVD_POOLED);
+    if (!candidate->data.is_reversed || may_reverse) return plain(EVD_POOLED);
+    return obstacle(
+        EVD_UNPOOLED_OTHER_DIRECTION,
+        rules->measure == EVD_META_ROM && is_other_scale
+            ? EVD_TEXT("A ratio of means cannot be reversed. Use an SMD, or subgroups by scale with only subtotals.")
+            : EVD_TEXT("If that is a mistake, correct the direction in its extraction or in this analysis."));
 }
 
 /* Which way its changes run as they were entered, or 0. The scale's own direction does not tell. */
@@ -233,11 +240,13 @@ static int direction_of_change(const struct evd_candidate *candidate, const stru
                                       *general = evd_uuid_map_get(&rules->changes, evd_uuid_nil());
     bool is_same_scale = evd_analysis_has_same_scale(rules, result->unit);
     if (own != NULL) return own->better.value;
+    if (candidate->is_opposed) return 0;
     if (is_same_scale && result->states_better && rules->better != 0 && result->better != rules->better)
         return result->better;
     /* On a scale that runs the other way, a difference and an improvement may have other signs than on the main one. */
-    return general != NULL && (is_same_scale || direction_of(result, rules) == rules->better) ? general->better.value
-                                                                                              : 0;
+    return general != NULL && (is_same_scale || evd_analysis_direction(rules, result) == rules->better)
+               ? general->better.value
+               : 0;
 }
 
 static struct evd_obstacle align_change(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
@@ -246,13 +255,16 @@ static struct evd_obstacle align_change(struct evd_candidate *candidate, const s
     candidate->is_unknown_change = better == 0;
     if (better == 0) return align_scale(candidate, rules);
     if (rules->better == 0) return naming(EVD_UNPOOLED_UNKNOWN_DIRECTION, rules->unit, rules->arena);
-    bool follows_scale = !evd_analysis_has_same_scale(rules, result->unit) && direction_of(result, rules) == better;
-    candidate->data.is_reversed = better != rules->better;
+    bool follows_scale =
+        !evd_analysis_has_same_scale(rules, result->unit) && evd_analysis_direction(rules, result) == better;
+    candidate->data.is_reversed = better != wanted_direction(candidate, rules);
     candidate->is_change_negated = candidate->data.is_reversed && !follows_scale;
     return plain(EVD_POOLED);
 }
 
 static struct evd_obstacle align_direction(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
+    candidate->is_opposed =
+        keeps_own_direction(candidate, rules) && evd_subgroup_is_opposed(rules, candidate->study, candidate->first);
     candidate->data.is_change =
         candidate->first->score == EVD_SCORE_CHANGE && evd_meta_measure_info(rules->measure)->kind == EVD_META_MEANS;
     return candidate->data.is_change ? align_change(candidate, rules) : align_scale(candidate, rules);

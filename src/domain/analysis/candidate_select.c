@@ -213,7 +213,7 @@ static void note_subgroups(const struct evd_candidate *candidate, struct evd_can
 int evd_candidate_change_sign(const struct evd_candidate *candidate) {
     double treated = candidate->data.intervention.mean, control = candidate->data.comparator.mean;
     if (!candidate->data.is_change || treated * control <= 0) return 0;
-    return (treated > 0) != candidate->data.is_reversed ? 1 : -1;
+    return (treated > 0) != (candidate->data.is_reversed != candidate->is_opposed) ? 1 : -1;
 }
 
 static struct evd_obstacle unknown_change(const struct evd_candidate *candidate, struct evd_arena *arena) {

@@ -23,8 +23,9 @@ void evd_obstacle_add_name(struct evd_obstacle *obstacle, struct evd_term name, 
     if (obstacle->name_count == MOST_NAMES) return;
     if (obstacle->names == NULL) obstacle->names = EVD_NEW_ARRAY(arena, struct evd_term, MOST_NAMES);
     obstacle->names[obstacle->name_count++] = name;
-    obstacle->detail =
-        evd_names_join(obstacle->detail, "; ", evd_term_is_empty(name) ? EVD_TEXT("none stated") : name.name, arena);
+    bool is_scale = obstacle->reason == EVD_UNPOOLED_UNKNOWN_DIRECTION;
+    if (evd_term_is_empty(name)) name.name = is_scale ? EVD_TEXT("the unnamed one") : EVD_TEXT("none stated");
+    obstacle->detail = evd_names_join(obstacle->detail, "; ", name.name, arena);
 }
 
 bool evd_obstacle_is_finding(struct evd_obstacle obstacle) {

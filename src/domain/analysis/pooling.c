@@ -12,7 +12,8 @@ struct run {
     /* What the studies gave. */
     struct evd_analysis_rows rows;
     bool has_final_scores, has_unknown_change;
-    size_t rises, falls; /* the changes that have one sign in both arms */
+    bool has_aligned, has_opposed; /* rows that are shown in the analysis's direction, and in the other */
+    size_t rises, falls;           /* the changes that have one sign in both arms */
 };
 
 static struct evd_candidates candidates_of(const struct run *run, const struct evd_study_data *study,
@@ -45,6 +46,8 @@ static void note_scores(struct run *run, struct evd_candidates selected) {
         const struct evd_candidate *each = selected.items[i];
         run->has_final_scores |= !each->data.is_change;
         run->has_unknown_change |= each->is_unknown_change;
+        run->has_aligned |= !each->is_opposed;
+        run->has_opposed |= each->is_opposed;
         run->rises += evd_candidate_change_sign(each) > 0;
         run->falls += evd_candidate_change_sign(each) < 0;
     }
@@ -91,7 +94,7 @@ static void add_studies(struct run *run) {
     size_t at = 0;
     run->rows = evd_analysis_rows_new(&run->rules, run->form);
     run->pooling->overlap = EVD_OVERLAP_NONE;
-    run->has_unknown_change = false;
+    run->has_unknown_change = run->has_aligned = run->has_opposed = false;
     for (const struct evd_study_data *study = run->form->studies; study != NULL; study = study->next)
         risks[at++] = evd_risk_of(&run->rules, run->bias_form, study->id);
     for (size_t pass = is_by_bias ? EVD_JUDGEMENT_LOW : (size_t)EVD_JUDGEMENTS; pass <= EVD_JUDGEMENTS; pass++) {
@@ -126,6 +129,16 @@ static void drop_rows(struct run *run) {
                                     run->rules.arena);
 }
 
+static bool mixes_directions(const struct run *run) {
+    return run->has_aligned && run->has_opposed;
+}
+
+/* The direction that holds for every row as it is shown, or 0. */
+static int shown_direction(const struct run *run) {
+    if (run->has_unknown_change || mixes_directions(run)) return 0;
+    return run->has_opposed ? evd_direction_reversed(run->rules.better) : run->rules.better;
+}
+
 static void take_rows(const struct run *run) {
     const struct evd_analysis_definition *definition = run->rules.definition;
     const struct evd_analysis_rows *rows = &run->rows;
@@ -134,7 +147,7 @@ static void take_rows(const struct run *run) {
     pooling->view.rows.items = rows->views;
     pooling->view.rows.count = rows->count;
     pooling->details = rows->details;
-    pooling->better = run->has_unknown_change ? 0 : run->rules.better;
+    pooling->better = shown_direction(run);
     pooling->subgroup_order = evd_analysis_rows_subgroup_order(rows);
     pooling->unit = has_unit && !rows->has_other_unit ? definition->unit : EVD_TEXT("");
     pooling->outcome = rows->outcome;
@@ -163,7 +176,8 @@ static enum evd_meta_model model_of(const struct evd_analysis_definition *defini
 static enum evd_meta_totals totals_of(const struct run *run) {
     int wanted = run->rules.definition->totals.value;
     if (wanted == EVD_TOTALS_NONE) return EVD_META_NO_TOTALS;
-    if (wanted != EVD_TOTALS_SUBTOTALS && run->pooling->overlap == EVD_OVERLAP_NONE) return EVD_META_ALL_TOTALS;
+    if (wanted != EVD_TOTALS_SUBTOTALS && run->pooling->overlap == EVD_OVERLAP_NONE && !mixes_directions(run))
+        return EVD_META_ALL_TOTALS;
     return run->pooling->subgroup_by.size_bytes > 0 ? EVD_META_SUBTOTALS_ONLY : EVD_META_NO_TOTALS;
 }
 
@@ -190,8 +204,8 @@ static struct evd_meta_settings settings_of(const struct run *run) {
         .is_hartung_knapp = definition->hartung_knapp,
         .has_subgroups = run->pooling->subgroup_by.size_bytes > 0,
         .totals = totals_of(run),
-        .omits_subgroup_test =
-            run->pooling->overlap != EVD_OVERLAP_NONE || rows->has_combined_total || rows->has_other_unit,
+        .omits_subgroup_test = run->pooling->overlap != EVD_OVERLAP_NONE || rows->has_combined_total ||
+                               rows->has_other_unit || mixes_directions(run),
         .moderators = moderators_of(run),
         .moderator_count = rows->question_count};
     if (rows->has_combined_total && settings.totals == EVD_META_ALL_TOTALS) {
@@ -232,6 +246,8 @@ static struct evd_text warning_of(const struct run *run) {
         return EVD_TEXT("There is no total, because subgroups share a control. Choose to divide or to combine it.");
     if (definition->totals.value == EVD_TOTALS_ALL && pooling->overlap != EVD_OVERLAP_NONE)
         return EVD_TEXT("There is no total, because some participants are in several subgroups.");
+    if (definition->totals.value == EVD_TOTALS_ALL && mixes_directions(run))
+        return EVD_TEXT("There is no total, because lower is better for some outcomes and higher for others.");
     if (definition->moderators.count > run->rows.question_count)
         return EVD_TEXT("There is no meta-regression, because the form does not ask one of its questions as a number "
                         "or a choice about the study, the experiment or the arm.");

@@ -13,6 +13,7 @@ struct group {
     const struct evd_form_data *form;
     struct evd_text intervention, comparator;
     struct evd_name_tally times, units, subgroups;
+    struct evd_name_tally units_by_direction[EVD_END_OF_benefit_direction];
     size_t giving[EVD_END_OF_effect_measure], scores[EVD_END_OF_score_type];
 };
 
@@ -33,6 +34,7 @@ static struct group *add_to_group(struct evd_name_tally *tally, struct evd_term 
     evd_name_tally_add(&group->times, result->time, study, arena);
     if (!evd_term_is_empty(participants)) evd_name_tally_add(&group->subgroups, participants, study, arena);
     evd_name_tally_add(&group->units, result->unit, study, arena)->is_better[result->better] = true;
+    evd_name_tally_add(&group->units_by_direction[result->better], result->unit, study, arena);
     group->scores[result->score]++;
     for (int measure = EVD_EFFECT_RR; measure < EVD_END_OF_effect_measure; measure++)
         group->giving[measure] += evd_study_result_gives(result, measure);
@@ -210,6 +212,20 @@ static struct evd_texts times_of(const struct evd_name_tally *sorted, size_t stu
     return times;
 }
 
+static size_t studies_stating(const struct group *group, int better, struct evd_term unit) {
+    const struct evd_name_tally *units = &group->units_by_direction[better];
+    const struct evd_name_count *found = units->count == 0 ? NULL : evd_uuid_map_get(&units->by_key, unit.key);
+    return found == NULL ? 0 : found->study_count;
+}
+
+/* The direction that most studies state for the unit. 0 for a tie. */
+static int usual_direction(const struct group *group, struct evd_term unit) {
+    size_t lower = studies_stating(group, EVD_BENEFIT_LOWER, unit),
+           higher = studies_stating(group, EVD_BENEFIT_HIGHER, unit);
+    if (lower == higher) return 0;
+    return lower > higher ? EVD_BENEFIT_LOWER : EVD_BENEFIT_HIGHER;
+}
+
 /* The measure that most results give, at the time and in the unit that most studies use. */
 static struct evd_analysis_proposal proposal_of(struct evd_name_count *comparison, const struct evd_review_data *data,
                                                 const struct survey *survey) {
@@ -236,7 +252,7 @@ static struct evd_analysis_proposal proposal_of(struct evd_name_count *compariso
         .times = times,
         .measure = evd_name_of(measure),
         .unit = unit->name,
-        .better = unit->better,
+        .better = evd_name_of(usual_direction(group, group->units.items[0]->term)),
         .model = evd_name_of(EVD_POOLING_REML),
         .bias_form = bias_form_for(group->form, data)};
     if (measure == EVD_EFFECT_SMD &&

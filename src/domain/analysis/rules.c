@@ -45,6 +45,17 @@ bool evd_analysis_has_same_scale(const struct evd_analysis_rules *rules, struct 
            is_physical(unit.name) && is_physical(rules->unit.name);
 }
 
+/* A reviewer's answer comes first, then the lead's word on the scale, then the review's list of outcomes. */
+int evd_analysis_direction(const struct evd_analysis_rules *rules, const struct evd_study_result *result) {
+    const struct evd_analysis_scale *scale = evd_uuid_map_get(&rules->scales, result->unit.key);
+    bool is_main_scale = evd_terms_equal(result->unit, rules->unit);
+    int stated = is_main_scale ? rules->definition->better.value : scale == NULL ? 0 : scale->better.value;
+    /* Two listed outcomes, such as death and survival, may share a unit and run in opposite directions. */
+    bool may_override =
+        !result->states_better && (!is_main_scale || evd_terms_equal(result->outcome, rules->only_outcome));
+    return stated != 0 && may_override ? stated : result->better;
+}
+
 /* Times. */
 
 struct evd_term evd_time_keyed_by_length(struct evd_term time) {
@@ -215,6 +226,18 @@ struct evd_subgroup evd_subgroup_of_result(const struct evd_analysis_rules *rule
                                  .size = follow_up.kind == EVD_FOLLOW_UP_UNKNOWN ? INFINITY : follow_up.length};
 }
 
+static bool has_own_directions(const struct evd_analysis_rules *rules) {
+    int within = rules->definition->subgroups_within.value;
+    return rules->better != 0 && (within == EVD_WITHIN_OUTCOME || within == EVD_WITHIN_SCALE);
+}
+
+bool evd_subgroup_is_opposed(const struct evd_analysis_rules *rules, evd_uuid study,
+                             const struct evd_study_result *result) {
+    if (!has_own_directions(rules)) return false;
+    const int *better = evd_uuid_map_get(&rules->directions, evd_subgroup_of_result(rules, study, result).term.key);
+    return better != NULL && *better != rules->better;
+}
+
 /* Preparing the look-ups. Of equal names, the first wins. */
 
 static struct evd_uuid_map map_for(size_t count, struct evd_arena *arena) {
@@ -298,6 +321,22 @@ static int first_direction(const struct evd_analysis_rules *rules, const struct 
     return has_own_scale ? of_change : of_other_scale;
 }
 
+static void index_directions(struct evd_analysis_rules *rules, const struct evd_form_data *form) {
+    rules->directions = map_for(EVD_LIMIT_ANALYSIS_NAMES, rules->arena);
+    for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next)
+        for (size_t i = 0; i < study->result_count; i++) {
+            const struct evd_study_result *each = &study->results[i];
+            const int better = evd_analysis_direction(rules, each);
+            if (better == 0 || !evd_study_result_is_of_outcome(rules, study->id, each)) continue;
+            struct evd_arena_mark mark = evd_arena_mark(rules->arena);
+            const evd_uuid key = evd_subgroup_of_result(rules, study->id, each).term.key;
+            evd_arena_rewind(rules->arena, mark);
+            const int *known = evd_uuid_map_get(&rules->directions, key);
+            if (known == NULL || (*known != better && better == rules->better))
+                evd_uuid_map_put(&rules->directions, key, evd_arena_copy(rules->arena, &better, sizeof better));
+        }
+}
+
 static enum evd_meta_measure measure_of(const struct evd_analysis_definition *definition) {
     static const enum evd_meta_measure measures[EVD_END_OF_effect_measure] = {
         [EVD_EFFECT_RR] = EVD_META_RR,     [EVD_EFFECT_OR] = EVD_META_OR,
@@ -340,5 +379,6 @@ struct evd_analysis_rules evd_analysis_rules_of(const struct evd_analysis_defini
     index_lists(&rules);
     find_subgroup_question(&rules, form);
     if (rules.better == 0) rules.better = first_direction(&rules, form);
+    if (has_own_directions(&rules)) index_directions(&rules, form);
     return rules;
 }

@@ -18,6 +18,7 @@ struct evd_analysis_rules {
     struct evd_sorted_names names;
     /* To the items of the sorting and the definition. Outcomes and times have the keys of the review's own names. */
     struct evd_uuid_map arms, outcomes, times, scales, changes, subgroups, bias_results;
+    struct evd_uuid_map directions; /* of subgroups by outcome or scale: to the benefit_direction of their results */
     struct evd_term unit;
     struct evd_term only_outcome; /* empty if the definition names several */
     enum evd_meta_measure measure;
@@ -35,8 +36,15 @@ struct evd_analysis_rules evd_analysis_rules_of(const struct evd_analysis_defini
 
 bool evd_analysis_has_outcome(const struct evd_analysis_rules *rules, evd_uuid study, struct evd_term outcome);
 
+static inline int evd_direction_reversed(int better) {
+    return better == EVD_BENEFIT_LOWER ? EVD_BENEFIT_HIGHER : EVD_BENEFIT_LOWER;
+}
+
 /** Is it the analysis's unit, or a physical unit like it, so that it runs in the same direction? */
 bool evd_analysis_has_same_scale(const struct evd_analysis_rules *rules, struct evd_term unit);
+
+/** The benefit_direction of its outcome on its scale, or 0. */
+int evd_analysis_direction(const struct evd_analysis_rules *rules, const struct evd_study_result *result);
 
 /* Of a study's times that do not count, the one that comes first here is reported. */
 enum evd_time_status {
@@ -73,6 +81,10 @@ struct evd_subgroup evd_subgroup_named(const struct evd_analysis_rules *rules, s
 struct evd_subgroup evd_subgroup_of_arm(const struct evd_analysis_rules *rules, const struct evd_study_arm *arm);
 struct evd_subgroup evd_subgroup_of_result(const struct evd_analysis_rules *rules, evd_uuid study,
                                            const struct evd_study_result *result);
+
+/** Is it in a subgroup by outcome or scale in which every known direction is the opposite of the analysis's? */
+bool evd_subgroup_is_opposed(const struct evd_analysis_rules *rules, evd_uuid study,
+                             const struct evd_study_result *result);
 
 /** The name of its participants without that of its experiment. Empty for everybody. */
 struct evd_term evd_study_result_participants(const struct evd_study_result *result, struct evd_arena *arena);
