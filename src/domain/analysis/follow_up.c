@@ -113,7 +113,8 @@ struct evd_follow_up evd_follow_up_of(struct evd_text name) {
         return (struct evd_follow_up){.kind = EVD_FOLLOW_UP_BASELINE};
     if (reading.number_count == 0 || reading.names_baseline || reading.has_baseline_word) return unknown;
     if (reading.unit_count == 1)
-        return (struct evd_follow_up){.kind = EVD_FOLLOW_UP_DAYS, .length = reading.number * reading.unit_days};
+        return (struct evd_follow_up){
+            .kind = EVD_FOLLOW_UP_DAYS, .length = reading.number * reading.unit_days, .unit_days = reading.unit_days};
     if (reading.has_baseline_remark) return (struct evd_follow_up){.kind = EVD_FOLLOW_UP_BASELINE};
     /* "Visit 2" is no length of time. */
     bool is_bare = is_digit(name.bytes[0]) && is_digit(name.bytes[name.size_bytes - 1]);

@@ -251,7 +251,8 @@ static struct evd_text warning_of(const struct run *run) {
     if (definition->moderators.count > run->rows.question_count)
         return EVD_TEXT("There is no meta-regression, because the form does not ask one of its questions as a number "
                         "or a choice about the study, the experiment or the arm.");
-    return evd_pooling_regression_refusal(meta, run->rules.arena);
+    const struct evd_text refusal = evd_pooling_regression_refusal(meta, run->rules.arena);
+    return refusal.size_bytes > 0 ? refusal : evd_analysis_rows_similar_times(&run->rows);
 }
 
 static struct evd_text subgroup_heading(const struct run *run) {
@@ -292,6 +293,7 @@ struct evd_pooling *evd_analysis_pool(const struct evd_analysis *analysis, const
         .studies = {EVD_NEW_ARRAY(arena, struct evd_analysis_study, form->study_count), form->study_count}};
     find_rows(&run);
     if (run.rows.count > EVD_LIMIT_ANALYSIS_ROWS) drop_rows(&run);
+    evd_analysis_rows_mark_unstated_doses(&run.rows);
     take_rows(&run);
     pooling->meta = evd_meta_analyse(settings_of(&run), run.rows.items, run.rows.count, arena);
     pooling->view.warning = warning_of(&run);

@@ -3,7 +3,9 @@
 #include "evidenced/records/list.h"
 
 #include <assert.h>
+#include <ctype.h>
 #include <math.h>
+#include <string.h>
 
 static void find_questions(struct evd_analysis_rows *rows) {
     const struct evd_texts wanted = rows->rules->definition->moderators;
@@ -186,6 +188,9 @@ static struct evd_text experiment_name(const struct evd_candidate *candidate, st
 static struct evd_text only_participants(const struct evd_analysis_rows *rows, const struct source *source) {
     const struct evd_term first = source->items[0]->participants;
     if (rows->rules->definition->subgroups_within.value == EVD_WITHIN_PARTICIPANTS) return EVD_TEXT("");
+    /* A single group has a name even if it is the whole sample. */
+    if (source->items[0]->first->type > EVD_RESULT_ESTIMATE && evd_sex_of(first.name) == EVD_SEX_UNNAMED)
+        return EVD_TEXT("");
     for (size_t i = 1; i < source->count; i++)
         if (!evd_terms_equal(source->items[i]->participants, first)) return EVD_TEXT("");
     return first.name;
@@ -241,6 +246,48 @@ void evd_analysis_rows_add(struct evd_analysis_rows *rows, const struct evd_stud
         rows->total_items[rows->total_count++] = row_of(rows, &source);
         rows->has_combined_total = true;
     }
+}
+
+static bool adds_dose(struct evd_text name, struct evd_text bare) {
+    if (name.size_bytes <= bare.size_bytes ||
+        !evd_text_equal_ignoring_case((struct evd_text){name.bytes, bare.size_bytes}, bare))
+        return false;
+    size_t at = bare.size_bytes;
+    while (at < name.size_bytes && strchr(" ,(", name.bytes[at]) != NULL)
+        at++;
+    return at > bare.size_bytes && at < name.size_bytes && isdigit((unsigned char)name.bytes[at]);
+}
+
+void evd_analysis_rows_mark_unstated_doses(struct evd_analysis_rows *rows) {
+    assert(rows->count <= EVD_LIMIT_ANALYSIS_ROWS);
+    if (rows->rules->definition->subgroups_within.value != EVD_WITHIN_ARM) return;
+    for (size_t i = 0; i < rows->subgroup_count; i++) {
+        struct evd_subgroup *each = &rows->subgroups[i];
+        if (each->listed != EVD_NOT_LISTED || each->size != 0) continue;
+        for (size_t at = 0; at < rows->subgroup_count; at++)
+            each->is_unstated |= adds_dose(rows->subgroups[at].term.name, each->term.name);
+        for (size_t at = 0; each->is_unstated && at < rows->count; at++)
+            rows->items[at].is_subgroup_unstated |= evd_text_equal(rows->items[at].subgroup, each->term.name);
+    }
+}
+
+struct evd_text evd_analysis_rows_similar_times(const struct evd_analysis_rows *rows) {
+    if (rows->rules->definition->subgroups_within.value != EVD_WITHIN_TIME) return (struct evd_text){0};
+    for (size_t i = 0; i < rows->subgroup_count; i++)
+        for (size_t j = i + 1; j < rows->subgroup_count; j++) {
+            const struct evd_subgroup *a = &rows->subgroups[i], *b = &rows->subgroups[j];
+            if (a->listed != EVD_NOT_LISTED || b->listed != EVD_NOT_LISTED ||
+                !(fabs(a->size - b->size) < EVD_NEAR_TIME * fmax(a->size, b->size)))
+                continue;
+            const struct evd_text first = evd_text_cut(a->term.name, 80), second = evd_text_cut(b->term.name, 80);
+            if (evd_follow_up_of(first).unit_days != evd_follow_up_of(second).unit_days)
+                return evd_text_print(
+                    rows->rules->arena,
+                    "“" EVD_TEXT_FMT "” and “" EVD_TEXT_FMT
+                    "” are separate subgroups. Sort them as one time, or list them to keep them apart.",
+                    EVD_TEXT_ARG(first), EVD_TEXT_ARG(second));
+        }
+    return (struct evd_text){0};
 }
 
 static bool comes_before(const struct evd_subgroup *a, const struct evd_subgroup *b) {

@@ -8,9 +8,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* 12 weeks are a little less than 3 months, so a window's neighbours are reported. */
-static const double near_miss = 0.1;
-
 bool evd_word_is_among(struct evd_text word, const char *list) {
     for (; *list != '\0'; list += strcspn(list, "|") + 1)
         if (evd_text_equal_ignoring_case(word, (struct evd_text){list, strcspn(list, "|")})) return true;
@@ -79,7 +76,7 @@ static enum evd_time_status place_in_window(const struct evd_time_window *window
     if (time.kind == EVD_FOLLOW_UP_UNKNOWN || (from.length > 0 && from.kind != time.kind) ||
         (to.length > 0 && to.kind != time.kind) || (best.length > 0 && best.kind != time.kind))
         return EVD_TIME_UNSORTED;
-    if (time.length < first * (1 - near_miss) || time.length > last * (1 + near_miss)) return EVD_TIME_EXCLUDED;
+    if (time.length < first * (1 - EVD_NEAR_TIME) || time.length > last * (1 + EVD_NEAR_TIME)) return EVD_TIME_EXCLUDED;
     if (time.length < first || time.length > last) return EVD_TIME_OTHER;
     /* After all listed times. Of two that are equally near, the later. */
     double distance = best.length > 0 ? fabs(time.length - best.length) : 0;

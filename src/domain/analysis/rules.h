@@ -10,6 +10,9 @@
 #define EVD_NO_QUESTION SIZE_MAX
 #define EVD_NOT_LISTED  SIZE_MAX
 
+/* 12 weeks are a little less than 3 months, so times that differ by less than this share are reported. */
+#define EVD_NEAR_TIME 0.1
+
 /* What divides a study between subgroups. */
 enum evd_split { EVD_SPLIT_NONE, EVD_SPLIT_RESULTS, EVD_SPLIT_ARMS };
 

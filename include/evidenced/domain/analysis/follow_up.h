@@ -13,7 +13,8 @@ enum evd_follow_up_kind {
 
 struct evd_follow_up {
     enum evd_follow_up_kind kind;
-    double length; /* above 0 for days and numbers, otherwise 0. A year has 365.25 days and 12 months */
+    double length;    /* above 0 for days and numbers, otherwise 0. A year has 365.25 days and 12 months */
+    double unit_days; /* 7 for "12 weeks". 0 without a unit */
 };
 
 /** Reads English names, and ignores what is in brackets. Whatever leaves a doubt is unknown. */

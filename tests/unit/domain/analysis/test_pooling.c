@@ -357,6 +357,29 @@ START_TEST(a_label_says_who_is_in_the_row) {
 }
 END_TEST
 
+START_TEST(an_arm_without_a_dose_is_not_in_the_test_between_doses) {
+    const struct example example = {.settings = BY("arm") ",'sharedControl':'divided'",
+                                    .arms = {A("D 5 mg"), A("P"), A("D 10 mg"), A("D")},
+                                    .results = FOUR};
+    evd_arena_init(&arena, EVD_LIMIT_CALL_ARENA_BYTES);
+    ck_assert_uint_eq(pool(&example)->meta.subgroup_count, 3);
+    ck_assert_uint_eq(pool(&example)->meta.subgroup_test.df, 1);
+    evd_arena_done(&arena);
+}
+END_TEST
+
+START_TEST(subgroups_of_nearly_one_time_are_a_warning) {
+    struct example example = {.settings = BY("time") ",'window':{'to':'1 year'}",
+                              .arms = TWO,
+                              .results = {PAIR(1, .time = "12 weeks"), PAIR(2, .time = "3 months")}};
+    evd_arena_init(&arena, EVD_LIMIT_CALL_ARENA_BYTES);
+    ck_assert(evd_text_starts_with(pool(&example)->view.warning, EVD_TEXT("“12 weeks” and “3 months” are separate")));
+    example.results[2].time = example.results[3].time = "13 weeks";
+    ck_assert_uint_eq(pool(&example)->view.warning.size_bytes, 0);
+    evd_arena_done(&arena);
+}
+END_TEST
+
 static size_t below(uint64_t *state, size_t limit) {
     *state = *state * 6364136223846793005U + 1442695040888963407U;
     return (size_t)(*state >> 33U) % limit;
@@ -473,8 +496,9 @@ START_TEST(one_row_more_than_the_limit_pools_nothing_and_names_the_limit) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: from gold to rows", a_study_gives_its_rows_or_a_reason, a_label_says_who_is_in_the_row,
-              changes_favour_no_arm_until_their_direction_is_stated,
+EVD_TEST_MAIN("domain: from gold to rows", a_study_gives_its_rows_or_a_reason,
+              subgroups_of_nearly_one_time_are_a_warning, an_arm_without_a_dose_is_not_in_the_test_between_doses,
+              a_label_says_who_is_in_the_row, changes_favour_no_arm_until_their_direction_is_stated,
               combined_arms_have_the_sd_of_all_their_participants, no_total_holds_a_participant_twice,
               swapping_the_arms_or_reversing_the_scale_mirrors_the_result,
               one_row_more_than_the_limit_pools_nothing_and_names_the_limit)
