@@ -15,6 +15,7 @@ import { CASES, estimated, means, trial } from './support/pooling.js';
 import { cells, complete, exported, type Tree } from './support/results.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
+import { TRIAL_QUESTIONS, trialWith } from './support/trials.js';
 import { verified } from './support/upgrade.js';
 
 let daemon: Daemon;
@@ -386,6 +387,31 @@ test('another form judges the result by its outcome and time, and the methods na
     }),
   );
   assert.match((await pooled(review, id)).methods, /high risk of bias were left out/);
+});
+
+test('a row has the risk of bias of its own time', async () => {
+  const review = await reviewOf(daemon, [trialWith({ '8 weeks': [30, 38], '1 year': [34, 38] })], TRIAL_QUESTIONS),
+    person = await review.member('reviewer');
+  Object.assign(
+    review,
+    await review.addForm({ target: 1 }, [
+      { id: 'judged', label: 'Results', kind: 'unit' },
+      { ...choice('biasOverall', 'judged', 'Low', 'High'), id: 'risk' },
+    ] as typeof QUESTIONS),
+  );
+  const instances = [
+    { judged: 'Pain at 8 weeks', risk: 'Low' },
+    { judged: 'Pain at 1 year', risk: 'High' },
+  ];
+  await complete(review, person, review.studies[0]!, { judged: { instances } });
+  await approve(review);
+  const id = await confirm(review, { biasFormId: review.form, times: ['8 weeks', '1 year'], withoutHighRisk: true });
+  const risks = async () => (await pooled(review, id)).rows.map((row) => `${row.time} ${row.riskOfBias}`);
+  assert.deepEqual(await risks(), ['8 weeks Low']);
+  const { analysis } = await pooled(review, id),
+    definition = { ...analysis.definition, withoutHighRisk: false, subgroupsWithin: 'time' };
+  await body(review.admin.post(`${review.path}/analyses/${id}`, { baseVersion: 1, definition }));
+  assert.deepEqual((await risks()).sort(), ['1 year High', '8 weeks Low']);
 });
 
 test('the experiments of a paper are one row, or are counted apart from its studies', async () => {

@@ -87,16 +87,32 @@ static struct evd_analysis_study add_study(struct run *run, const struct evd_stu
     return (struct evd_analysis_study){.id = study->id, .label = study->label};
 }
 
+/* Where it decides about the whole study: the worst risk of the results that it would give. */
+static struct evd_risk risk_of_study(const struct run *run, const struct evd_study_data *study) {
+    const struct evd_analysis_rules *rules = &run->rules;
+    if (!rules->definition->without_high_risk && !rules->definition->subgroups_by_bias) return (struct evd_risk){0};
+    struct evd_risk risk = evd_risk_of(rules, run->bias_form, study->id, (struct evd_candidates){0});
+    if (risk.judgements == NULL || study->reason != EVD_NOT_OMITTED) return risk;
+    struct evd_arena_mark mark = evd_arena_mark(rules->arena);
+    const struct evd_study_parts parts = evd_study_parts_of(rules, study, evd_candidates_find(rules, study, NULL),
+                                                            &(struct evd_analysis_study){.id = study->id});
+    if (parts.count > 0) risk = (struct evd_risk){0};
+    for (size_t i = 0; i < parts.count; i++)
+        risk = evd_risk_worse(risk, evd_risk_of(rules, run->bias_form, study->id, parts.items[i].selected));
+    evd_arena_rewind(rules->arena, mark);
+    return risk;
+}
+
 /* By risk of bias the rows come from low to high, with the unjudged last. */
 static void add_studies(struct run *run) {
     bool is_by_bias = run->rules.definition->subgroups_by_bias;
     struct evd_risk *risks = EVD_NEW_ARRAY(run->rules.arena, struct evd_risk, run->form->study_count);
     size_t at = 0;
-    run->rows = evd_analysis_rows_new(&run->rules, run->form);
+    run->rows = evd_analysis_rows_new(&run->rules, run->form, run->bias_form);
     run->pooling->overlap = EVD_OVERLAP_NONE;
     run->has_unknown_change = run->has_aligned = run->has_opposed = false;
     for (const struct evd_study_data *study = run->form->studies; study != NULL; study = study->next)
-        risks[at++] = evd_risk_of(&run->rules, run->bias_form, study->id);
+        risks[at++] = risk_of_study(run, study);
     for (size_t pass = is_by_bias ? EVD_JUDGEMENT_LOW : (size_t)EVD_JUDGEMENTS; pass <= EVD_JUDGEMENTS; pass++) {
         at = 0;
         for (const struct evd_study_data *study = run->form->studies; study != NULL; study = study->next, at++)
@@ -122,7 +138,7 @@ static void drop_rows(struct run *run) {
     struct evd_analysis_result *view = &run->pooling->view;
     run->pooling->excess_row_count = run->rows.count;
     run->pooling->overlap = EVD_OVERLAP_NONE;
-    run->rows = evd_analysis_rows_new(&run->rules, run->form);
+    run->rows = evd_analysis_rows_new(&run->rules, run->form, run->bias_form);
     for (size_t i = 0; i < view->studies.count; i++)
         if (view->studies.items[i].reason.size_bytes == 0)
             evd_analysis_study_omit(&view->studies.items[i], (struct evd_obstacle){.reason = EVD_UNPOOLED_TOO_MANY},

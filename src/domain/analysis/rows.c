@@ -17,14 +17,15 @@ static void find_questions(struct evd_analysis_rows *rows) {
     if (rows->question_count < wanted.count) rows->question_count = 0;
 }
 
-struct evd_analysis_rows evd_analysis_rows_new(const struct evd_analysis_rules *rules,
-                                               const struct evd_form_data *form) {
+struct evd_analysis_rows evd_analysis_rows_new(const struct evd_analysis_rules *rules, const struct evd_form_data *form,
+                                               const struct evd_form_data *bias_form) {
     struct evd_arena *arena = rules->arena;
     bool has_one_each = !rules->definition->experiments_apart && rules->split == EVD_SPLIT_NONE;
     size_t most =
         has_one_each && form->study_count < EVD_LIMIT_ANALYSIS_ROWS ? form->study_count : EVD_LIMIT_ANALYSIS_ROWS;
     struct evd_analysis_rows rows = {.rules = rules,
                                      .form = form,
+                                     .bias_form = bias_form,
                                      .items = EVD_NEW_ARRAY(arena, struct evd_meta_row, most),
                                      .views = EVD_NEW_ARRAY(arena, struct evd_analysis_row, most),
                                      .details = EVD_NEW_ARRAY(arena, struct evd_pooled_row, most),
@@ -204,6 +205,9 @@ static struct source source_at(const struct evd_analysis_rows *rows, struct sour
     const struct evd_text name = study.count < selected.count ? experiment_name(study.items[0], rows->rules->arena)
                                                               : only_participants(rows, &study);
     if (name.size_bytes > 0) study.label = evd_names_join(study.label, ", ", name, rows->rules->arena);
+    if (!rows->rules->definition->subgroups_by_bias)
+        study.risk = evd_risk_of(rows->rules, rows->bias_form, study.study->id,
+                                 (struct evd_candidates){.items = &selected.items[first], .count = study.count});
     return study;
 }
 

@@ -7,7 +7,7 @@
 
 struct evd_analysis_rows {
     const struct evd_analysis_rules *rules;
-    const struct evd_form_data *form;
+    const struct evd_form_data *form, *bias_form;              /* the second may be NULL */
     size_t questions[EVD_META_MAX_MODERATORS], question_count; /* of the regression, among the form's moderators */
     /* These are parallel. Past EVD_LIMIT_ANALYSIS_ROWS, rows are only counted. */
     struct evd_meta_row *items;
@@ -27,10 +27,10 @@ struct evd_analysis_rows {
 };
 
 /** Has no questions if the form lacks one of the definition's moderators. */
-struct evd_analysis_rows evd_analysis_rows_new(const struct evd_analysis_rules *rules,
-                                               const struct evd_form_data *form);
+struct evd_analysis_rows evd_analysis_rows_new(const struct evd_analysis_rules *rules, const struct evd_form_data *form,
+                                               const struct evd_form_data *bias_form);
 
-/** `parts` has subgroups if the analysis has. */
+/** `parts` has subgroups if the analysis has. `risk` is the study's, which its rows show under subgroups by risk. */
 void evd_analysis_rows_add(struct evd_analysis_rows *rows, const struct evd_study_data *study, struct evd_risk risk,
                            const struct evd_study_parts *parts);
 
