@@ -57,9 +57,10 @@ struct evd_candidate {
     struct evd_text conversion_note; /* a sentence for each */
     bool is_unknown_change;          /* a change from baseline whose direction nobody has stated */
     bool is_change_negated;
-    bool has_other_unit; /* and is not converted, because its scale is a subgroup of its own */
-    bool is_opposed;     /* its subgroup runs the other way than the analysis, and is not reversed */
-    bool shares_control; /* with a candidate in another subgroup */
+    bool is_beside_lower_scale; /* in another subgroup, its study has changes on a scale where lower is better */
+    bool has_other_unit;        /* and is not converted, because its scale is a subgroup of its own */
+    bool is_opposed;            /* its subgroup runs the other way than the analysis, and is not reversed */
+    bool shares_control;        /* with a candidate in another subgroup */
     bool is_selected;
 };
 

@@ -239,6 +239,9 @@ static int direction_of_change(const struct evd_candidate *candidate, const stru
     const struct evd_change_direction *own = evd_uuid_map_get(&rules->changes, candidate->study),
                                       *general = evd_uuid_map_get(&rules->changes, evd_uuid_nil());
     bool is_same_scale = evd_analysis_has_same_scale(rules, result->unit);
+    /* A paper that prints less pain as -8 prints differences, so its gain in function is +8. */
+    if (own != NULL && candidate->is_beside_lower_scale && evd_analysis_direction(rules, result) == EVD_BENEFIT_HIGHER)
+        return EVD_BENEFIT_HIGHER;
     if (own != NULL) return own->better.value;
     if (candidate->is_opposed) return 0;
     if (is_same_scale && result->states_better && rules->better != 0 && result->better != rules->better)

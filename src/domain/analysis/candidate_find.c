@@ -257,6 +257,18 @@ static bool is_other_experiment(const struct search *search, const struct evd_ca
     return true;
 }
 
+static bool has_change_on_lower_scale(const struct search *search) {
+    int within = search->rules->definition->subgroups_within.value;
+    if (within != EVD_WITHIN_SCALE && within != EVD_WITHIN_OUTCOME) return false;
+    for (size_t i = 0; i < search->study->result_count; i++) {
+        const struct evd_study_result *each = &search->study->results[i];
+        if (each->score == EVD_SCORE_CHANGE && is_of_outcome(search, each) &&
+            evd_analysis_direction(search->rules, each) == EVD_BENEFIT_LOWER)
+            return true;
+    }
+    return false;
+}
+
 struct evd_candidates evd_candidates_find(const struct evd_analysis_rules *rules, const struct evd_study_data *study,
                                           const struct evd_uuid_map *subgroups) {
     struct search search = {.rules = rules, .study = study, .subgroups = subgroups};
@@ -274,11 +286,13 @@ struct evd_candidates evd_candidates_find(const struct evd_analysis_rules *rules
         if (is_wanted(&search, &study->results[i])) add_result(&search, &study->results[i]);
     if (search.found.count > EVD_LIMIT_ANALYSIS_ROWS)
         return (struct evd_candidates){.obstacle.reason = EVD_UNPOOLED_TOO_MANY};
+    const bool has_lower_scale = has_change_on_lower_scale(&search);
     struct evd_candidates kept = {.items = search.found.items};
     for (size_t i = 0; i < search.found.count; i++) {
         struct evd_candidate *candidate = search.found.items[i];
         if (is_other_experiment(&search, candidate)) continue;
         describe(candidate, rules->arena);
+        candidate->is_beside_lower_scale = has_lower_scale;
         evd_candidate_derive(candidate, rules);
         if (candidate->obstacle.reason == EVD_POOLED) find_missing_arms(&search, candidate);
         kept.items[kept.count++] = candidate;

@@ -288,6 +288,8 @@ static const struct example examples[] = {
     {BY("scale") ",'unit':'a','totals':'subtotals','better':'lower'", EXPERIMENTS,
      {PAIR(2, .unit = "b", .better = EVD_BENEFIT_HIGHER), R(3, -2, .unit = "b", .better = EVD_BENEFIT_LOWER), R(4, 0, .unit = "b", .better = EVD_BENEFIT_LOWER)},
      "b: -2 20/20 = no total"},
+    {BY("scale") ",'unit':'a','totals':'subtotals'" CHANGES("lower"), TWO, {CHANGE(-8, .unit = "a"), CHANGE(5, .unit = "b", .better = EVD_BENEFIT_HIGHER)},
+     "a: -8 10/10; b: 5 10/10 = participants"},
     {BY("scale") ",'unit':'a'", TWO, {PAIR(1, .unit = "a"), PAIR(2, .unit = "b")}, "a: 1 10/10 = 1 10/10!"},
     {BY("participants"), TWO, {PAIR(3, .n = 20), PAIR(2, .subgroup = "men"), PAIR(4, .subgroup = "women")}, "men: 2 10/10; women: 4 10/10 = 3 20/20"},
     {BY("participants"), TWO, SEXES, "men: 2 10/10; women: 4 10/10 = participants"},
