@@ -153,6 +153,18 @@ static bool settle(struct evd_candidates eligible, struct evd_texts *options) {
     return is_settled;
 }
 
+static struct evd_obstacle needs_choice(struct evd_candidates eligible) {
+    struct evd_obstacle obstacle = {.reason = EVD_UNPOOLED_NEEDS_CHOICE};
+    for (size_t i = 0; i < eligible.count; i++)
+        for (size_t j = 0; eligible.items[i]->is_selected && j < i; j++) {
+            const struct evd_candidate *a = eligible.items[i], *b = eligible.items[j];
+            if (b->is_selected && evd_candidates_overlap(a, b) &&
+                !evd_names_are_disjoint(a->first->subgroup, b->first->subgroup))
+                obstacle.detail = EVD_TEXT("One of the chosen results includes the participants of another.");
+        }
+    return obstacle;
+}
+
 /* Does a selected candidate have its participants, at the same time or a better one? */
 static bool is_covered(const struct evd_candidate *candidate, struct evd_candidates all, bool was_chosen) {
     for (size_t i = 0; i < all.count; i++) {
@@ -266,7 +278,7 @@ struct evd_obstacle evd_candidates_select(struct evd_candidates candidates, cons
         select_everybody(eligible.items[i], eligible);
     bool is_settled = settle(eligible, &options);
     add_options(study, options, rules->arena);
-    if (!is_settled) return (struct evd_obstacle){.reason = EVD_UNPOOLED_NEEDS_CHOICE};
+    if (!is_settled) return needs_choice(eligible);
     for (size_t i = 0; rules->asks_change && i < eligible.count; i++)
         if (eligible.items[i]->is_selected && eligible.items[i]->is_unknown_change)
             return unknown_change(eligible.items[i], rules->arena);

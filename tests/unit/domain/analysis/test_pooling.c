@@ -382,6 +382,16 @@ START_TEST(subgroups_of_nearly_one_time_are_a_warning) {
 }
 END_TEST
 
+START_TEST(a_choice_that_counts_twice_is_explained) {
+    const struct example example = {
+        .settings = CHOOSE("'Pain, week 1, men, means','Pain, week 1, means'"), .arms = TWO, .results = SEXES};
+    evd_arena_init(&arena, EVD_LIMIT_CALL_ARENA_BYTES);
+    ck_assert_ptr_nonnull(
+        strstr(pool(&example)->view.studies.items[0].explanation.bytes, "includes the participants of another"));
+    evd_arena_done(&arena);
+}
+END_TEST
+
 static size_t below(uint64_t *state, size_t limit) {
     *state = *state * 6364136223846793005U + 1442695040888963407U;
     return (size_t)(*state >> 33U) % limit;
@@ -498,7 +508,7 @@ START_TEST(one_row_more_than_the_limit_pools_nothing_and_names_the_limit) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: from gold to rows", a_study_gives_its_rows_or_a_reason,
+EVD_TEST_MAIN("domain: from gold to rows", a_study_gives_its_rows_or_a_reason, a_choice_that_counts_twice_is_explained,
               subgroups_of_nearly_one_time_are_a_warning, an_arm_without_a_dose_is_not_in_the_test_between_doses,
               a_label_says_who_is_in_the_row, changes_favour_no_arm_until_their_direction_is_stated,
               combined_arms_have_the_sd_of_all_their_participants, no_total_holds_a_participant_twice,
