@@ -1,4 +1,5 @@
 /* The methods paragraph names only what the analysis did. */
+#include "evidenced/base/ascii.h"
 #include "formats/meta_sentences.h"
 #include "formats/meta_text.h"
 
@@ -121,20 +122,34 @@ static const char *correction_sentence(enum evd_meta_measure measure) {
     return "Where a study had a zero cell, 0.5 was added to each of its cells.";
 }
 
+static void write_not_estimable(const struct evd_meta_result *result, enum evd_meta_estimability reason,
+                                struct evd_buffer *out) {
+    static const char *const clauses[] = {
+        [EVD_META_NO_EVENTS] = "with no events in either arm",
+        [EVD_META_ALL_EVENTS] = "in which everybody had the event",
+        [EVD_META_MEAN_NOT_POSITIVE] = "with a mean of zero or less",
+        [EVD_META_UNUSABLE] = "whose numbers gave no effect or no variance",
+    };
+    size_t count = 0;
+    bool has_one_row_each = true;
+    for (size_t i = 0; i < result->row_count; i++) {
+        if (result->row_results[i].effect.estimability != reason) continue;
+        count++;
+        for (size_t other = 0; has_one_row_each && other < result->row_count; other++)
+            has_one_row_each = other == i || !evd_uuid_equal(result->rows[other].study_id, result->rows[i].study_id);
+    }
+    if (count == 0) return;
+    const char *noun = count == 1 ? "comparison" : "comparisons";
+    if (has_one_row_each) noun = count == 1 ? "study" : "studies";
+    evd_buffer_print(out, " We did not pool %zu %s %s.", count, noun, clauses[reason]);
+}
+
 static void write_zero_cells(const struct evd_meta_report *report, const struct evd_meta_survey *survey,
                              struct evd_buffer *out) {
-    static const char *const sentences[] = {
-        [EVD_META_NO_EVENTS] = "Studies with no events in either arm were not pooled.",
-        [EVD_META_ALL_EVENTS] = "Studies in which everybody had the event were not pooled.",
-        [EVD_META_MEAN_NOT_POSITIVE] = "Studies with a mean of zero or less were not pooled.",
-        [EVD_META_UNUSABLE] = "Studies whose numbers gave no effect or no variance were not pooled.",
-    };
     const struct evd_meta_result *result = report->result;
-    bool occurs[EVD_META_UNUSABLE + 1] = {false}, is_corrected = evd_meta_has_mark(report, EVD_META_MARK_CORRECTED);
-    for (size_t i = 0; i < result->row_count; i++)
-        occurs[result->row_results[i].effect.estimability] = true;
-    for (int reason = EVD_META_NO_EVENTS; reason <= EVD_META_UNUSABLE; reason++)
-        evd_meta_add_if(occurs[reason], sentences[reason], out);
+    bool is_corrected = evd_meta_has_mark(report, EVD_META_MARK_CORRECTED);
+    for (enum evd_meta_estimability reason = EVD_META_NO_EVENTS; reason <= EVD_META_UNUSABLE; reason++)
+        write_not_estimable(result, reason, out);
     evd_meta_add_if(is_corrected, correction_sentence(result->settings.measure), out);
     evd_meta_add_if(is_corrected && result->settings.model == EVD_META_MANTEL_HAENSZEL &&
                         (survey->has_total || survey->has_subtotal) && !survey->has_corrected_sums,
@@ -156,18 +171,27 @@ static void write_heterogeneity(const struct evd_meta_result *result, const stru
                     "We calculated a 95% prediction interval.", out);
 }
 
+/* " by dose or arm". A question is quoted, and an abbreviation keeps its capitals. */
+static const char *grouping_of(const struct evd_meta_report *report, struct evd_arena *arena) {
+    const char *name = evd_meta_name(report->subgroup_by, "", arena);
+    if (name[0] == '\0') return "";
+    if (strchr(name, '?') != NULL) return EVD_META_PRINT(arena, " by the question “%s”", name);
+    bool is_word = name[1] >= 'a' && name[1] <= 'z';
+    return EVD_META_PRINT(arena, " by %c%s", is_word ? evd_ascii_lower(name[0]) : name[0], name + 1);
+}
+
 static void write_subgroups(const struct evd_meta_report *report, const struct evd_meta_survey *survey,
                             struct evd_buffer *out) {
     const struct evd_meta_result *result = report->result;
-    const char *by = evd_meta_name(report->subgroup_by, "see the forest plot", out->arena);
+    const char *by = grouping_of(report, out->arena);
     const char *test = result->settings.model == EVD_META_THREE_LEVEL
                            ? "the joint test of a three-level meta-regression"
                            : "a χ² test";
     if (result->subgroup_test.df > 0)
-        evd_buffer_print(out, " Subgroups (%s) were %scompared with %s.", by,
+        evd_buffer_print(out, " Subgroups%s were %scompared with %s.", by,
                          survey->has_subtotal ? "pooled separately and " : "", test);
     else if (result->subgroup_count > 1)
-        evd_buffer_print(out, " Subgroups (%s) were %s separately.", by, survey->has_subtotal ? "pooled" : "shown");
+        evd_buffer_print(out, " Subgroups%s were %s separately.", by, survey->has_subtotal ? "pooled" : "shown");
     evd_meta_add_subgroup_rules(report, out);
 }
 

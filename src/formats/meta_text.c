@@ -58,7 +58,9 @@ const char *evd_meta_p(double p, struct evd_arena *arena) {
 }
 
 const char *evd_meta_significant(double number, struct evd_arena *arena) {
-    return evd_meta_fixed(number, number != 0 ? (int)fmax(0, 2 - floor(log10(fabs(number)))) : 0, arena);
+    if (number == 0) return "0";
+    double magnitude = floor(log10(fabs(number) * 1.0005)); /* 0.9996 is 1.00 */
+    return evd_meta_fixed(number, (int)fmax(0, 2 - magnitude), arena);
 }
 
 const char *evd_meta_test(const char *name, struct evd_meta_q_test test, struct evd_arena *arena) {

@@ -9,11 +9,13 @@ enum { MOST_NAMED_TIMES = 3 };
 struct time_set {
     const struct evd_meta_time *earliest, *latest, *named[MOST_NAMED_TIMES];
     size_t named_count;
-    bool has_more_names, has_unstated;
+    bool has_third_length, has_more_names, has_unstated;
 };
 
 static void add_time(struct time_set *set, const struct evd_meta_time *time) {
     if (time->has_days) {
+        set->has_third_length |=
+            set->earliest != set->latest && time->days != set->earliest->days && time->days != set->latest->days;
         if (set->earliest == NULL || time->days < set->earliest->days) set->earliest = time;
         if (set->latest == NULL || time->days > set->latest->days) set->latest = time;
         return;
@@ -51,12 +53,22 @@ static const char *name_of(const struct evd_meta_time *time, struct evd_arena *a
     return name[strspn(name, "0123456789.-")] == '\0' ? EVD_META_PRINT(arena, "time %s", name) : name;
 }
 
+/* "8 to 12 weeks", "36 weeks to 3 years", or "12 weeks or 3 months" for two that differ by under a tenth. */
+static const char *range_of(const struct time_set *set, struct evd_arena *arena) {
+    const char *first = name_of(set->earliest, arena), *last = name_of(set->latest, arena);
+    if (set->earliest == set->latest) return first;
+    size_t digits = strspn(first, "0123456789.");
+    bool shares_unit =
+        digits > 0 && first[digits] == ' ' && strcmp(first + digits, last + strspn(last, "0123456789.")) == 0;
+    if (shares_unit) return EVD_META_PRINT(arena, "%.*s to %s", (int)digits, first, last);
+    bool is_close = !set->has_third_length && set->latest->days < 1.1 * set->earliest->days;
+    return EVD_META_PRINT(arena, "%s %s %s", first, is_close ? "or" : "to", last);
+}
+
 static const char *describe(const struct time_set *set, struct evd_arena *arena) {
     const char *parts[MOST_NAMED_TIMES + 3], *text = "";
     size_t count = 0;
-    if (set->earliest != NULL) parts[count++] = name_of(set->earliest, arena);
-    if (set->earliest != set->latest)
-        parts[0] = EVD_META_PRINT(arena, "%s to %s", parts[0], name_of(set->latest, arena));
+    if (set->earliest != NULL) parts[count++] = range_of(set, arena);
     for (size_t i = 0; i < set->named_count; i++)
         parts[count++] = name_of(set->named[i], arena);
     if (set->has_more_names) parts[count++] = "other times";
@@ -114,5 +126,8 @@ const char *evd_meta_title(const struct evd_meta_report *report, struct evd_aren
     if (named.size_bytes > 0)
         return EVD_META_PRINT(arena, "%.*s%s%s", (int)(named.bytes - title), title, times,
                               named.bytes + named.size_bytes);
-    return evd_meta_times_differ(report, true) ? EVD_META_PRINT(arena, "%s (results at %s)", title, times) : title;
+    if (!evd_meta_times_differ(report, true)) return title;
+    bool is_plain = strpbrk(title, "0123456789(),:;") == NULL && strstr(title, " at ") == NULL;
+    return is_plain ? EVD_META_PRINT(arena, "%s at %s", title, times)
+                    : EVD_META_PRINT(arena, "%s (results at %s)", title, times);
 }

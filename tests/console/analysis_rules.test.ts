@@ -11,9 +11,14 @@ import {
   unitChange,
   type Definition,
 } from '../../web/src/pages/analyses/definition.js';
-import { applyNameSteps, sortable, withSuggestions } from '../../web/src/pages/analyses/sorting/names.js';
+import {
+  applyNameSteps,
+  sortable,
+  withSortedNames,
+  withSuggestions,
+} from '../../web/src/pages/analyses/sorting/names.js';
 import type { Step } from '../../web/src/pages/analyses/sorting/sorting.js';
-import { effectText } from '../../web/src/pages/analyses/wording.js';
+import { effectText, nameText } from '../../web/src/pages/analyses/wording.js';
 
 const base: Definition = {
   name: 'Pain',
@@ -89,6 +94,14 @@ test('saving accepts the suggested times, and leaves results without a time alon
   assert.deepEqual(withSuggestions(unsorted, 'times', reported).times, [
     { name: 'Week 6', studyId: undefined, sortedAs: '6 weeks' },
   ]);
+});
+
+test('the editor and the list follow the times that count now', () => {
+  const definition = { ...base, name: 'Pain at 6 weeks', times: ['6 weeks', 'Week 6'] };
+  const sorting = { ...unsorted, times: [{ name: 'Week 6', sortedAs: '6 weeks' }] };
+  assert.deepEqual(withSortedNames(definition, sorting).times, ['6 weeks']);
+  assert.equal(nameText({ ...definition, times: ['6 weeks'] }), 'Pain at 6 weeks');
+  assert.equal(nameText({ ...definition, times: ['6 weeks', '4 weeks'] }), 'Pain at 6 weeks or 4 weeks');
 });
 
 test('rounding hides neither a narrow interval nor a limit near zero', () => {

@@ -77,13 +77,11 @@ story('a lead sorts outcomes, settles a change, and shapes the plot with subgrou
   await page.getByRole('checkbox', { name: 'Knee pain' }).check();
   await enter(page, 'Outcome for 1 ticked name', 'Pain');
   await audit(page, 'outcome-sorting');
-  await click(page, 'Save');
-  await click(page, 'Create the forest plot');
-  await pooled(page, /−8\.00.*3 studies/);
-  await click(page, 'Sort outcomes and times');
   await click(page, 'Times');
   await sees(question(page, '6 weeks'), 'Week 6');
   await click(page, 'Save');
+  await click(page, 'Create the forest plot');
+  await pooled(page, /−8\.00.*3 studies/);
 
   await add({
     Diaz: {
@@ -96,7 +94,6 @@ story('a lead sorts outcomes, settles a change, and shapes the plot with subgrou
     Fofana: { time: 'End of treatment' },
   });
   await edit(page, 'Window of time', async () => {
-    assert.equal(await page.getByRole('checkbox', { name: 'Week 6' }).count(), 0, 'it is sorted as 6 weeks');
     await textbox(page, 'From').fill('4 weeks');
     await textbox(page, 'To').fill('12 weeks');
   });
@@ -108,7 +105,7 @@ story('a lead sorts outcomes, settles a change, and shapes the plot with subgrou
   await plotRow(page, 'Evans', '−14.00').waitFor();
   await enter(page, 'When is “End of treatment” in this study?', '8 weeks');
   await pooled(page, /−10\.00.*6 studies/);
-  await page.getByRole('heading', { name: 'Pain (results at 6 weeks to 8 weeks)' }).waitFor();
+  await page.getByRole('heading', { name: 'Pain at 6 to 8 weeks' }).waitFor();
 
   await edit(page, 'Meta-regression', async () => {
     await page.getByRole('checkbox', { name: 'Mean age' }).check();
@@ -118,10 +115,12 @@ story('a lead sorts outcomes, settles a change, and shapes the plot with subgrou
     await textbox(page, 'Heading').fill('Later');
     await page.getByText('Order of the rows, and axis').click();
     await choose(page, 'Order of the rows', 'By effect');
-    await textbox(page, 'Left end of the axis').fill('-35');
+    await textbox(page, 'Left end of the axis').fill('far');
+    await sees(page, 'Enter one number');
+    await page.getByLabel('Left end of the axis').fill('-35,5');
     await audit(page, 'analysis-editor-open');
   });
-  await sees(page.locator('.plot'), '−35');
+  await sees(page.locator('.plot'), '−35.5');
   assert.deepEqual(await labels(page), ['Diaz', 'Fofana', 'Evans', 'Chen', 'Baker', 'Abbott']);
   await audit(page, 'analysis-by-time');
   await click(page, 'Table');

@@ -149,6 +149,8 @@ static const struct evd_meta_time weeks_36 = {.name = EVD_TEXT_INIT("36 weeks"),
                                   years_3 = {.name = EVD_TEXT_INIT("3 years"), .has_days = true, .days = 1096},
                                   months_36 = {.name = EVD_TEXT_INIT("36 months"), .has_days = true, .days = 1096},
                                   day_7 = {.name = EVD_TEXT_INIT("7")},
+                                  weeks_8 = {.name = EVD_TEXT_INIT("8 weeks"), .has_days = true, .days = 56},
+                                  months_2 = {.name = EVD_TEXT_INIT("2 months"), .has_days = true, .days = 61},
                                   discharge = {.name = EVD_TEXT_INIT("discharge")};
 
 static void set_times(const struct evd_meta_time *first, const struct evd_meta_time *second) {
@@ -172,6 +174,8 @@ START_TEST(a_title_names_the_times_that_were_pooled) {
         {"Death at home", &discharge, &weeks_36, "Death at home (results at 36 weeks or discharge)"},
         {"Death", &years_3, &years_3, "Death"},
         {"Weight at 7", &day_7, &day_7, "Weight at time 7"},
+        {"Pain", &weeks_36, &weeks_8, "Pain at 8 to 36 weeks"},
+        {"Pain at 8 weeks", &months_2, &weeks_8, "Pain at 8 weeks or 2 months"},
         {"Death", NULL, NULL, "Death"},
     };
     analyse_trials(2);
@@ -233,6 +237,8 @@ static void analyse_subgroups(enum evd_meta_totals totals) {
 
 START_TEST(the_words_follow_the_totals_that_are_drawn) {
     analyse_subgroups(EVD_META_ALL_TOTALS);
+    report.subgroup_by = EVD_TEXT("Dose or arm");
+    HAS(METHODS, "Subgroups by dose or arm were pooled separately");
     HAS(FOREST, "Weights and totals are from");
     HAS(METHODS, "We pooled 4 comparisons from 2 studies");
     HAS(METHODS, "treated as independent");
@@ -259,6 +265,7 @@ START_TEST(a_total_says_what_it_leaves_out) {
     analyse_again();
     HAS(FOREST, "Total (2 studies) 20 200 40 200");
     HAS(FOREST, "The total leaves out 1 study with 70 participants.");
+    HAS(METHODS, "We did not pool 1 study with no events in either arm.");
     result.settings.conventions = EVD_META_REVMAN_5;
     analyse_again();
     HAS(FOREST, "Total (2 studies) 20 230 40 240");
@@ -487,6 +494,7 @@ START_TEST(rounding_leaves_no_false_sign_digits_or_zero) {
     ck_assert_str_eq(evd_meta_fixed(-0.0004, 3, &arena), "0.000");
     ck_assert_str_eq(evd_meta_fixed(-0.0006, 3, &arena), "−0.001");
     ck_assert_str_eq(evd_meta_number(1200 * 0.0833333, &arena), "100.0");
+    ck_assert_str_eq(evd_meta_significant(0.99999, &arena), "1.00");
     ck_assert_str_eq(evd_meta_number(12345.67, &arena), "12345.67");
     ck_assert_str_eq(evd_meta_number(0.00025, &arena), "0.00025");
     analyse_trials(2);

@@ -3,7 +3,7 @@ import { useGet } from '../../api/query';
 import { Loaded, Note, Page } from '../../ui/layout';
 import { Proposals } from './proposals/proposals';
 import { ResultView } from './result/result-view';
-import { comparisonText } from './wording';
+import { comparisonText, nameText } from './wording';
 
 /** Without an `id`, the first analysis, or the proposals until there is one. */
 export function AnalysesPage({ id }: { id?: string }) {
@@ -39,7 +39,7 @@ export function AnalysesPage({ id }: { id?: string }) {
                     href={link('analyses', each.id)}
                     aria-current={each === shown && 'page'}
                   >
-                    {each.definition.name} <small>{comparisonText(each.definition, sorting)}</small>
+                    {nameText(each.definition)} <small>{comparisonText(each.definition, sorting)}</small>
                   </a>
                 ))}
               </div>

@@ -1,5 +1,6 @@
 // Changes to an analysis's definition, and its settings in words. Pure.
 import type { Schemas } from '@evidenced/client';
+import { readNumber } from '../../rules/numbers';
 
 export type Analysis = Schemas['Analysis'];
 export type Definition = Schemas['AnalysisDefinition'];
@@ -167,6 +168,27 @@ export function applicable(input: Definition): Definition {
     }),
   };
 }
+
+type AxisEnd = 'axisFrom' | 'axisTo';
+const axisNumber = (text?: string) => text && (readNumber('decimal', text).number ?? text);
+
+export function axisProblem(definition: Definition, end: AxisEnd): string | undefined {
+  const text = definition[end];
+  if (!text) return undefined;
+  const { number } = readNumber('decimal', text);
+  if (!number) return 'Enter one number, such as 0.5 or −12.';
+  if (modelScale(definition).startsWith('log') && comparesArms(definition) && Number(number) <= 0)
+    return 'A ratio is above 0.';
+  const isBelow = end === 'axisTo' && Number(number) <= Number(axisNumber(definition.axisFrom) ?? NaN);
+  return isBelow ? 'This must be above the left end.' : undefined;
+}
+
+/** The ends as the service reads them, so that “−12,5” may be typed. */
+export const withPlainAxis = (definition: Definition): Definition => ({
+  ...definition,
+  axisFrom: axisNumber(definition.axisFrom),
+  axisTo: axisNumber(definition.axisTo),
+});
 
 /** States the direction of one study's changes, or without `studyId` of all the others'. */
 export const changesChange = (

@@ -11,6 +11,17 @@ export const timeText = (time?: string) => time || 'no stated time';
 export const unitText = (unit?: string) => unit || 'no stated unit';
 export const armText = (arm: string) => arm || 'Unnamed arm';
 
+/** The name, for lists that lack the result's title. A final "at 6 weeks" gains the other times that count. */
+export function nameText({ name, times, window }: Definition): string {
+  const named = times.find((time) => time && [` at ${time}`, ` at ${time} (copy)`].some((end) => name.endsWith(end)));
+  if (!named || (times.length === 1 && !window)) return name;
+  return name.replace(
+    ` at ${named}`,
+    () =>
+      ` at ${named}${window || times.length > 2 ? ' or other times' : ` or ${timeText(times.find((time) => time !== named))}`}`,
+  );
+}
+
 /** Empty for a measure of one group. */
 export const comparisonText = ({ interventionId, comparatorId }: Definition, sorting: Schemas['ArmSorting']): string =>
   [interventionId, comparatorId]

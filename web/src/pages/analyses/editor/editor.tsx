@@ -6,7 +6,7 @@ import { Card, ErrorNote, Note } from '../../../ui/layout';
 import { useUnsent } from '../../../ui/unsent';
 import { withSortedNames } from '../sorting/names';
 import { SuggestedArms } from '../sorting/suggested-arms';
-import { applicable, combined, SETTINGS, type Analysis, type Definition } from '../definition';
+import { applicable, combined, SETTINGS, withPlainAxis, type Analysis, type Definition } from '../definition';
 import { NoData } from '../proposals/no-data';
 import { explainStale } from '../stale';
 import { ChangedNote } from './changed-note';
@@ -57,10 +57,10 @@ export function Editor(props: Props) {
         ? api.post(
             '/analyses/{analysis}',
             { analysis: base.id },
-            { baseVersion: base.version, definition, resetsOmitted: true },
+            { baseVersion: base.version, definition: withPlainAxis(definition), resetsOmitted: true },
             { refresh: false },
           )
-        : api.post('/analyses', {}, { definition, sorting: suggested }, { refresh: false });
+        : api.post('/analyses', {}, { definition: withPlainAxis(definition), sorting: suggested }, { refresh: false });
     void action.run(() => send().then(leave, explainStale));
   }
 

@@ -67,7 +67,7 @@ export function MoreFields(props: FieldsProps & { sorting: Sorting }) {
               onChange={(score) => onChange({ score })}
             />
           )}
-          {measure === 'MD' && (
+          {(measure === 'MD' || (measure === 'SMD' && definition.score === 'change')) && (
             <Select
               label={SETTINGS.changes}
               none="Ask for each study"

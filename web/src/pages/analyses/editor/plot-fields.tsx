@@ -1,11 +1,11 @@
-import { SETTINGS } from '../definition';
+import { axisProblem, SETTINGS } from '../definition';
 import { Select } from '../select';
 import type { FieldsProps } from './fields';
 import { TextField } from './text-field';
 
 export function PlotFields({ definition, onChange }: FieldsProps) {
   return (
-    <details>
+    <details onInvalidCapture={(event) => (event.currentTarget.open = true)}>
       <summary>Order of the rows, and axis</summary>
       <div class="analysis-fields">
         <Select
@@ -20,7 +20,8 @@ export function PlotFields({ definition, onChange }: FieldsProps) {
             label={SETTINGS[end]}
             placeholder="Automatic"
             value={definition[end]}
-            onChange={(text) => onChange({ [end]: text?.trim().replace('−', '-') || undefined })}
+            problem={axisProblem(definition, end)}
+            onChange={(text) => onChange({ [end]: text?.trim() || undefined })}
           />
         ))}
       </div>

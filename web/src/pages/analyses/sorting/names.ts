@@ -2,6 +2,7 @@
 import type { Schemas } from '@evidenced/client';
 import { nameKey, sameName, type Definition } from '../definition';
 import type { Sorting, Step } from './sorting';
+import type { TabStep } from './subjects';
 
 export type NameSorting = Schemas['OutcomeSorting'];
 export type NameList = 'outcomes' | 'times';
@@ -63,6 +64,20 @@ export function withSuggestions(stored: NameSorting, list: NameList, reported: R
     suggestion ? [{ kind: 'move', names: [name], to: suggestion }] : [],
   );
   return applyNameSteps({ ...stored, [list]: [...stored[list], ...own] }, list, steps);
+}
+
+/** The steps of both tabs. Suggestions are accepted for the tab that is `shown`, and for the other if it has steps. */
+export function applyTabSteps(
+  base: NameSorting,
+  steps: TabStep[],
+  shown: NameList,
+  reported: Record<NameList, Reported[]>,
+): NameSorting {
+  return (['outcomes', 'times'] as const).reduce((sorting, list) => {
+    const own = steps.filter(({ path }) => path === list);
+    if (list !== shown && own.length === 0) return sorting;
+    return applyNameSteps(withSuggestions(sorting, list, sortable(reported[list])), list, own);
+  }, base);
 }
 
 /** In the shape of the arms' sorting, which the pages show. A name without an entry is a group of its own. */

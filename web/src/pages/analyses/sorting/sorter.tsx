@@ -1,4 +1,4 @@
-import { useState } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
 import { useProject } from '../../../api/context';
 import { count } from '../../../rules/format';
 import { Button } from '../../../ui/controls';
@@ -12,7 +12,7 @@ import { Exceptions } from './exceptions';
 import { MoveForm } from './move-form';
 import { NameGroups } from './name-groups';
 import type { Arm, Sorting, Step } from './sorting';
-import type { Subject } from './subjects';
+import { ARMS, OUTCOMES, type Subject, type TabStep } from './subjects';
 
 /** `S` is the sorting as the service stores it. */
 type Props<S> = {
@@ -20,7 +20,7 @@ type Props<S> = {
   current: S;
   names: Arm[];
   analyses: Analysis[];
-  apply: (base: S, steps: Step[]) => S;
+  apply: (base: S, steps: TabStep[]) => S;
   show: (sorting: S) => Sorting;
   save: (sorting: S) => Promise<unknown>;
 };
@@ -38,14 +38,16 @@ export function Sorter<S extends { version: number }>({
   const navigate = useNavigate();
   const action = useAction();
   const [{ analysis = 'proposals' }] = useQueryState();
-  const [draft, setDraft] = useUnsent<{ base: S; steps: Step[] }>(`${subject.path.slice(0, -1)} sorting`);
+  const [draft, setDraft] = useUnsent<{ base: S; steps: TabStep[] }>(subject.draft);
+  const other = subject === ARMS ? OUTCOMES : ARMS;
+  const [otherDraft] = useUnsent(other.draft);
   const [selected, setSelected] = useState<string[]>([]);
   const [filter, setFilter] = useState('');
   const { base, steps } = draft ?? { base: current, steps: [] };
-  const changed = apply(base, steps);
+  const changed = useMemo(() => apply(base, steps), [apply, base, draft]);
   const sorting = show(changed);
-  const setSteps = (next: Step[]) => setDraft(next.length > 0 ? { base, steps: next } : undefined);
-  const addStep = (step: Step) => setSteps([...steps, step]);
+  const setSteps = (next: TabStep[]) => setDraft(next.length > 0 ? { base, steps: next } : undefined);
+  const addStep = (step: Step) => setSteps([...steps, { ...step, path: subject.path }]);
 
   function move(to: string | null) {
     addStep({ kind: 'move', names: selected, to });
@@ -55,11 +57,16 @@ export function Sorter<S extends { version: number }>({
 
   function leave() {
     setDraft(undefined);
-    navigate(link('analyses', analysis));
+    navigate(otherDraft ? link(`${other.path}?analysis=${analysis}`) : link('analyses', analysis));
   }
 
   return (
     <>
+      {otherDraft && (
+        <Note>
+          Your changes to the {other === ARMS ? 'arms' : 'outcomes and times'} are not saved yet. They come next.
+        </Note>
+      )}
       <NameGroups
         subject={subject}
         sorting={sorting}

@@ -5,9 +5,9 @@ import { Loaded, Page } from '../../../ui/layout';
 import { useQueryState } from '../../../ui/location';
 import type { Analysis } from '../definition';
 import { NoData } from '../proposals/no-data';
-import { applyNameSteps, asGroups, sortable, withSuggestions } from './names';
+import { applyTabSteps, asGroups, sortable } from './names';
 import { Sorter } from './sorter';
-import { applySteps } from './sorting';
+import { applySteps, upgradedStep } from './sorting';
 import { ARMS, OUTCOMES, TIMES, type Subject } from './subjects';
 
 function SortingPage({ subject }: { subject: Subject }) {
@@ -27,7 +27,7 @@ function SortingPage({ subject }: { subject: Subject }) {
           current={found.sorting}
           names={names}
           analyses={analyses}
-          apply={(base, steps) => applySteps(base, steps, analyses)}
+          apply={(base, steps) => applySteps(base, steps.map(upgradedStep), analyses)}
           show={(sorting) => sorting}
           save={(sorting) => api.post('/interventions', {}, { sorting }, { refresh: false })}
         />
@@ -36,10 +36,10 @@ function SortingPage({ subject }: { subject: Subject }) {
       <Sorter
         key={path}
         subject={subject}
-        current={withSuggestions(found.outcomeSorting, path, names)}
+        current={found.outcomeSorting}
         names={names}
         analyses={[]}
-        apply={(base, steps) => applyNameSteps(base, path, steps)}
+        apply={(base, steps) => applyTabSteps(base, steps, path, found)}
         show={(sorting) => asGroups(sorting[path], names)}
         save={(outcomeSorting) => api.post('/outcome-sorting', {}, { outcomeSorting }, { refresh: false })}
       />

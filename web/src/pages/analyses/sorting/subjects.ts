@@ -1,7 +1,10 @@
 // What can be sorted, and the words for it.
+import type { Step } from './sorting';
 
 export type Subject = {
   path: 'arms' | 'outcomes' | 'times';
+  /** Names the unsaved changes. Outcomes and times are stored together, so they share theirs. */
+  draft: 'arm sorting' | 'name sorting';
   tab: string;
   title: string;
   lead: string;
@@ -10,8 +13,12 @@ export type Subject = {
   exceptionHint: string;
 };
 
+/** A step, with the tab on which it was taken. */
+export type TabStep = Step & { path: Subject['path'] };
+
 export const ARMS: Subject = {
   path: 'arms',
+  draft: 'arm sorting',
   tab: 'Arms',
   title: 'Sort the arms',
   lead: 'Tick the names that mean the same, and put them into one intervention. This applies to all analyses.',
@@ -21,6 +28,7 @@ export const ARMS: Subject = {
 
 export const OUTCOMES: Subject = {
   path: 'outcomes',
+  draft: 'name sorting',
   tab: 'Outcomes',
   title: 'Sort the outcomes',
   lead: 'Tick the names that mean the same, and put them into one outcome. Saving accepts the other boxes as they are.',
@@ -30,6 +38,7 @@ export const OUTCOMES: Subject = {
 
 export const TIMES: Subject = {
   path: 'times',
+  draft: 'name sorting',
   tab: 'Times',
   title: 'Sort the times',
   lead: 'Tick the names that mean the same time, and put them into one, such as “8 weeks”. Saving accepts the other boxes as they are.',

@@ -12,7 +12,10 @@ export function ResultChoice({ result, study: { id, options, reason } }: StudyPr
   const stored = choices?.find(({ studyId }) => studyId === id)?.results;
   const [input, setInput] = useState<string[]>();
   const [allowsSeveral, setAllowsSeveral] = useState(false);
-  const results = (input ?? stored ?? []).filter((name) => options.includes(name));
+  const used = result.rows
+    .filter(({ studyId }) => studyId === id)
+    .flatMap(({ sources }) => sources.map((source) => source.result));
+  const results = (input ?? stored ?? [...new Set(used)]).filter((name) => options.includes(name));
   const isMultiple = allowsSeveral || results.length > 1;
   const others = withoutStudy(choices, id);
   const store = (next: typeof choices) => update({ choices: next }).then(() => setInput(undefined));
