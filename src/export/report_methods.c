@@ -1,4 +1,5 @@
 /* What the draft of the methods counts: imports, votes and gold. */
+#include "evidenced/domain/screening/independence.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/sessions/exposure.h"
 #include "evidenced/domain/studies/study.h"
@@ -201,8 +202,11 @@ static enum evd_exposure_class read_class(struct evd_call *call, const struct ev
 }
 
 static struct evd_methods_authors read_authors(struct evd_call *call, const struct evd_report_methods *draft,
-                                               const struct evd_gold_snapshot *gold) {
+                                               const struct evd_gold_subject *subject) {
+    const struct evd_gold_snapshot *gold = subject->snapshot;
     struct evd_methods_authors authors = {.worst_class = EVD_EXPOSURE_INDEPENDENT};
+    if (evd_step_was_joined_at(subject->study, gold->form, draft->report->request.stamp))
+        authors.worst_class = EVD_EXPOSURE_UNKNOWN;
     for (size_t i = 0; i < gold->inputs.count; i++) {
         const struct evd_form_session_version *version;
         EVD_WANT(call, FORM_SESSION_VERSION, gold->inputs.items[i], &version);
@@ -250,7 +254,7 @@ static size_t add_gold(struct evd_call *call, const struct evd_report_methods *d
     counts->unfinished += (int64_t)(count - whole);
     const enum evd_gold_state *states = evd_gold_states_read(call, counts->id, stamp, subjects, whole);
     for (size_t i = 0; i < whole; i++)
-        evd_methods_add_gold(counts, subjects[i].snapshot, states[i], read_authors(call, draft, subjects[i].snapshot),
+        evd_methods_add_gold(counts, subjects[i].snapshot, states[i], read_authors(call, draft, &subjects[i]),
                              report->totals);
     return count;
 }

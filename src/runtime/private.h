@@ -64,7 +64,7 @@ struct evd_read_entry {
     struct evd_image image;
 };
 
-enum { EVD_READ_DEFINITIONS = 4 };
+enum { EVD_READ_DEFINITIONS = 4 + EVD_LIMIT_SUMMARY_FORMS }; /* a Save may name every form of its study */
 
 /* What an attempt has read; in the attempt arena. */
 struct evd_reads {

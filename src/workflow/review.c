@@ -58,6 +58,12 @@ bool evd_view_could_ask(const struct evd_call *call) {
     return evd_blinding_is_strict(call->membership) && evd_view_sees_others(call);
 }
 
+const struct evd_record *evd_study_record_for(struct evd_call *call, const struct evd_study *study) {
+    struct evd_record record = study->base;
+    record.version = evd_study_version_for(call->membership, study);
+    return evd_arena_copy(evd_call_arena(call), &record, sizeof record);
+}
+
 struct evd_presence_view *evd_presence_of(struct evd_call *call, const struct evd_workflow *workflow,
                                           const struct evd_study *study) {
     const struct evd_canonical_summary *summary = evd_summary_of(study);

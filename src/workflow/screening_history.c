@@ -203,6 +203,15 @@ static evd_stamp colleague_since(const struct evd_submission *votes, size_t coun
     return since;
 }
 
+/* Was an informed vote cast before the last of the rated ones? It then took part in the first outcome. */
+static bool has_early_informed_vote(const struct evd_submission *votes, size_t count, evd_stamp last_rated) {
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_decision *vote = votes[i].record;
+        if (vote->unblinded && !vote->withdrawn && vote->base.stamp < last_rated) return true;
+    }
+    return false;
+}
+
 size_t evd_vote_ratings_read(struct evd_call *call, const struct evd_profile *profile,
                              const struct evd_decision *const *votes, size_t vote_count,
                              struct evd_rating **ret_ratings, struct evd_vote_doubts *ret_doubts) {
@@ -231,6 +240,7 @@ size_t evd_vote_ratings_read(struct evd_call *call, const struct evd_profile *pr
         const struct evd_decision *vote = history.items[i].record;
         struct evd_text verdict = evd_name_text(&evd_names_verdict, vote->verdict);
         (*ret_ratings)[i] = (struct evd_rating){vote->author, evd_uuid_derive("verdict", &verdict, 1), verdict};
+        doubts.is_informed |= has_early_informed_vote(all.items, all.count, vote->base.stamp);
         if (ret_doubts != NULL)
             doubts.is_unknown |= evd_vote_class_read(call, vote, colleague_since(all.items, all.count, vote)) !=
                                  EVD_EXPOSURE_INDEPENDENT;

@@ -52,9 +52,7 @@ static const struct sharing *read_sharing(struct evd_call *call, struct evd_shar
     struct evd_arena_mark mark = evd_arena_mark(arena);
     const struct evd_definition *definition = evd_definition_compile(own, arena);
     const struct evd_definition *others = evd_definition_compile(other, arena);
-    for (size_t i = 0; i < own->questions.count; i++)
-        if (evd_question_shared_in(definition, own->questions.items[i].id, others) != NULL)
-            sharing->definition = definition;
+    if (evd_definitions_share(definition, others)) sharing->definition = definition;
     if (sharing->definition == NULL) evd_arena_rewind(arena, mark);
     return sharing;
 }

@@ -291,3 +291,85 @@ test('a change request that holds a hidden vote is shown only after asking', asy
   await ask(ada, { stage: screening.stage, study: first });
   await body(ada.get(`${path}/change-requests/${id}`));
 });
+
+test('a newcomer to a reopened study is not called informed, and is unknown only if an earlier export would show it', async () => {
+  const { review, screening, ada, ben, first, second, vote, voteClass } = await pair();
+  for (const study of [first, second]) {
+    await vote(ada, study);
+    await body(screening.withdraw(ben, study, (await vote(ben, study)).decisionId));
+  }
+  const [cleo, dan] = [await review.member('reviewer', 'reconciler'), await review.member('reviewer')];
+  await vote(cleo, first);
+  await vote(dan, second);
+  assert.deepEqual([await voteClass(cleo, first), await voteClass(dan, second)], ['unknown', 'independent']);
+});
+
+test('the methods count a vote that was changed after reading a colleague’s, before the study had all its votes', async () => {
+  const review = await Review.ready(daemon);
+  const { admin, path } = review;
+  const study = review.studies[0]!;
+  await body(admin.post(`${path}/blinding`, { blinding: 'strict' }));
+  const panel = await Screening.add(review, { agreement: { mode: 'majority', reviewers: 3 } });
+  const ada = await review.member('admin', 'reviewer');
+  await body(panel.decide(await review.member('reviewer'), study, 'exclude'));
+  const { decisionId } = await body(panel.decide(ada, study, 'include'));
+  await body(panel.decide(ada, study, 'exclude', { baseDecision: decisionId }));
+  await body(panel.decide(await review.member('reviewer'), study, 'include'));
+  assert.match(
+    (await ada.get(`${path}/exports/methods.txt`)).text,
+    /could see a colleague's vote before voting \(n = 1\)/,
+  );
+});
+
+test('a form is not independent once its author could read a colleague’s answer to it in another form', async () => {
+  const { review, ada, ben, first, second, complete, formClass } = await pair();
+  const sharing = await review.addForm({ target: 1 });
+  const apart = await review.addForm({ target: 1 }, [
+    { id: 'bias', label: 'Is there a risk of bias?', kind: 'boolean' },
+  ]);
+  await body(
+    ben.post(
+      `${review.session(first, sharing.form)}/complete`,
+      review.body({ randomised: true }, { stage: sharing.stage }),
+    ),
+  );
+  await body(
+    ben.post(`${review.session(second, apart.form)}/complete`, review.body({ bias: true }, { stage: apart.stage })),
+  );
+  await complete(ada, first);
+  await complete(ada, second);
+  assert.deepEqual([await formClass(ada, first), await formClass(ada, second)], ['unknown', 'independent']);
+});
+
+test('work stays independent while an unfinished session keeps a colleague’s hidden', async () => {
+  const { review, ada, ben, first } = await pair();
+  const { form, stage } = await review.addForm({ target: 1, cap: 2 });
+  const session = review.session(first, form);
+  const saved = await body(ada.post(`${session}/save`, review.body({ randomised: false }, { stage })));
+  await body(ben.post(`${session}/complete`, review.body({ randomised: true }, { stage })));
+  await body(ada.post(`${session}/complete`, review.body({}, { stage, baseVersion: saved.versionId })));
+  assert.equal((await body(ada.get(session))).exposureClass, 'independent');
+});
+
+test('the methods do not call a study independent whose duplicate showed the answers first', async () => {
+  const { review, ada, ben, path, first, second, complete, methods } = await pair();
+  for (const study of [second, first]) for (const person of [ben, ada]) await complete(person, study);
+  await body(ada.finish(`${path}/studies/${second}/merge`, { body: { into: first } }));
+  await reconcile(ada, taskPath(review, first), choose({}));
+  assert.match(await methods(), /not recorded whether a reviewer had seen a colleague's answers \(n = 1\)/);
+  assert.doesNotMatch(await methods(), /worked independently/);
+});
+
+test('a receipt names the study’s version as a read does', async () => {
+  const { ada, ben, path, first, vote, complete } = await pair();
+  await vote(ben, first);
+  await complete(ben, first);
+  const study = `${path}/studies/${first}`;
+  for (const [verb, request] of [
+    ['retrieval', { status: 'sought' }],
+    ['remove', { reason: 'Not a trial' }],
+    ['restore', { reason: 'A trial after all' }],
+  ] as const)
+    assert.equal((await body(ada.post(`${study}/${verb}`, request))).version, 1, verb);
+  assert.equal((await body(ada.get(study))).version, 1);
+});

@@ -28,6 +28,9 @@ bool evd_view_sees_form_work(const struct evd_call *call, const struct evd_workf
 /** Is the project strict, and may the caller ask to see what it hides? Only they are told that work is hidden. */
 bool evd_view_could_ask(const struct evd_call *call);
 
+/** The study's record as a receipt may name it: with the version that the caller would read. */
+const struct evd_record *evd_study_record_for(struct evd_call *call, const struct evd_study *study);
+
 /** NULL when nobody holds an unexpired claim that the caller may know of. `workflow` is evd_blinding_read's. */
 struct evd_presence_view *evd_presence_of(struct evd_call *call, const struct evd_workflow *workflow,
                                           const struct evd_study *study);

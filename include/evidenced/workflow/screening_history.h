@@ -20,7 +20,7 @@ const struct evd_study *evd_screened_study_at(struct evd_call *call, const struc
 
 struct evd_vote_doubts {
     bool is_unknown;  /* a verdict among the ratings is not known to be independent */
-    bool is_informed; /* somebody's first vote is left out, because they could see a colleague's */
+    bool is_informed; /* a first vote, or a correction before the study had its votes, is informed */
 };
 
 /** One study's verdicts that are not informed, found by following its votes back. Returns their number. `ret_doubts`

@@ -17,11 +17,14 @@ enum { REQUEST_VALID_MS = 10 * 60 * 1000, CHUNKS_PER_BLOCK = EVD_DUMP_TARGET_BYT
 
 static struct evd_outcome refuse_caller(struct evd_call *call) {
     if (call->is_operator) return evd_ok();
+    bool sees_all = evd_totals_are_visible(call->membership, EVD_SLOT_PROFILE, evd_uuid_nil());
     if (!evd_authority_may_dump(call->membership))
         return evd_refused(
             EVD_REASON_ENROLMENT,
-            EVD_TEXT("A dump holds blinded and private work. Archive the project first, or ask the operator."));
-    if (evd_totals_are_visible(call->membership, EVD_SLOT_PROFILE, evd_uuid_nil())) return evd_ok();
+            evd_text_print(evd_call_arena(call),
+                           "A dump holds blinded and private work. Archive the project%s first, or ask the operator.",
+                           sees_all ? "" : " and ask to see all of its work"));
+    if (sees_all) return evd_ok();
     return evd_refused(EVD_REASON_BLINDED,
                        EVD_TEXT("A dump holds all of your colleagues' work. Ask to see the whole project first."));
 }

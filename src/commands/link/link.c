@@ -5,6 +5,7 @@
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/definition.h"
+#include "evidenced/workflow/review.h"
 #include "evidenced/workflow/study_update.h"
 
 enum { REPORT, MAIN, FOLLOWERS };
@@ -60,7 +61,7 @@ static void set_main(struct evd_call *call, struct evd_study *study, evd_uuid ma
 static void write_all(struct evd_call *call, const struct linking *state) {
     for (size_t i = 0; i < state->count; i++)
         evd_study_update_write(call, &state->updates[i]);
-    evd_receipt_of_record(call, &state->updates[REPORT].study->base);
+    evd_receipt_of_record(call, evd_study_record_for(call, state->updates[REPORT].study));
 }
 
 static void link_derive(struct evd_call *call) {

@@ -1,6 +1,7 @@
 /* The commands on a study's lifecycle and on the duplicate queue. */
 #include "commands/merge/transition.h"
 #include "evidenced/workflow/merge.h"
+#include "evidenced/workflow/review.h"
 
 static void step_read(struct evd_call *call, struct evd_phase_step *step) {
     step->reads =
@@ -34,7 +35,7 @@ static void transition_derive(struct evd_call *call) {
     const struct evd_transition *transition = call->state;
     if (call->command->commit == EVD_COMMIT_TXN) {
         evd_transition_write(call, transition);
-        evd_receipt_of_record(call, &transition->updates->study->base);
+        evd_receipt_of_record(call, evd_study_record_for(call, transition->updates->study));
         return;
     }
     const struct evd_operation_start start = {.state = &transition->order, .total = (int64_t)transition->count};

@@ -4,6 +4,7 @@
  * Review work stays with the old study, whose title the reviewers saw. The import's report stays as it was.
  */
 #include "commands/merge/transition.h"
+#include "evidenced/workflow/review.h"
 #include "evidenced/workflow/study_rows.h"
 #include "evidenced/workflow/unfill.h"
 
@@ -99,7 +100,7 @@ static void split_derive(struct evd_call *call) {
     evd_identities_move(&state->identities, NULL, study);
     evd_identities_write(&state->identities);
     evd_pair_write(call, NULL, study->base.id, citation.split_from, EVD_PAIR_REJECTED);
-    evd_receipt_of_record(call, &study->base);
+    evd_receipt_of_record(call, evd_study_record_for(call, study));
 }
 
 const struct evd_command evd_command_split_citation = {

@@ -4,6 +4,7 @@
 #include "commands/support.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/workflow/definition.h"
+#include "evidenced/workflow/review.h"
 #include "evidenced/workflow/study_event.h"
 #include "evidenced/workflow/study_update.h"
 
@@ -70,7 +71,7 @@ static void retrieval_derive(struct evd_call *call) {
     const struct evd_study_update *update = call->state;
     evd_study_retrieval_write(call, update->study, request->status, request->reason);
     evd_study_update_write(call, update);
-    evd_receipt_of_record(call, &update->study->base);
+    evd_receipt_of_record(call, evd_study_record_for(call, update->study));
 }
 
 const struct evd_command evd_command_set_retrieval = {

@@ -10,6 +10,7 @@
 #include "commands/session/exposed.h"
 #include "evidenced/base/sha256.h"
 #include "evidenced/domain/forms/answer.h"
+#include "evidenced/domain/forms/sharing.h"
 #include "evidenced/domain/sessions/pins.h"
 #include "evidenced/domain/sessions/session.h"
 #include "evidenced/domain/studies/external.h"
@@ -35,7 +36,8 @@ struct evd_session_reads {
     const struct evd_pin_map *base_map;
     const struct evd_form_session_version *base_version;
     const struct evd_definition *definition;
-    const struct evd_stage **stages; /* bound to the form, in its order */
+    struct evd_published_forms readable; /* the other forms on which the author could read a colleague's answers */
+    const struct evd_stage **stages;     /* bound to the form, in its order */
     size_t stage_count;
     const struct evd_form_summary *summary; /* of this study's form, under its current definition; set with `update` */
     bool has_too_many_sessions;             /* so that `summary` may lack some */

@@ -1,5 +1,6 @@
 #include "commands/session/session.h"
 #include "evidenced/domain/reconciliation/task.h"
+#include "evidenced/domain/screening/independence.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
@@ -163,6 +164,22 @@ static void unpack_base(struct evd_session_reads *read) {
                       evd_pins_unpack(read->base_map->pins, &read->base_pins);
 }
 
+/* They may share questions with this form. Definitions are cached, so this is usually no store call. */
+static void want_readable_forms(struct evd_call *call, struct evd_session_reads *read) {
+    if (read->study == NULL || call->membership == NULL) return;
+    const struct evd_canonical_summary *summary = evd_summary_of(read->study);
+    read->readable.items = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_definition *, summary->forms.count);
+    for (size_t i = 0; i < summary->forms.count; i++) {
+        const struct evd_form_summary *entry = &summary->forms.items[i];
+        if (evd_uuid_equal(entry->form, call->ids.form) ||
+            !evd_form_was_readable(call->membership, read->study, entry->form))
+            continue;
+        evd_reader_want_definition(
+            call, evd_form_version_id(call->ids.project, entry->form, entry->evaluated_under->form_seq),
+            &read->readable.items[read->readable.count++]);
+    }
+}
+
 void evd_session_read(struct evd_call *call, struct evd_session_reads *read, struct evd_session_bases bases,
                       void (*want_first)(struct evd_call *), void (*want_then)(struct evd_call *)) {
     const struct evd_stage *route;
@@ -185,6 +202,7 @@ void evd_session_read(struct evd_call *call, struct evd_session_reads *read, str
     bool is_others = !evd_uuid_is_nil(bases.author) && read->session != NULL;
     if (is_others) bases.stage = release_route(read);
     want_stages(call, read, bases.stage);
+    if (bases.form_version > 0 && evd_uuid_is_nil(bases.author)) want_readable_forms(call, read);
     want_keeping(call, read, bases);
     if (want_then != NULL) want_then(call);
     evd_reader_fetch(call);

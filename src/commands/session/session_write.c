@@ -40,6 +40,13 @@ static struct evd_form_session *write_session(struct evd_call *call, const struc
     return session;
 }
 
+static bool shares_readable_answers(const struct evd_session_reads *read) {
+    for (size_t i = 0; read->definition != NULL && i < read->readable.count; i++)
+        if (read->readable.items[i] != NULL && evd_definitions_share(read->definition, read->readable.items[i]))
+            return true;
+    return false;
+}
+
 /* A version is never more independent than the one before it. */
 static void mark_exposure(const struct evd_call *call, const struct evd_session_reads *read,
                           const struct evd_session_outcome *outcome, struct evd_form_session_version *version) {
@@ -48,6 +55,7 @@ static void mark_exposure(const struct evd_call *call, const struct evd_session_
     enum evd_exposure_class access = is_own
                                          ? evd_version_access_class(call->membership, read->study, version->form, base)
                                          : EVD_EXPOSURE_INDEPENDENT;
+    if (shares_readable_answers(read)) access = evd_exposure_worse(access, EVD_EXPOSURE_UNKNOWN);
     /* With strict blinding the service knows what it showed, so the client need not say. */
     bool is_declared = !is_own || outcome->exposed->asked != NULL || evd_blinding_is_strict(call->membership);
     version->access = base != NULL && base->access.value == EVD_EXPOSURE_INFORMED ? base->access : evd_name_of(access);

@@ -4,6 +4,7 @@
  */
 #include "commands/support.h"
 #include "evidenced/domain/references/title.h"
+#include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/workflow/notice_marks.h"
 
@@ -117,7 +118,7 @@ static void correct_derive(struct evd_call *call) {
     struct evd_study_receipt receipt = {.command_id = call->command_id,
                                         .stamp = call->stamp,
                                         .id = study->base.id,
-                                        .version = study->base.version,
+                                        .version = evd_study_version_for(call->membership, study),
                                         .metadata_version = study->metadata_seq};
     evd_call_receipt(call, &evd_type_study_receipt, &receipt);
 }

@@ -119,3 +119,10 @@ struct evd_shared_question *evd_shared_questions(const struct evd_definition *ow
     *ret_count = count;
     return shared;
 }
+
+bool evd_definitions_share(const struct evd_definition *own, const struct evd_definition *other) {
+    const struct evd_form_version *version = evd_definition_version(own);
+    for (size_t i = 0; i < version->questions.count; i++)
+        if (evd_question_shared_in(own, version->questions.items[i].id, other) != NULL) return true;
+    return false;
+}

@@ -145,6 +145,12 @@ static void note_readiness(struct evd_study *study, evd_uuid form, evd_stamp now
 
 void evd_steps_note_readiness(struct evd_study *study, const struct evd_study *before, evd_stamp now,
                               struct evd_arena *arena) {
+    for (size_t i = 0; i < study->steps.count; i++) {
+        struct evd_step_history step = study->steps.items[i];
+        if (!step.is_joined || step.joined_at != 0) continue;
+        step.joined_at = now;
+        store_step(study, &step, arena);
+    }
     const struct evd_canonical_summary *earlier = evd_summary_of(before), *later = evd_summary_of(study);
     for (size_t i = 0; i < earlier->forms.count; i++)
         if (earlier->forms.items[i].ready && !is_ready(study, earlier->forms.items[i].form))
@@ -172,6 +178,20 @@ static bool was_merged(const struct evd_study *study, evd_uuid scope) {
     return step != NULL && step->was_merged;
 }
 
+/* With a reviewer of both records, or one that was settled, somebody may have seen work before doing their own. */
+static bool may_join_informed_work(const struct evd_study *primary, const struct evd_study *duplicate, evd_uuid form) {
+    const struct evd_form_summary *entry = evd_summary_find(evd_summary_of(duplicate), form);
+    if (entry == NULL || evd_summary_find(evd_summary_of(primary), form) == NULL) return false;
+    for (size_t i = 0; i < entry->members.count; i++)
+        if (evd_task_reviewer(primary, form, entry->members.items[i].reviewer)->version_seq > 0) return true;
+    return evd_step_was_ever_ready(primary, form) || evd_step_was_ever_ready(duplicate, form);
+}
+
+bool evd_step_was_joined_at(const struct evd_study *study, evd_uuid form, evd_stamp stamp) {
+    const struct evd_step_history *step = find_step(study, form);
+    return step != NULL && step->is_joined && step->joined_at <= stamp;
+}
+
 static void merge_step(struct evd_study *primary, const struct evd_study *duplicate, evd_uuid scope,
                        struct evd_arena *arena) {
     struct starts starts = starts_of(primary, scope);
@@ -180,6 +200,8 @@ static void merge_step(struct evd_study *primary, const struct evd_study *duplic
         add_start(&starts, added.items[i]);
     struct evd_step_history step = step_with(primary, scope, starts, arena);
     step.was_merged |= was_merged(duplicate, scope) || evd_step_was_ever_ready(duplicate, scope);
+    step.is_joined |=
+        evd_step_was_joined_at(duplicate, scope, UINT64_MAX) || may_join_informed_work(primary, duplicate, scope);
     store_step(primary, &step, arena);
 }
 
@@ -222,8 +244,12 @@ enum evd_exposure_class evd_vote_class(const struct evd_membership *author, cons
     evd_stamp since = colleague_since(author, study, profile);
     if (since == 0 || since > access.others) return EVD_EXPOSURE_INDEPENDENT;
     if (evd_step_is_disclosed(author, profile, study)) return EVD_EXPOSURE_INFORMED;
-    if (entry->revealed || (author->is_strict && evd_screening_took_part(entry, author->investigator)))
-        return evd_outcomes_are_visible(author) ? EVD_EXPOSURE_INFORMED : EVD_EXPOSURE_UNKNOWN;
+    bool has_voted = author->is_strict && evd_screening_took_part(entry, author->investigator);
+    if (entry->revealed || has_voted) {
+        /* A newcomer to a reopened study is not shown its votes, but could export a time when it was settled. */
+        bool is_reopened = author->is_strict && !has_voted && entry->outcome->final.value == EVD_SCREENING_PENDING;
+        return evd_outcomes_are_visible(author) && !is_reopened ? EVD_EXPOSURE_INFORMED : EVD_EXPOSURE_UNKNOWN;
+    }
     bool could_read = since <= access.open_votes || was_shown_elsewhere(author, study, profile, since);
     return could_read ? EVD_EXPOSURE_UNKNOWN : EVD_EXPOSURE_INDEPENDENT;
 }
@@ -233,8 +259,18 @@ static bool may_have_been_handed_in(const struct evd_form_session_version *base)
     return base != NULL && (base->kind.value == EVD_VERSION_COMPLETE || !evd_uuid_is_nil(base->actor));
 }
 
-enum evd_exposure_class evd_version_access_class(const struct evd_membership *author, const struct evd_study *study,
-                                                 evd_uuid form, const struct evd_form_session_version *base) {
+/* Nobody begins on a form that has its reviews. If it got them during a first attempt, it has stayed hidden since. */
+static bool was_ready_for(const struct evd_study *study, evd_uuid form, const struct evd_form_session_version *base) {
+    const struct evd_step_history *step = find_step(study, form);
+    bool is_first_attempt = base != NULL && base->kind.value == EVD_VERSION_SAVE && base->counted_seq == 0 &&
+                            base->access.value == EVD_EXPOSURE_INDEPENDENT;
+    bool is_first_period = step != NULL && step->ready.count == 1 && step->ready.items[0].until == 0;
+    return evd_step_was_ever_ready(study, form) && !(is_first_attempt && is_first_period);
+}
+
+/* `was_closed`: the step was settled, or the author had handed in. */
+static enum evd_exposure_class access_class(const struct evd_membership *author, const struct evd_study *study,
+                                            evd_uuid form, bool was_closed) {
     const struct evd_past_access access = evd_access_of(author);
     evd_stamp since = colleague_since(author, study, form);
     bool had_role = since != 0 && since <= access.others;
@@ -242,7 +278,19 @@ enum evd_exposure_class evd_version_access_class(const struct evd_membership *au
     bool has_gold = !evd_uuid_is_nil(evd_task_latest_snapshot(evd_task_find(study, form)));
     if (has_gold && (evd_gold_is_visible(study, form, author) || (since != 0 && since <= access.gold)))
         return EVD_EXPOSURE_UNKNOWN;
-    bool could_read = since <= access.open_answers || evd_step_was_ever_ready(study, form) ||
-                      may_have_been_handed_in(base) || was_shown_elsewhere(author, study, form, since);
+    bool could_read = since <= access.open_answers || was_closed || was_shown_elsewhere(author, study, form, since);
     return had_role && could_read ? EVD_EXPOSURE_UNKNOWN : EVD_EXPOSURE_INDEPENDENT;
+}
+
+enum evd_exposure_class evd_version_access_class(const struct evd_membership *author, const struct evd_study *study,
+                                                 evd_uuid form, const struct evd_form_session_version *base) {
+    return access_class(author, study, form, may_have_been_handed_in(base) || was_ready_for(study, form, base));
+}
+
+bool evd_form_was_readable(const struct evd_membership *author, const struct evd_study *study, evd_uuid form) {
+    if (colleague_since(author, study, form) == 0) return false;
+    const struct evd_summary_member *own = evd_task_reviewer(study, form, author->investigator);
+    bool may_have_completed = own->version_seq > 0 && own->state.value != EVD_SESSION_SAVED_INCOMPLETE;
+    return access_class(author, study, form, may_have_completed || evd_step_was_ever_ready(study, form)) !=
+           EVD_EXPOSURE_INDEPENDENT;
 }

@@ -26,7 +26,7 @@ struct involvement {
 };
 
 struct history {
-    bool was_settled;
+    bool is_settled, was_settled, was_reopened, had_gold;
     struct involvement members[MEMBERS];
     struct {
         unsigned who;

@@ -48,8 +48,12 @@ static enum mark mark_of(const struct independence *model, struct target at) {
     const struct involvement *own = &history->members[at.who];
     if (!has_colleague(history, at.who)) return INDEPENDENT;
     if (own->was_privileged && own->has_asked) return INFORMED;
-    if (own->was_privileged && (history->was_settled || (model->is_strict && own->has_handed_in)))
-        return at.stage != EXTRACTION && is_privileged(model->roles[at.who]) ? INFORMED : UNKNOWN;
+    bool is_reopened = model->is_strict && !own->has_handed_in && !history->is_settled;
+    bool is_first_attempt =
+        at.stage == EXTRACTION && own->has_worked && own->reported == NO_MARK && !own->has_handed_in;
+    bool was_shown = history->was_settled && (!is_first_attempt || history->was_reopened || history->had_gold);
+    if (own->was_privileged && (was_shown || (model->is_strict && own->has_handed_in)))
+        return at.stage != EXTRACTION && is_privileged(model->roles[at.who]) && !is_reopened ? INFORMED : UNKNOWN;
     /* All that a plain reviewer can have read is the gold. */
     return own->had_open_access || (at.stage == EXTRACTION && own->has_read && !own->was_privileged) ? UNKNOWN
                                                                                                      : INDEPENDENT;
@@ -77,7 +81,10 @@ void independence_note_access(struct independence *model, const struct expected 
     for (unsigned stage = 0; stage < STAGES; stage++)
         for (unsigned study = 0; study < model->chain->study_count; study++) {
             struct history *history = &model->histories[stage][study];
-            history->was_settled |= is_settled(expected, stage, study);
+            history->is_settled = is_settled(expected, stage, study);
+            history->was_settled |= history->is_settled;
+            history->had_gold |= stage == EXTRACTION && has(expected->gold, study);
+            history->was_reopened |= history->was_settled && !history->is_settled;
             for (unsigned who = 0; who < MEMBERS; who++) {
                 if (!has_colleague(history, who)) continue;
                 history->members[who].was_privileged |= is_privileged(model->roles[who]);

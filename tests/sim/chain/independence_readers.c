@@ -87,6 +87,20 @@ static enum mark compared_mark(const struct history *history, unsigned voters) {
     return NO_MARK;
 }
 
+/* Did a current voter cast an informed vote before two had cast other ones? */
+static bool was_informed_early(const struct history *history, unsigned voters) {
+    unsigned compared = 0;
+    bool is_informed = false;
+    for (unsigned i = 0; i < history->vote_count && __builtin_popcount(compared) < 2; i++) {
+        unsigned voter = voters & 1U << history->votes[i].who;
+        if (history->votes[i].mark == INFORMED)
+            is_informed |= voter != 0;
+        else
+            compared |= voter;
+    }
+    return is_informed && __builtin_popcount(compared) == 2;
+}
+
 static void check_screening(struct independence *model, const struct expected *expected, unsigned stage,
                             const char *paragraph) {
     struct chain *chain = model->chain;
@@ -102,6 +116,7 @@ static void check_screening(struct independence *model, const struct expected *e
             voters |= 1U << who;
             if (history->members[who].reported == INFORMED) informed |= bit & expected->stages[stage].done;
         }
+        if (was_informed_early(history, voters)) informed |= bit & expected->stages[stage].done;
         studies[compared_mark(history, voters)] |= bit;
     }
     study_set unknown = studies[UNKNOWN], compared = studies[INDEPENDENT] | unknown;

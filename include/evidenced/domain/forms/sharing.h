@@ -40,6 +40,9 @@ const struct evd_definition *evd_namespaces_assign(struct evd_form_version *vers
 const struct evd_question *evd_question_shared_in(const struct evd_definition *own, struct evd_text question,
                                                   const struct evd_definition *other);
 
+/** Do they share any question? */
+bool evd_definitions_share(const struct evd_definition *own, const struct evd_definition *other);
+
 /** The questions that `own` shares, each with the first other form that has it. */
 struct evd_shared_question *evd_shared_questions(const struct evd_definition *own, struct evd_published_forms forms,
                                                  struct evd_arena *arena, size_t *ret_count);

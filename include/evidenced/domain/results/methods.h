@@ -27,7 +27,7 @@ struct evd_methods_screening {
     int64_t undecided;    /* in the ratings, but without a final outcome */
     struct evd_rating_table ratings;
     int64_t rated_unknown, rated_adopted; /* among the ratings */
-    int64_t informed;                     /* decided, with a first vote that was not independent */
+    int64_t informed;                     /* decided, with such a vote as `is_informed` describes */
     int64_t hidden;                       /* left out, because the reader is blinded to their votes */
 };
 
@@ -64,7 +64,7 @@ struct evd_methods_votes {
     size_t rating_count;
     bool is_adopted;
     bool is_unknown;  /* a rating is not known to be independent */
-    bool is_informed; /* a reviewer's first vote is not among the ratings */
+    bool is_informed; /* a first vote, or a correction before the study had its votes, is informed */
     bool is_hidden;   /* from the reader */
     bool is_removed;  /* after its first vote */
     bool is_merged;   /* the votes were cast on several records */

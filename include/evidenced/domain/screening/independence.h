@@ -21,7 +21,7 @@ void evd_access_record(struct evd_membership *member, evd_stamp now, struct evd_
 void evd_step_note_work(struct evd_study *study, evd_uuid scope, evd_uuid author, evd_stamp now,
                         struct evd_arena *arena);
 
-/** Records which forms gained or lost their target of reviews between `before` and `study`. */
+/** Records which forms gained or lost their target of reviews between `before` and `study`, and when a merge was. */
 void evd_steps_note_readiness(struct evd_study *study, const struct evd_study *before, evd_stamp now,
                               struct evd_arena *arena);
 
@@ -33,6 +33,12 @@ bool evd_step_was_ever_ready(const struct evd_study *study, evd_uuid form);
 /** Call it before the duplicate's work is added to the primary's summary. */
 void evd_steps_merge(struct evd_study *primary, const struct evd_study *duplicate, struct evd_arena *arena);
 
+/**
+ * Had a merge by then joined work on this form that may not be independent? Each version was classed by its own record,
+ * and its author may have read a colleague's answers on the other.
+ */
+bool evd_step_was_joined_at(const struct evd_study *study, evd_uuid form, evd_stamp stamp);
+
 /** After a split: whoever could see the primary has seen this study's work too. */
 void evd_steps_split(struct evd_study *duplicate, struct evd_arena *arena);
 
@@ -40,7 +46,7 @@ void evd_steps_split(struct evd_study *duplicate, struct evd_arena *arena);
  * The class of a vote that `author` casts now.
  *
  * Independent unless a colleague has voted. Informed if the author asked to see the votes, or was shown them because
- * the study was settled or their own vote was in. Unknown if a role of theirs could have shown them without a record.
+ * the study is settled or their own vote was in. Unknown if a role of theirs could have shown them without a record.
  */
 enum evd_exposure_class evd_vote_class(const struct evd_membership *author, const struct evd_study *study,
                                        evd_uuid profile);
@@ -51,5 +57,8 @@ enum evd_exposure_class evd_vote_class(const struct evd_membership *author, cons
  */
 enum evd_exposure_class evd_version_access_class(const struct evd_membership *author, const struct evd_study *study,
                                                  evd_uuid form, const struct evd_form_session_version *base);
+
+/** Could the author ever read a colleague's answers to this form? Another form's version may share some of them. */
+bool evd_form_was_readable(const struct evd_membership *author, const struct evd_study *study, evd_uuid form);
 
 #endif
