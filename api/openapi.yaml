@@ -50798,8 +50798,8 @@ components:
             member.
         consensus:
           $ref: "#/components/schemas/RecordedConsensus"
-          description: With `workloadChanged`. A colleague recorded a consensus on the caller's vote or extraction, in the stage
-            `subjectId`.
+          description: With `workloadChanged`. A colleague recorded or reopened a consensus on the caller's vote or extraction, in
+            the stage `subjectId`.
     OpenBatchReceipt:
       type: object
       description: What was opened.
@@ -54059,7 +54059,8 @@ components:
           description: The record's version after this.
     RecordedConsensus:
       type: object
-      description: A consensus on votes, or on final answers. Its notice is resolved once it no longer applies.
+      description: A consensus on votes, or on final answers. Its notice is resolved once it no longer applies, or, with
+        `reopened`, once the difference is settled again.
       properties:
         decisionId:
           type: string
@@ -54073,6 +54074,9 @@ components:
           type: string
           format: uuid
           description: Of final answers. The snapshot, which `RetractGold` takes as `baseGold`.
+        reopened:
+          type: boolean
+          description: The colleague has reopened this consensus.
     Rectangle:
       type: object
       description: A part of a page, in ten-thousandths of its unrotated width and height.

@@ -187,7 +187,7 @@ void evd_notice_subject_want(struct evd_call *call, const struct evd_notice_cont
 }
 
 bool evd_notice_is_resolved(const struct evd_inbox_item *item, const struct evd_notice_subject *subject) {
-    if (item->content->consensus != NULL) return !evd_consensus_applies(item->content->consensus, subject->study);
+    if (item->content->consensus != NULL) return evd_consensus_notice_is_over(item->content->consensus, subject->study);
     return (subject->resolution != NULL && item->content->caused < subject->resolution->base.stamp) ||
            evd_task_notice_is_over(item->content, subject->study, item->recipient);
 }

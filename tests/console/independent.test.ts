@@ -88,6 +88,9 @@ story('a default pair is independent, except on the one study that a partner ask
   await sees(ben, 'a colleague recorded your consensus on the votes. The study is included');
   await audit(ben, 'independent-inbox');
   await click(ben, 'Reopen');
+  await card(ben, 'You').waitFor();
+  await visit(ada, 'Inbox');
+  await sees(ada, 'a colleague reopened your consensus on the votes');
   await settleVotes(ben);
 
   for (const page of [ada, ben]) await screen(page, 'Full text');

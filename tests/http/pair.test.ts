@@ -102,6 +102,10 @@ test('a consensus on votes is reported to the partner, until she reopens it', as
   assert.deepEqual(await consensusNotices(review, ada), []);
   await body(undo(ben, decisionId));
   assert.equal((await consensusNotices(review, ben))[0]!.resolved, true);
+  const [reopening] = await consensusNotices(review, ada);
+  assert.deepEqual([reopening!.consensus, reopening!.resolved], [{ decisionId, reopened: true }, false]);
+  await settle(ada, 'include');
+  assert.equal((await consensusNotices(review, ada))[0]!.resolved, true);
 });
 
 test('no notice tells a plain reviewer of a conflict, and a third person records no consensus', async () => {
@@ -130,11 +134,16 @@ test('a consensus on final answers is reported to the partner, who reopens it wi
 
   await body(ben.post(`${task}/gold/retract`, { baseGold: consensus!.goldId, reason: 'No', keepResolution: true }));
   assert.equal((await consensusNotices(review, ben))[0]!.resolved, true);
+  const [reopening] = await consensusNotices(review, ada);
+  assert.deepEqual([reopening!.consensus, reopening!.resolved], [{ ...consensus, reopened: true }, false]);
   const { view, bases } = await start(ben, task);
   assert.equal(view.task.goldId, null);
   assert.equal(view.saved!.answers[0]!.value, 'Ours');
   await body(ben.post(`${task}/task/complete`, { ...bases, resolution: view.saved }));
-  assert.equal((await consensusNotices(review, ada)).length, 1);
+  assert.deepEqual(
+    (await consensusNotices(review, ada)).map((notice) => notice.resolved),
+    [false, true],
+  );
 });
 
 test('only those who may settle a conflict reopen it', async () => {

@@ -44,8 +44,8 @@ struct evd_partners {
 void evd_partner_want(struct evd_call *call, struct evd_partners *partners, evd_uuid reviewer);
 
 /**
- * Notify the partners who can reopen the caller's consensus on the path's study. A plain reviewer gets no notice,
- * because it would reveal that the votes differed.
+ * Notify the partners that the caller recorded or reopened a consensus on the path's study. A plain reviewer gets no
+ * notice, because it would reveal that the votes differed.
  */
 void evd_notify_consensus(struct evd_call *call, const struct evd_partners *partners, evd_uuid stage,
                           struct evd_recorded_consensus consensus);

@@ -114,18 +114,19 @@ types:
       arrivals: With `workloadChanged`, for administrators. Studies have entered a completed stage.
       departure: With `workloadChanged`, for administrators. A study with finished work has left a completed stage.
       namesake: With `workloadChanged`, for administrators. The person in `subjectId` joined under the name of another member.
-      consensus: With `workloadChanged`. A colleague recorded a consensus on the caller's vote or extraction, in the stage `subjectId`.
+      consensus: With `workloadChanged`. A colleague recorded or reopened a consensus on the caller's vote or extraction, in the stage `subjectId`.
       message: The kind as an English sentence.
       subjectId: The stage, form, profile, query, change request or operation concerned.
       at: When it reached the inbox.
       read: The caller marked it as read.
       resolved: Somebody has dealt with its subject.
   recorded_consensus:
-    description: A consensus on votes, or on final answers. Its notice is resolved once it no longer applies.
+    description: A consensus on votes, or on final answers. Its notice is resolved once it no longer applies, or, with `reopened`, once the difference is settled again.
     members:
       decisionId: Of votes. The adjudication, which `WithdrawAdjudication` takes as `baseDecision`.
       formId: Of final answers. Their form.
       goldId: Of final answers. The snapshot, which `RetractGold` takes as `baseGold`.
+      reopened: The colleague has reopened this consensus.
   inbox_page:
     description: A page of notices.
     members: {unread: How many of the newest 500 unread notices are not resolved.}

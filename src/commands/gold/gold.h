@@ -46,6 +46,9 @@ struct evd_outcome evd_task_refuse_unclaimed(const struct evd_call *call, const 
 /** The editor did some work: renew the lease and mark their assignment started. */
 void evd_task_touch(struct evd_call *call, struct evd_gold_task *task);
 
+/** For a read step: the reviewers who have completed the task's form. */
+void evd_task_want_partners(struct evd_call *call, const struct evd_task_reads *read, struct evd_partners *partners);
+
 /** Write the study and render a task receipt. draft_etag: 0 for none. */
 void evd_task_write(struct evd_call *call, const struct evd_task_reads *read, int64_t draft_etag);
 

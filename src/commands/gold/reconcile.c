@@ -4,8 +4,6 @@
 #include "evidenced/commands/table.h"
 #include "evidenced/records/bson.h"
 
-#include <assert.h>
-
 struct reconciling {
     struct evd_task_reads read;
     struct evd_reconciliation_draft *draft;      /* mutable; version 0 when none is stored */
@@ -173,14 +171,6 @@ static bool is_consensus(const struct evd_call *call, const struct reconciling *
     return completes(call) && evd_task_reviewer(state->read.study, call->ids.form, call->caller)->version_seq > 0;
 }
 
-static void want_partners(struct evd_call *call, struct reconciling *state) {
-    const struct evd_form_summary *sessions = evd_summary_find(state->read.study->summary, call->ids.form);
-    assert(sessions != NULL); /* the caller has one */
-    for (size_t i = 0; i < sessions->members.count; i++)
-        if (sessions->members.items[i].state.value == EVD_SESSION_COMPLETED)
-            evd_partner_want(call, &state->partners, sessions->members.items[i].reviewer);
-}
-
 /* Which answer heads to read follows from the validated result, so the checks run between the reads. */
 static struct evd_outcome prepare(struct evd_call *call, struct reconciling *state) {
     const struct evd_reconcile_request *request = call->request;
@@ -190,7 +180,7 @@ static struct evd_outcome prepare(struct evd_call *call, struct reconciling *sta
         evd_made_id("reconciliationVersion", evd_task_id(call->ids.study, call->ids.form), call->command_id, 0);
     struct evd_outcome outcome = refuse_bases(call, state);
     if (outcome.code != EVD_OK) return outcome;
-    if (is_consensus(call, state)) want_partners(call, state);
+    if (is_consensus(call, state)) evd_task_want_partners(call, &state->read, &state->partners);
     state->comparison = evd_comparison_read(call, state->read.form);
     outcome = evd_candidates_read(call, state->read.task->inputs, &state->comparison);
     if (outcome.code != EVD_OK) return outcome;

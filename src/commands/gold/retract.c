@@ -4,6 +4,8 @@
 struct retracting {
     struct evd_task_reads read;
     struct evd_gold_publication *publication; /* NULL: there is no gold */
+    const struct evd_gold_snapshot *gold;
+    struct evd_partners partners;
 };
 
 static void retract_read(struct evd_call *call) {
@@ -11,9 +13,11 @@ static void retract_read(struct evd_call *call) {
     struct retracting *state = EVD_CALL_STATE(call, retracting);
     state->read = evd_task_read(call);
     if (state->read.task == NULL || evd_uuid_is_nil(state->read.task->gold)) return;
+    EVD_WANT(call, GOLD_SNAPSHOT, state->read.task->gold, &state->gold);
     state->publication =
         evd_gold_read(call, &state->read, (struct evd_gold_answers){0},
                       (struct evd_gold_snapshot){.published_by = call->caller, .retraction = request->reason});
+    if (state->gold != NULL && state->gold->by_consensus) evd_task_want_partners(call, &state->read, &state->partners);
 }
 
 static struct evd_outcome retract_refuse(struct evd_call *call) {
@@ -37,6 +41,10 @@ static void retract_derive(struct evd_call *call) {
     evd_uuid saved = state->read.task->saved;
     evd_gold_write(call, &state->read, state->publication);
     if (request->keeps_resolution) state->read.task->saved = saved;
+    const struct evd_recorded_consensus reopened = {
+        .form = call->ids.form, .gold = request->base_gold, .is_reopened = true};
+    if (state->partners.count > 0)
+        evd_notify_consensus(call, &state->partners, state->read.form->bound_stages.items[0], reopened);
     evd_task_write(call, &state->read, 0);
 }
 

@@ -58,6 +58,13 @@ struct evd_outcome evd_task_refuse_unclaimed(const struct evd_call *call, const 
     return evd_editor_claim_check(read->task->claim, read->task->generation, call->caller, generation);
 }
 
+void evd_task_want_partners(struct evd_call *call, const struct evd_task_reads *read, struct evd_partners *partners) {
+    const struct evd_form_summary *sessions = evd_summary_find(read->study->summary, read->task->form);
+    for (size_t i = 0; sessions != NULL && i < sessions->members.count; i++)
+        if (sessions->members.items[i].state.value == EVD_SESSION_COMPLETED)
+            evd_partner_want(call, partners, sessions->members.items[i].reviewer);
+}
+
 void evd_task_touch(struct evd_call *call, struct evd_gold_task *task) {
     task->claim = evd_editor_claim_new(call->caller, call->now_ms, evd_call_arena(call));
     const struct evd_assignment started = {.assignee = call->caller};

@@ -20,7 +20,7 @@ struct deciding {
     const struct evd_claim *unneeded; /* the caller's claim on that form, when they exclude the study */
     const struct evd_session_draft *draft;
     const struct evd_session_reads *session; /* CompleteAndDecide only */
-    struct evd_partners partners;            /* Adjudicate only */
+    struct evd_partners partners;            /* of a consensus that is recorded or reopened */
 };
 
 /* The members that both request types have. */
@@ -254,6 +254,11 @@ const struct evd_command evd_command_withdraw_vote = {
     .derive = decide_derive,
 };
 
+static void want_voters(struct evd_call *call, struct deciding *state, const struct evd_profile_summary *entry) {
+    for (size_t i = 0; i < entry->votes.count; i++)
+        evd_partner_want(call, &state->partners, entry->votes.items[i].reviewer);
+}
+
 static void adjudicate_read(struct evd_call *call) {
     const struct evd_adjudicate_request *request = call->request;
     struct deciding *state = EVD_CALL_STATE(call, deciding);
@@ -262,10 +267,8 @@ static void adjudicate_read(struct evd_call *call) {
     state->decision.inputs = request->inputs;
     state->decision.overrule_reason = request->overrule_reason;
     read_decision(call, state);
-    if (state->at.update == NULL || !evd_screening_took_part(entry_of(state), call->caller)) return;
-    const struct evd_profile_summary *entry = entry_of(state);
-    for (size_t i = 0; i < entry->votes.count; i++)
-        evd_partner_want(call, &state->partners, entry->votes.items[i].reviewer);
+    if (state->at.update != NULL && evd_screening_took_part(entry_of(state), call->caller))
+        want_voters(call, state, entry_of(state));
 }
 
 static struct evd_outcome refuse_voter(const struct evd_call *call, const struct deciding *state) {
@@ -335,6 +338,7 @@ static void reopen_read(struct evd_call *call) {
         state->decision.verdict = entry->adjudication->verdict;
         state->decision.profile_seq = entry->adjudication->profile_seq;
         state->decision.inputs = entry->adjudicated_inputs;
+        if (entry->adjudication->origin.value == EVD_ADJUDICATION_CONSENSUS) want_voters(call, state, entry);
     }
     read_decision(call, state);
 }
@@ -357,7 +361,9 @@ static struct evd_outcome reopen_refuse(struct evd_call *call) {
 static void reopen_derive(struct evd_call *call) {
     struct deciding *state = call->state;
     assert(state->decision.inputs.count > 0); /* without inputs, it would withdraw the caller's vote */
+    const struct evd_recorded_consensus reopened = {.decision = state->decision.previous, .is_reopened = true};
     write_decision(call, state);
+    evd_notify_consensus(call, &state->partners, call->ids.stage, reopened);
 }
 
 const struct evd_command evd_command_withdraw_adjudication = {

@@ -29,6 +29,8 @@ const char *evd_notice_message(const struct evd_notice_content *content) {
     if (content->is_arrival) return "New studies have entered a completed stage. Reopen it to review them";
     if (content->is_departure) return "A study has left a completed stage, so its results have changed";
     if (content->is_namesake) return "Somebody joined under the name of another member. Check that they are two people";
+    if (content->consensus != NULL && content->consensus->is_reopened)
+        return "A colleague reopened your consensus on a study";
     if (content->consensus != NULL) return "A colleague recorded your consensus on a study. Reopen it if you disagree";
     struct evd_name kind = content->kind;
     bool known = (size_t)kind.value < sizeof messages / sizeof *messages && messages[kind.value] != NULL;
@@ -51,17 +53,26 @@ struct evd_text evd_notice_departure_message(const struct evd_stage *stage, cons
                           EVD_TEXT_ARG(subject), EVD_TEXT_ARG(name));
 }
 
-bool evd_consensus_applies(const struct evd_recorded_consensus *consensus, const struct evd_study *study) {
-    if (study == NULL) return false;
+static evd_uuid gold_of(const struct evd_canonical_summary *summary, evd_uuid form) {
+    for (size_t i = 0; i < summary->tasks.count; i++)
+        if (evd_uuid_equal(summary->tasks.items[i].form, form)) return summary->tasks.items[i].gold;
+    return evd_uuid_nil();
+}
+
+bool evd_consensus_notice_is_over(const struct evd_recorded_consensus *consensus, const struct evd_study *study) {
+    if (study == NULL) return true;
     const struct evd_canonical_summary *summary = evd_summary_of(study);
     if (evd_uuid_is_nil(consensus->decision)) {
-        for (size_t i = 0; i < summary->tasks.count; i++)
-            if (evd_uuid_equal(summary->tasks.items[i].gold, consensus->gold)) return true;
-        return false;
+        evd_uuid gold = gold_of(summary, consensus->form);
+        return consensus->is_reopened ? !evd_uuid_is_nil(gold) : !evd_uuid_equal(gold, consensus->gold);
     }
-    for (size_t i = 0; i < summary->profiles.count; i++)
-        if (evd_uuid_equal(summary->profiles.items[i].outcome->adjudication, consensus->decision)) return true;
-    return false;
+    for (size_t i = 0; i < summary->profiles.count; i++) {
+        const struct evd_screening_outcome *outcome = summary->profiles.items[i].outcome;
+        if (consensus->is_reopened ? outcome->final.value == EVD_SCREENING_CONFLICT
+                                   : evd_uuid_equal(outcome->adjudication, consensus->decision))
+            return false;
+    }
+    return true;
 }
 
 bool evd_mail_address_is_valid(struct evd_text address) {

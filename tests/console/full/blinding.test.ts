@@ -53,7 +53,7 @@ story('an older project says who can read what, until strict blinding is turned 
   await click(page, 'Turn on strict blinding');
   await sees(page, 'Strict blinding is on');
   await voting.reload();
-  await sees(voting, 'Reviewers see your vote before voting only if they ask.');
+  await sees(voting, 'Others vote without seeing yours. Exceptions are recorded.');
   await visit(page, 'Exports');
   assert.doesNotMatch(await answers(), /987654/);
 

@@ -12,10 +12,12 @@ export const hasAsked = (disclosures: Disclosure[], member: string, { stage, stu
   );
 
 /** The lead line of the screening pages. */
-export const whoSeesVotes = (isStrict: boolean): string =>
-  isStrict
-    ? 'Reviewers see your vote before voting only if they ask.'
+export function whoSeesVotes(isStrict: boolean, agreement?: Schemas['Agreement']): string {
+  if (agreement?.mode === 'single') return 'One vote decides each study.';
+  return isStrict
+    ? 'Others vote without seeing yours. Exceptions are recorded.'
     : 'Administrators and reconcilers may see your vote.';
+}
 
 /** What somebody with these roles sees of colleagues' work on open studies. */
 export function whatRolesSee(roles: Schemas['Role'][], isStrict: boolean): string | undefined {
@@ -25,6 +27,10 @@ export function whatRolesSee(roles: Schemas['Role'][], isStrict: boolean): strin
     ? 'While a study is open, they see colleagues’ work on it only after handing in their own, or after asking.'
     : 'They see all votes and answers at once. If they review later, that work may not count as independent.';
 }
+
+/** For a change that opens finished studies again. */
+export const NEWCOMER_ADVICE =
+  'Give whoever reviews finished studies again only the Reviewer role until they are done. An administrator or reconciler could have read the earlier work, so theirs does not count as independent.';
 
 /** Why work is hidden from somebody. */
 export const whyHidden = (isReviewer: boolean): string =>

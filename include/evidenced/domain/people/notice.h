@@ -13,8 +13,9 @@ const char *evd_notice_message(const struct evd_notice_content *content);
 struct evd_text evd_notice_departure_message(const struct evd_stage *stage, const struct evd_study *study,
                                              struct evd_arena *arena);
 
-/** Is the consensus still the study's adjudication or gold? False for a NULL study. */
-bool evd_consensus_applies(const struct evd_recorded_consensus *consensus, const struct evd_study *study);
+/** Has the consensus ceased to apply; or, if it was reopened, is the difference settled again? True for a NULL study.
+ */
+bool evd_consensus_notice_is_over(const struct evd_recorded_consensus *consensus, const struct evd_study *study);
 
 /** A plain ASCII local@domain, safe in an SMTP command and in a header. */
 bool evd_mail_address_is_valid(struct evd_text address);

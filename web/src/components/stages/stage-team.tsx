@@ -6,6 +6,7 @@ import { useProject } from '../../api/context';
 import { Button } from '../../ui/controls';
 import { Card, Loaded, Note } from '../../ui/layout';
 import { useRead } from '../../api/query';
+import { NEWCOMER_ADVICE } from '../../rules/blinding';
 import { agreementOf, TEAM_SIZES, teamSizeOf, votesOf, type TeamSize } from '../../rules/team-size';
 import { TeamSizePicker } from './team-size-picker';
 import { listedIfCutOff } from '../../api/unfinished';
@@ -84,6 +85,7 @@ export function StageTeam({ stage }: { stage: Stage }) {
                 <Button
                   kind="primary"
                   confirm="All work is kept, but it is counted again by the new rule, so results can change. Continue?"
+                  consequences={size === 'solo' ? [NEWCOMER_ADVICE] : []}
                   onClick={() => listedIfCutOff(RESIZING, () => save(chosen))}
                 >
                   Change the team size

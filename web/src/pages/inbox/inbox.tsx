@@ -2,6 +2,7 @@ import { bodyOf, ok } from '../../api/project-api';
 import { useProject } from '../../api/context';
 import { withoutOwnActions } from './own-actions';
 import { NoticeLine } from './notice-line';
+import { resolutionOf } from './notices';
 import { Button } from '../../ui/controls';
 import type { Loading } from '../../ui/hooks';
 import { useRead } from '../../api/query';
@@ -62,7 +63,7 @@ export function InboxPage() {
           {(notice) => (
             <>
               <NoticeLine notice={notice} />
-              {notice.resolved && <Badge>Resolved</Badge>}
+              {notice.resolved && <Badge>{resolutionOf(notice)}</Badge>}
               {!notice.read && (
                 <Button kind="quiet" onClick={() => tracked('Mark as read', () => markRead([notice.id]))}>
                   Mark as read

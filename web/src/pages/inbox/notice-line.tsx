@@ -11,7 +11,7 @@ export function NoticeLine({ notice }: { notice: Schemas['NoticeView'] }) {
   const operation = useGet('/operations/{operation}', { operation: notice.subjectId! }, undefined, {
     enabled: ['operationFinished', 'operationStalled'].includes(notice.kind) && hasRole('admin'),
   });
-  const consensus = notice.resolved ? undefined : notice.consensus;
+  const consensus = notice.resolved || notice.consensus?.reopened ? undefined : notice.consensus;
   const stage = stages.find(({ id }) => id === notice.subjectId);
   const screening = useGet(
     '/studies/{study}/profiles/{profile}',

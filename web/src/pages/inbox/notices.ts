@@ -44,6 +44,8 @@ export function noticeText(notice: Notice, stages: Schemas['StageView'][], resul
   if (notice.namesake) return { sentence: notice.message, path: 'team' };
   if (notice.consensus) {
     const subject = notice.consensus.decisionId ? 'the votes' : 'the final answers';
+    if (notice.consensus.reopened)
+      return { sentence: `${stage}: a colleague reopened your consensus on ${subject}`, path: 'conflicts' };
     return {
       sentence: `${stage}: a colleague recorded your consensus on ${subject}${result ? `. The study is ${result.toLowerCase()}` : ''}`,
       path: `studies/${notice.studyId}`,
@@ -56,6 +58,12 @@ export function noticeText(notice: Notice, stages: Schemas['StageView'][], resul
       path: notice.studyId ? `studies/${notice.studyId}` : 'stages',
     };
   return NOTICES[notice.kind]?.(stage) ?? { sentence: notice.message };
+}
+
+/** The badge of a notice that needs no more action. */
+export function resolutionOf({ consensus }: Notice): string {
+  if (!consensus) return 'Resolved';
+  return consensus.reopened ? 'Settled again' : 'Reopened or replaced';
 }
 
 const OPERATIONS: Partial<Record<Schemas['OperationKind'], [name: string, path: string]>> = {

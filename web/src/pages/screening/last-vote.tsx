@@ -1,6 +1,5 @@
 // Says what the last key press did.
 import { useProject } from '../../api/context';
-import { whoSeesVotes } from '../../rules/blinding';
 import type { VoteChoice } from '../../rules/vote';
 
 /** By stage, since the page was loaded. */
@@ -8,10 +7,10 @@ export const lastVotes = new Map<string, { study: string; choice: VoteChoice | '
 
 const VOTED = { include: 'to include', maybe: 'Maybe on', exclude: 'to exclude' };
 
-export function LastVote({ stage }: { stage: string }) {
-  const { isStrict, link } = useProject(),
+export function LastVote({ stage, otherwise }: { stage: string; otherwise: string }) {
+  const { link } = useProject(),
     vote = lastVotes.get(stage);
-  if (!vote) return <>{whoSeesVotes(isStrict)}</>;
+  if (!vote) return <>{otherwise}</>;
   if (vote.choice === 'skip') return <>You skipped the previous study.</>;
   if (vote.choice === 'notRetrieved') return <>You recorded that the previous study cannot be retrieved.</>;
   return (

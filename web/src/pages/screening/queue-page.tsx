@@ -4,6 +4,7 @@ import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { LastVote, lastVotes } from './last-vote';
 import { NothingLeft } from './nothing-left';
+import { whoSeesVotes } from '../../rules/blinding';
 import { Button } from '../../ui/controls';
 import { useNavigate, useRedraw, useWindowEvent } from '../../ui/hooks';
 import { Loaded, Note, Page } from '../../ui/layout';
@@ -32,7 +33,7 @@ function useStudyQueue(stage: Schemas['StageView'], list?: PickedList): StudyQue
 }
 
 export function QueuePage({ stage, list }: { stage: Schemas['StageView']; list?: PickedList }) {
-  const { link } = useProject();
+  const { isStrict, link } = useProject();
   const navigate = useNavigate();
   const queue = useStudyQueue(stage, list);
   const { current, end, steps } = queue;
@@ -54,7 +55,7 @@ export function QueuePage({ stage, list }: { stage: Schemas['StageView']; list?:
   return (
     <Page
       title={stage.name}
-      lead={<LastVote stage={stage.id} />}
+      lead={<LastVote stage={stage.id} otherwise={whoSeesVotes(isStrict, profile.value?.definition?.agreement)} />}
       actions={
         <>
           {list ? <ListProgress list={list} done={steps.length} /> : <LiveProgress stage={stage.id} />}

@@ -67,7 +67,7 @@ export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; stud
 
   const skip = (notes?: string) => api.post('/stages/{stage}/studies/{study}/skip', ids, { notes }).then(advance);
   return (
-    <Page title={stage.name} lead={whoSeesVotes(isStrict)}>
+    <Page title={stage.name} lead={whoSeesVotes(isStrict, latest.value?.definition?.agreement)}>
       <Loaded from={page}>
         {({ record, profile, state: { own }, skipNotes }) => (
           <Desk

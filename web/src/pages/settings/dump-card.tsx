@@ -30,7 +30,9 @@ export function DumpCard({ title }: { title: string }) {
       <p class="muted">
         One file with every study, vote, answer, draft and PDF. Whoever runs your server can load it, to move the review
         or to undo its deletion. It includes blinded and private work, so{' '}
-        {archived ? 'the audit log shows who downloaded it.' : 'you must archive the project first.'}
+        {archived
+          ? 'the audit log shows who downloaded it.'
+          : `you must archive the project${mustAsk ? ' and ask to see all work' : ''} first.`}
       </p>
       {archived && mustAsk && (
         <Note>

@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { Button, Field, Form, textOf } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
+import { NEWCOMER_ADVICE } from '../../rules/blinding';
 import { count } from '../../rules/format';
 import { Loaded, Note } from '../../ui/layout';
 import { OperationProgress } from '../../ui/operation';
@@ -69,6 +70,7 @@ export function WithdrawWork({ member, name, onClose, onDone }: Props) {
                   The studies are offered to the other reviewers again. The work stays in each study’s history, but you
                   cannot make it count again.
                 </p>
+                {counts.studies > 0 && <p>{NEWCOMER_ADVICE}</p>}
                 <Field label="Reason" hint="Kept in the audit log.">
                   <input name="reason" required maxLength={500} />
                 </Field>
