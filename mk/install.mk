@@ -8,7 +8,7 @@ UNITS         = evidenced.service evidenced.socket evidenced-backup.service evid
 BIN_SCRIPTS   = evidenced-local evidenced-setup evidenced-backup
 # Installed under their paths in the checkout, so that the links between them work.
 DOCUMENTS     = LICENSE README.md CHANGELOG.md CONTRIBUTING.md SECURITY.md deploy/nginx.conf deploy/alerts.yaml \
-                deploy/Caddyfile deploy/compose.https.yaml $(wildcard api/openapi*) api/client/README.md \
+                deploy/Caddyfile deploy/compose.https.yaml $(wildcard api/openapi*) api/client/README.md tests/load/README.md \
                 $(wildcard docs/*/*.* api/problems/*.md examples/*.*)
 
 .PHONY: install install-docs uninstall
