@@ -12,7 +12,11 @@ function damageWithInventory(backup: string, table: string): void {
     before = digest(),
     inventory = `${backup}/INVENTORY`;
   flipBit(`${backup}/${table}`, 10);
-  writeFileSync(inventory, readFileSync(inventory, 'utf8').replace(before, digest()));
+  const lines = readFileSync(inventory, 'utf8').replace(before, digest());
+  writeFileSync(
+    inventory,
+    lines.replace(/^sum \w+$/m, (_, at: number) => `sum ${sha256(Buffer.from(lines.slice(0, at)))}`),
+  );
 }
 
 testUpgrade(
