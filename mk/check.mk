@@ -126,7 +126,7 @@ arch-check:
 
 # What rules without I/O are made of, and the libraries below them that they may call.
 PURE    = $(filter $(O)/src/domain/% $(O)/src/formats/%,$(LIB_OBJS))
-FRIENDS = $(filter $(O)/src/records/%,$(LIB_OBJS)) $(foreach f,arena buffer clock rounding sha256 stamp text uuid uuid_map,$(O)/src/base/$f.o)
+FRIENDS = $(filter $(O)/src/records/%,$(LIB_OBJS)) $(foreach f,arena buffer clock printable rounding sha256 stamp text uuid uuid_map,$(O)/src/base/$f.o)
 
 # pure-check: do the compiled rules import no I/O, clock or allocator?
 pure-check: $(PURE) $(FRIENDS)

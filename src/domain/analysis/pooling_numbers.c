@@ -2,7 +2,6 @@
 #include "evidenced/domain/analysis/pooling.h"
 
 #include <assert.h>
-#include <ctype.h>
 
 static struct evd_text printed(double number, struct evd_arena *arena) {
     return evd_text_print(arena, "%.10g", number == 0 ? 0 : number);
@@ -175,8 +174,9 @@ static void show_settings(struct evd_pooling *pooling, struct evd_arena *arena) 
                                                [EVD_OVERLAP_UNDECLARED] = EVD_TEXT_INIT("undeclared"),
                                                [EVD_OVERLAP_PARTICIPANTS] = EVD_TEXT_INIT("participants")};
     const struct evd_meta_measure_info *measure = evd_meta_measure_info(pooling->meta.settings.measure);
+    char initial = measure->name[0];
     pooling->view.measure_name =
-        evd_text_print(arena, "%c%s", toupper((unsigned char)measure->name[0]), measure->name + 1);
+        evd_text_print(arena, "%c%s", initial >= 'a' ? initial - 'a' + 'A' : initial, measure->name + 1);
     pooling->view.tests_effect = measure->has_null;
     pooling->view.totals = evd_name_of(totals[pooling->meta.settings.totals]);
     pooling->view.overlap = overlaps[pooling->overlap];
