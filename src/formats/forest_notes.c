@@ -11,7 +11,8 @@ static const struct {
     const char *symbol, *text;
 } footnotes[EVD_META_MARKS] = {
     [EVD_META_MARK_ARMS] = {"*", "Arms of the same intervention are combined."},
-    [EVD_META_MARK_EXPERIMENTS] = {"†", "Independent experiments are combined. The counts are their sums."},
+    [EVD_META_MARK_EXPERIMENTS] = {"†",
+                                   "Independent experiments or subgroups are combined. The counts are their sums."},
     [EVD_META_MARK_REVERSED] = {"‡", "The scale runs the other way, so the sign of the effect is reversed."},
     [EVD_META_MARK_CLUSTER] = {"§", "Cluster trial, adjusted by its design effect."},
     [EVD_META_MARK_CORRECTED] = {"¶", "A cell is zero, so 0.5 is added to each cell for this study's effect."},

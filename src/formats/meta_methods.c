@@ -56,11 +56,12 @@ static void write_model(const struct evd_meta_result *result, struct evd_buffer 
 static const char *experiments_sentence(enum evd_meta_measure measure) {
     const struct evd_meta_measure_info *info = evd_meta_measure_info(measure);
     if (!evd_meta_kind_has_counts(info->kind))
-        return "Independent experiments of one study were first combined by inverse variance.";
-    if (measure == EVD_META_PETO_OR) return "Independent experiments of one study were combined by Peto's method.";
-    return info->has_comparator
-               ? "Counts from independent experiments of one study were combined as Mantel-Haenszel strata."
-               : "Counts from independent experiments of one study were added.";
+        return "Independent experiments or subgroups of one study were first combined by inverse variance.";
+    if (measure == EVD_META_PETO_OR)
+        return "Independent experiments or subgroups of one study were combined by Peto's method.";
+    return info->has_comparator ? "Counts from independent experiments or subgroups of one study were combined as "
+                                  "Mantel-Haenszel strata."
+                                : "Counts from independent experiments or subgroups of one study were added.";
 }
 
 static void write_conversions(const struct evd_meta_result *result, struct evd_buffer *out) {

@@ -211,8 +211,9 @@ static void note_subgroups(const struct evd_candidate *candidate, struct evd_can
     }
     if (count > 0)
         evd_analysis_study_note(study,
-                                is_declared ? EVD_TEXT("Its subgroups were declared to share no participant.")
-                                            : EVD_TEXT("Its results for each sex count as independent experiments."),
+                                is_declared
+                                    ? EVD_TEXT("Its subgroups were declared to share no participant.")
+                                    : EVD_TEXT("Its results for men and for women are taken as separate samples."),
                                 arena);
     if (count > 1 && evd_candidate_is_among_sexes(candidate, (const struct evd_candidate *const *)all.items, all.count))
         evd_analysis_study_warn(study, "Its men and women include this subgroup, which counts twice:", candidate->name,
