@@ -1,4 +1,4 @@
-/* Only rows have yi and vi. Pooling the lines whose in_total is 1 counts nobody twice. */
+/* Only rows have yi and vi. Where they may share participants, in_total marks those that can be pooled. */
 #include "evidenced/formats/csv_write.h"
 #include "formats/meta_text.h"
 
@@ -105,9 +105,10 @@ static void put_line(struct table *table, struct line line) {
     }
     if (table->has_figures)
         put_number(table, "from_figure", line.computed != NULL, line.row != NULL && line.row->is_from_figure);
-    put_text(table, "time", line.time);
-    put_number(table, "change", line.data != NULL, line.data != NULL && line.data->is_change);
-    put_number(table, "in_total", line.computed != NULL, line.is_in_total);
+    if (report->result->is_within_subgroups) {
+        put_text(table, "time", line.time);
+        put_number(table, "in_total", line.computed != NULL, line.is_in_total);
+    }
     put_moderators(table, line.row);
     evd_csv_write_end(&table->writer);
 }

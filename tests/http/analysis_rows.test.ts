@@ -10,7 +10,7 @@ import { Daemon } from './support/daemon.js';
 import { deleteProject, dump, load } from './support/dump.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { add, ask, reviewOf } from './support/outcome-form.js';
-import type { Tree } from './support/results.js';
+import { cells, type Tree } from './support/results.js';
 import type { Review } from './support/review.js';
 import { body } from './support/screening.js';
 import { TRIAL_QUESTIONS, trialWith } from './support/trials.js';
@@ -168,6 +168,11 @@ test('one review is shown by time, by dose and by sex, and nobody counts twice',
   assert.match((await findings(review)).join(), /no total, because subgroups share a control/);
   result = await edited(review, result, { sharedControl: 'combined' });
   assert.deepEqual([rounded(result.pooled), result.pooled!.rowCount, result.subgroupTest], [-6, 3, undefined]);
+  const table = await review.admin.get(`${review.path}/analyses/${result.analysis.id}/exports/rows.csv`);
+  assert.deepEqual(
+    cells(table.text, 'type', 'in_total').filter((line) => /row/i.test(line)),
+    [...Array(4).fill('row|0'), ...Array(3).fill('totalRow|1')],
+  );
   result = await edited(review, result, { sharedControl: 'divided', moderators: ['dose'], order: 'effect' });
   assert.deepEqual(result.rows.map((row) => row.comparator!.n).sort(), ['100', '100', '50', '50']);
   assert.deepEqual([rounded(result.pooled), result.subgroupTest!.df], [-6, 1]);
