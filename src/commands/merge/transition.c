@@ -3,6 +3,7 @@
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/references/study_fields.h"
 #include "evidenced/domain/results/flow.h"
+#include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/screening/set_aside.h"
 #include "evidenced/domain/sessions/draft.h"
@@ -158,6 +159,10 @@ static struct evd_outcome refuse_busy(struct evd_call *call, const struct evd_me
     const struct evd_study *study = update->study;
     const struct evd_canonical_summary *summary = evd_summary_of(study);
     if (study->bulk_lock != NULL || study->removed != NULL) return evd_study_refuse_locked(call, study);
+    /* Whether a colleague has a claim or draft on the form would show how they voted. */
+    if (evd_blinding_is_strict(call->membership) &&
+        !evd_all_form_work_is_visible(call->membership, update->workflow, study))
+        return evd_blinded();
     for (size_t i = 0; i < summary->claims.count; i++) {
         const struct evd_claim *claim = &summary->claims.items[i];
         const struct evd_stage_rules *rules = evd_workflow_stage(update->workflow, claim->route_stage);
