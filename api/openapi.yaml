@@ -56423,7 +56423,8 @@ components:
           description: Present when the stage has a profile and the caller is neither an administrator nor a reconciler.
         extraction:
           $ref: "#/components/schemas/ExtractionProgressOrNull"
-          description: Null when the stage has no form, or with `blindedScreening`.
+          description: Null when the stage has no form, with `blindedScreening`, or while strict blinding hides votes in another
+            stage that has this form.
         reviewers:
           type: array
           maxItems: 100000

@@ -373,3 +373,42 @@ test('a receipt names the study’s version as a read does', async () => {
     assert.equal((await body(ada.post(`${study}/${verb}`, request))).version, 1, verb);
   assert.equal((await body(ada.get(study))).version, 1);
 });
+
+test('a refusal to merge, split or remove does not tell an Include from an Exclude', async () => {
+  for (const decision of ['include', 'exclude']) {
+    const { review, ada, ben, path, first, second, ask } = await pair();
+    const both = await Screening.add(review, { agreement: { mode: 'dual' } }, { name: 'Both', formId: review.form });
+    await review.addStudies([{ title: 'A duplicate' }]);
+    const alias = review.studies.at(-1)!;
+    await settled(review);
+    await body(ada.finish(`${path}/studies/${alias}/merge`, { body: { into: first } }));
+    await body(both.decide(ben, first, decision)); // an Include also claims the form
+    const remove = () => ada.post(`${path}/studies/${first}/remove`, { reason: 'Not a trial' });
+    assert.equal(await reasonOf(remove()), 'blinded', decision);
+    assert.equal(await reasonOf(ada.post(`${path}/studies/${first}/merge`, { into: second })), 'blinded', decision);
+    assert.equal(await reasonOf(ada.post(`${path}/studies/${second}/merge`, { into: first })), 'blinded', decision);
+    assert.equal(await reasonOf(ada.post(`${path}/studies/${alias}/split`, {})), 'blinded', decision);
+    await ask(ada, { stage: both.stage, study: first });
+    assert.equal((await remove()).json.outcome, decision === 'include' ? 'StudyBusy' : undefined);
+  }
+});
+
+test('another stage with the form counts no sessions while votes are hidden, unless it requires their Include', async () => {
+  const { review, ada, ben, path, first, ask, complete } = await pair();
+  const both = await Screening.add(review, { agreement: { mode: 'dual' } }, { name: 'Both', formId: review.form });
+  const later = await body(
+    ada.post(`${path}/stages`, { name: 'Later', formId: review.form, requiresInclude: both.profile }),
+  );
+  await settled(review);
+  const counts = async (stage: string) => {
+    const { extraction, reviewers } = await body(ada.get(`${path}/stages/${stage}/progress`));
+    return [extraction?.inProgress, reviewers.length];
+  };
+  await complete(ben, first);
+  assert.deepEqual(await counts(review.stage), [1, 1]);
+  await body(both.decide(ben, first, 'include'));
+  assert.deepEqual(await counts(review.stage), [undefined, 0]);
+  assert.deepEqual(await counts(later.id), [0, 0]);
+  await ask(ada, { stage: both.stage });
+  assert.deepEqual(await counts(review.stage), [1, 1]);
+});

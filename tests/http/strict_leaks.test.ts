@@ -12,7 +12,7 @@ import { differences, walk } from './support/route_walk.js';
 import { Screening, body } from './support/screening.js';
 import { Tab } from './support/tab.js';
 
-/** A priority screening stage, a stage with a form, and a stage with both. */
+/** A priority screening stage, a stage with a form, a stage with both, and one that shares the latter's form. */
 async function setUp(daemon: Daemon) {
   const review = await Review.create(daemon);
   const { admin, path } = review;
@@ -27,15 +27,16 @@ async function setUp(daemon: Daemon) {
   const design = [{ id: 'design', label: 'Design', kind: 'text' }];
   const form = await body(admin.post(`${path}/forms`, { name: 'Data', capacity: { target: 1 }, questions: design }));
   const combined = await Screening.add(review, { agreement: { mode: 'dual' } }, { formId: form.id, name: 'Both' });
-  await body(admin.post(`${path}/forms/${form.id}/publications`, { baseVersion: 2 }));
+  const sharing = await body(admin.post(`${path}/stages`, { name: 'Same form', formId: form.id }));
+  await body(admin.post(`${path}/forms/${form.id}/publications`, { baseVersion: 3 }));
   await review.addStudies(['Aspirin', 'Heparin', 'Warfarin', 'Clopidogrel'].map((title) => ({ title })));
   await settled(review);
-  return { review, screening, combined, combinedForm: form.id as string };
+  return { review, screening, combined, combinedForm: form.id as string, sharing: sharing.id as string };
 }
 
 /** With `includes`, Ben includes and extracts much. Without it, he excludes and extracts little. */
 async function world(daemon: Daemon, includes: boolean) {
-  const { review, screening, combined, combinedForm } = await setUp(daemon);
+  const { review, screening, combined, combinedForm, sharing } = await setUp(daemon);
   const { admin, path } = review;
   const [ben, cy, viewer] = [
     await review.member('reviewer'),
@@ -85,6 +86,7 @@ async function world(daemon: Daemon, includes: boolean) {
     idsOf(screening, open, review.form, extracted),
     idsOf(combined, inBoth, combinedForm, formed),
     idsOf(screening, third, review.form, extracted),
+    { ...idsOf(combined, inBoth, combinedForm, {}), stage: sharing },
   ];
   return { daemon, review, viewer, ids };
 }

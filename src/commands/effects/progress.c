@@ -2,13 +2,24 @@
 #include "commands/support.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/effects/statistics.h"
+#include "evidenced/workflow/independence.h"
 #include "evidenced/workflow/study_update.h"
 
 struct progress {
     const struct evd_stage_rules *rules;
     struct evd_stage_totals *totals;
     bool complete, fold_off;
+    bool hides_sessions; /* counts of them would reveal hidden votes in another stage */
 };
+
+static bool hides_sessions(struct evd_call *call, const struct evd_stage_rules *rules) {
+    for (size_t i = 0; i < rules->workflow->count; i++) {
+        const struct evd_stage_rules *other = &rules->workflow->stages[i];
+        if (evd_totals_reveal_votes(rules, other, evd_call_arena(call)) && evd_stage_hides_votes(call, other))
+            return true;
+    }
+    return false;
+}
 
 static void progress_read(struct evd_call *call) {
     struct progress *state = EVD_CALL_STATE(call, progress);
@@ -18,6 +29,7 @@ static void progress_read(struct evd_call *call) {
     if (state->rules == NULL) return;
     state->totals = evd_statistics_read(call, state->rules, &state->complete);
     state->fold_off = state->rules->stage->fold_off;
+    state->hides_sessions = hides_sessions(call, state->rules);
 }
 
 /*
@@ -67,7 +79,8 @@ static void progress_derive(struct evd_call *call) {
         .studies = totals->studies,
         .set_aside = totals->set_aside,
         .screening = evd_uuid_is_nil(state->rules->settings->profile) ? NULL : totals->screening,
-        .extraction = evd_uuid_is_nil(state->rules->settings->form) ? NULL : totals->extraction,
+        .extraction =
+            evd_uuid_is_nil(state->rules->settings->form) || state->hides_sessions ? NULL : totals->extraction,
         .reviewers = {EVD_NEW_ARRAY(evd_call_arena(call), struct evd_reviewer_progress, totals->reviewers.count), 0}};
     if (view.screening != NULL && evd_authority_has(call->membership, EVD_CAN_EXTRACT))
         view.own_screening = own_screening(call, state);
@@ -80,6 +93,7 @@ static void progress_derive(struct evd_call *call) {
         bool is_own = evd_uuid_equal(row.reviewer, call->caller);
         if (evd_blinding_is_strict(call->membership)) row.screened = row.included + row.excluded;
         if (!is_own && !sees_pending) hide_pending(&row, totals->reviewers.items[i].pending);
+        if (!is_own && state->hides_sessions) row.incomplete = row.completed = row.needs_updating = 0;
         bool has_work =
             row.hidden_votes + row.included + row.excluded + row.incomplete + row.completed + row.needs_updating > 0;
         if (has_work && (sees_others || is_own)) view.reviewers.items[view.reviewers.count++] = row;

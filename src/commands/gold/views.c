@@ -1,9 +1,11 @@
 /* Gold snapshots, and the queues of tasks, requested reviews and queries. */
 #include "commands/gold/views.h"
 
+#include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/stages/position.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/workflow/gold_state.h"
+#include "evidenced/workflow/review.h"
 
 static const struct evd_parameter snapshot_parameter = {.name = "goldId", .kind = EVD_PARAMETER_UUID};
 static const struct evd_parameter retraction_parameter = {.name = "orRetraction", .kind = EVD_PARAMETER_FLAG};
@@ -223,6 +225,9 @@ static void read_page(struct evd_call *call, const struct evd_value *equal) {
         state->is_corrupt |= state->studies[i] == NULL || (of_queries && state->targets[i] == NULL);
         if (!is_closed &&
             !evd_position_counts(evd_study_form_position(workflow, form, state->studies[i], evd_call_arena(call))))
+            continue;
+        if (state->list->answer == tasks.answer && evd_blinding_is_strict(call->membership) && !state->is_corrupt &&
+            !evd_view_sees_form_work(call, workflow, state->studies[i], form))
             continue;
         state->studies[count] = state->studies[i];
         state->targets[count] = state->targets[i];

@@ -127,11 +127,13 @@ static void check_study(struct evd_call *call, struct evd_phase_step *step, cons
             block(call, step, EVD_BLOCKER_CLAIM, study->base.id, claim->reviewer);
     }
     struct evd_operation_result *result = step->operation->result;
-    if (evd_stage_needs_work(rules, study, arena)) {
+    const struct evd_screening_outcome *outcome = evd_screening_find(study, rules->settings->profile)->outcome;
+    bool is_excluded = outcome != NULL && outcome->final.value == EVD_SCREENING_EXCLUDED;
+    if (evd_stage_needs_work(rules, study, arena) ||
+        (!is_excluded && is_hidden(call, rules, study, rules->settings->form))) {
         result->below_target += position == EVD_POSITION_OPEN;
         result->unopened += position == EVD_POSITION_NOT_OPENED;
     }
-    const struct evd_screening_outcome *outcome = evd_screening_find(study, rules->settings->profile)->outcome;
     if (outcome != NULL && outcome->final.value == EVD_SCREENING_CONFLICT)
         block(call, step, EVD_BLOCKER_CONFLICT, study->base.id, evd_uuid_nil());
     if (!sessions_count(call, rules, study)) return;

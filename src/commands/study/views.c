@@ -341,6 +341,9 @@ static enum evd_pool_state pool_state_of(struct evd_call *call, size_t at) {
                                                                                                  : EVD_POOL_IN_PROGRESS;
     if (result == EVD_SCREENING_EXCLUDED || (result == EVD_SCREENING_INCLUDED && rules->form == NULL))
         return EVD_POOL_READY;
+    if (evd_blinding_is_strict(call->membership) &&
+        !evd_view_sees_form_work(call, rules->workflow, study, rules->settings->form))
+        return EVD_POOL_IN_PROGRESS;
     if (form != NULL && form->ready && (rules->profile == NULL || result == EVD_SCREENING_INCLUDED))
         return EVD_POOL_READY;
     bool begun = screening->votes.count > 0 || (form != NULL && form->places > 0) ||

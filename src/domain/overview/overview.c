@@ -1,6 +1,7 @@
 #include "evidenced/domain/overview/overview.h"
 
 #include "evidenced/domain/people/authority.h"
+#include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/stages/position.h"
 #include "evidenced/domain/stages/progress.h"
 #include "evidenced/records/list.h"
@@ -185,6 +186,19 @@ static void count_screening(const struct builder *builder, const struct evd_over
     add_totals(builder, stage, totals, step);
 }
 
+/* Would counts of this stage's sessions reveal votes that are hidden in another stage? */
+static bool hides_sessions(const struct builder *builder, const struct evd_overview_stage *stage) {
+    const struct evd_overview_facts *facts = builder->facts;
+    for (const struct evd_overview_stage *other = facts->stages; other < facts->stages + facts->stage_count; other++) {
+        if (evd_totals_are_visible(facts->viewer, EVD_SLOT_PROFILE, other->rules->settings->profile) ||
+            !evd_totals_reveal_votes(stage->rules, other->rules, builder->arena))
+            continue;
+        if (other->totals == NULL || evd_totals_have_pending_votes(other->totals, facts->viewer->investigator))
+            return true;
+    }
+    return false;
+}
+
 /* A study that was decided without a file was read elsewhere. Blinded members must not learn which those are. */
 static void count_full_texts(const struct builder *builder, const struct evd_overview_stage *stage,
                              struct evd_overview_step *step) {
@@ -193,7 +207,7 @@ static void count_full_texts(const struct builder *builder, const struct evd_ove
     step->done = totals->retrieved;
     step->total = totals->studies;
     int64_t missing = totals->need_text;
-    if (is_blinded(builder, stage)) {
+    if (is_blinded(builder, stage) || hides_sessions(builder, stage)) {
         bool has_votes = evd_totals_for(totals, stage->rules, builder->facts->viewer).votes > 0;
         step->is_blinded = step->done < step->total;
         missing = has_votes ? step->total - step->done : 0;
@@ -206,7 +220,7 @@ static void count_extraction(const struct builder *builder, const struct evd_ove
     const struct evd_own_totals own = evd_totals_for(stage->totals, stage->rules, builder->facts->viewer);
     const struct evd_step_totals *totals = stage->totals->forms;
     if (add_obstacle(builder, (struct evd_slot){stage->rules, EVD_SLOT_FORM}, step)) return;
-    step->is_blinded = is_blinded(builder, stage);
+    step->is_blinded = is_blinded(builder, stage) || hides_sessions(builder, stage);
     if (step->is_blinded) return;
     if (!is_completed(stage)) {
         add_work(builder, step, EVD_WAITING_UNFINISHED, own.unfinished, own.unfinished);
@@ -222,8 +236,9 @@ static void count_comparison(const struct builder *builder, const struct evd_ove
     const struct evd_own_totals own = evd_totals_for(stage->totals, stage->rules, builder->facts->viewer);
     const struct evd_step_totals *totals = stage->totals->tasks;
     const evd_uuid form = stage->rules->settings->form;
-    step->is_blinded = !may(builder, EVD_CAN_EXPORT); /* only the checks find corrections */
-    if (is_blinded(builder, stage)) return;
+    bool is_hidden = hides_sessions(builder, stage);
+    step->is_blinded = is_hidden || !may(builder, EVD_CAN_EXPORT); /* only the checks find corrections */
+    if (is_hidden || is_blinded(builder, stage)) return;
     if (!is_completed(stage)) {
         add_work(builder, step, EVD_WAITING_COMPARISONS, totals->open, own.comparisons);
         add_role_work(builder, step, EVD_WAITING_QUERIES, totals->unsettled, EVD_CAN_RESOLVE_QUERIES);

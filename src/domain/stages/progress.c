@@ -377,3 +377,11 @@ bool evd_totals_have_pending_votes(const struct evd_stage_totals *totals, evd_uu
     }
     return false;
 }
+
+bool evd_totals_reveal_votes(const struct evd_stage_rules *rules, const struct evd_stage_rules *other,
+                             struct evd_arena *arena) {
+    const struct evd_settings_version *own = rules->settings, *theirs = other->settings;
+    if (evd_uuid_is_nil(own->form) || !evd_uuid_equal(own->form, theirs->form)) return false;
+    return !evd_uuid_is_nil(theirs->profile) && !evd_uuid_equal(own->profile, theirs->profile) &&
+           !evd_chain_contains(rules->workflow, own, theirs->profile, arena);
+}

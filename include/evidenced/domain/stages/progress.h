@@ -26,6 +26,10 @@ struct evd_own_totals evd_totals_for(const struct evd_stage_totals *totals, cons
 /** Has anybody but the viewer a vote on a study that is still Pending? */
 bool evd_totals_have_pending_votes(const struct evd_stage_totals *totals, evd_uuid viewer);
 
+/** Does the stage count sessions on studies that are Pending in `other`, a different stage with the same form? */
+bool evd_totals_reveal_votes(const struct evd_stage_rules *rules, const struct evd_stage_rules *other,
+                             struct evd_arena *arena);
+
 static inline bool evd_totals_are_complete(const struct evd_stage_totals *totals) {
     return totals->counted_to == INT64_MAX;
 }
