@@ -378,6 +378,7 @@ enums:
   question_kind: How a question is answered.
   measure: What a question measures. A client may ignore a value that it does not know.
   outcome_format: The numbers in which an outcome is reported.
+  blinding_rule: Who may see colleagues' work. `strict` is the only value, and is never turned off.
   benefit_direction: Whether lower or higher values of an outcome are better.
   role: "What a person may do: `admin` sets up, `reviewer` extracts, `reconciler` sees all reviewers' work, `queryReviewer` resolves queries on gold, `observer` reads. A person may have several."
   row_result: A row's result.

@@ -114,7 +114,8 @@ test('a request is listed and audited once, and needs a role that could see the 
   assert.match((await ada.get(`${path}/audit-log`)).text, /RequestDisclosure/);
   const plain = await review.member('reviewer');
   assert.equal(await reasonOf(plain.post(`${path}/disclosures`, { stage: review.stage })), 'permission');
-  assert.equal((await ada.post(`${path}/disclosures`, {})).status, 400);
+  for (const body of [{}, { stage: review.stage, wholeProject: true }, { study: first, wholeProject: true }])
+    await ada.refused('ValidationFailed', 'POST', `${path}/disclosures`, { body });
   assert.equal((await ada.post(`${path}/disclosures`, { stage: first })).status, 404);
   assert.equal((await ada.post(`${path}/disclosures`, { stage: review.stage, study: review.stage })).status, 404);
 });

@@ -16,25 +16,11 @@
 
 #include <assert.h>
 
-static struct evd_outcome malformed(const char *detail) {
-    return (struct evd_outcome){.code = EVD_MALFORMED, .detail = evd_text_from(detail)};
-}
-
-struct evd_outcome evd_blinding_check(struct evd_text blinding) {
-    if (blinding.bytes == NULL || evd_text_equal(blinding, EVD_TEXT(EVD_BLINDING_STRICT))) return evd_ok();
-    return malformed("`blinding` can only be \"" EVD_BLINDING_STRICT "\". Strict blinding is never turned off.");
-}
-
 struct switching {
     const struct evd_project *project;
     const struct evd_membership **members;
     size_t member_count;
 };
-
-static struct evd_outcome switch_parse(struct evd_call *call) {
-    const struct evd_blinding_request *request = call->request;
-    return evd_blinding_check(request->blinding);
-}
 
 static void switch_read(struct evd_call *call) {
     struct switching *state = EVD_CALL_STATE(call, switching);
@@ -62,7 +48,6 @@ static void switch_derive(struct evd_call *call) {
 const struct evd_command evd_command_set_blinding = {
     EVD_DEFINITION_COMMAND("SetBlinding", "/blinding", blinding_request, record_receipt),
     .awaits_earlier_attempts = true, /* no read that began under the old rule ends after the response */
-    .parse = switch_parse,
     .read = switch_read,
     .refuse = evd_view_refuse_missing,
     .derive = switch_derive,
@@ -73,13 +58,6 @@ struct asking {
     const struct evd_stage_rules *rules;
     struct evd_disclosed_work work;
 };
-
-static struct evd_outcome ask_parse(struct evd_call *call) {
-    const struct evd_disclosure_request *request = call->request;
-    bool has_stage = !evd_uuid_is_nil(request->stage);
-    if (has_stage == request->is_whole_project) return malformed("Give either `stage` or `wholeProject`.");
-    return has_stage || evd_uuid_is_nil(request->study) ? evd_ok() : malformed("`study` needs `stage`.");
-}
 
 static void ask_read(struct evd_call *call) {
     const struct evd_disclosure_request *request = call->request;
@@ -99,6 +77,9 @@ static struct evd_outcome not_found(const char *detail) {
 static struct evd_outcome ask_refuse(struct evd_call *call) {
     const struct evd_disclosure_request *request = call->request;
     const struct asking *state = call->state;
+    bool has_stage = !evd_uuid_is_nil(request->stage);
+    if (has_stage == request->is_whole_project || (!has_stage && !evd_uuid_is_nil(request->study)))
+        return evd_invalid(call, "/stage", EVD_ERROR_STAGE_OR_PROJECT);
     if (request->is_whole_project) return evd_ok();
     if (state->rules == NULL) return not_found("This project has no such stage.");
     if (!evd_uuid_is_nil(request->study) && !evd_study_exists(state->study))
@@ -144,8 +125,7 @@ const struct evd_command evd_command_request_disclosure = {
     .body_limit_bytes = EVD_LIMIT_COMMAND_BODY_BYTES,
     .request = &evd_type_disclosure_request,
     .answer = &evd_type_record_receipt,
-    .outcomes = EVD_OUTCOMES(EVD_SIZE_LIMIT_EXCEEDED),
-    .parse = ask_parse,
+    .outcomes = EVD_OUTCOMES(EVD_SIZE_LIMIT_EXCEEDED, EVD_VALIDATION_FAILED),
     .read = ask_read,
     .refuse = ask_refuse,
     .derive = ask_derive,

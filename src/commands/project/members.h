@@ -78,9 +78,4 @@ const struct evd_invitation *evd_invitation_redeem(const struct evd_invitation *
                                                    const struct evd_member_change *change,
                                                    const struct evd_member_linking *link, struct evd_texts roles);
 
-#define EVD_BLINDING_STRICT "strict"
-
-/** Malformed unless it is absent or EVD_BLINDING_STRICT. */
-struct evd_outcome evd_blinding_check(struct evd_text blinding);
-
 #endif

@@ -17,9 +17,8 @@ static bool grants_admin(struct evd_texts roles) {
 /* Create a project: whoever may, becomes its administrator. */
 
 static struct evd_outcome create_parse(struct evd_call *call) {
-    const struct evd_create_project_request *request = call->request;
     call->ids.project = evd_project_id(call->caller, call->command_id);
-    return evd_blinding_check(request->blinding);
+    return evd_ok();
 }
 
 static void create_read(struct evd_call *call) {
@@ -77,7 +76,7 @@ static void create_derive(struct evd_call *call) {
     project->created_by = call->caller;
     project->created_at = call->now_ms;
     project->enrolled = true;
-    project->is_strict = request->blinding.bytes != NULL;
+    project->is_strict = request->blinding.value == EVD_BLINDING_STRICT;
     EVD_INSERT_RECORD(call, project, project);
     struct evd_texts roles = request->roles.count > 0 ? request->roles : (struct evd_texts){admin, 1};
     struct evd_membership *membership = membership_new(call, project, call->caller, roles);

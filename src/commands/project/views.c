@@ -24,7 +24,7 @@ static void get_derive(struct evd_call *call) {
                                     .version = project->base.version,
                                     .archived = !project->enrolled,
                                     .created_at = project->created_at};
-    if (project->is_strict) view.blinding = EVD_TEXT(EVD_BLINDING_STRICT);
+    if (project->is_strict) view.blinding = evd_name_of(EVD_BLINDING_STRICT);
     if (call->membership != NULL) view.roles = call->membership->roles;
     if (call->membership != NULL && !evd_uuid_is_nil(call->membership->account)) view.member = call->caller;
     evd_call_receipt(call, &evd_type_project_view, &view);
