@@ -2962,6 +2962,7 @@ paths:
             - `Refused`: Not allowed.
             - `SizeLimitExceeded`: Too large.
             - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: The content is not valid.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -2977,6 +2978,7 @@ paths:
                   - $ref: "#/components/schemas/Refused"
                   - $ref: "#/components/schemas/SizeLimitExceeded"
                   - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
                 discriminator:
                   propertyName: outcome
                   mapping:
@@ -2986,6 +2988,7 @@ paths:
                     Refused: "#/components/schemas/Refused"
                     SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                     CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -3006,6 +3009,7 @@ paths:
         - Refused
         - SizeLimitExceeded
         - CommandDigestMismatch
+        - ValidationFailed
         - Malformed
         - NotFound
         - StoreUnavailable
@@ -42286,11 +42290,22 @@ components:
         - blinding
       properties:
         blinding:
-          type: string
-          maxLength: 40
-          x-max-bytes: 40
+          $ref: "#/components/schemas/BlindingRule"
           description: "`strict`, the only value."
       additionalProperties: false
+    BlindingRule:
+      type: string
+      description: Who may see colleagues' work. `strict` is the only value, and is never turned off.
+      enum:
+        - strict
+    BlindingRuleOrNull:
+      type:
+        - string
+        - "null"
+      description: Who may see colleagues' work. `strict` is the only value, and is never turned off.
+      enum:
+        - strict
+        - null
     Blocker:
       type: object
       description: Unfinished work.
@@ -44107,11 +44122,7 @@ components:
           $ref: "#/components/schemas/SetupRequestOrNull"
           description: The stages to begin with.
         blinding:
-          type:
-            - string
-            - "null"
-          maxLength: 40
-          x-max-bytes: 40
+          $ref: "#/components/schemas/BlindingRuleOrNull"
           description: "`strict` hides colleagues' open work from every role that could still do it. Without it, blinding follows
             roles."
       additionalProperties: false
@@ -45855,6 +45866,7 @@ components:
         - `noSuchStudy`: This project has no such study.
         - `studyRemoved`: This study was merged into another or removed.
         - `notAReviewer`: This person is not a reviewer in this project.
+        - `stageOrProject`: Give either a stage, with or without a study, or `wholeProject`.
         - `countOrStudies`: Give one of a count, a list of studies, or `all` without a reviewer.
         - `blank`: A name is needed.
         - `empty`: This must not be empty.
@@ -46040,6 +46052,7 @@ components:
         - noSuchStudy
         - studyRemoved
         - notAReviewer
+        - stageOrProject
         - countOrStudies
         - blank
         - empty
@@ -52949,9 +52962,7 @@ components:
           format: uuid
           description: The caller's id in this project, if it is not the account's.
         blinding:
-          type: string
-          maxLength: 40
-          x-max-bytes: 40
+          $ref: "#/components/schemas/BlindingRule"
           description: "`strict`, or absent while blinding follows roles."
     PublicationInProgress:
       type: object
