@@ -1,5 +1,4 @@
 /* Which of colleagues' sessions an export leaves out. Strict blinding judges each step as it was at the cut. */
-#include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/screening/independence.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/workflow/review.h"
@@ -40,13 +39,12 @@ static struct evd_review_step step_at_cut(struct evd_call *call, const struct ev
     EVD_WANT(call, FORM_SESSION, evd_study_session_id(study, form, call->caller), &head);
     evd_reader_fetch(call);
     const struct evd_session_at own = head == NULL ? (struct evd_session_at){0} : evd_session_at(call, head, cut);
-    /* A request for an extra review has no history, so it hides the step at every cut while it lasts. */
-    bool awaits_caller = own.is_unfinished || evd_task_admits(study, form, call->caller);
+    /* A request for an extra review hides nothing: the step was readable before, so that review is `unknown`. */
     return (struct evd_review_step){
         .kind = EVD_SLOT_FORM,
         .scope = form,
         .study = study,
-        .is_open = awaits_caller || !evd_step_was_ready_at(study, form, cut),
+        .is_open = own.is_unfinished || !evd_step_was_ready_at(study, form, cut),
         .is_handed_in = own.is_completed &&
                         evd_form_history_counts(*page->history, cut, own.form_version_seq, evd_call_arena(call))};
 }

@@ -7,7 +7,7 @@ import { archive } from './support/archive.js';
 import type { Caller, Reply, Schemas } from './support/caller.js';
 import { parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
-import { choose, reconcile, taskPath } from './support/gold.js';
+import { choose, reconcile, start, taskPath } from './support/gold.js';
 import { settled } from './support/publishing.js';
 import { ranked } from './support/ranking.js';
 import { Review } from './support/review.js';
@@ -412,4 +412,82 @@ test('another stage with the form counts no sessions while votes are hidden, unl
   assert.deepEqual(await counts(later.id), [0, 0]);
   await ask(ada, { stage: both.stage });
   assert.deepEqual(await counts(review.stage), [1, 1]);
+});
+
+test('a request for an extra review changes no export, and that review is not independent', async () => {
+  const { review, ada, ben, path, first, complete, formClass } = await pair();
+  const rita = await review.member('reconciler');
+  await complete(ben, first);
+  await complete(await review.member('reviewer'), first);
+  const answers = `${path}/forms/${review.form}/exports/answers.csv`;
+  const original = await ada.get(answers);
+  const exported = async () => (await ada.get(`${answers}?asOf=${original.headers.get('as-of')}`)).text;
+  assert.equal(parseRecords(original.text).length, 2);
+
+  const task = taskPath(review, first);
+  const { generation } = (await start(rita, task)).bases;
+  await body(rita.post(`${task}/task/request-review`, { generation, reviewerId: ada.id }));
+  assert.equal(await exported(), original.text);
+  await complete(ada, first);
+  assert.equal(await exported(), original.text);
+  assert.equal(await formClass(ada, first), 'unknown');
+});
+
+/** A form with one slot, in a stage of its own and in one that also screens. Ben has voted on both studies. */
+async function sharedSlot(decision: string, action?: string) {
+  const team = await pair();
+  const { review, ben } = team;
+  const { form, stage } = await review.addForm({ target: 1 });
+  const both = await Screening.add(review, { agreement: { mode: 'dual' } }, { name: 'Both', formId: form });
+  await settled(review);
+  const write = (person: Caller, verb: string, study: string, route: string) =>
+    person.post(`${review.session(study, form)}/${verb}`, review.body({ randomised: true }, { stage: route }));
+  for (const study of review.studies) {
+    await body(both.decide(ben, study, decision));
+    if (action) await body(write(ben, action, study, both.stage));
+  }
+  return { ...team, form, stage, both, write };
+}
+
+for (const [decision, action] of [['exclude'], ['include'], ['include', 'save'], ['include', 'complete']] as const)
+  test(`a form’s slots do not show a hidden vote: ${decision}, ${action ?? 'no session'}`, async () => {
+    const { review, ada, path, first, stage, both, write } = await sharedSlot(decision, action);
+    for (const person of [ada, await review.member('reviewer')]) {
+      const next = await body(person.post(`${path}/stages/${stage}/next`, {}));
+      assert.deepEqual([next.study, next.reason], [null, 'poolEmpty']);
+      const claim = await person.post(`${path}/stages/${stage}/studies/${first}/claim`, {});
+      assert.equal(claim.json.outcome, 'StepLocked');
+      for (const route of [stage, both.stage]) {
+        const { json } = await write(person, 'save', first, route);
+        assert.equal(json.outcome, 'StepLocked');
+        assert.match(json.detail, /Vote on it first.*Your draft is kept/);
+      }
+    }
+  });
+
+test('a form that awaits a vote opens after voting, after asking, and once others settle the study', async () => {
+  const { review, ada, first, second, stage, both, write, ask } = await sharedSlot('exclude');
+  await body(both.decide(ada, first, 'exclude'));
+  assert.equal((await both.read(ada, first)).own?.exposureClass, 'independent');
+  await body(write(await review.member('reviewer'), 'save', first, stage));
+  assert.equal((await write(ada, 'save', first, stage)).json.outcome, 'AtCapacity');
+  await ask(ada, { stage: both.stage, study: second });
+  await body(write(ada, 'save', second, stage));
+});
+
+test('a vote that comes with its answers need not be cast first', async () => {
+  const { review, ada, first, form, both } = await sharedSlot('exclude');
+  const complete = review.body({ randomised: true }, { stage: both.stage });
+  const decide = { profileVersion: 1, decision: 'include' };
+  const receipt = await body(ada.post(`${review.session(first, form)}/complete-and-decide`, { complete, decide }));
+  assert.equal(receipt.session.state, 'completed');
+});
+
+test('a hidden Include does not take over a slot that was claimed ahead', async () => {
+  const { review, ada, ben, path } = await pair();
+  const { form, stage } = await review.addForm({ target: 1 });
+  const both = await Screening.add(review, { agreement: { mode: 'dual' } }, { name: 'Both', formId: form });
+  await settled(review);
+  const { study } = await body(ada.post(`${path}/stages/${stage}/next`, { ahead: true }));
+  assert.equal((await body(both.decide(ben, study, 'include'))).dependentClaim, 'AtCapacity');
 });

@@ -2,6 +2,7 @@
 #include "commands/claim/claim.h"
 
 #include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/screening/vote_first.h"
 
 struct claiming {
     struct evd_stage_study at;
@@ -39,7 +40,7 @@ struct evd_outcome evd_claim_refuse(struct evd_call *call, struct evd_slot slot,
     if (evd_slot_is_filled_by(slot, study, call->caller))
         return evd_refused(EVD_REASON_REVIEWED_THE_STUDY,
                            EVD_TEXT("Your saved work already holds a slot on this study."));
-    outcome = evd_admit(slot, study, call->caller, call->now_ms, evd_call_arena(call));
+    outcome = evd_admit_member(call->membership, slot, study, evd_uuid_nil(), call->now_ms, evd_call_arena(call));
     if (outcome.code != EVD_OK || evd_claim_find(study, scope, call->caller) != NULL) return outcome;
     if (evd_summary_of(study)->claims.count >= EVD_LIMIT_STUDY_CLAIMS) return evd_outcome_of(EVD_AT_CAPACITY);
     return evd_workload_refuse(workload);
@@ -53,7 +54,9 @@ struct evd_claim_view *evd_claim_take(struct evd_call *call, struct evd_slot slo
                               .claimed_at = call->now_ms};
     const struct evd_claim *held = evd_claim_find(study, claim.scope, call->caller);
     if (held != NULL) claim = *held;
-    claim.is_ahead = is_ahead && (held == NULL || held->is_ahead);
+    /* Giving way to a colleague would show that they included the study. */
+    bool may_give_way = slot.kind != EVD_SLOT_FORM || !evd_stage_may_await_votes(call->membership, slot.rules);
+    claim.is_ahead = is_ahead && may_give_way && (held == NULL || held->is_ahead);
     claim.route_stage = slot.rules->stage->base.id;
     claim.lease_ms = slot.rules->settings->session_timeout_minutes * EVD_MINUTE_MS;
     evd_claim_renew(&claim, page, call->now_ms, evd_call_arena(call));

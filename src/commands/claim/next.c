@@ -8,6 +8,7 @@
 #include "commands/claim/claim.h"
 #include "commands/claim/ranked.h"
 #include "evidenced/domain/reconciliation/task.h"
+#include "evidenced/domain/screening/vote_first.h"
 #include "evidenced/domain/sessions/standing.h"
 
 /* One call's work, in pool entries read. */
@@ -80,11 +81,22 @@ static bool waits_for_caller(struct evd_call *call, struct next *state, const st
            evd_summary_find(study->summary, form->base.id)->qualifying + 1 >= form->capacity->target;
 }
 
+/* Such a study counts as outside the pool, because the rest of its entry depends on a hidden vote. */
+static bool awaits_vote(struct evd_call *call, struct next *state, const struct evd_pool_entry *entry) {
+    if (entry->kind.value != EVD_SLOT_FORM || !evd_stage_may_await_votes(call->membership, state->rules)) return false;
+    const struct evd_study *study;
+    state->spent += STUDY_COST;
+    EVD_WANT(call, STUDY, entry->study, &study);
+    evd_reader_fetch(call);
+    return study != NULL && evd_form_awaits_vote(call->membership, (struct evd_slot){state->rules, EVD_SLOT_FORM},
+                                                 study, evd_uuid_nil(), evd_call_arena(call));
+}
+
 /* Sets state->found, or returns why the entry is not for the caller. */
 static enum evd_empty_reason try_entry(struct evd_call *call, struct next *state, const struct evd_pool_entry *entry) {
     const struct evd_next_request *request = call->request;
     const struct evd_study *study;
-    if (entry->random_key == 0) return EVD_EMPTY_POOL;
+    if (entry->random_key == 0 || awaits_vote(call, state, entry)) return EVD_EMPTY_POOL;
     if (evd_uuids_contain(entry->reviewers, call->caller)) {
         if (!waits_for_caller(call, state, entry)) return EVD_EMPTY_NEEDS_OTHERS;
         state->cursor.has_own_work = true;

@@ -1,6 +1,7 @@
 #include "commands/session/session.h"
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/screening/independence.h"
+#include "evidenced/domain/screening/vote_first.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
@@ -108,7 +109,11 @@ static void read_admission(struct evd_call *call, struct evd_session_reads *read
     if (evd_session_has_place(read->session)) return;
     struct evd_admitting_settings settings = {.stage = bases.stage, .seq = slot.rules->settings->seq};
     read->admitted_under = EVD_CHANGE(call, admitting_settings, &settings);
-    read->admission = evd_admit(slot, study, read->author, call->now_ms, evd_call_arena(call));
+    evd_uuid deciding = bases.decides ? slot.rules->settings->profile : evd_uuid_nil();
+    read->admission =
+        evd_uuid_equal(read->author, call->caller)
+            ? evd_admit_member(call->membership, slot, study, deciding, call->now_ms, evd_call_arena(call))
+            : evd_admit(slot, study, read->author, call->now_ms, evd_call_arena(call));
     if (read->admission.code != EVD_OK || slot.rules->settings->max_unfinished == 0 ||
         bases.state == EVD_SESSION_COMPLETED || evd_claim_find(study, call->ids.form, read->author) != NULL)
         return;

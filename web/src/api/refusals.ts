@@ -53,7 +53,8 @@ const REFUSALS: Partial<Record<Code, { sentence?: string; remedies?: Remedy[] }>
   EnoughReviewers: { remedies: [WORK] },
   blinded: { remedies: [manage('Ask to see it', 'team')] },
   StepLocked: {
-    sentence: 'This study is not in this stage: it has not been included at the stage before, or has no full text.',
+    sentence:
+      'This study is not open here: it needs your screening vote first, has not been included at the stage before, or has no full text.',
     remedies: [CONFLICTS, WORK],
   },
   StageCompleted: {
