@@ -4,6 +4,9 @@
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/screening/independence.h"
 #include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/screening/vote_first.h"
+#include "evidenced/domain/stages/progress.h"
+#include "evidenced/domain/stages/summary.h"
 
 #include <ctype.h>
 
@@ -191,7 +194,162 @@ START_TEST(roles_and_the_outcome_decide_what_is_blinded) {
 }
 END_TEST
 
+/* A stage with the fixture's profile and a form, and a second stage with that form alone. The form has one slot. */
+struct shared_form {
+    struct fixture fixture;
+    struct evd_capacity capacity;
+    struct evd_form form;
+    struct evd_stage stages[2];
+    struct evd_settings_version settings[2];
+    struct evd_stage_rules rules[2];
+    struct evd_workflow workflow;
+    struct evd_text role;
+    struct evd_disclosed_work everything;
+    struct evd_membership member;
+};
+
+enum variation {
+    PLAIN,
+    NOT_STRICT,
+    ASKED,
+    VOTER,
+    EXTERNAL,
+    LEFT_THE_STAGE,
+    OTHER_FORM,
+    REQUIRES_INCLUDE,
+    SAME_PROFILE
+};
+
+static void vary(struct shared_form *shared, enum variation variation) {
+    const struct evd_profile *profile = &shared->fixture.profile;
+    switch (variation) {
+    case PLAIN: break;
+    case NOT_STRICT: shared->member.is_strict = false; break;
+    case ASKED: shared->member.disclosed.count = 1; break;
+    case VOTER: shared->member.investigator = person(0); break;
+    case EXTERNAL: shared->stages[0].source = evd_name_of(EVD_SOURCE_EXTERNAL); break;
+    case LEFT_THE_STAGE: shared->settings[0].requires_include = (evd_uuid){{6}}; break;
+    case OTHER_FORM: shared->settings[0].form = (evd_uuid){{7}}; break;
+    case REQUIRES_INCLUDE:
+        shared->settings[1].requires_include = profile->base.id;
+        shared->rules[1].required = profile;
+        break;
+    case SAME_PROFILE:
+        shared->settings[1].profile = profile->base.id;
+        shared->rules[1].profile = profile;
+        break;
+    }
+}
+
+/* The member is an administrator under strict blinding, and cast none of the script's votes unless they are VOTER. */
+static void share_form(struct shared_form *shared, const char *script, enum variation variation) {
+    *shared = (struct shared_form){.capacity = {.target = 1, .cap = 1},
+                                   .form = {.base.id = {{4}}, .published_seq = 1, .capacity = &shared->capacity},
+                                   .workflow = {.stages = shared->rules, .count = 2},
+                                   .role = EVD_TEXT("admin"),
+                                   .member = {.investigator = person(9),
+                                              .is_strict = true,
+                                              .roles = {&shared->role, 1},
+                                              .disclosed = {&shared->everything, 0}}};
+    play(&shared->fixture, (struct evd_agreement){.mode = evd_name_of(DUAL)}, script);
+    for (uint8_t i = 0; i < 2; i++) {
+        shared->stages[i].base.id = (evd_uuid){{5, i}};
+        shared->settings[i] =
+            (struct evd_settings_version){.stage = shared->stages[i].base.id, .form = shared->form.base.id};
+        shared->rules[i] = (struct evd_stage_rules){.workflow = &shared->workflow,
+                                                    .stage = &shared->stages[i],
+                                                    .settings = &shared->settings[i],
+                                                    .form = &shared->form};
+    }
+    shared->settings[0].profile = shared->fixture.profile.base.id;
+    shared->rules[0].profile = &shared->fixture.profile;
+    vary(shared, variation);
+}
+
+START_TEST(a_form_awaits_a_vote_in_any_stage_while_a_colleagues_vote_is_hidden) {
+    static const struct {
+        const char *script;
+        enum variation variation;
+        bool awaits;
+    } rows[] = {
+        {"", PLAIN, false},     {"i", PLAIN, true},           {"e", PLAIN, true},       {"ii", PLAIN, false},
+        {"ee", PLAIN, false},   {"ie", PLAIN, false},         {"i", VOTER, false},      {"io", VOTER, false},
+        {"oi", VOTER, true},    {"iiw", VOTER, true},         {"i", NOT_STRICT, false}, {"i", ASKED, false},
+        {"i", EXTERNAL, false}, {"i", LEFT_THE_STAGE, false},
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct shared_form shared;
+        share_form(&shared, rows[i].script, rows[i].variation);
+        for (size_t stage = 0; stage < 2; stage++) {
+            const struct evd_slot slot = {.rules = &shared.rules[stage], .kind = EVD_SLOT_FORM};
+            bool awaits = evd_form_awaits_vote(&shared.member, slot, &shared.fixture.study, evd_uuid_nil(),
+                                               &shared.fixture.arena);
+            ck_assert_msg(awaits == rows[i].awaits, "row %zu, stage %zu", i, stage);
+        }
+        evd_arena_done(&shared.fixture.arena);
+    }
+}
+END_TEST
+
+START_TEST(a_free_and_a_taken_slot_look_the_same_until_the_member_votes) {
+    static const struct {
+        enum evd_slot_kind kind;
+        enum variation variation;
+        bool is_taken, sends_vote;
+        enum evd_outcome_code code;
+    } rows[] = {
+        {EVD_SLOT_FORM, PLAIN, false, false, EVD_STEP_LOCKED},
+        {EVD_SLOT_FORM, PLAIN, true, false, EVD_STEP_LOCKED},
+        {EVD_SLOT_FORM, PLAIN, false, true, EVD_OK},
+        {EVD_SLOT_FORM, PLAIN, true, true, EVD_AT_CAPACITY},
+        {EVD_SLOT_FORM, NOT_STRICT, false, false, EVD_OK},
+        {EVD_SLOT_FORM, NOT_STRICT, true, false, EVD_AT_CAPACITY},
+        {EVD_SLOT_PROFILE, PLAIN, true, false, EVD_OK},
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct shared_form shared;
+        share_form(&shared, "i", rows[i].variation);
+        shared.role = EVD_TEXT("reviewer");
+        struct evd_claim claim = {.scope = shared.form.base.id, .reviewer = person(0), .expires_at = INT64_MAX};
+        struct evd_canonical_summary *summary = evd_summary_change(&shared.fixture.study, &shared.fixture.arena);
+        summary->claims.items = &claim;
+        summary->claims.count = rows[i].is_taken;
+        const struct evd_slot slot = {.rules = &shared.rules[0], .kind = rows[i].kind};
+        evd_uuid deciding = rows[i].sends_vote ? shared.fixture.profile.base.id : evd_uuid_nil();
+        struct evd_outcome outcome =
+            evd_admit_member(&shared.member, slot, &shared.fixture.study, deciding, 0, &shared.fixture.arena);
+        ck_assert_msg(outcome.code == rows[i].code, "row %zu", i);
+        evd_arena_done(&shared.fixture.arena);
+    }
+}
+END_TEST
+
+START_TEST(a_second_stage_with_the_form_reveals_votes_unless_it_requires_the_include) {
+    static const struct {
+        enum variation variation;
+        bool totals_reveal, may_await;
+    } rows[] = {
+        {PLAIN, true, true},          {NOT_STRICT, true, false},  {REQUIRES_INCLUDE, false, false},
+        {SAME_PROFILE, false, false}, {OTHER_FORM, false, false},
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct shared_form shared;
+        share_form(&shared, "", rows[i].variation);
+        const struct evd_stage_rules *first = &shared.rules[0], *second = &shared.rules[1];
+        struct evd_arena *arena = &shared.fixture.arena;
+        ck_assert_msg(evd_totals_reveal_votes(second, first, arena) == rows[i].totals_reveal, "row %zu", i);
+        ck_assert_msg(!evd_totals_reveal_votes(first, second, arena), "row %zu", i);
+        ck_assert_msg(evd_stage_may_await_votes(&shared.member, second) == rows[i].may_await, "row %zu", i);
+        ck_assert_msg(!evd_stage_may_await_votes(&shared.member, first), "row %zu", i);
+        evd_arena_done(arena);
+    }
+}
+END_TEST
+
 EVD_TEST_MAIN("domain: screening", each_agreement_mode_gives_its_result, an_adjudication_outlives_a_change_of_mode,
               an_outcome_is_outdated_when_a_policy_changes_only_whether_an_overrule_counts,
               a_later_list_changes_the_wording_of_a_reason_and_nothing_else,
-              roles_and_the_outcome_decide_what_is_blinded)
+              roles_and_the_outcome_decide_what_is_blinded,
+              a_form_awaits_a_vote_in_any_stage_while_a_colleagues_vote_is_hidden,
+              a_free_and_a_taken_slot_look_the_same_until_the_member_votes,
+              a_second_stage_with_the_form_reveals_votes_unless_it_requires_the_include)
