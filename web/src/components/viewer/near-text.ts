@@ -3,6 +3,9 @@
 /** Where to look for text, in pixels from the pointer. The pointer's own line comes first. */
 const PROBES = [0, -3, 3].flatMap((y) => [0, -2, 2, -5, 5, -9, 9].map((x) => ({ x, y })));
 
+/** A pointer that moves no further than this has clicked. */
+const CLICK_PIXELS = 4;
+
 const isBlank = ({ target }: MouseEvent) => (target as Element).matches('.textLayer, .endOfContent');
 
 /** Chromium tests the start of a drag again at whole pixels, and can then miss the text. */
@@ -42,11 +45,13 @@ function caretNear(event: MouseEvent): [Text, number] | undefined {
 
 export function selectNearText(container: HTMLElement, signal: AbortSignal): void {
   let drag: 'browser' | 'own' | undefined;
+  let origin: { event: MouseEvent; caret: [Text, number] } | undefined;
   function start(event: MouseEvent) {
     const isPlain = event.button === 0 && event.detail === 1 && !event.shiftKey;
     drag = isPlain && (event.target as Element).closest('.textLayer') ? 'browser' : undefined;
-    const caret = drag && (isBlank(event) || isOnEdge(event)) && caretNear(event);
-    if (!caret) return;
+    const caret = drag && caretNear(event);
+    origin = caret && { event, caret };
+    if (!caret || !(isBlank(event) || isOnEdge(event))) return;
     drag = 'own';
     event.preventDefault();
     container.focus({ preventScroll: true });
@@ -59,7 +64,16 @@ export function selectNearText(container: HTMLElement, signal: AbortSignal): voi
     if (caret && selection?.anchorNode instanceof Text && container.contains(selection.anchorNode))
       selection.extend(...caret);
   }
+  /** Chromium can lose the start of a drag inside the text too, and then only moves the caret. */
+  function recover(event: MouseEvent) {
+    const selection = getSelection();
+    if (drag !== 'browser' || !origin || !selection?.isCollapsed) return;
+    const moved = Math.hypot(event.clientX - origin.event.clientX, event.clientY - origin.event.clientY);
+    const caret = moved > CLICK_PIXELS && caretNear(event);
+    if (caret) selection.setBaseAndExtent(...origin.caret, ...caret);
+  }
   container.addEventListener('mousedown', start, { signal });
   container.addEventListener('mousemove', extend, { signal });
   container.addEventListener('mouseup', extend, { signal });
+  container.addEventListener('mouseup', recover, { signal });
 }
