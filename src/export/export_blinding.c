@@ -38,7 +38,7 @@ static struct evd_review_step step_at_cut(struct evd_call *call, const struct ev
     evd_stamp cut = call->cut.stamp;
     EVD_WANT(call, FORM_SESSION, evd_study_session_id(study, form, call->caller), &head);
     evd_reader_fetch(call);
-    const struct evd_session_at own = head == NULL ? (struct evd_session_at){0} : evd_session_at(call, head, cut);
+    const struct evd_session_at own = head == NULL ? ((struct evd_session_at){0}) : evd_session_at(call, head, cut);
     /* A request for an extra review hides nothing: the step was readable before, so that review is `unknown`. */
     return (struct evd_review_step){
         .kind = EVD_SLOT_FORM,

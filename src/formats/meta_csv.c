@@ -75,7 +75,7 @@ static void put_moderators(struct table *table, const struct evd_meta_row *row) 
         const char *column =
             table->is_heading ? EVD_META_PRINT(arena, "moderator: %s", evd_meta_name(moderator->name, "", arena)) : "";
         const struct evd_meta_value value =
-            row == NULL || row->moderators == NULL ? (struct evd_meta_value){0} : row->moderators[i];
+            row == NULL || row->moderators == NULL ? ((struct evd_meta_value){0}) : row->moderators[i];
         if (moderator->is_numeric)
             put_number(table, column, value.is_present, value.number);
         else

@@ -50,7 +50,7 @@ static struct evd_past_access read_access(struct evd_call *call, evd_uuid member
     const struct evd_membership *membership;
     EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, member), &membership);
     evd_reader_fetch(call);
-    return membership == NULL ? (struct evd_past_access){0} : evd_access_of(membership);
+    return membership == NULL ? ((struct evd_past_access){0}) : evd_access_of(membership);
 }
 
 evd_stamp evd_untracked_access_read(struct evd_call *call, const struct evd_form_session_version *version) {

@@ -82,7 +82,7 @@ static struct evd_meta_effect compare_counts(const struct evd_meta_row *row, enu
     if (measure != EVD_META_RD && a->events + b->events == 0)
         return (struct evd_meta_effect){.estimability = EVD_META_NO_EVENTS};
     if ((measure == EVD_META_OR || measure == EVD_META_PETO_OR) && !has_mixed_stratum(row))
-        return a->events == a->n ? (struct evd_meta_effect){.estimability = EVD_META_ALL_EVENTS} : unusable;
+        return a->events == a->n ? ((struct evd_meta_effect){.estimability = EVD_META_ALL_EVENTS}) : unusable;
     if (measure == EVD_META_PETO_OR) return peto(row);
     struct evd_meta_effect effect = evd_mantel_haenszel_row(row, measure);
     if (measure == EVD_META_RD && effect.is_corrected) effect.estimate = evd_mantel_haenszel_observed(row, measure);

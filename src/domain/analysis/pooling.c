@@ -27,7 +27,7 @@ static struct evd_candidates candidates_of(const struct run *run, const struct e
     struct evd_candidates found = evd_candidates_find(&run->rules, study, NULL);
     if (found.count == 0 || !run->rules.definition->without_high_risk) return found;
     if (risk.judgements == NULL) return (struct evd_candidates){.obstacle.reason = EVD_UNPOOLED_NOT_JUDGED};
-    return evd_risk_is_high(risk) ? (struct evd_candidates){.obstacle.reason = EVD_UNPOOLED_HIGH_RISK} : found;
+    return evd_risk_is_high(risk) ? ((struct evd_candidates){.obstacle.reason = EVD_UNPOOLED_HIGH_RISK}) : found;
 }
 
 /* For subgroups between studies. */

@@ -60,7 +60,7 @@ struct evd_term evd_time_keyed_by_length(struct evd_term time) {
     const int64_t minutes = llround(follow_up.length * 24 * 60);
     const struct evd_text part = {(const char *)&minutes, sizeof minutes};
     if (follow_up.kind == EVD_FOLLOW_UP_DAYS) time.key = evd_uuid_derive("minutes", &part, 1);
-    return evd_time_is_unstated(time.name) ? (struct evd_term){.name = EVD_TEXT("")} : time;
+    return evd_time_is_unstated(time.name) ? ((struct evd_term){.name = EVD_TEXT("")}) : time;
 }
 
 static struct evd_follow_up end_of(struct evd_text end) {

@@ -44,7 +44,7 @@ struct evd_sorted_name evd_sorted_name_find(const struct evd_name_index *index, 
     const struct evd_sorted_name *found =
         index->has_exceptions ? evd_uuid_map_get(&index->by_key, evd_assignment_key(study, name)) : NULL;
     if (found == NULL) found = evd_uuid_map_get(&index->by_key, name.key);
-    return found == NULL ? (struct evd_sorted_name){.term = name} : *found;
+    return found == NULL ? ((struct evd_sorted_name){.term = name}) : *found;
 }
 
 struct evd_texts evd_analysis_outcome_names(const struct evd_sorted_names *names,

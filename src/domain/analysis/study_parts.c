@@ -110,7 +110,7 @@ static struct evd_obstacle obstacle_of(const struct division *division, struct e
     const struct evd_obstacle of_whole =
         evd_candidates_select(whole, division->rules, &(struct evd_analysis_study){.id = division->study->id});
     return division->has_unlisted || of_whole.reason == EVD_POOLED
-               ? (struct evd_obstacle){.reason = EVD_UNPOOLED_OTHER_SUBGROUP}
+               ? ((struct evd_obstacle){.reason = EVD_UNPOOLED_OTHER_SUBGROUP})
                : of_whole;
 }
 
