@@ -1,5 +1,6 @@
 // Reads every GET route of a project, from the API description, in a form that can be compared between projects.
 import { strFromU8, unzipSync } from 'fflate';
+import { until } from '../locks/cluster.js';
 import { newKey, type Caller } from './caller.js';
 import { operations } from './contract.js';
 import type { Daemon } from './daemon.js';
@@ -51,7 +52,11 @@ function unordered(name: string, text: string): string {
 async function read(daemon: Daemon, viewer: Caller, url: string): Promise<string> {
   const path = url.slice(0, url.indexOf('?'));
   if (!/\.(zip|xlsx)$/.test(path)) {
-    const { status, text, headers } = await viewer.get(url);
+    let reply = await viewer.get(url);
+    // The streams of earlier walks count against the viewer's limit until the daemon notices that they are closed.
+    if (path.endsWith('/events') && reply.status === 429)
+      await until('a free event stream', async () => (reply = await viewer.get(url)).status !== 429);
+    const { status, text, headers } = reply;
     return `${status} ${headers.get('withheld')}\n${status === 200 ? unordered(path, text) : text}`;
   }
   const response = await fetch(daemon.api + url, { headers: { Authorization: `Bearer ${viewer.token}` } });
