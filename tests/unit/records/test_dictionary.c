@@ -93,6 +93,8 @@ static const struct {
     {124, "importedFile"},
     {37, "analysisPlan"},
     {38, "analysisHead"},
+    {50, "gradeSet"},
+    {51, "gradeHead"},
     {112, "studyFile"},
     {113, "fileContent"},
     {114, "fileChunk"},
