@@ -42,6 +42,8 @@ struct evd_imported_arm {
     struct evd_text name; /* distinct within its study */
     bool is_control;
     size_t control; /* its own control, where the study has several; otherwise EVD_IMPORTED_NONE */
+    /* The intervention that it belongs to, if that is not its name: "Placebo" for the arm "Placebo (2)". */
+    struct evd_text intervention;
 };
 
 /* Two outcomes may have one name if they differ in format, as when some studies give an SD and others an SE. */
