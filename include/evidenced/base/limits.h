@@ -128,6 +128,14 @@
 #define EVD_LIMIT_STORE_FREE_BYTES (256 * EVD_MIB)
 #define EVD_LIMIT_DOCUMENT_BYTES   (16 * EVD_MIB)
 
+/* The protocol. */
+#define EVD_LIMIT_STATEMENT_BYTES   8000
+#define EVD_LIMIT_STRATEGY_BYTES    100000
+#define EVD_LIMIT_PROTOCOL_SUBJECTS 1000          /* the statements, described searches and reasons for amendments */
+#define EVD_LIMIT_PROTOCOL_BYTES    (1 * EVD_MIB) /* of all their texts */
+#define EVD_LIMIT_SEARCHES          1000          /* that are listed */
+#define EVD_LIMIT_AMENDMENTS        1000          /* likewise */
+
 /* Analyses. */
 #define EVD_LIMIT_ANALYSES            200
 #define EVD_LIMIT_ANALYSIS_ROWS       1000

@@ -88,6 +88,8 @@ static const struct {
     {120, "importSource"},
     {121, "externalStep"},
     {122, "flowReport"},
+    {40, "protocolEntry"},
+    {41, "protocolHead"},
     {36, "findingAcceptance"},
     {123, "flowChunk"},
     {124, "importedFile"},
