@@ -197,7 +197,7 @@ static void decision_cells(struct evd_study_export_page *page, const struct evd_
     key_cells(page, study, profile, decision->profile_seq);
     evd_export_reviewer_cells(&page->writer, page->part, decision->author, cited->author);
     evd_sheet_id(&page->writer, decision->base.id);
-    evd_sheet_text(&page->writer, evd_text_from(decision->inputs.count == 0 ? "vote" : "adjudication"));
+    evd_sheet_text(&page->writer, evd_text_from(evd_decision_is_vote(decision) ? "vote" : "adjudication"));
 }
 
 static size_t decision_rows(struct evd_study_export_page *page, const struct evd_study_entry *entry) {

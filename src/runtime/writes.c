@@ -112,7 +112,7 @@ void evd_writes_replace(struct evd_call *call, const struct evd_type *type, stru
 }
 
 void evd_writes_record_step(struct evd_call *call, const char *name, evd_uuid step_id, evd_uuid actor) {
-    assert(!evd_command_is_ledgered(call->command));
+    assert(!evd_command_is_ledgered(call->command) || call->parts.more);
     /* A step has no request. The digest only has to differ from that of any request that reuses the id. */
     struct evd_sha256 digest = evd_sha256_of(step_id.bytes, sizeof step_id.bytes);
     struct evd_command_ledger entry = {.base.id = evd_ledger_id(call->ids.project, step_id),

@@ -158,7 +158,7 @@ static void write_decision(struct evd_call *call, struct deciding *state) {
     const struct evd_session_reads *session = state->session;
     struct evd_decision_receipt receipt = {
         .command_id = call->command_id, .stamp = call->stamp, .decision = state->decision.base.id};
-    if (state->decision.inputs.count == 0) {
+    if (evd_decision_is_vote(&state->decision)) {
         const struct evd_vote *withdrawal = evd_screening_withdrawal(entry_of(state), call->caller);
         /* Agreement follows this chain to a reviewer's first vote, so withdrawing and voting again cannot raise it. */
         if (evd_uuid_is_nil(state->decision.previous) && withdrawal != NULL)

@@ -1,6 +1,7 @@
 #include "evidenced/domain/checks/studies.h"
 
 #include "evidenced/domain/checks/registrations.h"
+#include "evidenced/domain/imported/origin.h"
 #include "evidenced/domain/people/authority.h"
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/references/study_fields.h"
@@ -130,7 +131,7 @@ static bool check_votes(const struct evd_study_checks *studies, const struct evd
                         const struct evd_study *study) {
     const struct evd_profile_summary *entry = evd_screening_find(study, rules->profile->base.id);
     const struct evd_screening_outcome *outcome =
-        entry->votes.count == 0 ? NULL : evd_screening_evaluate(entry, rules->profile, studies->checks->scratch);
+        evd_screening_has_begun(entry) ? evd_screening_evaluate(entry, rules->profile, studies->checks->scratch) : NULL;
     int result = outcome == NULL ? EVD_SCREENING_PENDING : outcome->final.value;
     struct evd_checklist_case observed = {.stage = rules->settings->stage, .study = study->base.id};
     if (outcome != NULL && evd_screening_is_visible(studies->checks->viewer, study, entry->profile, outcome))
@@ -209,7 +210,9 @@ void evd_study_checks_add(struct evd_study_checks *studies, const struct evd_cut
     enum evd_flow_key key = study->flow.key;
     if (partners != NULL)
         note(studies, (struct evd_checklist_case){.kind = EVD_CHECKLIST_DUPLICATES, .study = id, .facts = *partners});
-    if (!check_screening(studies, study->screened) && (key == EVD_FLOW_UNSCREENED || key == EVD_FLOW_UNASSESSED))
+    /* A study that the imported review lists as awaiting classification or ongoing needs no decision here. */
+    if (!evd_study_is_as_imported(study->screened) && !check_screening(studies, study->screened) &&
+        (key == EVD_FLOW_UNSCREENED || key == EVD_FLOW_UNASSESSED))
         note(studies, (struct evd_checklist_case){
                           .kind = EVD_CHECKLIST_UNDECIDED,
                           .study = id,

@@ -214,7 +214,7 @@ static void split_screening(const struct evd_merge *merge, const struct evd_prof
         entry.adjudication = NULL;
         entry.adjudicated_inputs = entry.adjudicators = (struct evd_uuids){0};
     }
-    entry.revealed &= entry.votes.count > 0;
+    entry.revealed &= evd_screening_has_begun(&entry);
     store_screening(merge, &entry, profile);
 }
 
@@ -282,7 +282,7 @@ bool evd_study_has_external_data(const struct evd_study *study) {
 bool evd_study_has_work(const struct evd_study *study) {
     const struct evd_canonical_summary *summary = evd_summary_of(study);
     for (size_t i = 0; i < summary->profiles.count; i++)
-        if (summary->profiles.items[i].votes.count > 0) return true;
+        if (evd_screening_has_begun(&summary->profiles.items[i])) return true;
     return summary->forms.count > 0 || evd_study_has_external_data(study);
 }
 

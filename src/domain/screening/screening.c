@@ -252,7 +252,7 @@ static void add_decision(struct evd_profile_summary *entry, const struct evd_dec
                             .origin = decision->origin,
                             .unsure = decision->unsure,
                             .drawn_at = decision->drawn_at};
-    if (decision->inputs.count == 0) {
+    if (evd_decision_is_vote(decision)) {
         const struct evd_vote *withdrawal = evd_screening_withdrawal(entry, vote.reviewer);
         EVD_LIST_PUT(arena, entry->votes, evd_screening_vote(entry, vote.reviewer), decision->withdrawn ? NULL : &vote);
         if (decision->withdrawn || withdrawal != NULL)
@@ -274,7 +274,7 @@ static void add_decision(struct evd_profile_summary *entry, const struct evd_dec
 static void carry_merge_conflict(struct evd_profile_summary *entry, const struct evd_profile *profile,
                                  const struct evd_decision *decision, struct evd_arena *arena) {
     const struct evd_vote *previous = evd_screening_vote(entry, decision->author);
-    if (entry->merge_conflict == NULL || decision->inputs.count > 0 || decision->withdrawn) return;
+    if (entry->merge_conflict == NULL || !evd_decision_is_vote(decision) || decision->withdrawn) return;
     if (!evd_vote_counts(previous, profile) || previous->verdict.value != decision->verdict.value) return;
     struct evd_merge_conflict conflict = *entry->merge_conflict;
     conflict.inputs.items = EVD_NEW_ARRAY(arena, evd_uuid, conflict.inputs.count);

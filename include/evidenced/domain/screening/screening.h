@@ -78,6 +78,16 @@ bool evd_screening_can_reopen(const struct evd_profile_summary *entry, const str
 struct evd_name evd_adjudication_origin_of(const struct evd_profile_summary *entry,
                                            const struct evd_decision *decision);
 
+/** Is it a vote or its withdrawal? An imported decision, and an overrule of one, are adjudications of no votes. */
+static inline bool evd_decision_is_vote(const struct evd_decision *decision) {
+    return decision->inputs.count == 0 && decision->origin.value != EVD_ADJUDICATION_OVERRULE;
+}
+
+/** Has it a vote or an adjudication, which may be an imported decision? */
+static inline bool evd_screening_has_begun(const struct evd_profile_summary *entry) {
+    return entry->votes.count > 0 || entry->adjudication != NULL;
+}
+
 /** Apply a decision of any kind (NULL: none) to a mutable copy of a study, and re-evaluate its outcome. */
 void evd_screening_apply(struct evd_study *study, const struct evd_profile *profile,
                          const struct evd_decision *decision, struct evd_arena *arena);

@@ -1,0 +1,10 @@
+/* Studies that came with the import of their project. Pure. */
+#ifndef EVIDENCED_DOMAIN_IMPORTED_ORIGIN_H
+#define EVIDENCED_DOMAIN_IMPORTED_ORIGIN_H
+
+#include "evidenced/records/dictionary.h"
+
+/** Did the study come with its project, and has nobody voted on it or overruled the file since? */
+bool evd_study_is_as_imported(const struct evd_study *study);
+
+#endif
