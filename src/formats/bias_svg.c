@@ -2,6 +2,7 @@
 
 #include "evidenced/base/arena.h"
 #include "formats/bias_svg.h"
+#include "formats/strip.h"
 #include "formats/svg_text.h"
 
 enum {
@@ -17,6 +18,7 @@ enum {
     BAR_HEIGHT = 26,
     LEGEND_WIDTH = 130,
     DIGIT_WIDTH = 8,
+    PAGE_COLUMNS = (EVD_STRIP_MAX_WIDTH - 2 * MARGIN - NAME_WIDTH - GAP - OVERALL_WIDTH) / COLUMN_WIDTH + 1,
     LINE = EVD_SVG_LINE_HEIGHT
 };
 
@@ -40,33 +42,45 @@ static const struct look {
 
 struct drawing {
     const struct evd_bias_figure *figure;
-    struct evd_buffer body;
+    struct evd_strip *strip;
+    struct evd_buffer *out; /* the strip's markup */
     int width, y;
+    size_t first, end; /* the columns of the traffic lights */
 };
 
-static struct drawing begin(const struct evd_bias_figure *figure, int width, struct evd_arena *arena) {
-    struct drawing drawing = {.figure = figure, .width = width, .y = MARGIN};
-    evd_buffer_init(&drawing.body, arena, 4096);
-    return drawing;
+static struct drawing begin(const struct evd_bias_figure *figure, int width, bool is_paged, struct evd_arena *arena) {
+    struct evd_strip *strip = evd_strip_new(arena, is_paged);
+    return (struct drawing){.figure = figure,
+                            .strip = strip,
+                            .out = &strip->markup,
+                            .width = width,
+                            .y = is_paged ? 0 : MARGIN,
+                            .end = figure->form->count};
+}
+
+static const struct evd_strip *finish(const struct drawing *drawing) {
+    drawing->strip->height = drawing->y;
+    return drawing->strip;
 }
 
 static struct evd_svg_block wrap(const struct drawing *drawing, struct evd_text text, int width) {
     struct evd_svg_block block = {.width = width * 7 / 8}; /* a fallback font can be wider than Arial */
     struct evd_text start = evd_text_cut(text, NAME_BYTES);
-    evd_buffer_init(&block.markup, drawing->body.arena, 128);
+    evd_buffer_init(&block.markup, drawing->out->arena, 128);
     evd_svg_paragraph(&block, 0, start, start.size_bytes < text.size_bytes ? "..." : "");
     return block;
 }
 
 static void place(struct drawing *drawing, const struct evd_svg_block *block, int x, int y, bool is_bold) {
-    evd_buffer_print(&drawing->body, "<g transform=\"translate(%d %d)\"%s>", x, y,
+    evd_buffer_print(drawing->out, "<g transform=\"translate(%d %d)\"%s>", x, y,
                      is_bold ? " font-weight=\"bold\"" : "");
-    evd_buffer_add_text(&drawing->body, evd_buffer_text(&block->markup));
-    evd_buffer_add_text(&drawing->body, EVD_TEXT("</g>\n"));
+    evd_buffer_add_text(drawing->out, evd_buffer_text(&block->markup));
+    evd_buffer_add_text(drawing->out, EVD_TEXT("</g>\n"));
 }
 
 static void draw_paragraph(struct drawing *drawing, struct evd_text text) {
     struct evd_svg_block block = wrap(drawing, text, drawing->width - 2 * MARGIN);
+    evd_strip_break(drawing->strip, drawing->y);
     place(drawing, &block, MARGIN, drawing->y, false);
     drawing->y += block.height;
 }
@@ -99,81 +113,136 @@ static void draw_legend(struct drawing *drawing) {
             drawing->y += 2 * RADIUS + ROW_PADDING;
         }
         const char *name = evd_judgement_name(judgement);
-        evd_bias_draw_light(&drawing->body, judgement, x + RADIUS, drawing->y + RADIUS);
-        evd_buffer_print(&drawing->body, "<text x=\"%d\" y=\"%d\">%s</text>\n", x + 2 * RADIUS + ROW_PADDING,
+        evd_bias_draw_light(drawing->out, judgement, x + RADIUS, drawing->y + RADIUS);
+        evd_buffer_print(drawing->out, "<text x=\"%d\" y=\"%d\">%s</text>\n", x + 2 * RADIUS + ROW_PADDING,
                          drawing->y + RADIUS + ROW_PADDING, name);
         x += 2 * RADIUS + 2 * GAP + (int)strlen(name) * (DIGIT_WIDTH - 1);
     }
     drawing->y += 2 * RADIUS + GAP;
 }
 
-static void finish(const struct drawing *drawing, const char *title, struct evd_buffer *out) {
-    evd_svg_begin(drawing->width, drawing->y + MARGIN, evd_text_from(title), EVD_TEXT(""), out);
-    evd_buffer_add_text(out, evd_buffer_text(&drawing->body));
-    evd_buffer_add_text(out, EVD_TEXT("</svg>\n"));
-}
-
 static bool is_overall(const struct evd_bias_form *form, size_t column) {
     return form->has_overall && column == form->count - 1;
 }
 
-static int centre_of(const struct evd_bias_form *form, size_t column) {
-    return MARGIN + NAME_WIDTH + GAP + (int)column * COLUMN_WIDTH +
-           (is_overall(form, column) ? OVERALL_WIDTH : COLUMN_WIDTH) / 2;
+static int centre_of(const struct drawing *drawing, size_t column) {
+    return MARGIN + NAME_WIDTH + GAP + (int)(column - drawing->first) * COLUMN_WIDTH +
+           (is_overall(drawing->figure->form, column) ? OVERALL_WIDTH : COLUMN_WIDTH) / 2;
+}
+
+static int lights_width(const struct evd_bias_form *form, size_t first, size_t end) {
+    return 2 * MARGIN + NAME_WIDTH + GAP + (int)(end - first) * COLUMN_WIDTH +
+           (is_overall(form, end - 1) ? OVERALL_WIDTH - COLUMN_WIDTH : 0);
 }
 
 static void draw_column_names(struct drawing *drawing) {
     const struct evd_bias_form *form = drawing->figure->form;
-    for (size_t i = 0; i < form->count; i++) {
-        struct evd_text name = evd_text_print(drawing->body.arena, "D%zu", i + 1);
+    for (size_t i = drawing->first; i < drawing->end; i++) {
+        struct evd_text name = evd_text_print(drawing->out->arena, "D%zu", i + 1);
         evd_buffer_print(
-            &drawing->body, "<text x=\"%d\" y=\"%d\" text-anchor=\"middle\" font-weight=\"bold\">%s</text>\n",
-            centre_of(form, i), drawing->y + EVD_SVG_FONT_SIZE, is_overall(form, i) ? "Overall" : name.bytes);
+            drawing->out, "<text x=\"%d\" y=\"%d\" text-anchor=\"middle\" font-weight=\"bold\">%s</text>\n",
+            centre_of(drawing, i), drawing->y + EVD_SVG_FONT_SIZE, is_overall(form, i) ? "Overall" : name.bytes);
     }
     drawing->y += LINE + ROW_PADDING;
 }
 
-void evd_bias_write_traffic_light(const struct evd_bias_figure *figure, struct evd_buffer *out) {
-    const struct evd_bias_form *form = figure->form;
-    size_t domains = form->count - form->has_overall;
-    int width = 2 * MARGIN + NAME_WIDTH + GAP + (int)domains * COLUMN_WIDTH + (form->has_overall ? OVERALL_WIDTH : 0);
-    struct drawing drawing = begin(figure, width, out->arena);
-    draw_column_names(&drawing);
+static void draw_lights(struct drawing *drawing) {
+    const struct evd_bias_figure *figure = drawing->figure;
     for (size_t at = 0; at < figure->count; at++) {
-        struct evd_svg_block name = wrap(&drawing, figure->rows[at].name, NAME_WIDTH - ROW_PADDING);
+        struct evd_svg_block name = wrap(drawing, figure->rows[at].name, NAME_WIDTH - ROW_PADDING);
         int height = name.height + 2 * ROW_PADDING;
+        evd_strip_break(drawing->strip, drawing->y);
         if (at % 2 == 0)
-            evd_buffer_print(&drawing.body, "<rect x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" fill=\"#f3f3f3\"/>\n",
-                             MARGIN, drawing.y, width - 2 * MARGIN, height);
-        place(&drawing, &name, MARGIN + ROW_PADDING, drawing.y + ROW_PADDING, false);
-        for (size_t i = 0; i < form->count; i++)
-            evd_bias_draw_light(&drawing.body, figure->rows[at].judgements[i], centre_of(form, i),
-                                drawing.y + height / 2);
-        drawing.y += height;
+            evd_buffer_print(drawing->out, "<rect x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" fill=\"#f3f3f3\"/>\n",
+                             MARGIN, drawing->y, drawing->width - 2 * MARGIN, height);
+        place(drawing, &name, MARGIN + ROW_PADDING, drawing->y + ROW_PADDING, false);
+        for (size_t i = drawing->first; i < drawing->end; i++)
+            evd_bias_draw_light(drawing->out, figure->rows[at].judgements[i], centre_of(drawing, i),
+                                drawing->y + height / 2);
+        drawing->y += height;
     }
-    if (figure->count == 0) draw_paragraph(&drawing, EVD_TEXT("No study has final judgements yet."));
-    draw_legend(&drawing);
-    for (size_t i = 0; i < domains; i++)
-        draw_paragraph(&drawing,
-                       evd_text_print(out->arena, "D%zu: " EVD_TEXT_FMT, i + 1, EVD_TEXT_ARG(form->columns[i]->label)));
-    finish(&drawing, "Risk of bias in each study", out);
+    if (figure->count == 0) draw_paragraph(drawing, EVD_TEXT("No study has final judgements yet."));
 }
 
-enum { BAR_LEFT = MARGIN + NAME_WIDTH + GAP };
+static void draw_domain_names(struct drawing *drawing) {
+    const struct evd_bias_form *form = drawing->figure->form;
+    for (size_t i = drawing->first; i < drawing->end && !is_overall(form, i); i++)
+        draw_paragraph(drawing, evd_text_print(drawing->out->arena, "D%zu: " EVD_TEXT_FMT, i + 1,
+                                               EVD_TEXT_ARG(form->columns[i]->label)));
+}
+
+#define LIGHTS_TITLE "Risk of bias in each study"
+
+void evd_bias_write_traffic_light(const struct evd_bias_figure *figure, struct evd_buffer *out) {
+    struct drawing drawing = begin(figure, lights_width(figure->form, 0, figure->form->count), false, out->arena);
+    draw_column_names(&drawing);
+    draw_lights(&drawing);
+    draw_legend(&drawing);
+    draw_domain_names(&drawing);
+    evd_figure_write(&(struct evd_figure){.title = EVD_TEXT(LIGHTS_TITLE), .width = drawing.width}, finish(&drawing),
+                     out);
+}
+
+static struct evd_text describe(const struct evd_bias_figure *figure, struct evd_arena *arena) {
+    const struct evd_bias_form *form = figure->form;
+    size_t counts[EVD_JUDGEMENTS] = {0};
+    const char *separator = " Overall: ";
+    struct evd_buffer text;
+    evd_buffer_init(&text, arena, 128);
+    evd_buffer_print(&text, "The risk of bias in each domain, for %zu %s.", figure->count,
+                     form->within != NULL ? (figure->count == 1 ? "result" : "results")
+                                          : (figure->count == 1 ? "study" : "studies"));
+    for (size_t i = 0; form->has_overall && i < figure->count; i++)
+        counts[figure->rows[i].judgements[form->count - 1]]++;
+    for (enum evd_judgement judgement = EVD_JUDGEMENT_LOW; (int)judgement < EVD_JUDGEMENTS; judgement++) {
+        if (counts[judgement] == 0) continue;
+        evd_buffer_print(&text, "%s%s (%zu)", separator, evd_judgement_name(judgement), counts[judgement]);
+        separator = ", ";
+    }
+    if (separator[0] == ',') evd_buffer_add_byte(&text, '.');
+    return evd_buffer_text(&text);
+}
+
+/* Domains that do not fit beside each other follow as another table. Each page has its key. */
+struct evd_figure_pages evd_bias_traffic_light_pages(const struct evd_bias_figure *figure, struct evd_arena *arena) {
+    const struct evd_bias_form *form = figure->form;
+    size_t count = (form->count + PAGE_COLUMNS - 1) / PAGE_COLUMNS;
+    struct evd_figure_part *parts = EVD_NEW_ARRAY(arena, struct evd_figure_part, count);
+    struct evd_figure whole = {
+        .title = EVD_TEXT(LIGHTS_TITLE), .description = describe(figure, arena), .width = NAME_WIDTH};
+    for (size_t i = 0; i < count; i++) {
+        size_t first = i * PAGE_COLUMNS, end = i + 1 < count ? first + PAGE_COLUMNS : form->count;
+        int width = lights_width(form, first, end);
+        struct drawing head = begin(figure, width, true, arena), body = begin(figure, width, true, arena),
+                       foot = begin(figure, width, true, arena);
+        head.first = body.first = foot.first = first;
+        head.end = body.end = foot.end = end;
+        if (width > whole.width) whole.width = width;
+        foot.width = whole.width;
+        draw_column_names(&head);
+        draw_lights(&body);
+        draw_legend(&foot);
+        draw_domain_names(&foot);
+        parts[i] = (struct evd_figure_part){.head = finish(&head), .body = finish(&body), .foot = finish(&foot)};
+    }
+    return evd_figure_paginate(&whole, parts, count, arena);
+}
+
+enum { BAR_LEFT = MARGIN + NAME_WIDTH + GAP, SUMMARY_WIDTH = BAR_LEFT + BAR_WIDTH + MARGIN + GAP };
 
 /* A segment shows its symbol and count, or as much of them as fits. */
 static void draw_segment(struct drawing *drawing, enum evd_judgement judgement, size_t count, double x, int y) {
     double width = (double)BAR_WIDTH * (double)count / (double)drawing->figure->count;
-    struct evd_text number = evd_text_print(drawing->body.arena, "(%zu)", count); /* "+3" would read as a sign */
+    struct evd_text number = evd_text_print(drawing->out->arena, "(%zu)", count); /* "+3" would read as a sign */
     int number_width = ((int)number.size_bytes - 1) * DIGIT_WIDTH + 2, middle = (int)(x + width / 2);
     bool has_symbol = width >= 2 * RADIUS + number_width;
-    evd_buffer_print(&drawing->body,
+    evd_buffer_print(drawing->out,
                      "<rect x=\"%.2f\" y=\"%d\" width=\"%.2f\" height=\"%d\" fill=\"%s\" stroke=\"#333\">"
                      "<title>%s: %zu</title></rect>\n",
                      x, y, width, BAR_HEIGHT, looks[judgement].fill, evd_judgement_name(judgement), count);
-    if (has_symbol) draw_symbol(&drawing->body, judgement, middle - number_width / 2 - 2, y + BAR_HEIGHT / 2);
+    if (has_symbol) draw_symbol(drawing->out, judgement, middle - number_width / 2 - 2, y + BAR_HEIGHT / 2);
     if (width >= number_width + 2)
-        evd_buffer_print(&drawing->body, "<text x=\"%d\" y=\"%d\" text-anchor=\"middle\" fill=\"%s\">%s</text>\n",
+        evd_buffer_print(drawing->out, "<text x=\"%d\" y=\"%d\" text-anchor=\"middle\" fill=\"%s\">%s</text>\n",
                          middle + (has_symbol ? DIGIT_WIDTH : 0), y + BAR_HEIGHT / 2 + ROW_PADDING,
                          looks[judgement].ink, number.bytes);
 }
@@ -185,6 +254,7 @@ static void draw_bar(struct drawing *drawing, size_t column) {
     size_t counts[EVD_JUDGEMENTS] = {0}, before = 0;
     for (size_t i = 0; i < figure->count; i++)
         counts[figure->rows[i].judgements[column]]++;
+    evd_strip_break(drawing->strip, drawing->y);
     place(drawing, &name, MARGIN, drawing->y + (height - name.height) / 2, is_overall(figure->form, column));
     for (enum evd_judgement judgement = EVD_JUDGEMENT_LOW; (int)judgement < EVD_JUDGEMENTS; judgement++) {
         if (counts[judgement] == 0) continue;
@@ -196,20 +266,39 @@ static void draw_bar(struct drawing *drawing, size_t column) {
     drawing->y += height + ROW_PADDING;
 }
 
-void evd_bias_write_summary(const struct evd_bias_figure *figure, struct evd_buffer *out) {
-    struct drawing drawing = begin(figure, BAR_LEFT + BAR_WIDTH + MARGIN + GAP, out->arena);
-    for (size_t i = 0; i < figure->form->count; i++)
-        draw_bar(&drawing, i);
+static void draw_scale(struct drawing *drawing) {
+    const struct evd_bias_figure *figure = drawing->figure;
     for (int percent = 0; percent <= 100; percent += 25) {
         int x = BAR_LEFT + BAR_WIDTH * percent / 100;
         evd_buffer_print(
-            &drawing.body,
+            drawing->out,
             "<path d=\"M%d %dv%d\" stroke=\"#333\"/><text x=\"%d\" y=\"%d\" text-anchor=\"middle\">%d%%</text>\n", x,
-            drawing.y, ROW_PADDING, x, drawing.y + LINE + 2, percent);
+            drawing->y, ROW_PADDING, x, drawing->y + LINE + 2, percent);
     }
-    drawing.y += LINE + ROW_PADDING;
-    draw_legend(&drawing);
-    draw_paragraph(&drawing, evd_text_print(out->arena, "In brackets: the number of %s, unweighted (n = %zu).",
-                                            figure->form->within == NULL ? "studies" : "results", figure->count));
-    finish(&drawing, "Summary of the risk of bias", out);
+    drawing->y += LINE + ROW_PADDING;
+    draw_legend(drawing);
+    draw_paragraph(drawing, evd_text_print(drawing->out->arena, "In brackets: the number of %s, unweighted (n = %zu).",
+                                           figure->form->within == NULL ? "studies" : "results", figure->count));
+}
+
+#define SUMMARY_TITLE "Summary of the risk of bias"
+
+void evd_bias_write_summary(const struct evd_bias_figure *figure, struct evd_buffer *out) {
+    struct drawing drawing = begin(figure, SUMMARY_WIDTH, false, out->arena);
+    for (size_t i = 0; i < figure->form->count; i++)
+        draw_bar(&drawing, i);
+    draw_scale(&drawing);
+    evd_figure_write(&(struct evd_figure){.title = EVD_TEXT(SUMMARY_TITLE), .width = SUMMARY_WIDTH}, finish(&drawing),
+                     out);
+}
+
+struct evd_figure_pages evd_bias_summary_pages(const struct evd_bias_figure *figure, struct evd_arena *arena) {
+    const struct evd_figure whole = {
+        .title = EVD_TEXT(SUMMARY_TITLE), .description = describe(figure, arena), .width = SUMMARY_WIDTH};
+    struct drawing body = begin(figure, SUMMARY_WIDTH, true, arena), foot = begin(figure, SUMMARY_WIDTH, true, arena);
+    for (size_t i = 0; i < figure->form->count; i++)
+        draw_bar(&body, i);
+    draw_scale(&foot);
+    return evd_figure_paginate(&whole, &(struct evd_figure_part){.body = finish(&body), .foot = finish(&foot)}, 1,
+                               arena);
 }

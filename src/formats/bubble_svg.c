@@ -2,6 +2,7 @@
 #include "formats/meta_sentences.h"
 #include "formats/meta_text.h"
 #include "formats/plot.h"
+#include "formats/strip.h"
 #include "formats/svg_text.h"
 
 #include <assert.h>
@@ -111,22 +112,35 @@ static int draw_plot(const struct evd_meta_report *report, int top, struct evd_b
     return y + GAP + evd_plot_paragraph(out, MARGIN, y + GAP, TEXT_WIDTH, "", key) + GAP;
 }
 
-void evd_meta_write_bubble(const struct evd_meta_report *report, struct evd_buffer *out) {
+/* Draws everything below the title. */
+static struct evd_figure draw_body(const struct evd_meta_report *report, struct evd_strip *body) {
     static const char lack[] = "A bubble plot needs a fitted meta-regression with a numeric moderator.";
-    const char *title = evd_meta_title(report, out->arena);
+    struct evd_arena *arena = body->markup.arena;
     struct evd_meta_lines lines = {0};
-    if (report->result->regression != NULL) lines = evd_meta_regression_lines(report, out->arena);
-    struct evd_buffer body;
-    evd_buffer_init(&body, out->arena, (32 + report->result->row_count) * 256);
-    int y = 2 * MARGIN + evd_plot_paragraph(&body, MARGIN, MARGIN, TEXT_WIDTH, EVD_PLOT_BOLD, title);
+    if (report->result->regression != NULL) lines = evd_meta_regression_lines(report, arena);
     if (evd_meta_has_bubble(report))
-        y = draw_plot(report, y, &body);
+        body->height = draw_plot(report, body->height, &body->markup);
     else
-        y += evd_plot_paragraph(&body, MARGIN, y, TEXT_WIDTH, "", lack);
+        body->height += evd_strip_paragraph(body, MARGIN, body->height, TEXT_WIDTH, "", lack);
     for (size_t i = 0; i < lines.count; i++)
-        y += evd_plot_paragraph(&body, MARGIN, y, TEXT_WIDTH, i == 0 ? EVD_PLOT_BOLD : "", lines.items[i]);
-    evd_buffer_add_text(&body, EVD_TEXT("</svg>\n"));
-    evd_svg_begin(WIDTH, y + MARGIN, evd_text_print(out->arena, "Bubble plot: %s", title),
-                  evd_text_from(lines.count > 0 ? lines.items[0] : lack), out);
-    evd_buffer_add_text(out, evd_buffer_text(&body));
+        body->height +=
+            evd_strip_paragraph(body, MARGIN, body->height, TEXT_WIDTH, i == 0 ? EVD_PLOT_BOLD : "", lines.items[i]);
+    return (struct evd_figure){.title = evd_text_print(arena, "Bubble plot: %s", evd_meta_title(report, arena)),
+                               .description = evd_text_from(lines.count > 0 ? lines.items[0] : lack),
+                               .width = WIDTH};
+}
+
+void evd_meta_write_bubble(const struct evd_meta_report *report, struct evd_buffer *out) {
+    struct evd_strip *body = evd_strip_new(out->arena, false);
+    body->height = 2 * MARGIN + evd_plot_paragraph(&body->markup, MARGIN, MARGIN, TEXT_WIDTH, EVD_PLOT_BOLD,
+                                                   evd_meta_title(report, out->arena));
+    const struct evd_figure figure = draw_body(report, body);
+    evd_figure_write(&figure, body, out);
+}
+
+struct evd_figure_pages evd_meta_bubble_pages(const struct evd_meta_report *report, struct evd_arena *arena) {
+    struct evd_strip *body = evd_strip_new(arena, true);
+    body->height = MAX_RADIUS;
+    const struct evd_figure figure = draw_body(report, body);
+    return evd_figure_paginate(&figure, &(struct evd_figure_part){.body = body}, 1, arena);
 }

@@ -1,10 +1,13 @@
 /* The PRISMA 2020 flow diagram, as a grid of boxes. Each row is as tall as its text needs. Lengths are in pixels. */
 #include "evidenced/formats/flow_write.h"
+#include "formats/plot.h"
+#include "formats/strip.h"
 #include "formats/svg_text.h"
 
 #include <inttypes.h>
 
 enum { BOX_WIDTH = 300, PADDING = 10, GAP = 32, MARGIN = 12, BAND = 28, INDENT = 12, ARROW = 8, INCLUDED_HEIGHT = 72 };
+enum { NARROW_PADDING = 6, NARROW_GAP = 20, NARROW_INDENT = 6, MANY_PARTS = 32 };
 enum column { PREVIOUS, MAIN, MAIN_SIDE, OTHER, OTHER_SIDE, COLUMNS };
 enum row { IDENTIFIED, SCREENED, SOUGHT, ASSESSED, INCLUDED, TOTAL, POOLED, ROWS };
 
@@ -13,7 +16,10 @@ static const char yellow[] = "#ffc000", grey[] = "#dcdcdc", blue[] = "#a9c9ec";
 struct diagram {
     const struct evd_flow_count *counts;
     struct evd_buffer *out;
-    int text_width;
+    struct evd_strip *lists; /* for a journal: below the boxes, the parts of counts that have more than `most_parts` */
+    size_t most_parts;
+    int box_width, included_width, padding, gap, indent, heading_height;
+    int text_inset;                            /* how much narrower than its box a line is */
     struct evd_svg_block boxes[ROWS][COLUMNS]; /* one without text is not drawn */
     int left[COLUMNS], top[ROWS + 1];
     bool has_previous, has_other;
@@ -21,15 +27,56 @@ struct diagram {
 
 /* Contents. */
 
-static void add_number(struct evd_svg_block *box, int indent, struct evd_text label, int64_t n) {
-    struct evd_text digits = evd_text_print(box->markup.arena, "%" PRId64, n);
+static const char *number_suffix(int64_t n, struct evd_arena *arena) {
+    struct evd_text digits = evd_text_print(arena, "%" PRId64, n);
     struct evd_buffer grouped;
-    evd_buffer_init(&grouped, box->markup.arena, 40);
+    evd_buffer_init(&grouped, arena, 40);
     evd_buffer_add_text(&grouped, EVD_TEXT(" (n = "));
     for (size_t i = 0; i < digits.size_bytes; i++)
         evd_buffer_print(&grouped, "%s%c", i > 0 && (digits.size_bytes - i) % 3 == 0 ? "," : "", digits.bytes[i]);
     evd_buffer_add(&grouped, ")", sizeof ")");
-    evd_svg_paragraph(box, indent, label, evd_buffer_text(&grouped).bytes);
+    return evd_buffer_text(&grouped).bytes;
+}
+
+static void add_number(struct evd_svg_block *box, int indent, struct evd_text label, int64_t n) {
+    evd_svg_paragraph(box, indent, label, number_suffix(n, box->markup.arena));
+}
+
+static void add_to_list(struct evd_strip *list, int indent, const char *attributes, struct evd_text label, int64_t n) {
+    struct evd_arena *arena = list->markup.arena;
+    struct evd_svg_block line = {.width = evd_plot_text_room(2 * BOX_WIDTH)};
+    evd_buffer_init(&line.markup, arena, 256);
+    add_number(&line, indent, label, n);
+    evd_strip_break(list, list->height);
+    evd_buffer_print(&list->markup, "<g transform=\"translate(%d %d)\"%s>" EVD_TEXT_FMT "</g>", MARGIN, list->height,
+                     attributes, EVD_TEXT_ARG(evd_buffer_text(&line.markup)));
+    list->height += line.height;
+}
+
+static void list_parts(struct evd_strip *list, const struct evd_flow_count *count, bool is_other) {
+    add_to_list(list, 0, EVD_PLOT_BOLD,
+                evd_text_print(list->markup.arena, "%s" EVD_TEXT_FMT, is_other ? "Other methods: " : "",
+                               EVD_TEXT_ARG(count->label)),
+                count->n);
+    list->keeps_next = true;
+    for (size_t i = 0; i < count->parts.count; i++)
+        add_to_list(list, INDENT, "", count->parts.items[i].label, count->parts.items[i].n);
+}
+
+static void add_count(struct diagram *diagram, struct evd_svg_block *box, int indent,
+                      const struct evd_flow_count *count, bool is_other) {
+    add_number(box, indent, count->label, count->n);
+    if (diagram->lists != NULL && count->parts.count > diagram->most_parts) {
+        evd_svg_paragraph(box, indent + diagram->indent, EVD_TEXT("Listed below"), "");
+        list_parts(diagram->lists, count, is_other);
+        return;
+    }
+    for (size_t i = 0; i < count->parts.count; i++)
+        add_number(box, indent + diagram->indent, count->parts.items[i].label, count->parts.items[i].n);
+}
+
+static int width_of(const struct diagram *diagram, enum row row, enum column column) {
+    return row >= INCLUDED && column == MAIN ? diagram->included_width : diagram->box_width;
 }
 
 static void fill(struct diagram *diagram) {
@@ -76,7 +123,7 @@ static void fill(struct diagram *diagram) {
     for (const struct line *line = lines; line < lines + sizeof lines / sizeof *lines; line++) {
         struct evd_flow_count count = diagram->counts[line->key];
         struct evd_svg_block *box = &diagram->boxes[line->row][line->column];
-        int indent = line->style == INDENTED ? INDENT : 0;
+        int indent = line->style == INDENTED ? diagram->indent : 0;
         if (line->style == UNLESS_ZERO && count.n == 0) continue;
         if (!diagram->has_other && line->column >= OTHER) continue;
         if (!diagram->has_previous && (line->column == PREVIOUS || line->row == TOTAL)) continue;
@@ -86,13 +133,11 @@ static void fill(struct diagram *diagram) {
         if (box->height == 0) {
             const char *heading =
                 line->column == MAIN_SIDE ? "Records removed before screening" : "Records identified from";
-            box->width = diagram->text_width;
+            box->width = width_of(diagram, line->row, line->column) - diagram->text_inset;
             evd_buffer_init(&box->markup, diagram->out->arena, EVD_KIB);
             if (indent > 0) evd_svg_paragraph(box, 0, evd_text_from(heading), ":");
         }
-        add_number(box, indent, count.label, count.n);
-        for (size_t i = 0; i < count.parts.count; i++)
-            add_number(box, indent + INDENT, count.parts.items[i].label, count.parts.items[i].n);
+        add_count(diagram, box, indent, &count, line->column >= OTHER);
     }
 }
 
@@ -102,18 +147,19 @@ static void fill(struct diagram *diagram) {
 static int height_of(const struct diagram *diagram, enum row row, enum column column) {
     int text = diagram->boxes[row][column].height, least = row == INCLUDED ? INCLUDED_HEIGHT : 0;
     if (text == 0) return 0;
-    return text + 2 * PADDING > least ? text + 2 * PADDING : least;
+    return text + 2 * diagram->padding > least ? text + 2 * diagram->padding : least;
 }
 
 static void lay_out(struct diagram *diagram) {
     for (int column = 0; column < COLUMNS; column++)
-        diagram->left[column] = 2 * MARGIN + BAND + (column - (diagram->has_previous ? 0 : 1)) * (BOX_WIDTH + GAP);
-    diagram->top[0] = 2 * MARGIN + BAND;
+        diagram->left[column] =
+            2 * MARGIN + BAND + (column - (diagram->has_previous ? 0 : 1)) * (diagram->box_width + diagram->gap);
+    diagram->top[0] = 2 * MARGIN + diagram->heading_height;
     for (enum row row = IDENTIFIED; row < ROWS; row++) {
         int tallest = 0;
         for (enum column column = PREVIOUS; column < COLUMNS; column++)
             if (height_of(diagram, row, column) > tallest) tallest = height_of(diagram, row, column);
-        diagram->top[row + 1] = diagram->top[row] + (tallest == 0 ? 0 : tallest + GAP);
+        diagram->top[row + 1] = diagram->top[row] + (tallest == 0 ? 0 : tallest + diagram->gap);
     }
 }
 
@@ -128,10 +174,10 @@ static void draw_arrow(struct evd_buffer *out, int from_x, int from_y, int x, in
 
 static void draw_arrows(const struct diagram *diagram, enum row row, enum column column) {
     int x = diagram->left[column], y = diagram->top[row], height = height_of(diagram, row, column);
-    int centre = x + BOX_WIDTH / 2;
+    int centre = x + diagram->box_width / 2;
     if (column == MAIN_SIDE || column == OTHER_SIDE) {
         int beside = height_of(diagram, row, column - 1), middle = y + (beside < height ? beside : height) / 2;
-        draw_arrow(diagram->out, x - GAP, middle, x, middle);
+        draw_arrow(diagram->out, x - diagram->gap, middle, x, middle);
         return;
     }
     enum row below = row + 1, joins = column == PREVIOUS ? TOTAL : INCLUDED;
@@ -140,7 +186,8 @@ static void draw_arrows(const struct diagram *diagram, enum row row, enum column
     if (below < ROWS)
         draw_arrow(diagram->out, centre, y + height, centre, diagram->top[below]);
     else if (column != MAIN)
-        draw_arrow(diagram->out, centre, y + height, diagram->left[MAIN] + (column == OTHER ? BOX_WIDTH : 0),
+        draw_arrow(diagram->out, centre, y + height,
+                   diagram->left[MAIN] + (column == OTHER ? diagram->included_width : 0),
                    diagram->top[joins] + height_of(diagram, joins, MAIN) / 2);
 }
 
@@ -151,7 +198,8 @@ static void draw_box(const struct diagram *diagram, enum row row, enum column co
     evd_buffer_print(diagram->out,
                      "<g transform=\"translate(%d %d)\">"
                      "<rect x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" fill=\"#fff\" stroke=\"#000\"/>\n",
-                     diagram->left[column] + PADDING, diagram->top[row] + inset, -PADDING, -inset, BOX_WIDTH, height);
+                     diagram->left[column] + diagram->padding, diagram->top[row] + inset, -diagram->padding, -inset,
+                     width_of(diagram, row, column), height);
     evd_buffer_add_text(diagram->out, evd_buffer_text(&box->markup));
     evd_buffer_add_text(diagram->out, EVD_TEXT("</g>\n"));
     draw_arrows(diagram, row, column);
@@ -166,55 +214,82 @@ static void draw_band(struct evd_buffer *out, int length, const char *colour, co
 }
 
 static void draw_heading(const struct diagram *diagram, enum column column, const char *methods) {
-    const char *label = "Previous studies";
+    struct evd_buffer *out = diagram->out;
+    const char *label = "Previous studies", *colour = column == MAIN ? yellow : grey;
+    int length = column == PREVIOUS ? diagram->box_width : 2 * diagram->box_width + diagram->gap;
     if (column != PREVIOUS)
-        label = evd_text_print(diagram->out->arena, "Identification of %sstudies via %s",
-                               diagram->has_previous ? "new " : "", methods)
+        label = evd_text_print(out->arena, "Identification of %sstudies via %s", diagram->has_previous ? "new " : "",
+                               methods)
                     .bytes;
-    evd_buffer_print(diagram->out, "<g transform=\"translate(%d %d)\">", diagram->left[column], MARGIN);
-    draw_band(diagram->out, column == PREVIOUS ? BOX_WIDTH : 2 * BOX_WIDTH + GAP, column == MAIN ? yellow : grey,
-              label);
+    evd_buffer_print(out, "<g transform=\"translate(%d %d)\">", diagram->left[column], MARGIN);
+    if (diagram->heading_height == BAND) {
+        draw_band(out, length, colour, label);
+        return;
+    }
+    int room = length - 2 * diagram->padding, lines = evd_plot_paragraph_width(label) > room ? 2 : 1;
+    evd_buffer_print(out, "<rect width=\"%d\" height=\"%d\" rx=\"8\" fill=\"%s\"/>", length, diagram->heading_height,
+                     colour);
+    evd_plot_paragraph(out, length / 2.0, (diagram->heading_height - lines * EVD_SVG_LINE_HEIGHT) / 2, room,
+                       EVD_PLOT_MIDDLE EVD_PLOT_BOLD, label);
+    evd_buffer_add_text(out, EVD_TEXT("</g>\n"));
 }
 
 static void draw_phase(const struct diagram *diagram, enum row first, enum row last, const char *label) {
-    int bottom = diagram->top[last + 1] - GAP;
+    int bottom = diagram->top[last + 1] - diagram->gap;
     evd_buffer_print(diagram->out, "<g transform=\"translate(%d %d) rotate(-90)\">", MARGIN, bottom);
     draw_band(diagram->out, bottom - diagram->top[first], blue, label);
 }
 
-static void write_diagram(const struct evd_flow *flow, int text_width, struct evd_buffer *out) {
+static struct diagram diagram_of(const struct evd_flow *flow, struct evd_buffer *out) {
     const struct evd_flow_count *counts = flow->counts.items;
-    struct diagram diagram = {
+    return (struct diagram){
         .counts = counts,
         .out = out,
-        .text_width = text_width,
+        .box_width = BOX_WIDTH,
+        .included_width = BOX_WIDTH,
+        .padding = PADDING,
+        .gap = GAP,
+        .indent = INDENT,
+        .heading_height = BAND,
         .has_previous = !evd_uuid_is_nil(flow->previous) ||
                         counts[EVD_FLOW_PREVIOUS_STUDIES].n + counts[EVD_FLOW_PREVIOUS_REPORTS].n > 0,
         .has_other = counts[EVD_FLOW_WEBSITES].n + counts[EVD_FLOW_ORGANISATIONS].n + counts[EVD_FLOW_CITATIONS].n > 0};
-    fill(&diagram);
-    lay_out(&diagram);
-    int width = diagram.left[diagram.has_other ? OTHER_SIDE : MAIN_SIDE] + BOX_WIDTH + MARGIN;
-    int height = diagram.top[ROWS] + (flow->complete ? MARGIN - GAP : 0);
-    evd_buffer_print(
-        out,
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%d\" height=\"%d\" viewBox=\"0 0 %d %d\" "
-        "font-family=\"Arial, Helvetica, sans-serif\" font-size=\"%d\">\n"
-        "<title>PRISMA 2020 flow diagram</title>\n<rect width=\"100%%\" height=\"100%%\" fill=\"#fff\"/>\n",
-        width, height, width, height, EVD_SVG_FONT_SIZE);
-    if (diagram.has_previous) draw_heading(&diagram, PREVIOUS, "");
-    draw_heading(&diagram, MAIN, "databases and registers");
-    if (diagram.has_other) draw_heading(&diagram, OTHER, "other methods");
-    draw_phase(&diagram, IDENTIFIED, IDENTIFIED, "Identification");
-    draw_phase(&diagram, SCREENED, ASSESSED, "Screening");
-    draw_phase(&diagram, INCLUDED, POOLED, "Included");
+}
+
+static int whole_width(const struct diagram *diagram) {
+    return diagram->left[diagram->has_other ? OTHER_SIDE : MAIN_SIDE] + diagram->box_width + MARGIN;
+}
+
+static int whole_height(const struct diagram *diagram, bool is_complete) {
+    return diagram->top[ROWS] - diagram->gap + (is_complete ? MARGIN : GAP);
+}
+
+static void draw_diagram(const struct diagram *diagram, bool is_complete) {
+    if (diagram->has_previous) draw_heading(diagram, PREVIOUS, "");
+    draw_heading(diagram, MAIN, "databases and registers");
+    if (diagram->has_other) draw_heading(diagram, OTHER, "other methods");
+    draw_phase(diagram, IDENTIFIED, IDENTIFIED, "Identification");
+    draw_phase(diagram, SCREENED, ASSESSED, "Screening");
+    draw_phase(diagram, INCLUDED, POOLED, "Included");
     for (enum row row = IDENTIFIED; row < ROWS; row++)
         for (enum column column = PREVIOUS; column < COLUMNS; column++)
-            draw_box(&diagram, row, column);
-    if (!flow->complete)
+            draw_box(diagram, row, column);
+    if (!is_complete)
         evd_buffer_print(
-            out,
+            diagram->out,
             "<text x=\"%d\" y=\"%d\" font-style=\"italic\">Review in progress: the numbers are not final.</text>\n",
-            diagram.left[MAIN], height - MARGIN);
+            diagram->left[MAIN], whole_height(diagram, false) - MARGIN);
+}
+
+#define TITLE "PRISMA 2020 flow diagram"
+
+static void write_diagram(const struct evd_flow *flow, int text_width, struct evd_buffer *out) {
+    struct diagram diagram = diagram_of(flow, out);
+    diagram.text_inset = BOX_WIDTH - text_width;
+    fill(&diagram);
+    lay_out(&diagram);
+    evd_svg_begin(whole_width(&diagram), whole_height(&diagram, flow->complete), EVD_TEXT(TITLE), EVD_TEXT(""), out);
+    draw_diagram(&diagram, flow->complete);
     evd_buffer_add_text(out, EVD_TEXT("</svg>\n"));
 }
 
@@ -225,4 +300,50 @@ void evd_flow_write_svg(const struct evd_flow *flow, struct evd_buffer *out) {
 
 void evd_flow_write_svg_for_arial(const struct evd_flow *flow, struct evd_buffer *out) {
     write_diagram(flow, BOX_WIDTH - 2 * PADDING, out);
+}
+
+/* With three columns or more the boxes get narrower, and those of the included studies span two columns. */
+static struct diagram narrow_diagram(const struct evd_flow *flow, size_t most_parts, struct evd_buffer *out) {
+    struct diagram diagram = diagram_of(flow, out);
+    int columns = 2 + diagram.has_previous + 2 * diagram.has_other;
+    diagram.lists = evd_strip_new(out->arena, true);
+    diagram.most_parts = most_parts;
+    diagram.gap = NARROW_GAP;
+    if (columns > 2) {
+        diagram.box_width = (EVD_STRIP_MAX_WIDTH - 3 * MARGIN - BAND - (columns - 1) * NARROW_GAP) / columns;
+        diagram.included_width = 2 * diagram.box_width + NARROW_GAP;
+        diagram.padding = NARROW_PADDING;
+        diagram.indent = NARROW_INDENT;
+        diagram.heading_height = BAND + EVD_SVG_LINE_HEIGHT;
+    }
+    diagram.text_inset = diagram.box_width - evd_plot_text_room(diagram.box_width - 2 * diagram.padding);
+    fill(&diagram);
+    lay_out(&diagram);
+    return diagram;
+}
+
+static struct evd_text describe(const struct diagram *diagram) {
+    const struct evd_flow_count *counts = diagram->counts;
+    return evd_text_print(diagram->out->arena,
+                          "Records screened: %" PRId64 ". Reports assessed for eligibility: %" PRId64
+                          ". Studies included: %" PRId64 ".",
+                          counts[EVD_FLOW_SCREENED].n, counts[EVD_FLOW_ASSESSED].n + counts[EVD_FLOW_OTHER_ASSESSED].n,
+                          counts[EVD_FLOW_TOTAL_STUDIES].n);
+}
+
+/* The boxes stay on one page. If they are too tall for it, the longest lists of sources and reasons move below them. */
+struct evd_figure_pages evd_flow_pages(const struct evd_flow *flow, struct evd_arena *arena) {
+    struct evd_strip *boxes = evd_strip_new(arena, true);
+    size_t most_parts = MANY_PARTS;
+    struct diagram diagram = narrow_diagram(flow, most_parts, &boxes->markup);
+    while (most_parts > 0 && whole_height(&diagram, flow->complete) > EVD_STRIP_MAX_PIECE) {
+        most_parts /= 2;
+        diagram = narrow_diagram(flow, most_parts, &boxes->markup);
+    }
+    draw_diagram(&diagram, flow->complete);
+    boxes->height = whole_height(&diagram, flow->complete);
+    const struct evd_figure figure = {
+        .title = EVD_TEXT(TITLE), .description = describe(&diagram), .width = whole_width(&diagram)};
+    const struct evd_figure_part parts[] = {{.body = boxes}, {.body = diagram.lists}};
+    return evd_figure_paginate(&figure, parts, sizeof parts / sizeof *parts, arena);
 }

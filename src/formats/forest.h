@@ -4,6 +4,7 @@
 
 #include "formats/meta_text.h"
 #include "formats/plot.h"
+#include "formats/strip.h"
 #include "formats/svg_text.h"
 
 enum { FOREST_MARGIN = 16, FOREST_GAP = 12, FOREST_ROW_PADDING = 3, FOREST_BIAS_WIDTH = 24 };
@@ -15,8 +16,19 @@ struct evd_forest_line {
     const char *arms[2][FOREST_ARM_COLUMNS];          /* NULL: empty */
 };
 
+enum { FOREST_MAX_BIAS_COLUMNS = 24 }; /* of a table without the plot */
+
+/* What follows the studies' labels. */
+struct evd_forest_columns {
+    bool is_narrow; /* for a journal: EVD_STRIP_MAX_WIDTH wide if they fit in it, and wider if not */
+    bool has_arms;
+    bool has_plot; /* with the effects and weights */
+    size_t bias_first, bias_count;
+};
+
 struct evd_forest_layout {
     const struct evd_meta_report *report;
+    struct evd_forest_columns columns;
     struct evd_forest_line heading, *rows, *subtotals, total;
     int width, label_width;
     struct evd_forest_arm {
@@ -30,7 +42,8 @@ struct evd_forest_layout {
     double largest_weight;
 };
 
-struct evd_forest_layout evd_forest_lay_out(const struct evd_meta_report *report, struct evd_arena *arena);
+struct evd_forest_layout evd_forest_lay_out(const struct evd_meta_report *report, struct evd_forest_columns columns,
+                                            struct evd_arena *arena);
 
 /**
  * Set the ticks of the axis. Unless the report sets its ends, it holds the totals and the rows that have weight.
@@ -52,7 +65,19 @@ static inline bool evd_forest_has_total_line(const struct evd_meta_fit *fit) {
 /** The footnote symbols of a row. */
 const char *evd_forest_marks(const struct evd_meta_report *report, size_t row, struct evd_arena *arena);
 
-/** Cautions, the model, footnotes, any regression, and the studies that are not pooled. Returns the y below them. */
-int evd_forest_draw_notes(const struct evd_meta_report *report, int y, int width, struct evd_buffer *out);
+struct evd_text evd_forest_title(const struct evd_meta_report *report, struct evd_arena *arena);
+struct evd_text evd_forest_describe(const struct evd_forest_layout *layout, struct evd_arena *arena);
+
+/** The lines of no effect and of the pooled estimate, where the axis holds them. Returns their number. */
+size_t evd_forest_rules(const struct evd_forest_layout *layout, struct evd_strip_rule ret_rules[2]);
+
+/* Each of these draws below what the strip holds, and adds to its height. */
+
+void evd_forest_draw_heading(const struct evd_forest_layout *layout, struct evd_strip *strip);
+void evd_forest_draw_table(const struct evd_forest_layout *layout, struct evd_strip *strip);
+void evd_forest_draw_axis(const struct evd_forest_layout *layout, struct evd_strip *strip);
+
+/** Cautions, the model, footnotes, any regression, and the studies that are not pooled. */
+void evd_forest_draw_notes(const struct evd_meta_report *report, int width, struct evd_strip *strip);
 
 #endif

@@ -11,6 +11,9 @@ enum {
     MAX_ARM_NAME_WIDTH = 140,
     MIN_AXIS_LENGTH = 250,
     MAX_AXIS_LENGTH = 420,
+    NARROW_MIN_LABEL_WIDTH = 110,
+    NARROW_MAX_ARM_NAME_WIDTH = 104,
+    NARROW_MIN_AXIS_LENGTH = 170,
     WEIGHT_WIDTH = 60,
     PREDICTION_MIN_ROWS = 3
 };
@@ -112,14 +115,16 @@ static void measure_line(struct widths *widths, const struct evd_forest_line *li
 static int place_arm(struct evd_forest_layout *layout, int side, int widths[FOREST_ARM_COLUMNS], int left) {
     static const char *const headings[FOREST_ARM_COLUMNS] = {"Events", "Mean", "SD", "Total", "Time"};
     struct evd_forest_arm *arm = &layout->arms[side];
+    arm->width = 0;
     for (int column = 0; column < FOREST_ARM_COLUMNS; column++) {
         if (widths[column] > 0) layout->heading.arms[side][column] = headings[column];
         widen(&widths[column], layout->heading.arms[side][column]);
         arm->width += widths[column];
     }
     if (arm->width == 0) return left;
+    int name_width = layout->columns.is_narrow ? NARROW_MAX_ARM_NAME_WIDTH : MAX_ARM_NAME_WIDTH;
     arm->left = left;
-    arm->width = (int)fmax(arm->width, fmin(evd_plot_paragraph_width(arm->name), MAX_ARM_NAME_WIDTH));
+    arm->width = (int)fmax(arm->width, fmin(evd_plot_paragraph_width(arm->name), name_width));
     for (int column = FOREST_ARM_COLUMNS - 1, end = left + arm->width; column >= 0; column--) {
         arm->ends[column] = end;
         end -= widths[column];
@@ -127,32 +132,49 @@ static int place_arm(struct evd_forest_layout *layout, int side, int widths[FORE
     return left + arm->width + FOREST_GAP / 2;
 }
 
-static void place_columns(struct evd_forest_layout *layout, struct widths *widths) {
-    int bias_columns = (int)layout->report->bias_column_count;
-    int bias_width = bias_columns > 0 ? FOREST_GAP + (int)fmax(bias_columns, 2) * FOREST_BIAS_WIDTH : 0;
-    widths->effect += widths->effect / 10; /* in a wide fallback font, long numbers would touch an arrow */
-    layout->label_width = (int)fmin(widths->label, MAX_LABEL_WIDTH);
-    int weight_width = layout->heading.weight != NULL ? WEIGHT_WIDTH : 0, x = FOREST_MARGIN + layout->label_width;
-    for (int side = 0; side < 2; side++)
+/* Returns the x after them. */
+static int place_label_and_arms(struct evd_forest_layout *layout, struct widths *widths, int label_width) {
+    int x = FOREST_MARGIN + label_width;
+    layout->label_width = label_width;
+    for (int side = 0; layout->columns.has_arms && side < 2; side++)
         x = place_arm(layout, side, widths->arms[side], x);
-    layout->axis.start = x + FOREST_GAP;
-    int room =
-        USUAL_WIDTH - layout->axis.start - FOREST_GAP / 2 - widths->effect - weight_width - bias_width - FOREST_MARGIN;
-    layout->axis.length = (int)fmin(fmax(room, MIN_AXIS_LENGTH), MAX_AXIS_LENGTH);
-    layout->axis.start += (int)fmax(room - MAX_AXIS_LENGTH, 0);
+    return x;
+}
+
+static void place_columns(struct evd_forest_layout *layout, struct widths *widths) {
+    const struct evd_forest_columns *columns = &layout->columns;
+    int bias_columns = (int)columns->bias_count;
+    int bias_width = bias_columns > 0 ? FOREST_GAP + (int)fmax(bias_columns, 2) * FOREST_BIAS_WIDTH : 0;
+    int weight_width = layout->heading.weight != NULL ? WEIGHT_WIDTH : 0;
+    widths->effect += widths->effect / 10; /* in a wide fallback font, long numbers would touch an arrow */
+    int x = place_label_and_arms(layout, widths, (int)fmin(widths->label, MAX_LABEL_WIDTH));
+    int room = (columns->is_narrow ? EVD_STRIP_MAX_WIDTH : USUAL_WIDTH) - x - FOREST_GAP - FOREST_GAP / 2 -
+               widths->effect - weight_width - bias_width - FOREST_MARGIN;
+    if (columns->is_narrow && columns->has_plot && room < MIN_AXIS_LENGTH) {
+        /* The labels give what the axis needs, and half of what it would like. */
+        double wanted = fmax(NARROW_MIN_AXIS_LENGTH - room, (MIN_AXIS_LENGTH - room) / 2.0);
+        int given = (int)fmin(wanted, layout->label_width - NARROW_MIN_LABEL_WIDTH);
+        x = place_label_and_arms(layout, widths, layout->label_width - given);
+        room += given;
+    }
+    layout->axis.length =
+        (int)fmin(fmax(room, columns->is_narrow ? NARROW_MIN_AXIS_LENGTH : MIN_AXIS_LENGTH), MAX_AXIS_LENGTH);
+    layout->axis.start = x + FOREST_GAP + (int)fmax(room - MAX_AXIS_LENGTH, 0);
     layout->effect_left = layout->axis.start + layout->axis.length + FOREST_GAP / 2;
     layout->effect_end = layout->effect_left + widths->effect;
-    layout->weight_end = layout->effect_end + weight_width;
+    layout->weight_end = columns->has_plot ? layout->effect_end + weight_width : x;
     layout->bias_left = layout->weight_end + FOREST_GAP + (bias_columns == 1 ? FOREST_BIAS_WIDTH / 2 : 0);
     layout->width = layout->weight_end + bias_width + FOREST_MARGIN;
 }
 
-struct evd_forest_layout evd_forest_lay_out(const struct evd_meta_report *report, struct evd_arena *arena) {
+struct evd_forest_layout evd_forest_lay_out(const struct evd_meta_report *report, struct evd_forest_columns columns,
+                                            struct evd_arena *arena) {
     const struct evd_meta_result *result = report->result;
     const struct evd_meta_format format = evd_meta_format_of(result, arena);
     const struct evd_meta_measure_info *info = evd_meta_measure_info(format.measure);
     struct evd_forest_layout layout = {
         .report = report,
+        .columns = columns,
         .heading = {.label = "Study", .effect = "[95% CI]"},
         .rows = EVD_NEW_ARRAY(arena, struct evd_forest_line, result->row_count),
         .subtotals = EVD_NEW_ARRAY(arena, struct evd_forest_line, result->subgroup_count),

@@ -25,13 +25,20 @@ static const struct {
     [EVD_META_MARK_SHARED] = {"◊", "The same control group is in several of the study's rows."},
 };
 
+#define NEW_SYMBOL "+"
+
 struct notes {
-    struct evd_buffer *out;
+    struct evd_strip *strip;
+    struct evd_buffer *out; /* the strip's markup */
     int y, width;
 };
 
+static bool is_new(const struct evd_meta_report *report, size_t row) {
+    return report->details != NULL && report->details[row].is_new;
+}
+
 const char *evd_forest_marks(const struct evd_meta_report *report, size_t row, struct evd_arena *arena) {
-    const char *marks = "";
+    const char *marks = is_new(report, row) ? " " NEW_SYMBOL : "";
     for (enum evd_meta_mark mark = 0; mark < EVD_META_MARKS; mark++)
         if (evd_meta_row_has_mark(report, row, mark))
             marks = EVD_META_PRINT(arena, "%s%s", marks[0] == '\0' ? " " : marks, footnotes[mark].symbol);
@@ -39,7 +46,7 @@ const char *evd_forest_marks(const struct evd_meta_report *report, size_t row, s
 }
 
 static void draw_note(struct notes *notes, const char *attributes, const char *text) {
-    notes->y += evd_plot_paragraph(notes->out, FOREST_MARGIN, notes->y, notes->width, attributes, text);
+    notes->y += evd_strip_paragraph(notes->strip, FOREST_MARGIN, notes->y, notes->width, attributes, text);
 }
 
 static void draw_if(struct notes *notes, bool condition, const char *text) {
@@ -60,7 +67,9 @@ static void draw_cautions(struct notes *notes, const struct evd_meta_report *rep
 static void draw_time(struct notes *notes, const struct evd_meta_report *report) {
     struct evd_arena *arena = notes->out->arena;
     const char *time = evd_meta_pooled_times(report, arena);
-    draw_if(notes, !evd_meta_times_differ(report, false) && strstr(evd_meta_title(report, arena), time) == NULL,
+    bool is_in_title =
+        time[0] == '\0' || (!notes->strip->is_paged && strstr(evd_meta_title(report, arena), time) != NULL);
+    draw_if(notes, !evd_meta_times_differ(report, false) && !is_in_title,
             EVD_META_PRINT(arena, "All results are at %s.", time));
 }
 
@@ -103,6 +112,16 @@ static const char *footnote_text(enum evd_meta_mark mark, enum evd_meta_measure 
     return footnotes[mark].text;
 }
 
+static void draw_new(struct notes *notes, const struct evd_meta_report *report) {
+    struct evd_arena *arena = notes->out->arena;
+    bool has_new = false;
+    for (size_t i = 0; i < report->result->row_count; i++)
+        has_new |= is_new(report, i);
+    draw_if(notes, has_new,
+            EVD_META_PRINT(arena, NEW_SYMBOL " New since %s.",
+                           evd_meta_name(report->new_since, "the previous version", arena)));
+}
+
 static void draw_regression(struct notes *notes, const struct evd_meta_report *report) {
     const struct evd_meta_lines lines = evd_meta_regression_lines(report, notes->out->arena);
     notes->y += FOREST_GAP;
@@ -127,6 +146,11 @@ static void draw_bias_key(struct notes *notes, const struct evd_meta_report *rep
     int x = FOREST_MARGIN, y = notes->y + FOREST_ROW_PADDING;
     for (enum evd_judgement judgement = EVD_JUDGEMENT_LOW; (int)judgement < EVD_JUDGEMENTS; judgement++) {
         if (!is_used[judgement]) continue;
+        int width = FOREST_BIAS_WIDTH + evd_plot_paragraph_width(evd_judgement_name(judgement));
+        if (notes->strip->is_paged && x + width > notes->width) {
+            x = FOREST_MARGIN;
+            y += FOREST_ROW_HEIGHT;
+        }
         evd_bias_draw_light(notes->out, judgement, x + FOREST_BIAS_WIDTH / 2, y + FOREST_ROW_HEIGHT / 2);
         x += FOREST_BIAS_WIDTH + FOREST_ROW_PADDING;
         evd_plot_text(notes->out, x, y + FOREST_ROW_PADDING, "", evd_judgement_name(judgement));
@@ -151,6 +175,7 @@ static void draw_list(struct notes *notes, const char *heading, const struct evd
     qsort(sorted, count, sizeof(const struct evd_meta_omission *), compare_omissions);
     notes->y += FOREST_GAP;
     draw_note(notes, EVD_PLOT_BOLD, EVD_META_PRINT(arena, "%s (%zu)", heading, count));
+    notes->strip->keeps_next = true;
     struct evd_buffer labels;
     evd_buffer_init(&labels, arena, 256);
     for (size_t i = 0; i < count; i++) {
@@ -186,12 +211,14 @@ static void draw_not_estimable(struct notes *notes, const struct evd_meta_result
                              is_counted ? " The sums in the line of the total include them." : ""));
 }
 
-int evd_forest_draw_notes(const struct evd_meta_report *report, int y, int width, struct evd_buffer *out) {
-    struct notes notes = {.out = out, .y = y, .width = width};
+void evd_forest_draw_notes(const struct evd_meta_report *report, int width, struct evd_strip *strip) {
+    struct evd_buffer *out = &strip->markup;
+    struct notes notes = {.strip = strip, .out = out, .y = strip->height, .width = width};
     draw_cautions(&notes, report);
     draw_time(&notes, report);
     draw_model(&notes, report);
     draw_pooling(&notes, report);
+    draw_new(&notes, report);
     for (enum evd_meta_mark mark = 0; mark < EVD_META_MARKS; mark++)
         draw_if(&notes, evd_meta_has_mark(report, mark),
                 EVD_META_PRINT(out->arena, "%s %s", footnotes[mark].symbol,
@@ -201,5 +228,5 @@ int evd_forest_draw_notes(const struct evd_meta_report *report, int y, int width
     draw_list(&notes, "Notes", report->notes, report->note_count);
     draw_not_estimable(&notes, report->result);
     draw_list(&notes, "Included studies that are not in the plot", report->omissions, report->omission_count);
-    return notes.y;
+    strip->height = notes.y;
 }

@@ -1,5 +1,6 @@
 #include "formats/meta_text.h"
 #include "formats/plot.h"
+#include "formats/strip.h"
 #include "formats/svg_text.h"
 
 #include <assert.h>
@@ -89,15 +90,30 @@ static struct evd_text describe(const struct evd_meta_result *result, struct evd
                           evd_meta_p(egger->p, arena));
 }
 
+static struct evd_figure figure_of(const struct evd_meta_report *report, struct evd_arena *arena) {
+    return (struct evd_figure){.title = evd_text_print(arena, "Funnel plot: %s", evd_meta_title(report, arena)),
+                               .description = describe(report->result, arena),
+                               .width = WIDTH};
+}
+
+static void draw_body(const struct evd_meta_report *report, struct evd_text description, struct evd_strip *body) {
+    if (report->result->has_funnel) body->height = draw_plot(report, body->height, &body->markup);
+    body->height += evd_strip_paragraph(body, MARGIN, body->height, TEXT_WIDTH, "", description.bytes);
+}
+
 void evd_meta_write_funnel(const struct evd_meta_report *report, struct evd_buffer *out) {
-    const char *title = evd_meta_title(report, out->arena);
-    struct evd_text description = describe(report->result, out->arena);
-    struct evd_buffer body;
-    evd_buffer_init(&body, out->arena, (16 + report->result->total_row_count) * 256);
-    int y = 2 * MARGIN + evd_plot_paragraph(&body, MARGIN, MARGIN, TEXT_WIDTH, EVD_PLOT_BOLD, title);
-    if (report->result->has_funnel) y = draw_plot(report, y, &body);
-    y += evd_plot_paragraph(&body, MARGIN, y, TEXT_WIDTH, "", description.bytes);
-    evd_buffer_add_text(&body, EVD_TEXT("</svg>\n"));
-    evd_svg_begin(WIDTH, y + MARGIN, evd_text_print(out->arena, "Funnel plot: %s", title), description, out);
-    evd_buffer_add_text(out, evd_buffer_text(&body));
+    const struct evd_figure figure = figure_of(report, out->arena);
+    struct evd_strip *body = evd_strip_new(out->arena, false);
+    body->height = 2 * MARGIN + evd_plot_paragraph(&body->markup, MARGIN, MARGIN, TEXT_WIDTH, EVD_PLOT_BOLD,
+                                                   evd_meta_title(report, out->arena));
+    draw_body(report, figure.description, body);
+    evd_figure_write(&figure, body, out);
+}
+
+struct evd_figure_pages evd_meta_funnel_pages(const struct evd_meta_report *report, struct evd_arena *arena) {
+    const struct evd_figure figure = figure_of(report, arena);
+    struct evd_strip *body = evd_strip_new(arena, true);
+    body->height = GAP;
+    draw_body(report, figure.description, body);
+    return evd_figure_paginate(&figure, &(struct evd_figure_part){.body = body}, 1, arena);
 }

@@ -17,7 +17,7 @@ void evd_plot_text(struct evd_buffer *out, double x, int y, const char *attribut
 
 int evd_plot_paragraph(struct evd_buffer *out, double x, int y, int width, const char *attributes, const char *text) {
     evd_buffer_print(out, "<g transform=\"translate(%d %d)\"%s>", (int)round(x), y, attributes);
-    struct evd_svg_block block = {.markup = *out, .width = width * 9 / 10}; /* bold and fallback fonts are wider */
+    struct evd_svg_block block = {.markup = *out, .width = evd_plot_text_room(width)};
     evd_svg_paragraph(&block, 0, evd_text_from(text), "");
     *out = block.markup;
     evd_buffer_add_text(out, EVD_TEXT("</g>"));

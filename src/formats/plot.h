@@ -5,6 +5,7 @@
 #include "evidenced/base/buffer.h"
 
 #define EVD_PLOT_BOLD   " font-weight=\"bold\""
+#define EVD_PLOT_ITALIC " font-style=\"italic\""
 #define EVD_PLOT_MIDDLE " text-anchor=\"middle\""
 #define EVD_PLOT_END    " text-anchor=\"end\""
 #define EVD_PLOT_COLOUR "#5b8fc7"
@@ -14,6 +15,11 @@ void evd_plot_text(struct evd_buffer *out, double x, int y, const char *attribut
 
 /** Escaped and wrapped. Returns its height. */
 int evd_plot_paragraph(struct evd_buffer *out, double x, int y, int width, const char *attributes, const char *text);
+
+/** How much of a width a line may take by evd_svg_text_width. Bold and fallback fonts are wider. */
+static inline int evd_plot_text_room(int width) {
+    return width * 9 / 10;
+}
 
 /** The width in which a paragraph needs one line. */
 int evd_plot_paragraph_width(const char *text);

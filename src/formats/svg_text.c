@@ -81,10 +81,15 @@ int evd_svg_text_width(struct evd_text text) {
 }
 
 void evd_svg_begin(int width, int height, struct evd_text title, struct evd_text description, struct evd_buffer *out) {
+    evd_svg_begin_with("", width, height, title, description, out);
+}
+
+void evd_svg_begin_with(const char *attributes, int width, int height, struct evd_text title,
+                        struct evd_text description, struct evd_buffer *out) {
     evd_buffer_print(out,
                      "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%d\" height=\"%d\" viewBox=\"0 0 %d %d\" "
-                     "font-family=\"Arial, Helvetica, sans-serif\" font-size=\"%d\">\n<title>",
-                     width, height, width, height, EVD_SVG_FONT_SIZE);
+                     "font-family=\"Arial, Helvetica, sans-serif\" font-size=\"%d\"%s>\n<title>",
+                     width, height, width, height, EVD_SVG_FONT_SIZE, attributes);
     evd_svg_escape(title, out);
     evd_buffer_add_text(out, EVD_TEXT("</title>\n"));
     if (description.size_bytes > 0) {

@@ -23,4 +23,8 @@ void evd_svg_escape(struct evd_text text, struct evd_buffer *out);
 /** Open the svg element, with its title, any description, and a white background. */
 void evd_svg_begin(int width, int height, struct evd_text title, struct evd_text description, struct evd_buffer *out);
 
+/** The same, with more attributes, each after a space. */
+void evd_svg_begin_with(const char *attributes, int width, int height, struct evd_text title,
+                        struct evd_text description, struct evd_buffer *out);
+
 #endif

@@ -25,6 +25,7 @@ struct evd_meta_row_detail {
     size_t time_count;
     int year;               /* of publication, or 0 */
     bool is_change_negated; /* the paper gives the change with the opposite sign */
+    bool is_new;            /* the study is not in the version that `new_since` names */
     bool shares_control;    /* another row of its study has the same, undivided control group */
 };
 
@@ -58,6 +59,7 @@ struct evd_meta_report {
     const struct evd_text *subgroup_order; /* names that come first; the other subgroups keep the result's order */
     size_t subgroup_order_count;
     struct evd_meta_axis_ends axis;
+    struct evd_text new_since; /* for the note on rows that are marked as new */
 };
 
 /** The title of the plots. An "at 3 years" in it gives way to the times that were pooled, or their range is added. */
