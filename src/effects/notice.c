@@ -163,6 +163,13 @@ void evd_notify_namesake(struct evd_call *call) {
     notify_roles(call, intent, EVD_CAN_ADMINISTER);
 }
 
+void evd_notify_retraction(struct evd_call *call, evd_uuid study) {
+    struct evd_intent intent =
+        intent_of(call, (struct evd_notice){.kind = EVD_NOTICE_WORKLOAD_CHANGED, .study = study});
+    intent.content->is_retraction = true;
+    notify_roles(call, intent, EVD_CAN_ADMINISTER);
+}
+
 void evd_notify_if_stalled(struct evd_call *call, const struct evd_operation *operation) {
     struct evd_intent intent =
         intent_of(call, (struct evd_notice){.kind = EVD_NOTICE_OPERATION_STALLED, .subject = operation->base.id});

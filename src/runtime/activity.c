@@ -30,6 +30,12 @@ void evd_call_wake_jobs(struct evd_call *call) {
         note(&call->runtime->activity[scope], bucket_of(call->ids.project), now_ms);
 }
 
+void evd_call_wake_jobs_everywhere(struct evd_call *call) {
+    int64_t now_ms = evd_clock_monotonic_ms(call->runtime->options.clock);
+    for (size_t bucket = 0; bucket < EVD_ACTIVITY_BUCKETS; bucket++)
+        note(&call->runtime->activity[EVD_ACTIVITY_LOCAL], bucket, now_ms);
+}
+
 struct evd_text evd_activity_encode(struct evd_call *call, int64_t period_ms) {
     const struct evd_activity *local = &call->runtime->activity[EVD_ACTIVITY_LOCAL];
     int64_t now_ms = evd_clock_monotonic_ms(call->runtime->options.clock);

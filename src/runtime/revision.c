@@ -15,7 +15,8 @@ static size_t bucket_of(evd_uuid project) {
 static bool is_ignored(evd_collection in) {
     return in >= EVD_COLLECTION_OUTSIDE || in == EVD_IN_COMMAND_LEDGER || in == EVD_IN_STREAM_TICKETS ||
            in == EVD_IN_SESSION_DRAFT || in == EVD_IN_INBOX_ITEM || in == EVD_IN_PENDING_PROGRESS ||
-           in == EVD_IN_STAGE_TOTALS || in == EVD_IN_ANALYSIS_HEAD || in == EVD_IN_ANALYSIS_PLAN;
+           in == EVD_IN_STAGE_TOTALS || in == EVD_IN_RETRACTION_CURSOR || in == EVD_IN_ANALYSIS_HEAD ||
+           in == EVD_IN_ANALYSIS_PLAN;
 }
 
 /* EVD_REVISION_BUCKETS: they affect no cached result. */

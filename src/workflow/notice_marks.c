@@ -98,6 +98,28 @@ void evd_notice_marks_remove(struct evd_notice_marks *marks, const struct evd_ci
     change_notices(marks, notice, true);
 }
 
+void evd_notice_marks_set_listed(struct evd_notice_marks *marks, const struct evd_study_row *paper, size_t field,
+                                 const struct evd_study_row *listed) {
+    const evd_uuid source = evd_uuid_derive("retractionList", NULL, 0);
+    const evd_uuid id = evd_study_row_identity(paper, marks->identities->call->ids.project, field);
+    const struct evd_secondary_identity identity = *evd_secondary_identities_get(marks->secondary, id);
+    struct evd_paper_notice before[] = {{.citation = source}, {.citation = source, .is_concern = true}};
+    const struct evd_text after[] = {listed->retraction, listed->concern};
+    for (size_t i = 0; i < identity.notices.count; i++)
+        if (evd_uuid_equal(identity.notices.items[i].citation, source))
+            before[identity.notices.items[i].is_concern] = identity.notices.items[i];
+    if (evd_text_equal(before[0].text, after[0]) && evd_text_equal(before[1].text, after[1])) return;
+    struct evd_named_identifier *identifier = list_identifier(marks, id, field);
+    evd_secondary_identities_remove_notices(marks->secondary, id, source);
+    for (size_t i = 0; i < 2; i++) {
+        if (before[i].text.size_bytes > 0) EVD_LIST_PUT(arena_of(marks), identifier->removed, NULL, &before[i]);
+        if (after[i].size_bytes == 0) continue;
+        const struct evd_paper_notice notice = {
+            .citation = source, .is_concern = before[i].is_concern, .text = after[i]};
+        evd_secondary_identities_add_notice(marks->secondary, id, notice);
+    }
+}
+
 void evd_notice_marks_offer(struct evd_notice_marks *marks, const struct evd_study_row *record, evd_uuid study) {
     for (size_t field = DOI; marks->secondary->has_notices && field <= PMID; field++) {
         evd_uuid id = evd_study_row_identity(record, marks->identities->call->ids.project, field);

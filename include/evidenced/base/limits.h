@@ -60,26 +60,30 @@
 #define EVD_LIMIT_ID_BYTES        100 /* a question's or option's id */
 
 /* Studies and evidence. */
-#define EVD_LIMIT_STUDY_BATCH       1000
-#define EVD_LIMIT_STUDY_IDENTIFIERS 8
-#define EVD_LIMIT_PINS              10000
-#define EVD_LIMIT_QUOTES            10 /* of one answer or exclusion */
-#define EVD_LIMIT_QUOTE_BYTES       4000
-#define EVD_LIMIT_QUOTE_RECTANGLES  100
-#define EVD_LIMIT_PAGE_UNITS        10000 /* the width and the height of a page, in a quote's rectangles */
-#define EVD_LIMIT_SUMMARY_FORMS     64
-#define EVD_LIMIT_READY_PERIODS     32
-#define EVD_LIMIT_SUMMARY_MEMBERS   200
-#define EVD_LIMIT_STUDY_ALIASES     63
-#define EVD_LIMIT_LINKED_REPORTS    30
-#define EVD_LIMIT_LINK_CHANGES      100
-#define EVD_LIMIT_SESSION_HEADS     400   /* sessions on one study's form, withdrawn ones included */
-#define EVD_LIMIT_OPEN_QUERIES      100   /* on one study's form */
-#define EVD_LIMIT_COMPARED_ANSWERS  30000 /* of all candidates of a task */
-#define EVD_LIMIT_EXPOSURES         2000
-#define EVD_LIMIT_DRAFT_COPIES      8     /* kept at once for one session; a Save's own comes on top */
-#define EVD_LIMIT_DRAFT_LEASE_MS    90000 /* how long a tab holds a draft it does not touch */
-#define EVD_LIMIT_STUDY_LABELS      50
+#define EVD_LIMIT_STUDY_BATCH           1000
+#define EVD_LIMIT_STUDY_IDENTIFIERS     8
+#define EVD_LIMIT_PINS                  10000
+#define EVD_LIMIT_QUOTES                10 /* of one answer or exclusion */
+#define EVD_LIMIT_QUOTE_BYTES           4000
+#define EVD_LIMIT_QUOTE_RECTANGLES      100
+#define EVD_LIMIT_PAGE_UNITS            10000 /* the width and the height of a page, in a quote's rectangles */
+#define EVD_LIMIT_SUMMARY_FORMS         64
+#define EVD_LIMIT_READY_PERIODS         32
+#define EVD_LIMIT_SUMMARY_MEMBERS       200
+#define EVD_LIMIT_STUDY_ALIASES         63
+#define EVD_LIMIT_LINKED_REPORTS        30
+#define EVD_LIMIT_LINK_CHANGES          100
+#define EVD_LIMIT_SESSION_HEADS         400   /* sessions on one study's form, withdrawn ones included */
+#define EVD_LIMIT_OPEN_QUERIES          100   /* on one study's form */
+#define EVD_LIMIT_COMPARED_ANSWERS      30000 /* of all candidates of a task */
+#define EVD_LIMIT_EXPOSURES             2000
+#define EVD_LIMIT_DRAFT_COPIES          8     /* kept at once for one session; a Save's own comes on top */
+#define EVD_LIMIT_DRAFT_LEASE_MS        90000 /* how long a tab holds a draft it does not touch */
+#define EVD_LIMIT_STUDY_LABELS          50
+#define EVD_LIMIT_RETRACTION_BODY_BYTES (256 * EVD_MIB)
+#define EVD_LIMIT_RETRACTION_ROWS       300000
+#define EVD_LIMIT_SHARD_NOTICES         1000 /* a full list has about 40 in each */
+
 #define EVD_LIMIT_IMPORT_BODY_BYTES (512 * EVD_MIB)
 #define EVD_LIMIT_SPOOL_BYTES       (2048 * EVD_MIB) /* of large bodies at once, on disk */
 #define EVD_LIMIT_IMPORT_ROWS       250000

@@ -34,6 +34,9 @@ void evd_notify_departure(struct evd_call *call, const struct evd_stage *stage, 
 /** Notify the other administrators that the caller has joined under the name of another member. */
 void evd_notify_namesake(struct evd_call *call);
 
+/** Notify the administrators that a study which the review uses has been retracted. */
+void evd_notify_retraction(struct evd_call *call, evd_uuid study);
+
 /* The reviewers whose work a consensus settles. */
 struct evd_partners {
     const struct evd_membership *members[EVD_LIMIT_SUMMARY_MEMBERS];

@@ -35,6 +35,9 @@ void evd_job_run_settle(struct evd_job_run *run, const struct evd_call_cut *cut)
 /** Jobs treat the call's project as active, as they do after a commit. */
 void evd_call_wake_jobs(struct evd_call *call);
 
+/** The same for every project. */
+void evd_call_wake_jobs_everywhere(struct evd_call *call);
+
 /** After a failed run: true if the queue's next item is to be tried. The failed one stays for the next round. */
 bool evd_job_run_skip(struct evd_job_run *run, enum evd_outcome_code failure);
 

@@ -38,6 +38,13 @@ void evd_notice_marks_want(struct evd_notice_marks *marks, const struct evd_cita
 void evd_notice_marks_add(struct evd_notice_marks *marks, const struct evd_citation *notice);
 void evd_notice_marks_remove(struct evd_notice_marks *marks, const struct evd_citation *notice);
 
+/**
+ * Make the `retraction` and `concern` of `listed` all that the server's list says about a wanted identifier. Nothing
+ * changes if it said the same before, so a mark that an administrator has cleared stays cleared.
+ */
+void evd_notice_marks_set_listed(struct evd_notice_marks *marks, const struct evd_study_row *paper, size_t field,
+                                 const struct evd_study_row *listed);
+
 /** The study has, or is about to get, the identifiers of `record`, whose identities of both kinds were fetched. */
 void evd_notice_marks_offer(struct evd_notice_marks *marks, const struct evd_study_row *record, evd_uuid study);
 

@@ -114,6 +114,7 @@ types:
       arrivals: With `workloadChanged`, for administrators. Studies have entered a completed stage.
       departure: With `workloadChanged`, for administrators. A study with finished work has left a completed stage.
       namesake: With `workloadChanged`, for administrators. The person in `subjectId` joined under the name of another member.
+      retraction: With `workloadChanged`, for administrators. The server's list of retractions names the study in `studyId`, which the review has included.
       consensus: With `workloadChanged`. A colleague recorded or reopened a consensus on the caller's vote or extraction, in the stage `subjectId`.
       message: The kind as an English sentence.
       subjectId: The stage, form, profile, query, change request or operation concerned.

@@ -68,6 +68,7 @@ static void inbox_derive(struct evd_call *call) {
                                                        .is_arrival = item->content->is_arrival,
                                                        .is_departure = item->content->is_departure,
                                                        .is_namesake = item->content->is_namesake,
+                                                       .is_retraction = item->content->is_retraction,
                                                        .consensus = item->content->consensus,
                                                        .subject = item->content->subject,
                                                        .study = item->content->study,

@@ -1,7 +1,7 @@
 tags:
   Server: |
     For the operator, and for server administrators with a live session. Every operation is `NotFound` for other people.
-    Without `sign-in-url`, only SetDisabled, ListExternalPeople and the operations on link requests exist.
+    Without `sign-in-url`, only SetDisabled, ListExternalPeople and the operations on link requests and retractions exist.
 
 parameters:
   token: The personal token's id.

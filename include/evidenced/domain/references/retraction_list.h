@@ -1,0 +1,73 @@
+/* The server's copy of the Retraction Watch database: how a file adds to it, and what it says about a paper. Pure. */
+#ifndef EVIDENCED_DOMAIN_RETRACTION_LIST_H
+#define EVIDENCED_DOMAIN_RETRACTION_LIST_H
+
+#include "evidenced/records/dictionary.h"
+
+enum { EVD_RETRACTION_SHARDS = 16384 };
+
+/** The key of a normalised DOI or PMID in the list. Nil for an empty one. */
+evd_uuid evd_listed_paper(enum evd_identity_kind kind, struct evd_text normal);
+
+size_t evd_retraction_shard_of(evd_uuid paper);
+evd_uuid evd_retraction_shard_id(size_t shard);
+evd_uuid evd_retraction_list_id(void);
+
+struct evd_file_notice {
+    struct evd_listed_notice notice;
+    bool is_counted; /* a row with a DOI and a PMID gives two, and counts once */
+    struct evd_file_notice *next;
+};
+
+/* A file's notices, by shard. */
+struct evd_retraction_file {
+    struct evd_file_notice *shards[EVD_RETRACTION_SHARDS];
+    struct evd_uuid_map *records; /* its Record IDs */
+    int64_t rows, unidentified, unreadable;
+    struct evd_text newest_date;
+};
+
+void evd_retraction_file_init(struct evd_retraction_file *file, struct evd_arena *arena);
+
+/** Adds a row. `notice.paper` is ignored. A notice dated after `today` does not date the file. Copies the texts. */
+void evd_retraction_file_add(struct evd_retraction_file *file, struct evd_listed_notice notice,
+                             struct evd_named_paper paper, struct evd_text today, struct evd_arena *arena);
+
+enum evd_retraction_fit {
+    EVD_RETRACTIONS_FIT,
+    EVD_RETRACTIONS_FEWER, /* by more than 1 in 100: a file that was cut between two rows shows in no other way */
+    EVD_RETRACTIONS_OLDER
+};
+
+/** May the file follow the loaded list, which may be NULL? */
+enum evd_retraction_fit evd_retraction_file_fit(const struct evd_retraction_file *file,
+                                                const struct evd_retraction_list *list);
+
+struct evd_shard_change {
+    struct evd_retraction_shard shard;
+    int64_t added, changed; /* rows */
+    bool is_changed, is_too_large;
+};
+
+/**
+ * A shard with the file's notices. A notice that the file lacks stays. One that the file now gives to another paper
+ * becomes `misplaced`, which takes its mark away. `stored` may be NULL.
+ */
+struct evd_shard_change evd_retraction_shard_merge(const struct evd_retraction_shard *stored,
+                                                   const struct evd_retraction_file *file, size_t shard,
+                                                   struct evd_arena *arena);
+
+/**
+ * The `retraction` and `concern` that the list gives a paper. A reinstatement ends those up to its date. False if the
+ * list does not name the paper. `shard` may be NULL.
+ */
+bool evd_listed_marks(const struct evd_retraction_shard *shard, evd_uuid paper, struct evd_arena *arena,
+                      struct evd_study_row *ret_marks);
+
+/** Did this `retraction` or `concern` come from the list? */
+bool evd_mark_is_listed(struct evd_text mark);
+
+/** Does the study's retraction matter to the team at once: is it included so far, or has it final answers? */
+bool evd_retraction_is_news(const struct evd_study *study);
+
+#endif

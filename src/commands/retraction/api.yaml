@@ -1,0 +1,34 @@
+operations:
+  GetRetractionList:
+    tag: Server
+    summary: Read the size and date of the list of retractions
+    description: "`notices` is 0 until a list is loaded."
+    response: {notices: 68214, newestNotice: "2026-02-26", loadedAt: "2026-03-01T03:00:00.000Z"}
+  LoadRetractionList:
+    tag: Server
+    summary: Load the Retraction Watch database
+    description: |
+      The body is the CSV file that Crossref publishes. It is safe to repeat. After the response, every project's studies are
+      marked in the background. A file that is cut, foreign, or shorter or older than the loaded list is `ValidationFailed`, and changes nothing.
+      See `docs/operating/retractions.md`.
+    query: {force: "Add the notices of a shorter or older file. The list keeps its size and date."}
+    request: |
+      Record ID,RetractionDate,OriginalPaperDOI,OriginalPaperPubMedID,RetractionNature
+      1,2/26/2026 0:00,10.5555/trial.7,0,Retraction
+    response: {list: {notices: 68214, newestNotice: "2026-02-26", loadedAt: "2026-03-01T03:00:00.000Z"}, added: 212, changed: 3, unidentified: 5120, unreadable: 0}
+
+types:
+  retraction_list_view:
+    description: The server's copy of the Retraction Watch database.
+    members:
+      notices: The rows of the latest whole file.
+      newestNotice: The date of that file's newest notice.
+      loadedAt: When a whole file last changed the list.
+  retraction_load_receipt:
+    description: What a load did.
+    members:
+      list: The list afterwards.
+      added: Notices that are new, or that now name another paper.
+      changed: Notices whose nature, date or own DOI is different now.
+      unidentified: Notices without the DOI or PMID of their paper. They match no study.
+      unreadable: Rows without a Record ID or a known RetractionNature, or with too many cells. They are left out.

@@ -1,0 +1,175 @@
+/*
+ * The job that compares a project's studies with the server's list of retractions, and marks them as an imported notice
+ * would. It follows the studies by stamp, so it sees every later import, merge and correction. A new list starts it
+ * again.
+ *
+ * The cursor passes only sealed stamps (workflow/study_feed.h). Less than a batch beyond it is simply read again.
+ */
+#include "commands/support.h"
+#include "evidenced/domain/references/retraction.h"
+#include "evidenced/domain/references/retraction_list.h"
+#include "evidenced/domain/references/study_identity.h"
+#include "evidenced/domain/results/as_of.h"
+#include "evidenced/domain/studies/study.h"
+#include "evidenced/effects/notice.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/runtime/job.h"
+#include "evidenced/runtime/pacing.h"
+#include "evidenced/runtime/watermark.h"
+#include "evidenced/workflow/notice_marks.h"
+#include "evidenced/workflow/study_feed.h"
+
+enum { PERIOD_MS = 2000, IDLE_ROUNDS = 150, BATCH = 100, DOI = 1, PMID = 2 };
+
+/* One identifier of one study. */
+struct lookup {
+    struct evd_study_row paper;
+    size_t field;
+    evd_uuid key;
+    const struct evd_retraction_shard *shard;
+    struct evd_study_row listed;
+    bool is_listed;
+};
+
+struct marking {
+    const struct evd_retraction_list *list;
+    const struct evd_retraction_cursor *stored;
+    struct evd_retraction_cursor cursor;
+    struct evd_feed_page page;
+    bool is_page_full, is_blocked;
+    evd_stamp sealed;
+    struct lookup lookups[2 * BATCH];
+    size_t lookup_count;
+    struct evd_identities identities;
+    struct evd_secondary_identities secondary;
+    struct evd_notice_marks marks;
+};
+
+static bool has_list(const struct marking *state) {
+    return state->list != NULL && !evd_uuid_is_nil(state->list->generation);
+}
+
+static void want_shards(struct evd_call *call, struct marking *state, const struct evd_study *study) {
+    const struct evd_study_row paper = {.doi = evd_doi_repaired(study->doi, evd_call_arena(call)), .pmid = study->pmid};
+    for (size_t field = DOI; field <= PMID && evd_study_exists(study); field++) {
+        evd_uuid key = evd_listed_paper(evd_study_field_kind(field), evd_study_row_text(&paper, field));
+        if (evd_uuid_is_nil(key)) continue;
+        struct lookup *lookup = &state->lookups[state->lookup_count++];
+        *lookup = (struct lookup){.paper = paper, .field = field, .key = key};
+        EVD_WANT(call, RETRACTION_SHARD, evd_retraction_shard_id(evd_retraction_shard_of(key)), &lookup->shard);
+    }
+}
+
+static void read_marks(struct evd_call *call, struct marking *state) {
+    bool is_any_listed = false;
+    evd_identities_init(&state->identities, call, 1);
+    evd_secondary_identities_init(&state->secondary, call, 1);
+    evd_notice_marks_init(&state->marks, &state->identities, &state->secondary);
+    for (struct lookup *each = state->lookups; each < state->lookups + state->lookup_count; each++) {
+        each->is_listed = evd_listed_marks(each->shard, each->key, evd_call_arena(call), &each->listed);
+        if (each->is_listed) evd_notice_marks_want_paper(&state->marks, each->paper.doi, each->paper.pmid);
+        is_any_listed |= each->is_listed;
+    }
+    if (!is_any_listed) return;
+    evd_identities_fetch(&state->identities);
+    evd_secondary_identities_read_holders(&state->secondary);
+    for (const struct lookup *each = state->lookups; each < state->lookups + state->lookup_count; each++)
+        if (each->is_listed) evd_notice_marks_set_listed(&state->marks, &each->paper, each->field, &each->listed);
+    evd_notice_marks_read(&state->marks);
+    for (const struct evd_named_study *named = state->marks.studies; named != NULL; named = named->next)
+        state->is_blocked |= named->stored != NULL && named->stored->bulk_lock != NULL;
+}
+
+static void mark_read(struct evd_call *call) {
+    struct marking *state = EVD_CALL_STATE(call, marking);
+    const struct evd_service *service;
+    const struct evd_known_project *project;
+    EVD_WANT(call, RETRACTION_LIST, evd_retraction_list_id(), &state->list);
+    EVD_WANT(call, RETRACTION_CURSOR, call->ids.project, &state->stored);
+    EVD_WANT(call, SERVICE, evd_service_id(), &service);
+    EVD_WANT(call, KNOWN_PROJECT, call->ids.project, &project);
+    evd_reader_fetch(call);
+    if (project == NULL) state->list = NULL;
+    if (!has_list(state)) return;
+    state->cursor = (struct evd_retraction_cursor){.base.id = call->ids.project, .generation = state->list->generation};
+    if (state->stored != NULL) state->cursor.base = state->stored->base;
+    if (state->stored != NULL && evd_uuid_equal(state->stored->generation, state->list->generation))
+        state->cursor = *state->stored;
+    size_t batch = evd_call_batch_size(call, BATCH);
+    const struct evd_feed_cursor after = {state->cursor.after, state->cursor.after_study};
+    state->page = evd_feed_read(call, EVD_FEED_STUDIES, &after, batch);
+    state->is_page_full = state->page.count == batch;
+    state->sealed = evd_call_sealed(call, service, project);
+    if (evd_job_run_of(call)->sealed > state->sealed) state->sealed = evd_job_run_of(call)->sealed;
+    for (size_t i = 0; i < state->page.count; i++)
+        want_shards(call, state, (const struct evd_study *)state->page.records[i]);
+    evd_reader_fetch(call);
+    read_marks(call, state);
+}
+
+static void write_marks(struct evd_call *call, struct marking *state, const struct evd_named_study *named) {
+    struct evd_study *study = EVD_CHANGE(call, study, named->stored);
+    evd_study_set_fields(study, NULL, named->withdrawn);
+    (void)evd_notice_marks_apply(&state->marks, study);
+    if (evd_text_equal(study->retraction, named->stored->retraction) &&
+        evd_text_equal(study->concern, named->stored->concern))
+        return;
+    study->metadata_seq++;
+    study->fill_writes++;
+    evd_study_note_extension(study, named->stored, call->now_ms);
+    evd_identities_move(&state->identities, named->stored, study);
+    EVD_REPLACE_RECORD(call, study, study);
+    if (evd_study_is_retracted(study) && !evd_study_is_retracted(named->stored) && evd_retraction_is_news(study))
+        evd_notify_retraction(call, study->base.id);
+}
+
+static void record_check(struct evd_call *call, const struct evd_retraction_list *list) {
+    struct evd_retraction_check check = {.base.id =
+                                             evd_made_id("retractionCheck", call->ids.project, list->generation, 0),
+                                         .rows = list->rows,
+                                         .newest_date = list->newest_date,
+                                         .loaded_at = list->loaded_at,
+                                         .at = call->now_ms};
+    EVD_INSERT_ONCE(call, retraction_check, &check);
+}
+
+static void advance(struct evd_call *call, struct marking *state) {
+    struct evd_retraction_cursor *cursor = &state->cursor;
+    size_t passed = 0;
+    for (; passed < state->page.count && state->page.records[passed]->stamp <= state->sealed; passed++) {
+        cursor->after = state->page.records[passed]->stamp;
+        cursor->after_study = state->page.records[passed]->id;
+    }
+    bool reaches_end = !state->is_page_full && !cursor->has_reached_end;
+    if (reaches_end) record_check(call, state->list);
+    cursor->has_reached_end |= reaches_end;
+    if (passed > 0 || reaches_end) EVD_PUT_RECORD(call, retraction_cursor, cursor);
+    if (!state->is_page_full) return;
+    evd_stamp now = evd_as_of_time(call->now_ms);
+    if (passed < state->page.count && state->page.records[passed]->stamp > now) {
+        evd_call_wake_jobs(call); /* another daemon's clock is ahead: come back in the next round */
+        return;
+    }
+    if (passed < state->page.count) evd_call_seal(call, now);
+    evd_job_run_of(call)->again = true;
+}
+
+static void mark_derive(struct evd_call *call) {
+    struct marking *state = call->state;
+    if (!has_list(state)) return;
+    if (state->is_blocked) {
+        evd_call_wake_jobs(call);
+        return;
+    }
+    for (const struct evd_named_study *named = state->marks.studies; named != NULL; named = named->next)
+        if (named->stored != NULL) write_marks(call, state, named);
+    evd_identities_write(&state->identities);
+    evd_secondary_identities_write(&state->secondary);
+    advance(call, state);
+}
+
+static const struct evd_command mark_retractions = {EVD_JOB_COMMAND("MarkRetractions"), .read = mark_read,
+                                                    .derive = mark_derive};
+
+const struct evd_job evd_job_mark_retractions = {
+    .command = &mark_retractions, .period_ms = PERIOD_MS, .per_project = true, .idle_rounds = IDLE_ROUNDS};

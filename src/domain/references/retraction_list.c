@@ -1,0 +1,177 @@
+#include "evidenced/domain/references/retraction_list.h"
+
+#include "evidenced/base/uuid_map.h"
+#include "evidenced/domain/references/study_identity.h"
+#include "evidenced/domain/stages/summary.h"
+
+#include <assert.h>
+#include <string.h>
+
+#define MARK_PREFIX "Retraction Watch: "
+
+enum { EXPECTED_ROWS = 65536 };
+
+evd_uuid evd_listed_paper(enum evd_identity_kind kind, struct evd_text normal) {
+    return normal.size_bytes == 0 ? evd_uuid_nil() : evd_study_identity_id(evd_uuid_nil(), kind, normal);
+}
+
+size_t evd_retraction_shard_of(evd_uuid paper) {
+    return ((size_t)paper.bytes[0] << 8U | paper.bytes[1]) % EVD_RETRACTION_SHARDS;
+}
+
+static evd_uuid id_of_number(const char *kind, uint64_t number) {
+    char bytes[sizeof number];
+    for (size_t i = 0; i < sizeof bytes; i++)
+        bytes[i] = (char)(number >> 8 * i);
+    return evd_uuid_derive(kind, &(struct evd_text){bytes, sizeof bytes}, 1);
+}
+
+evd_uuid evd_retraction_shard_id(size_t shard) {
+    assert(shard < EVD_RETRACTION_SHARDS);
+    return id_of_number("retractionShard", shard);
+}
+
+evd_uuid evd_retraction_list_id(void) {
+    return evd_uuid_derive("retractionList", NULL, 0);
+}
+
+static evd_uuid record_key(const struct evd_listed_notice *notice) {
+    return id_of_number("retractionRecord", (uint64_t)notice->record);
+}
+
+void evd_retraction_file_init(struct evd_retraction_file *file, struct evd_arena *arena) {
+    memset(file, 0, sizeof *file);
+    file->records = EVD_NEW(arena, struct evd_uuid_map);
+    evd_uuid_map_init(file->records, arena, EXPECTED_ROWS);
+}
+
+void evd_retraction_file_add(struct evd_retraction_file *file, struct evd_listed_notice notice,
+                             struct evd_named_paper paper, struct evd_text today, struct evd_arena *arena) {
+    const evd_uuid keys[] = {evd_listed_paper(EVD_IDENTITY_DOI, paper.doi),
+                             evd_listed_paper(EVD_IDENTITY_PMID, paper.pmid)};
+    bool is_counted = false;
+    if (notice.date.size_bytes > 0) notice.date = evd_text_copy(arena, notice.date);
+    if (notice.doi.size_bytes > 0) notice.doi = evd_text_copy(arena, notice.doi);
+    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+        if (evd_uuid_is_nil(keys[i])) continue;
+        struct evd_file_notice *added = EVD_NEW(arena, struct evd_file_notice);
+        struct evd_file_notice **first = &file->shards[evd_retraction_shard_of(keys[i])];
+        notice.paper = keys[i];
+        *added = (struct evd_file_notice){.notice = notice, .is_counted = !is_counted, .next = *first};
+        *first = added;
+        is_counted = true;
+    }
+    file->rows++;
+    file->unidentified += !is_counted;
+    evd_uuid_map_put(file->records, record_key(&notice), file);
+    if (evd_text_compare(notice.date, file->newest_date) > 0 && evd_text_compare(notice.date, today) <= 0)
+        file->newest_date = notice.date;
+}
+
+enum evd_retraction_fit evd_retraction_file_fit(const struct evd_retraction_file *file,
+                                                const struct evd_retraction_list *list) {
+    if (list == NULL) return EVD_RETRACTIONS_FIT;
+    if (file->rows * 100 < list->rows * 99) return EVD_RETRACTIONS_FEWER;
+    return evd_text_compare(file->newest_date, list->newest_date) < 0 ? EVD_RETRACTIONS_OLDER : EVD_RETRACTIONS_FIT;
+}
+
+static size_t find_notice(const struct evd_retraction_shard *shard, const struct evd_listed_notice *notice) {
+    size_t at = 0;
+    while (at < shard->notices.count && (shard->notices.items[at].record != notice->record ||
+                                         !evd_uuid_equal(shard->notices.items[at].paper, notice->paper)))
+        at++;
+    return at;
+}
+
+static bool says_the_same(const struct evd_listed_notice *a, const struct evd_listed_notice *b) {
+    return a->nature.value == b->nature.value && evd_text_equal(a->date, b->date) && evd_text_equal(a->doi, b->doi);
+}
+
+struct evd_shard_change evd_retraction_shard_merge(const struct evd_retraction_shard *stored,
+                                                   const struct evd_retraction_file *file, size_t shard,
+                                                   struct evd_arena *arena) {
+    struct evd_shard_change change = {.shard.base.id = evd_retraction_shard_id(shard)};
+    if (stored != NULL) change.shard = *stored;
+    size_t stored_count = change.shard.notices.count, most = stored_count;
+    for (const struct evd_file_notice *each = file->shards[shard]; each != NULL && most < EVD_LIMIT_SHARD_NOTICES;
+         each = each->next)
+        most++;
+    struct evd_listed_notice *notices = EVD_NEW_ARRAY(arena, struct evd_listed_notice, most);
+    bool *is_in_file = EVD_NEW_ARRAY(arena, bool, most);
+    if (stored_count > 0) memcpy(notices, change.shard.notices.items, stored_count * sizeof *notices);
+    change.shard.notices.items = notices;
+    for (const struct evd_file_notice *each = file->shards[shard]; each != NULL; each = each->next) {
+        size_t at = find_notice(&change.shard, &each->notice);
+        if (at >= most) return (struct evd_shard_change){.is_too_large = true};
+        bool is_new = at == change.shard.notices.count, is_repeated = is_in_file[at];
+        is_in_file[at] = true;
+        if (is_repeated || (!is_new && says_the_same(&notices[at], &each->notice))) continue;
+        notices[at] = each->notice;
+        change.shard.notices.count += is_new;
+        *(is_new ? &change.added : &change.changed) += each->is_counted;
+        change.is_changed = true;
+    }
+    for (size_t i = 0; i < stored_count; i++) {
+        if (is_in_file[i] || notices[i].nature.value == EVD_NATURE_MISPLACED ||
+            evd_uuid_map_get(file->records, record_key(&notices[i])) == NULL)
+            continue;
+        notices[i].nature = evd_name_of(EVD_NATURE_MISPLACED);
+        change.is_changed = true;
+    }
+    return change;
+}
+
+static const struct evd_listed_notice *latest(const struct evd_retraction_shard *shard, evd_uuid paper,
+                                              enum evd_notice_nature nature) {
+    const struct evd_listed_notice *found = NULL;
+    for (size_t i = 0; i < shard->notices.count; i++) {
+        const struct evd_listed_notice *notice = &shard->notices.items[i];
+        if (notice->nature.value == (int)nature && evd_uuid_equal(notice->paper, paper) &&
+            (found == NULL || evd_text_compare(notice->date, found->date) > 0))
+            found = notice;
+    }
+    return found;
+}
+
+static struct evd_text mark_of(const struct evd_listed_notice *notice, const struct evd_listed_notice *reinstatement,
+                               const char *what, struct evd_arena *arena) {
+    if (notice == NULL || (reinstatement != NULL && evd_text_compare(notice->date, reinstatement->date) <= 0))
+        return (struct evd_text){0};
+    struct evd_text mark = evd_text_print(arena, MARK_PREFIX "%s", what);
+    if (notice->date.size_bytes > 0)
+        mark = evd_text_print(arena, "%s on " EVD_TEXT_FMT, mark.bytes, EVD_TEXT_ARG(notice->date));
+    if (notice->doi.size_bytes > 0)
+        mark = evd_text_print(arena, "%s (doi: " EVD_TEXT_FMT ")", mark.bytes, EVD_TEXT_ARG(notice->doi));
+    return evd_text_cut(mark, EVD_LIMIT_NAME_BYTES);
+}
+
+bool evd_listed_marks(const struct evd_retraction_shard *shard, evd_uuid paper, struct evd_arena *arena,
+                      struct evd_study_row *ret_marks) {
+    bool is_named = false;
+    for (size_t i = 0; shard != NULL && i < shard->notices.count; i++)
+        is_named |= evd_uuid_equal(shard->notices.items[i].paper, paper);
+    if (!is_named) return false;
+    const struct evd_listed_notice *reinstatement = latest(shard, paper, EVD_NATURE_REINSTATEMENT);
+    *ret_marks = (struct evd_study_row){
+        .retraction = mark_of(latest(shard, paper, EVD_NATURE_RETRACTION), reinstatement, "retracted", arena),
+        .concern = mark_of(latest(shard, paper, EVD_NATURE_CONCERN), reinstatement, "expression of concern", arena)};
+    return true;
+}
+
+bool evd_mark_is_listed(struct evd_text mark) {
+    return evd_text_starts_with(mark, EVD_TEXT(MARK_PREFIX));
+}
+
+bool evd_retraction_is_news(const struct evd_study *study) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    bool is_included = false;
+    if (study->removed != NULL && !evd_uuid_is_nil(study->removed->merged_into)) return false; /* its primary is */
+    for (size_t i = 0; i < summary->tasks.count; i++)
+        if (!evd_uuid_is_nil(summary->tasks.items[i].gold)) return true;
+    for (size_t i = 0; i < summary->profiles.count; i++) {
+        const struct evd_screening_outcome *outcome = summary->profiles.items[i].outcome;
+        if (outcome != NULL && outcome->final.value == EVD_SCREENING_EXCLUDED) return false;
+        is_included |= outcome != NULL && outcome->final.value == EVD_SCREENING_INCLUDED;
+    }
+    return is_included && study->removed == NULL;
+}
