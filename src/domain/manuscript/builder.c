@@ -470,7 +470,7 @@ static void resolve_table(struct evd_manuscript *manuscript, struct evd_manuscri
         resolve(manuscript, table->footnotes.items[i].runs.items, table->footnotes.items[i].runs.count);
 }
 
-struct evd_manuscript *evd_builder_finish(struct evd_builder *builder) {
+struct evd_manuscript *evd_builder_document(struct evd_builder *builder) {
     struct evd_manuscript *manuscript = builder->manuscript;
     end_block(builder);
     for (size_t i = 0; i < manuscript->sections.count; i++)

@@ -20,7 +20,7 @@ struct evd_builder *evd_builder_new(struct evd_arena *arena);
 struct evd_arena *evd_builder_arena(const struct evd_builder *builder);
 
 /** Resolves the cross-references and counts the gaps. The caller sets the title, the version and the cut. */
-struct evd_manuscript *evd_builder_finish(struct evd_builder *builder);
+struct evd_manuscript *evd_builder_document(struct evd_builder *builder);
 
 /** Bytes of text and SVG so far. Past EVD_MANUSCRIPT_BYTES they are only counted, and the result is of no use. */
 size_t evd_builder_size_bytes(const struct evd_builder *builder);
