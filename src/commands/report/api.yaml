@@ -129,7 +129,7 @@ types:
       studiesDigest: SHA-256 of the lists of studies behind the counts.
   flow_count:
     description: One number of the flow.
-    members: {key: Its stable name., label: Its text in the diagram., n: "The number. For `total_studies_ma` and `total_reports_ma`, 0 means that none was entered.", unlisted: How many of them belong to no known study., parts: By source or reason; largest first.}
+    members: {key: Its stable name., label: Its text in the diagram., n: "The number. For `total_studies_ma` and `total_reports_ma`, 0 means that none was entered.", unlisted: How many of them belong to no known study., unknown: "Neither counted nor entered, so `n` is no number to report.", parts: By source or reason; largest first.}
   flow_part:
     description: The share of one source or reason.
     members: {label: The source or reason., n: The number.}

@@ -92,6 +92,8 @@ static const struct {
     {41, "protocolHead"},
     {36, "findingAcceptance"},
     {123, "flowChunk"},
+    {73, "versionChunk"},
+    {74, "updateHistory"},
     {124, "importedFile"},
     {37, "analysisPlan"},
     {38, "analysisHead"},
