@@ -33,10 +33,13 @@ enum {
     PDF_DATA,
     JPEG_2000_DECODER,
     FAX_DECODER,
+    WORD_WRITER,
+    TIFF_WRITER,
     REFERENCE,
     REFERENCE_SCRIPT,
     SETTINGS,
-    ASSET_COUNT
+    ASSET_COUNT,
+    FIRST_OPTIONAL = WORD_WRITER /* an operator's own console may lack these */
 };
 
 static const struct {
@@ -51,6 +54,8 @@ static const struct {
     [PDF_DATA] = SCRIPT_ASSET("pdf-data.js"),
     [JPEG_2000_DECODER] = SCRIPT_ASSET("openjpeg_nowasm_fallback.js"),
     [FAX_DECODER] = SCRIPT_ASSET("jbig2_nowasm_fallback.js"),
+    [WORD_WRITER] = SCRIPT_ASSET("word.js"),
+    [TIFF_WRITER] = SCRIPT_ASSET("tiff.js"),
     [REFERENCE] = {"/app/reference.html", "reference.html", "text/html; charset=utf-8"},
     [REFERENCE_SCRIPT] = SCRIPT_ASSET("reference.js"),
     [SETTINGS] = {"/app/settings.json", NULL, "application/json"},
@@ -116,7 +121,7 @@ static int open_files(struct evd_console *console, const char *directory, char *
     for (int i = 0; i < SETTINGS; i++) {
         (void)snprintf(path, sizeof path, "%s%s/%s", program, directory, assets[i].file);
         int error = open_file(path, &console->storage.items[i]);
-        bool is_optional = i == REFERENCE || i == REFERENCE_SCRIPT; /* an operator's own console may lack them */
+        bool is_optional = i >= FIRST_OPTIONAL;
         if (error == 0 || (error == ENOENT && is_optional)) continue;
         (void)snprintf(ret_error, error_bytes, "The console's file %s cannot be read: %s.", path, strerror(error));
         return error;

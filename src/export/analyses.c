@@ -3,15 +3,19 @@
 
 #include "evidenced/domain/analysis/proposals.h"
 #include "evidenced/domain/analysis/sorted_names.h"
+#include "evidenced/formats/figure_pages.h"
 #include "evidenced/records/json.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/result_cache.h"
 #include "evidenced/workflow/analysis_plan.h"
 #include "export/analysis_report.h"
+#include "export/results.h"
 
 enum { MOST_CACHED_DATA_BYTES = 10 * EVD_MIB };
 
 typedef void meta_writer(const struct evd_meta_report *report, struct evd_buffer *out);
+
+typedef struct evd_figure_pages page_maker(const struct evd_meta_report *report, struct evd_arena *arena);
 
 static struct evd_text written(meta_writer *write, const struct evd_meta_report *report, struct evd_arena *arena) {
     struct evd_buffer out;
@@ -106,15 +110,25 @@ static struct evd_text result_json(struct evd_pooling *pooling, const struct evd
     return json_of(&evd_type_analysis_result, view, arena);
 }
 
-/* Without a writer: the whole result, as JSON. */
-static void read_file(struct evd_call *call, meta_writer *write) {
+static struct evd_text pages_of(page_maker *make_pages, const struct evd_meta_report *report, struct evd_arena *arena) {
+    struct evd_buffer out;
+    evd_buffer_init(&out, arena, 16 * EVD_KIB);
+    evd_figure_pages_write(make_pages(report, arena), &out);
+    return evd_buffer_text(&out);
+}
+
+/* Without a writer: the whole result, as JSON. Only a figure has `make_pages`. */
+static void read_file(struct evd_call *call, meta_writer *write, page_maker *make_pages) {
     struct file *file = EVD_CALL_STATE(call, file);
     struct evd_arena *arena = evd_call_arena(call);
     const struct evd_report_analyses *analyses = read_analysis(call, file);
     if (analyses == NULL) return;
     struct evd_pooling *pooling = pool(analyses, 0, arena);
     const struct evd_meta_report report = evd_analysis_report(pooling, arena);
-    file->content = write == NULL ? result_json(pooling, &report, arena) : written(write, &report, arena);
+    if (make_pages != NULL && evd_call_argument(call, &evd_parameter_journal).number != 0)
+        file->content = pages_of(make_pages, &report, arena);
+    else
+        file->content = write == NULL ? result_json(pooling, &report, arena) : written(write, &report, arena);
 }
 
 static void proposals_read(struct evd_call *call, const struct evd_export_stream *stream) {
@@ -146,21 +160,21 @@ static bool file_write(struct evd_call *call, struct evd_export_stream *stream, 
 #define SOURCE(name)                                                                                                   \
     const struct evd_export_source evd_source_analysis_##name = {                                                      \
         .read = name##_read, .refuse = file_refuse, .write = file_write, .is_report = true}
-#define FILE_SOURCE(name, writer)                                                                                      \
+#define FILE_SOURCE(name, writer, pages)                                                                               \
     static void name##_read(struct evd_call *call, const struct evd_export_stream *stream) {                           \
         (void)stream;                                                                                                  \
-        read_file(call, (writer));                                                                                     \
+        read_file(call, (writer), (pages));                                                                            \
     }                                                                                                                  \
     SOURCE(name)
 
 SOURCE(proposals);
-FILE_SOURCE(result, NULL);
-FILE_SOURCE(forest, evd_meta_write_forest);
-FILE_SOURCE(funnel, evd_meta_write_funnel);
-FILE_SOURCE(bubble, evd_meta_write_bubble);
-FILE_SOURCE(csv, evd_meta_write_csv);
-FILE_SOURCE(methods, evd_meta_write_methods);
-FILE_SOURCE(metafor, evd_meta_write_script);
+FILE_SOURCE(result, NULL, NULL);
+FILE_SOURCE(forest, evd_meta_write_forest, evd_meta_forest_pages);
+FILE_SOURCE(funnel, evd_meta_write_funnel, evd_meta_funnel_pages);
+FILE_SOURCE(bubble, evd_meta_write_bubble, evd_meta_bubble_pages);
+FILE_SOURCE(csv, evd_meta_write_csv, NULL);
+FILE_SOURCE(methods, evd_meta_write_methods, NULL);
+FILE_SOURCE(metafor, evd_meta_write_script, NULL);
 
 /* analyses.csv of review.zip: each setting as JSON, in a row of its own. */
 

@@ -6,6 +6,9 @@ queries:
     1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
     the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
     characteristics as in 0.4.0. The default is the newest format.
+  journal: |
+    Lay the figure out for a journal: without its title, in pages of at most 875 by 1,013 pixels, whose text has 8 points
+    at 190 mm. Several pages are nested `svg` elements below each other, each with `data-page` and complete in itself.
   unsure: Add a last column `unsure`, which is true for a Maybe.
   exposure: Add a last column `exposureClass`. It is empty for adjudications, adopted votes and votes from before 0.6.0.
   allFields: Add the columns `referenceType`, `publisher`, `editors`, `articleNumber`, `retraction` and `supplementPaths`.

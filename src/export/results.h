@@ -6,6 +6,9 @@
 #include "export/report.h"
 #include "export/stream.h"
 
+/* Asks for a figure in the layout of evidenced/formats/figure_pages.h. */
+extern const struct evd_parameter evd_parameter_journal;
+
 /* One file. */
 struct evd_results {
     const struct evd_result_format *format;
@@ -17,6 +20,7 @@ struct evd_results {
     size_t figure_count, figure_capacity;
     size_t rows_written; /* of the study that did not fit in the last piece */
     bool has_header;
+    bool is_for_journal;           /* of a figure */
     bool is_earlier_format;        /* any formatVersion: the columns of 0.4.0 */
     struct evd_gold_cursor cursor; /* of a file that is sent while it is read */
 };

@@ -1,6 +1,9 @@
 /* Risk of bias: the table that robvis reads, and two figures. */
 #include "evidenced/formats/bias_write.h"
+#include "evidenced/formats/figure_pages.h"
 #include "export/results.h"
+
+const struct evd_parameter evd_parameter_journal = {.name = "journal", .kind = EVD_PARAMETER_FLAG};
 
 /* The study's complete rows, named as they are printed. Returns their number. */
 static size_t rows_of(struct evd_results_page *page, const struct evd_result_study *study,
@@ -93,12 +96,18 @@ static struct evd_bias_figure figure_of(const struct evd_results_page *page) {
 
 static void draw_traffic_light(struct evd_results_page *page) {
     struct evd_bias_figure figure = figure_of(page);
-    evd_bias_write_traffic_light(&figure, page->writer.csv.buffer);
+    if (page->results->is_for_journal)
+        evd_figure_pages_write(evd_bias_traffic_light_pages(&figure, page->arena), page->writer.csv.buffer);
+    else
+        evd_bias_write_traffic_light(&figure, page->writer.csv.buffer);
 }
 
 static void draw_summary(struct evd_results_page *page) {
     struct evd_bias_figure figure = figure_of(page);
-    evd_bias_write_summary(&figure, page->writer.csv.buffer);
+    if (page->results->is_for_journal)
+        evd_figure_pages_write(evd_bias_summary_pages(&figure, page->arena), page->writer.csv.buffer);
+    else
+        evd_bias_write_summary(&figure, page->writer.csv.buffer);
 }
 
 EVD_RESULT_SOURCE(traffic_light, .needs_judgements = true, .study = gather_rows, .end = draw_traffic_light);

@@ -27,7 +27,7 @@
 #define UPDATE     FLOW, &evd_parameter_previous
 #define CSV(...)   .content_type = EVD_EXPORT_CSV_TYPE, .query = EVD_QUERY(TEXT, __VA_ARGS__)
 #define XLSX(...)  .content_type = EVD_EXPORT_XLSX_TYPE, .query = EVD_QUERY(__VA_ARGS__)
-#define SVG(...)   .content_type = "image/svg+xml; charset=utf-8", .query = EVD_QUERY(__VA_ARGS__)
+#define SVG(...)   .content_type = "image/svg+xml; charset=utf-8", .query = EVD_QUERY(__VA_ARGS__, &evd_parameter_journal)
 
 EXPORT(answers_csv, "ExportAnswersCsv", FORM("answers.csv"), answers, CSV(SESSIONS, &evd_parameter_readable));
 EXPORT(answers_xlsx, "ExportAnswersXlsx", FORM("answers.xlsx"), answers, XLSX(SESSIONS, &evd_parameter_readable));

@@ -124,7 +124,8 @@ static struct page new_page(struct evd_arena *arena) {
     return page;
 }
 
-static struct evd_text write_page(const struct evd_figure *figure, struct page page, size_t number, size_t count) {
+static struct evd_text write_page(const struct evd_figure *figure, struct page page, size_t number, size_t count,
+                                  int *ret_height) {
     struct evd_arena *arena = page.markup.arena;
     struct evd_buffer out;
     evd_buffer_init(&out, arena, page.markup.size_bytes + 2048);
@@ -133,8 +134,9 @@ static struct evd_text write_page(const struct evd_figure *figure, struct page p
                       "Continued on the next page");
         page.y += CONTINUED_HEIGHT;
     }
+    *ret_height = page.y + EDGE;
     evd_svg_begin_with(EVD_META_PRINT(arena, " data-page=\"%zu\" data-pages=\"%zu\"", number, count),
-                       figure->width - 2 * EVD_STRIP_TRIM, page.y + EDGE, figure->title, figure->description, &out);
+                       figure->width - 2 * EVD_STRIP_TRIM, *ret_height, figure->title, figure->description, &out);
     evd_buffer_print(&out, "<g transform=\"translate(%d 0)\">\n", -EVD_STRIP_TRIM);
     evd_buffer_add_text(&out, evd_buffer_text(&page.markup));
     evd_buffer_add_text(&out, EVD_TEXT("</g></svg>\n"));
@@ -154,7 +156,28 @@ struct evd_figure_pages evd_figure_paginate(const struct evd_figure *figure, con
             if (next < piece_count(part->body)) pages[count++] = new_page(arena);
         }
     struct evd_text *items = EVD_NEW_ARRAY(arena, struct evd_text, count);
+    int *heights = EVD_NEW_ARRAY(arena, int, count);
     for (size_t i = 0; i < count; i++)
-        items[i] = write_page(figure, pages[i], i + 1, count);
-    return (struct evd_figure_pages){.items = items, .count = count, .description = figure->description};
+        items[i] = write_page(figure, pages[i], i + 1, count, &heights[i]);
+    return (struct evd_figure_pages){
+        .items = items, .heights = heights, .count = count, .description = figure->description};
+}
+
+void evd_figure_pages_write(struct evd_figure_pages pages, struct evd_buffer *out) {
+    int y = 0, height = 0;
+    if (pages.count == 1) {
+        evd_buffer_add_text(out, pages.items[0]);
+        return;
+    }
+    for (size_t i = 0; i < pages.count; i++)
+        height += pages.heights[i];
+    evd_buffer_print(out,
+                     "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%d\" height=\"%d\" viewBox=\"0 0 %d %d\">\n",
+                     EVD_FIGURE_WIDTH, height, EVD_FIGURE_WIDTH, height);
+    for (size_t i = 0; i < pages.count; y += pages.heights[i++]) {
+        evd_buffer_print(out, "<g transform=\"translate(0 %d)\">", y);
+        evd_buffer_add_text(out, pages.items[i]);
+        evd_buffer_add_text(out, EVD_TEXT("</g>\n"));
+    }
+    evd_buffer_add_text(out, EVD_TEXT("</svg>\n"));
 }

@@ -2,11 +2,13 @@
 #include "commands/report/report.h"
 #include "commands/support.h"
 #include "evidenced/domain/references/retraction.h"
+#include "evidenced/formats/figure_pages.h"
 #include "evidenced/formats/flow_write.h"
 #include "evidenced/runtime/result_cache.h"
 
 static const struct evd_parameter report_parameter = {.name = "report", .kind = EVD_PARAMETER_UUID};
 static const struct evd_parameter diagram_parameter = {.name = "diagram", .kind = EVD_PARAMETER_FLAG};
+static const struct evd_parameter journal_parameter = {.name = "journal", .kind = EVD_PARAMETER_FLAG};
 static const struct evd_parameter count_parameter = {
     .name = "count", .kind = EVD_PARAMETER_CHOICE, .values = evd_flow_keys};
 static const struct evd_parameter part_parameter = {
@@ -56,7 +58,10 @@ static struct evd_text render_svg(struct evd_call *call) {
     bool fits_wide_fonts = state->report == NULL || state->report->fits_wide_fonts;
     struct evd_buffer out;
     evd_buffer_init(&out, evd_call_arena(call), 8 * EVD_KIB);
-    (fits_wide_fonts ? evd_flow_write_svg : evd_flow_write_svg_for_arial)(state->flow, &out);
+    if (evd_call_argument(call, &journal_parameter).number != 0)
+        evd_figure_pages_write(evd_flow_pages(state->flow, out.arena), &out);
+    else
+        (fits_wide_fonts ? evd_flow_write_svg : evd_flow_write_svg_for_arial)(state->flow, &out);
     return evd_buffer_text(&out);
 }
 
@@ -95,9 +100,9 @@ static void csv_derive(struct evd_call *call) {
 const struct evd_command evd_command_get_flow = {FLOW_VIEW("GetFlow", "", &report_parameter, &diagram_parameter),
                                                  .answer = &evd_type_flow_view, .read = flow_read,
                                                  .derive = json_derive};
-const struct evd_command evd_command_get_flow_svg = {FLOW_VIEW("GetFlowSvg", ".svg", &report_parameter),
-                                                     .content_type = "image/svg+xml; charset=utf-8", .read = flow_read,
-                                                     .derive = svg_derive};
+const struct evd_command evd_command_get_flow_svg = {
+    FLOW_VIEW("GetFlowSvg", ".svg", &report_parameter, &journal_parameter),
+    .content_type = "image/svg+xml; charset=utf-8", .read = flow_read, .derive = svg_derive};
 const struct evd_command evd_command_get_flow_csv = {FLOW_VIEW("GetFlowCsv", ".csv", &report_parameter),
                                                      .content_type = "text/csv; charset=utf-8", .read = csv_read,
                                                      .derive = csv_derive};
