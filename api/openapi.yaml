@@ -154,7 +154,7 @@ tags:
   - name: Server
     description: |-
       For the operator, and for server administrators with a live session. Every operation is `NotFound` for other people.
-      Without `sign-in-url`, only SetDisabled, ListExternalPeople and the operations on link requests exist.
+      Without `sign-in-url`, only SetDisabled, ListExternalPeople and the operations on link requests and retractions exist.
   - name: Service
     description: Health probes and problem pages. No token is needed.
   - name: Sign-in
@@ -7317,6 +7317,205 @@ paths:
         - OutcomeUnknown
         - Refused
         - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/server/retractions:
+    get:
+      operationId: getRetractionList
+      tags:
+        - Server
+      summary: Read the size and date of the list of retractions
+      description: "`notices` is 0 until a list is loaded."
+      parameters:
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RetractionListView"
+              example:
+                notices: 68214
+                newestNotice: 2026-02-26
+                loadedAt: 2026-03-01T03:00:00.000Z
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetRetractionList
+      x-capability: nothing
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+    put:
+      operationId: loadRetractionList
+      tags:
+        - Server
+      summary: Load the Retraction Watch database
+      description: |-
+        The body is the CSV file that Crossref publishes. It is safe to repeat. After the response, every project's studies are
+        marked in the background. A file that is cut, foreign, or shorter or older than the loaded list is `ValidationFailed`, and changes nothing.
+        See `docs/operating/retractions.md`.
+
+        The body has at most 256 MiB.
+      parameters:
+        - name: force
+          in: query
+          description: Add the notices of a shorter or older file. The list keeps its size and date.
+          schema:
+            type: boolean
+            default: false
+      requestBody:
+        required: true
+        content:
+          text/csv:
+            schema:
+              type: string
+            example: |-
+              Record ID,RetractionDate,OriginalPaperDOI,OriginalPaperPubMedID,RetractionNature
+              1,2/26/2026 0:00,10.5555/trial.7,0,Retraction
+          text/tab-separated-values:
+            schema:
+              type: string
+          application/x-research-info-systems:
+            schema:
+              type: string
+          application/octet-stream:
+            schema:
+              type: string
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RetractionLoadReceipt"
+              example:
+                list:
+                  notices: 68214
+                  newestNotice: 2026-02-26
+                  loadedAt: 2026-03-01T03:00:00.000Z
+                added: 212
+                changed: 3
+                unidentified: 5120
+                unreadable: 0
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `ValidationFailed`: The content is not valid.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: LoadRetractionList
+      x-capability: nothing
+      x-max-bytes: 268435456
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - ValidationFailed
         - Malformed
         - NotFound
         - StoreUnavailable
@@ -28662,6 +28861,14 @@ paths:
           schema:
             type: string
             format: uuid
+        - name: journal
+          in: query
+          description: |-
+            Lay the figure out for a journal: without its title, in pages of at most 875 by 1,013 pixels, whose text has 8 points
+            at 190 mm. Several pages are nested `svg` elements below each other, each with `data-page` and complete in itself.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -36050,6 +36257,14 @@ paths:
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
+        - name: journal
+          in: query
+          description: |-
+            Lay the figure out for a journal: without its title, in pages of at most 875 by 1,013 pixels, whose text has 8 points
+            at 190 mm. Several pages are nested `svg` elements below each other, each with `data-page` and complete in itself.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -36156,6 +36371,14 @@ paths:
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
+        - name: journal
+          in: query
+          description: |-
+            Lay the figure out for a journal: without its title, in pages of at most 875 by 1,013 pixels, whose text has 8 points
+            at 190 mm. Several pages are nested `svg` elements below each other, each with `data-page` and complete in itself.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -38418,6 +38641,14 @@ paths:
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
+        - name: journal
+          in: query
+          description: |-
+            Lay the figure out for a journal: without its title, in pages of at most 875 by 1,013 pixels, whose text has 8 points
+            at 190 mm. Several pages are nested `svg` elements below each other, each with `data-page` and complete in itself.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -38524,6 +38755,14 @@ paths:
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
+        - name: journal
+          in: query
+          description: |-
+            Lay the figure out for a journal: without its title, in pages of at most 875 by 1,013 pixels, whose text has 8 points
+            at 190 mm. Several pages are nested `svg` elements below each other, each with `data-page` and complete in itself.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -38630,6 +38869,14 @@ paths:
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
+        - name: journal
+          in: query
+          description: |-
+            Lay the figure out for a journal: without its title, in pages of at most 875 by 1,013 pixels, whose text has 8 points
+            at 190 mm. Several pages are nested `svg` elements below each other, each with `data-page` and complete in itself.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -45922,6 +46169,8 @@ components:
         - `stageNotCompleted`: The stage is not completed.
         - `oneChange`: A change request holds exactly one command, for the stage in its path.
         - `invalidAnalysis`: The settings of the analysis do not fit together.
+        - `invalidGradeTable`: The settings of the summary of findings do not fit together.
+        - `invalidRating`: The rating does not follow the rules of GRADE.
         - `notAUuid`: This cell must hold an id (a UUID).
         - `notADecision`: A decision is include, exclude or <clear>.
         - `stageNotFound`: This project has no such stage.
@@ -45953,6 +46202,7 @@ components:
         - `unknownColumn`: A requested column is not in the file.
         - `tooManyColumns`: The file exceeds the import column limit.
         - `tooManyRows`: The file exceeds the import row limit.
+        - `lessThanLoaded`: The file is shorter or older than the loaded list of retractions.
         - `cellTooLarge`: A cell exceeds the size limit; a quotation mark may be missing.
         - `strayQuote`: A quotation mark inside a cell must be doubled.
         - `unterminatedQuote`: A quoted cell has no closing quotation mark.
@@ -46108,6 +46358,8 @@ components:
         - stageNotCompleted
         - oneChange
         - invalidAnalysis
+        - invalidGradeTable
+        - invalidRating
         - notAUuid
         - notADecision
         - stageNotFound
@@ -46139,6 +46391,7 @@ components:
         - unknownColumn
         - tooManyColumns
         - tooManyRows
+        - lessThanLoaded
         - cellTooLarge
         - strayQuote
         - unterminatedQuote
@@ -50809,6 +51062,10 @@ components:
           type: boolean
           description: With `workloadChanged`, for administrators. The person in `subjectId` joined under the name of another
             member.
+        retraction:
+          type: boolean
+          description: With `workloadChanged`, for administrators. The server's list of retractions names the study in `studyId`,
+            which the review has included.
         consensus:
           $ref: "#/components/schemas/RecordedConsensus"
           description: With `workloadChanged`. A colleague recorded or reopened a consensus on the caller's vote or extraction, in
@@ -54832,6 +55089,59 @@ components:
             - "null"
           description: The reopened task starts from its last saved resolution, instead of from nothing.
       additionalProperties: false
+    RetractionListView:
+      type: object
+      description: The server's copy of the Retraction Watch database.
+      required:
+        - notices
+      properties:
+        notices:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The rows of the latest whole file.
+        newestNotice:
+          type: string
+          maxLength: 10
+          x-max-bytes: 10
+          description: The date of that file's newest notice.
+        loadedAt:
+          type: string
+          format: date-time
+          description: When a whole file last changed the list.
+    RetractionLoadReceipt:
+      type: object
+      description: What a load did.
+      required:
+        - list
+        - added
+        - changed
+        - unidentified
+        - unreadable
+      properties:
+        list:
+          $ref: "#/components/schemas/RetractionListView"
+          description: The list afterwards.
+        added:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Notices that are new, or that now name another paper.
+        changed:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Notices whose nature, date or own DOI is different now.
+        unidentified:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Notices without the DOI or PMID of their paper. They match no study.
+        unreadable:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Rows without a Record ID or a known RetractionNature, or with too many cells. They are left out.
     RetrievalRequest:
       type: object
       description: A new retrieval status.

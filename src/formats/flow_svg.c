@@ -19,7 +19,7 @@ struct diagram {
     struct evd_strip *lists; /* for a journal: below the boxes, the parts of counts that have more than `most_parts` */
     size_t most_parts;
     int box_width, included_width, padding, gap, indent, heading_height;
-    int text_inset;                            /* how much narrower than its box a line is */
+    int text_width, included_text_width;
     struct evd_svg_block boxes[ROWS][COLUMNS]; /* one without text is not drawn */
     int left[COLUMNS], top[ROWS + 1];
     bool has_previous, has_other;
@@ -133,7 +133,8 @@ static void fill(struct diagram *diagram) {
         if (box->height == 0) {
             const char *heading =
                 line->column == MAIN_SIDE ? "Records removed before screening" : "Records identified from";
-            box->width = width_of(diagram, line->row, line->column) - diagram->text_inset;
+            box->width =
+                line->row >= INCLUDED && line->column == MAIN ? diagram->included_text_width : diagram->text_width;
             evd_buffer_init(&box->markup, diagram->out->arena, EVD_KIB);
             if (indent > 0) evd_svg_paragraph(box, 0, evd_text_from(heading), ":");
         }
@@ -226,7 +227,7 @@ static void draw_heading(const struct diagram *diagram, enum column column, cons
         draw_band(out, length, colour, label);
         return;
     }
-    int room = length - 2 * diagram->padding, lines = evd_plot_paragraph_width(label) > room ? 2 : 1;
+    int room = length - 2 * PADDING - diagram->gap, lines = evd_plot_paragraph_width(label) > room ? 2 : 1;
     evd_buffer_print(out, "<rect width=\"%d\" height=\"%d\" rx=\"8\" fill=\"%s\"/>", length, diagram->heading_height,
                      colour);
     evd_plot_paragraph(out, length / 2.0, (diagram->heading_height - lines * EVD_SVG_LINE_HEIGHT) / 2, room,
@@ -285,7 +286,7 @@ static void draw_diagram(const struct diagram *diagram, bool is_complete) {
 
 static void write_diagram(const struct evd_flow *flow, int text_width, struct evd_buffer *out) {
     struct diagram diagram = diagram_of(flow, out);
-    diagram.text_inset = BOX_WIDTH - text_width;
+    diagram.text_width = diagram.included_text_width = text_width;
     fill(&diagram);
     lay_out(&diagram);
     evd_svg_begin(whole_width(&diagram), whole_height(&diagram, flow->complete), EVD_TEXT(TITLE), EVD_TEXT(""), out);
@@ -316,7 +317,8 @@ static struct diagram narrow_diagram(const struct evd_flow *flow, size_t most_pa
         diagram.indent = NARROW_INDENT;
         diagram.heading_height = BAND + EVD_SVG_LINE_HEIGHT;
     }
-    diagram.text_inset = diagram.box_width - evd_plot_text_room(diagram.box_width - 2 * diagram.padding);
+    diagram.text_width = (diagram.box_width - 2 * diagram.padding) * 7 / 8;
+    diagram.included_text_width = (diagram.included_width - 2 * diagram.padding) * 5 / 6;
     fill(&diagram);
     lay_out(&diagram);
     return diagram;

@@ -12,8 +12,9 @@ enum {
     MIN_AXIS_LENGTH = 250,
     MAX_AXIS_LENGTH = 420,
     NARROW_MIN_LABEL_WIDTH = 110,
+    NARROW_USUAL_LABEL_WIDTH = 130,
     NARROW_MAX_ARM_NAME_WIDTH = 104,
-    NARROW_MIN_AXIS_LENGTH = 170,
+    NARROW_MIN_AXIS_LENGTH = 140,
     WEIGHT_WIDTH = 60,
     PREDICTION_MIN_ROWS = 3
 };
@@ -146,13 +147,15 @@ static void place_columns(struct evd_forest_layout *layout, struct widths *width
     int bias_columns = (int)columns->bias_count;
     int bias_width = bias_columns > 0 ? FOREST_GAP + (int)fmax(bias_columns, 2) * FOREST_BIAS_WIDTH : 0;
     int weight_width = layout->heading.weight != NULL ? WEIGHT_WIDTH : 0;
-    widths->effect += widths->effect / 10; /* in a wide fallback font, long numbers would touch an arrow */
+    /* In a wide fallback font, long numbers would touch an arrow. */
+    widths->effect += widths->effect / (columns->is_narrow ? 20 : 10);
     int x = place_label_and_arms(layout, widths, (int)fmin(widths->label, MAX_LABEL_WIDTH));
     int room = (columns->is_narrow ? EVD_STRIP_MAX_WIDTH : USUAL_WIDTH) - x - FOREST_GAP - FOREST_GAP / 2 -
                widths->effect - weight_width - bias_width - FOREST_MARGIN;
     if (columns->is_narrow && columns->has_plot && room < MIN_AXIS_LENGTH) {
-        /* The labels give what the axis needs, and half of what it would like. */
-        double wanted = fmax(NARROW_MIN_AXIS_LENGTH - room, (MIN_AXIS_LENGTH - room) / 2.0);
+        /* The labels give what the axis needs, and if they are long, half of what it would like. */
+        double wanted = fmax(NARROW_MIN_AXIS_LENGTH - room,
+                             fmin((MIN_AXIS_LENGTH - room) / 2.0, layout->label_width - NARROW_USUAL_LABEL_WIDTH));
         int given = (int)fmin(wanted, layout->label_width - NARROW_MIN_LABEL_WIDTH);
         x = place_label_and_arms(layout, widths, layout->label_width - given);
         room += given;
