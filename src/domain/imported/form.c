@@ -1,0 +1,190 @@
+#include "domain/imported/parts.h"
+
+#include <assert.h>
+
+struct draft {
+    const struct evd_imported_review *review;
+    struct evd_arena *arena;
+    struct evd_question *questions;
+    size_t count;
+    struct evd_text section; /* for the next question */
+};
+
+static struct evd_question *add(struct draft *draft, struct evd_question question) {
+    question.section = draft->section;
+    draft->section = (struct evd_text){0};
+    draft->questions[draft->count] = question;
+    return &draft->questions[draft->count++];
+}
+
+static struct evd_text label_of(struct evd_text name) {
+    name = evd_text_trim(name);
+    return name.size_bytes == 0 ? EVD_TEXT("Unnamed") : evd_text_cut(name, EVD_LIMIT_RESULT_NAME_BYTES);
+}
+
+/* Characteristics. */
+
+struct column {
+    bool is_used, is_text;
+    struct evd_question_option *options;
+    size_t option_count;
+};
+
+static void add_choice(struct draft *draft, struct column *column, struct evd_uuid_map *seen,
+                       const struct evd_imported_value *value) {
+    const struct evd_term term = evd_term_of(value->text, draft->arena);
+    const struct evd_text parts[] = {{(const char *)&value->characteristic, sizeof value->characteristic},
+                                     evd_uuid_part(&term.key)};
+    const evd_uuid key = evd_uuid_derive("choice", parts, 2);
+    if (evd_uuid_map_get(seen, key) != NULL) return;
+    column->is_text = column->option_count == EVD_LIMIT_OPTIONS || term.name.size_bytes > EVD_LIMIT_NAME_BYTES;
+    if (column->is_text) return;
+    if (column->options == NULL)
+        column->options = EVD_NEW_ARRAY(draft->arena, struct evd_question_option, EVD_LIMIT_OPTIONS);
+    evd_uuid_map_put(seen, key, column);
+    column->options[column->option_count] = (struct evd_question_option){
+        .id = evd_text_print(draft->arena, "option%zu", column->option_count + 1), .label = term.name};
+    column->option_count++;
+}
+
+static void add_characteristics(struct draft *draft) {
+    const struct evd_imported_review *review = draft->review;
+    struct column *columns = EVD_NEW_ARRAY(draft->arena, struct column, review->characteristic_count);
+    struct evd_uuid_map seen;
+    evd_uuid_map_init(&seen, draft->arena, review->study_count + EVD_LIMIT_OPTIONS);
+    for (size_t at = 0; at < review->study_count; at++) {
+        const struct evd_imported_study *study = &review->studies[at];
+        for (size_t i = 0; study->status == EVD_IMPORTED_INCLUDED && i < study->value_count; i++) {
+            const struct evd_imported_value *value = &study->values[i];
+            struct column *column = &columns[value->characteristic];
+            if (evd_text_trim(value->text).size_bytes == 0) continue;
+            column->is_used = true;
+            if (review->characteristics[value->characteristic].kind == EVD_QUESTION_CHOICE && !column->is_text)
+                add_choice(draft, column, &seen, value);
+        }
+    }
+    draft->section = EVD_TEXT("The study");
+    for (size_t i = 0; i < review->characteristic_count; i++) {
+        if (!columns[i].is_used) continue;
+        struct evd_question question = {.id = evd_text_print(draft->arena, "characteristic%zu", i + 1),
+                                        .label = label_of(review->characteristics[i].label),
+                                        .kind = evd_name_of(review->characteristics[i].kind),
+                                        .options = {columns[i].options, columns[i].option_count}};
+        if (columns[i].is_text || question.kind.value == 0)
+            question = (struct evd_question){
+                .id = question.id, .label = question.label, .kind = evd_name_of(EVD_QUESTION_TEXT)};
+        (void)add(draft, question);
+    }
+}
+
+/* Outcome tables. */
+
+static void list_outcomes(const struct draft *draft, struct evd_question *list) {
+    const struct evd_imported_review *review = draft->review;
+    struct evd_question_option *options = EVD_NEW_ARRAY(draft->arena, struct evd_question_option, EVD_LIMIT_OPTIONS);
+    struct evd_uuid_map seen;
+    size_t count = 0;
+    evd_uuid_map_init(&seen, draft->arena, review->outcome_count + 1);
+    for (size_t i = 0; i < review->outcome_count && count + list->options.count < EVD_LIMIT_OPTIONS; i++) {
+        const struct evd_imported_outcome *each = &review->outcomes[i];
+        const struct evd_term term = evd_term_of(each->name, draft->arena);
+        if (evd_term_is_empty(term) || term.name.size_bytes > EVD_LIMIT_NAME_BYTES || each->format == 0 ||
+            evd_uuid_map_get(&seen, term.key) != NULL)
+            continue;
+        const struct evd_listed_outcome listed = {.type = evd_name_of(each->format),
+                                                  .unit = evd_text_cut(evd_text_trim(each->unit), EVD_LIMIT_NAME_BYTES),
+                                                  .direction = evd_name_of(each->better)};
+        evd_uuid_map_put(&seen, term.key, options);
+        options[count++] =
+            (struct evd_question_option){.id = evd_text_print(draft->arena, "outcome%zu", i + 1),
+                                         .label = term.name,
+                                         .outcome = evd_arena_copy(draft->arena, &listed, sizeof listed)};
+    }
+    for (size_t i = 0; i < list->options.count; i++)
+        options[count++] = list->options.items[i];
+    list->options.items = options;
+    list->options.count = count;
+}
+
+/* Returns the id of the unit of outcomes. */
+static struct evd_text add_tables(struct draft *draft, const struct evd_question *tables, size_t count) {
+    struct evd_text outcomes = {0};
+    draft->section = EVD_TEXT("Arms and results");
+    for (size_t i = 0; i < count; i++) {
+        struct evd_question *question = add(draft, tables[i]);
+        const enum evd_measure measure = evd_question_measure(question);
+        if (measure == EVD_MEASURE_DESIGN) question->required = false; /* few files state it */
+        if (measure == EVD_MEASURE_LISTED_OUTCOME) list_outcomes(draft, question);
+        if (measure == EVD_MEASURE_OUTCOME) outcomes = question->id;
+        question->max_length = 0;
+    }
+    assert(outcomes.size_bytes > 0);
+    return outcomes;
+}
+
+/* Risk of bias. */
+
+#define JUDGEMENT(name) (1U << EVD_JUDGEMENT_##name)
+
+/* The whole scale of the tool that the judgements suggest, so that later studies can be judged on it. */
+static unsigned scale_of(unsigned used) {
+    const unsigned robins = JUDGEMENT(MODERATE) | JUDGEMENT(SERIOUS) | JUDGEMENT(CRITICAL);
+    if ((used & robins) != 0) return used | JUDGEMENT(LOW) | robins | JUDGEMENT(NO_INFORMATION);
+    if ((used & JUDGEMENT(SOME_CONCERNS)) != 0) return used | JUDGEMENT(LOW) | JUDGEMENT(HIGH);
+    return used | JUDGEMENT(LOW) | JUDGEMENT(UNCLEAR) | JUDGEMENT(HIGH);
+}
+
+static struct evd_question judgement_question(unsigned scale, struct evd_arena *arena) {
+    static const char *const ids[EVD_JUDGEMENTS] = {"",     "low",     "someConcerns", "unclear",      "moderate",
+                                                    "high", "serious", "critical",     "noInformation"};
+    struct evd_question question = {.kind = evd_name_of(EVD_QUESTION_CHOICE),
+                                    .options.items = EVD_NEW_ARRAY(arena, struct evd_question_option, EVD_JUDGEMENTS)};
+    for (enum evd_judgement each = EVD_JUDGEMENT_LOW; (size_t)each < EVD_JUDGEMENTS; each++)
+        if ((scale & 1U << each) != 0)
+            question.options.items[question.options.count++] = (struct evd_question_option){
+                .id = evd_text_from(ids[each]), .label = evd_text_from(evd_judgement_name(each))};
+    return question;
+}
+
+static void add_bias(struct draft *draft, struct evd_text outcomes) {
+    const struct evd_imported_review *review = draft->review;
+    bool *is_used = EVD_NEW_ARRAY(draft->arena, bool, review->bias_domain_count), is_by_outcome = false;
+    bool has_overall = false;
+    unsigned used = 0;
+    for (size_t at = 0; at < review->study_count; at++) {
+        const struct evd_imported_study *study = &review->studies[at];
+        for (size_t i = 0; study->status == EVD_IMPORTED_INCLUDED && i < study->judgement_count; i++) {
+            is_used[study->judgements[i].domain] = true;
+            is_by_outcome |= study->judgements[i].outcome != EVD_IMPORTED_NONE;
+            used |= 1U << evd_judgement_of(&(struct evd_question_option){.label = study->judgements[i].judgement});
+        }
+    }
+    struct evd_question question = judgement_question(scale_of(used), draft->arena);
+    if (is_by_outcome) question.unit = outcomes;
+    draft->section = EVD_TEXT("Risk of bias");
+    for (size_t i = 0; i < review->bias_domain_count; i++) {
+        const bool is_overall = review->bias_domains[i].is_overall;
+        if (!is_used[i] || (is_overall && has_overall)) continue;
+        has_overall |= is_overall;
+        question.id = evd_text_print(draft->arena, "bias%zu", i + 1);
+        question.label = label_of(review->bias_domains[i].name);
+        question.measures = evd_name_of(is_overall ? EVD_MEASURE_BIAS_OVERALL : EVD_MEASURE_BIAS_DOMAIN);
+        (void)add(draft, question);
+        (void)add(draft, (struct evd_question){.id = evd_text_print(draft->arena, "bias%zu.support", i + 1),
+                                               .label = evd_text_print(draft->arena, EVD_TEXT_FMT ": reasons",
+                                                                       EVD_TEXT_ARG(question.label)),
+                                               .kind = evd_name_of(EVD_QUESTION_TEXT),
+                                               .unit = question.unit});
+    }
+}
+
+struct evd_form_version evd_imported_form(const struct evd_imported_review *review, const struct evd_question *tables,
+                                          size_t table_count, struct evd_arena *arena) {
+    const size_t most = review->characteristic_count + table_count + 2 * review->bias_domain_count;
+    struct draft draft = {
+        .review = review, .arena = arena, .questions = EVD_NEW_ARRAY(arena, struct evd_question, most)};
+    assert(most <= EVD_LIMIT_QUESTIONS); /* the readers keep to EVD_IMPORTED_QUESTIONS */
+    add_characteristics(&draft);
+    add_bias(&draft, add_tables(&draft, tables, table_count));
+    return (struct evd_form_version){.seq = 1, .questions = {draft.questions, draft.count}};
+}

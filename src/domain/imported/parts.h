@@ -1,0 +1,20 @@
+/* The steps of evd_imported_project_plan. */
+#ifndef EVIDENCED_SRC_DOMAIN_IMPORTED_PARTS_H
+#define EVIDENCED_SRC_DOMAIN_IMPORTED_PARTS_H
+
+#include "evidenced/domain/analysis/form_data.h"
+#include "evidenced/domain/imported/project.h"
+
+/** The form: the characteristics of the included studies, the outcome tables, and the domains that are judged. */
+struct evd_form_version evd_imported_form(const struct evd_imported_review *review, const struct evd_question *tables,
+                                          size_t table_count, struct evd_arena *arena);
+
+/** Sets the plan and the totals: of the file's analyses, or else of those that the data suggest. */
+void evd_imported_analyses_plan(struct evd_imported_project *project, const struct evd_review_data *data,
+                                struct evd_arena *arena, struct evd_arena *scratch);
+
+/** Copies the texts to the arena. */
+void evd_imported_project_omit(struct evd_imported_project *project, struct evd_imported_omission omission,
+                               struct evd_arena *arena);
+
+#endif
