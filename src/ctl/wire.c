@@ -200,8 +200,9 @@ static void set_target(struct exchange *exchange) {
 
 static void set_body(struct exchange *exchange) {
     const struct evd_ctl_call *call = exchange->call;
-    if (strcmp(call->method, "DELETE") == 0) SET(exchange, CURLOPT_CUSTOMREQUEST, call->method);
-    if (strcmp(call->method, "POST") != 0) return;
+    bool is_put = strcmp(call->method, "PUT") == 0;
+    if (is_put || strcmp(call->method, "DELETE") == 0) SET(exchange, CURLOPT_CUSTOMREQUEST, call->method);
+    if (!is_put && strcmp(call->method, "POST") != 0) return;
     SET(exchange, CURLOPT_POST, 1L);
     if (call->is_file) {
         SET(exchange, CURLOPT_READFUNCTION, on_send);

@@ -246,6 +246,8 @@ void bench_furnish_imported(struct bench_process *process, unsigned rows, struct
 /** Makes a backup beside the daemon's data, under a number not used before. */
 void bench_process_back_up(const struct bench_process *process, unsigned number);
 
+void bench_process_load_retractions(const struct bench_process *process, const char *file);
+
 /** A person's token. To be freed. */
 char *bench_process_token(const struct bench_process *process, unsigned who);
 
@@ -356,6 +358,9 @@ void bench_long_reads(const struct bench_setting *setting);
 
 /** Measure the backup rows, on a daemon of their own. Nothing on MongoDB. */
 void bench_backups(const struct bench_setting *setting);
+
+/** Measure the retractions rows, on a daemon of their own. */
+void bench_retractions(const struct bench_setting *setting);
 
 /** Measure the import-scale rows, on a daemon of their own. */
 void bench_import_scale(const struct bench_setting *setting);

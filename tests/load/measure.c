@@ -93,6 +93,7 @@ bool bench_measure(const struct bench_setting *setting) {
     bench_files(setting);
     bench_long_reads(setting);
     bench_backups(setting);
+    bench_retractions(setting);
     bench_export_scale(setting);
     return true;
 }

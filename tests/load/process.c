@@ -127,7 +127,7 @@ static bool run_ctl(const struct bench_process *process, const char *verb, const
     pid_t pid = fork();
     if (pid < 0) bench_fail("no process: %s", strerrordesc_np(errno));
     if (pid == 0) {
-        (void)execl(program, program, verb, "--control", process->daemon.control, first, second, (char *)NULL);
+        (void)execl(program, program, verb, first, second, "--control", process->daemon.control, (char *)NULL);
         _exit(127);
     }
     while (waitpid(pid, &status, 0) < 0)
@@ -143,6 +143,10 @@ void bench_process_back_up(const struct bench_process *process, unsigned number)
     char directory[FILE_BYTES];
     (void)snprintf(directory, sizeof directory, "%s/backup-%u", process->daemon.directory, number);
     if (!run_ctl(process, "backup", directory, "--json")) bench_fail("the backup failed");
+}
+
+void bench_process_load_retractions(const struct bench_process *process, const char *file) {
+    if (!run_ctl(process, "retractions", "load", file)) bench_fail("the list of retractions was not loaded");
 }
 
 char *bench_process_token(const struct bench_process *process, unsigned who) {

@@ -84,6 +84,8 @@ static const struct target {
                {"files-save-p99", "relative to no upload", RATIO, false, 3},
                {"report-save-p99", "relative to no reports", RATIO, false, 3},
                {"backup-save-p99", "relative to no backup", RATIO, false, 3},
+               {"retractions-save-p99", "relative to no load of retractions", RATIO, false, 3},
+               {"retractions-memory", "MiB", VALUE, false, 400},
                {"files-memory", "MiB", VALUE, false, 300},
                {"lock-repeat", "per second", VALUE, true, 500000},
                {"resident-idle", "MiB", VALUE, false, 40}};

@@ -1,6 +1,8 @@
-// What a server administrator can do to an account. Read `/v1/server` and `/v1/server/people` with `client.reads`.
+// What a server administrator can do to an account, and to the list of retractions. Read `/v1/server` and `/v1/server/people` with `client.reads`.
 import { attempt, type Fate, type Patience } from './attempts.js';
 import { pathOf, type Wire } from './wire.js';
+
+const LOAD_MS = 60 * 60_000;
 
 export class Server {
   readonly #wire: Wire;
@@ -21,6 +23,12 @@ export class Server {
   setDisabled(investigator: string, disabled: boolean, options: Patience = {}): Promise<Fate> {
     const path = pathOf('/v1/server/people/{investigator}/disabled', { investigator });
     return attempt(this.#wire, { method: 'POST', path, body: JSON.stringify({ disabled }) }, options);
+  }
+
+  /** Load the Retraction Watch database. Repeating it is safe. The body is a RetractionLoadReceipt. */
+  loadRetractions(file: Blob, { force, ...options }: Patience & { force?: boolean } = {}): Promise<Fate> {
+    const path = `/v1/server/retractions${force ? '?force=true' : ''}`, headers = { 'Content-Type': 'text/csv' };
+    return attempt(this.#wire, { method: 'PUT', path, headers, body: file, attemptMs: LOAD_MS }, options);
   }
 
   setCreator(investigator: string, granted: boolean, options: Patience = {}): Promise<Fate> {

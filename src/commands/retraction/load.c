@@ -113,10 +113,11 @@ static struct evd_outcome refuse_misfit(struct evd_call *call, const struct evd_
     switch (evd_retraction_file_fit(file, list)) {
     case EVD_RETRACTIONS_FIT: return evd_ok();
     case EVD_RETRACTIONS_FEWER:
-        refusal.message = evd_text_print(evd_call_arena(call),
-                                         "The file has %lld notices and the loaded list has %lld, so it may be cut. "
-                                         "Download it again, or use `force` to add its notices to the list.",
-                                         (long long)file->rows, (long long)list->rows);
+        refusal.message =
+            evd_text_print(evd_call_arena(call),
+                           "The file has fewer notices than the loaded list (%lld against %lld), so it may be cut. "
+                           "Download it again, or use `force` to add its notices to the list.",
+                           (long long)file->rows, (long long)list->rows);
         break;
     case EVD_RETRACTIONS_OLDER:
         refusal.message = evd_text_print(evd_call_arena(call),

@@ -4,6 +4,7 @@
 #include "evidenced/domain/imported/origin.h"
 #include "evidenced/domain/people/authority.h"
 #include "evidenced/domain/references/retraction.h"
+#include "evidenced/domain/references/retraction_list.h"
 #include "evidenced/domain/references/study_fields.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/screening/screening.h"
@@ -196,6 +197,9 @@ static void add_included(struct evd_study_checks *studies, const struct evd_stud
     included->id = study->base.id;
     evd_check_record_registrations(studies->checks, study);
     if (evd_reference_is_retracted(&row)) included->retraction = "Its record says so.";
+    if (evd_mark_is_listed(study->retraction))
+        included->retraction =
+            evd_text_print(studies->checks->arena, EVD_TEXT_FMT ".", EVD_TEXT_ARG(study->retraction)).bytes;
     included->has_concern = study->concern.size_bytes > 0;
     *studies->next_included = included;
     studies->next_included = &included->next;

@@ -41,6 +41,7 @@ const NOTICES: Partial<Record<Schemas['NoticeKind'], (stage: string) => NoticeTe
 export function noticeText(notice: Notice, stages: Schemas['StageView'][], result?: string): NoticeText {
   const name = stages.find(({ id, formId, profileId }) => [id, formId, profileId].includes(notice.subjectId))?.name;
   const stage = name && notice.subjectId ? `“${name}”` : 'A stage';
+  if (notice.retraction) return { sentence: 'A study of this review has been retracted', path: 'retractions' };
   if (notice.namesake) return { sentence: notice.message, path: 'team' };
   if (notice.consensus) {
     const subject = notice.consensus.decisionId ? 'the votes' : 'the final answers';

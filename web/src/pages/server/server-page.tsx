@@ -7,6 +7,7 @@ import { Card, Empty, Loaded, Page } from '../../ui/layout';
 import { useRead } from '../../api/query';
 import { LinkRequestsCard } from './link-requests-card';
 import { PersonRow, type Person } from './person-row';
+import { RetractionsCard } from './retractions-card';
 import { StorageCard } from './storage-card';
 
 const SHOWN = 50;
@@ -35,6 +36,7 @@ export function ServerPage({ client, me }: User) {
             <>
               <LinkRequestsCard client={client} />
               <StorageCard server={value.server} />
+              <RetractionsCard client={client} />
               <Card title="People">
                 <Field label="Find by name or id">
                   <input type="search" value={search} onInput={(event) => setSearch(event.currentTarget.value)} />
