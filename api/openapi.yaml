@@ -46166,6 +46166,7 @@ components:
         - `screeningClosed`: Screening is closed in this stage. Reopen it before you change the profile, the required inclusion or the order.
         - `recallTarget`: A recall target is a decimal from 0.5 to 0.999, with at most three places.
         - `notClearable`: Only formId, profileId, requiresInclude and maxUnfinishedStudies can be cleared, and not while they are also set.
+        - `noUpdate`: The project is not updating a version.
         - `stageNotCompleted`: The stage is not completed.
         - `oneChange`: A change request holds exactly one command, for the stage in its path.
         - `invalidAnalysis`: The settings of the analysis do not fit together.
@@ -46355,6 +46356,7 @@ components:
         - screeningClosed
         - recallTarget
         - notClearable
+        - noUpdate
         - stageNotCompleted
         - oneChange
         - invalidAnalysis
@@ -47768,6 +47770,9 @@ components:
           items:
             $ref: "#/components/schemas/FlowPart"
           description: By source or reason; largest first.
+        unknown:
+          type: boolean
+          description: Neither counted nor entered, so `n` is no number to report.
     FlowPart:
       type: object
       description: The share of one source or reason.
