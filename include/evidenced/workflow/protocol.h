@@ -1,4 +1,4 @@
-/* Reading a review's protocol at a cut. It holds nobody's votes or answers, so it is the same for every reader. */
+/* Reading a review's protocol at a cut. It holds no votes or answers, and does not say when the work began. */
 #ifndef EVIDENCED_WORKFLOW_PROTOCOL_H
 #define EVIDENCED_WORKFLOW_PROTOCOL_H
 

@@ -1,0 +1,32 @@
+/* The protocol's entries and searches. Pure. */
+#ifndef EVIDENCED_DOMAIN_PROTOCOL_H
+#define EVIDENCED_DOMAIN_PROTOCOL_H
+
+#include "evidenced/domain/outcome.h"
+#include "evidenced/domain/protocol/views.h"
+
+evd_uuid evd_protocol_entry_id(evd_uuid project, evd_uuid subject, int64_t seq);
+
+/** NULL if the subject has no entry. `head` may be NULL. */
+const struct evd_protocol_subject *evd_protocol_subject_find(const struct evd_protocol_head *head, evd_uuid subject);
+
+/** The bytes of its texts, which count towards EVD_LIMIT_PROTOCOL_BYTES. */
+int64_t evd_protocol_entry_size(const struct evd_protocol_entry *entry);
+
+/** Notes statements that contradict each other, and a search date that does not exist or is after the entry. */
+void evd_protocol_entry_check(const struct evd_protocol_entry *entry, struct evd_errors *errors);
+
+/** Does the step count records that a search of a named source found? */
+bool evd_step_has_search(const struct evd_external_step *step);
+
+/**
+ * Join the items that belong to one search, in place, and return how many are left. They arrive oldest first, one for
+ * each import, external step and stated search.
+ *
+ * Two of one source are one search if their details do not contradict each other, one of them adds nothing to the
+ * other, and they have the same date or are files that were imported within a day. An external step without details
+ * belongs to any search of its source. The search has the id of the item with the details.
+ */
+size_t evd_searches_join(struct evd_protocol_search *items, size_t count, struct evd_arena *arena);
+
+#endif

@@ -1,0 +1,330 @@
+#include "evidenced/domain/protocol/amendment.h"
+
+#include "evidenced/base/arena.h"
+#include "evidenced/base/buffer.h"
+#include "evidenced/domain/analysis/plan.h"
+#include "evidenced/records/bson.h"
+
+#include <assert.h>
+
+enum { SHOWN_BYTES = 2000, EXPECTED_LINES = 64 };
+
+/* What a change says, while it is written. */
+struct wording {
+    struct evd_buffer summary, before, after;
+};
+
+static struct wording wording_new(struct evd_arena *arena) {
+    struct wording wording;
+    evd_buffer_init(&wording.summary, arena, 0);
+    evd_buffer_init(&wording.before, arena, 0);
+    evd_buffer_init(&wording.after, arena, 0);
+    return wording;
+}
+
+static void separate(struct evd_buffer *out, const char *separator) {
+    if (out->size_bytes > 0) evd_buffer_add_text(out, evd_text_from(separator));
+}
+
+static void add_line(struct evd_buffer *out, const char *label, struct evd_text text) {
+    if (text.size_bytes == 0) return;
+    separate(out, "\n");
+    evd_buffer_print(out, "%s" EVD_TEXT_FMT, label, EVD_TEXT_ARG(text));
+}
+
+static struct evd_text shortened(const struct evd_buffer *buffer) {
+    const struct evd_text whole = evd_buffer_text(buffer), part = evd_text_cut(whole, SHOWN_BYTES);
+    if (whole.size_bytes == 0) return (struct evd_text){0};
+    return part.size_bytes == whole.size_bytes ? whole
+                                               : evd_text_print(buffer->arena, EVD_TEXT_FMT "…", EVD_TEXT_ARG(part));
+}
+
+static struct evd_protocol_change change_of(enum evd_amendment_kind kind, const struct evd_record *record,
+                                            evd_uuid subject, const struct wording *wording) {
+    return (struct evd_protocol_change){.amendment = {.id = record->id,
+                                                      .kind = evd_name_of(kind),
+                                                      .subject = subject,
+                                                      .at = evd_stamp_ms(record->stamp),
+                                                      .stamp = record->stamp,
+                                                      .summary = shortened(&wording->summary),
+                                                      .before = shortened(&wording->before),
+                                                      .after = shortened(&wording->after)},
+                                        .scope = kind == EVD_AMENDED_QUESTION ? evd_uuid_nil() : subject};
+}
+
+/* "a", "a and b", "a, b and c". */
+static void add_series(struct evd_buffer *out, const char *const *items, size_t count) {
+    for (size_t i = 0; i < count; i++)
+        evd_buffer_print(out, "%s%s", i == 0 ? "" : i + 1 == count ? " and " : ", ", items[i]);
+}
+
+/* Lines. */
+
+/* Takes the first line off the text, and returns it trimmed. */
+static struct evd_text take_line(struct evd_text *text) {
+    assert(text->size_bytes > 0);
+    const char *end = memchr(text->bytes, '\n', text->size_bytes);
+    const struct evd_text line = {text->bytes, end == NULL ? text->size_bytes : (size_t)(end - text->bytes) + 1};
+    *text = (struct evd_text){text->bytes + line.size_bytes, text->size_bytes - line.size_bytes};
+    return evd_text_trim(line);
+}
+
+/* Adds the lines of `text` that `other` lacks. */
+static void add_own_lines(struct evd_buffer *out, struct evd_text text, struct evd_text other) {
+    struct evd_uuid_map known;
+    evd_uuid_map_init(&known, out->arena, EXPECTED_LINES);
+    while (other.size_bytes > 0) {
+        const struct evd_text line = take_line(&other);
+        evd_uuid_map_put(&known, evd_uuid_derive("line", &line, 1), out);
+    }
+    while (text.size_bytes > 0) {
+        const struct evd_text line = take_line(&text);
+        if (evd_uuid_map_get(&known, evd_uuid_derive("line", &line, 1)) == NULL) add_line(out, "", line);
+    }
+}
+
+/* Returns whether any line differs. */
+static bool compare_lines(struct wording *wording, struct evd_text before, struct evd_text after) {
+    size_t size_bytes = wording->before.size_bytes + wording->after.size_bytes;
+    add_own_lines(&wording->before, before, after);
+    add_own_lines(&wording->after, after, before);
+    return wording->before.size_bytes + wording->after.size_bytes > size_bytes;
+}
+
+/* The question. */
+
+struct evd_protocol_change evd_question_change(const struct evd_protocol_entry *before,
+                                               const struct evd_protocol_entry *after, unsigned *stated,
+                                               struct evd_arena *arena) {
+    assert(before->statements != NULL && after->statements != NULL);
+    const struct evd_protocol_statements *was = before->statements, *is = after->statements;
+    const struct {
+        const char *name, *label;
+        struct evd_text was, is;
+    } parts[] = {{"question", "Question: ", was->question, is->question},
+                 {"population", "Population: ", was->population, is->population},
+                 {"intervention", "Intervention: ", was->intervention, is->intervention},
+                 {"comparator", "Comparator: ", was->comparator, is->comparator}};
+    struct wording wording = wording_new(arena);
+    const char *changed[sizeof parts / sizeof *parts];
+    size_t count = 0;
+    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
+        const struct evd_text old = evd_text_trim(parts[i].was), new = evd_text_trim(parts[i].is);
+        if (old.size_bytes > 0) *stated |= 1U << i;
+        if ((*stated & 1U << i) == 0 || evd_text_equal(old, new)) continue;
+        changed[count++] = parts[i].name;
+        add_line(&wording.before, parts[i].label, old);
+        add_line(&wording.after, parts[i].label, new);
+    }
+    if (count > 0) {
+        evd_buffer_print(&wording.summary, "The review's ");
+        add_series(&wording.summary, changed, count);
+        evd_buffer_print(&wording.summary, " %s changed.", count == 1 ? "was" : "were");
+    }
+    return change_of(EVD_AMENDED_QUESTION, &after->base, after->subject, &wording);
+}
+
+/* The criteria. */
+
+static struct evd_text reason_lines(const struct evd_profile_definition *definition, struct evd_arena *arena) {
+    struct evd_buffer out;
+    evd_buffer_init(&out, arena, 0);
+    for (size_t i = 0; i < definition->reasons.count; i++)
+        add_line(&out, "Reason for exclusion: ", definition->reasons.items[i].label);
+    return evd_buffer_text(&out);
+}
+
+struct evd_protocol_change evd_criteria_change(const struct evd_profile_version *before,
+                                               const struct evd_profile_version *after, struct evd_text name,
+                                               struct evd_arena *arena) {
+    assert(before->definition != NULL && after->definition != NULL);
+    struct wording wording = wording_new(arena);
+    const char *changed[2];
+    size_t count = 0;
+    if (compare_lines(&wording, before->definition->criteria, after->definition->criteria))
+        changed[count++] = "criteria";
+    if (compare_lines(&wording, reason_lines(before->definition, arena), reason_lines(after->definition, arena)))
+        changed[count++] = "reasons for exclusion";
+    if (count > 0) {
+        evd_buffer_print(&wording.summary, "The ");
+        add_series(&wording.summary, changed, count);
+        evd_buffer_print(&wording.summary, " of “" EVD_TEXT_FMT "” were changed.", EVD_TEXT_ARG(name));
+    }
+    return change_of(EVD_AMENDED_CRITERIA, &after->base, after->profile, &wording);
+}
+
+/* The outcomes. */
+
+static void add_outcome(struct evd_buffer *out, const struct evd_question_option *option) {
+    const struct evd_listed_outcome *outcome = option->outcome;
+    add_line(out, "", evd_text_trim(option->label));
+    if (outcome == NULL) return;
+    if (outcome->unit.size_bytes > 0) evd_buffer_print(out, " (" EVD_TEXT_FMT ")", EVD_TEXT_ARG(outcome->unit));
+    for (size_t i = 0; i < outcome->times.count; i++)
+        evd_buffer_print(out, "%s" EVD_TEXT_FMT, i == 0 ? " at " : ", ", EVD_TEXT_ARG(outcome->times.items[i]));
+    if (outcome->direction.value != 0)
+        evd_buffer_print(out, "; %s is better", outcome->direction.value == EVD_BENEFIT_LOWER ? "lower" : "higher");
+}
+
+static struct evd_text outcome_lines(const struct evd_form_version *version, struct evd_arena *arena) {
+    struct evd_buffer out;
+    evd_buffer_init(&out, arena, 0);
+    for (size_t i = 0; i < version->questions.count; i++) {
+        const struct evd_question *question = &version->questions.items[i];
+        for (size_t at = 0; question->measures.value == EVD_MEASURE_LISTED_OUTCOME && at < question->options.count;
+             at++)
+            add_outcome(&out, &question->options.items[at]);
+    }
+    return evd_buffer_text(&out);
+}
+
+struct evd_protocol_change evd_outcomes_change(const struct evd_form_version *before,
+                                               const struct evd_form_version *after, struct evd_text name,
+                                               struct evd_arena *arena) {
+    struct wording wording = wording_new(arena);
+    if (compare_lines(&wording, outcome_lines(before, arena), outcome_lines(after, arena))) {
+        const char *verb = wording.before.size_bytes == 0  ? "added to"
+                           : wording.after.size_bytes == 0 ? "removed from"
+                                                           : "changed in";
+        evd_buffer_print(&wording.summary, "Outcomes were %s the form “" EVD_TEXT_FMT "”.", verb, EVD_TEXT_ARG(name));
+    }
+    return change_of(EVD_AMENDED_OUTCOMES, &after->base, after->form, &wording);
+}
+
+/* The analyses. */
+
+enum aspect { COMPARISON, OUTCOMES, TIMES, MEASURE, MODEL, SUBGROUPS, MODERATORS, STUDIES, ASPECT_COUNT };
+
+static const char *const aspect_names[ASPECT_COUNT] = {
+    [COMPARISON] = "comparison",      [OUTCOMES] = "outcomes",        [TIMES] = "time points",
+    [MEASURE] = "effect measure",     [MODEL] = "statistical model",  [SUBGROUPS] = "subgroups",
+    [MODERATORS] = "meta-regression", [STUDIES] = "choice of studies"};
+
+/* The members that make up the aspect, with defaults spelled out. */
+static struct evd_analysis_definition aspect_of(const struct evd_analysis_definition *whole, enum aspect aspect) {
+    struct evd_analysis_definition part = {.measure = evd_name_of(EVD_EFFECT_RR)};
+    switch (aspect) {
+    case COMPARISON:
+        part.intervention = whole->intervention;
+        part.comparator = whole->comparator;
+        break;
+    case OUTCOMES:
+        part.form = whole->form;
+        part.outcomes = whole->outcomes;
+        break;
+    case TIMES:
+        part.times = whole->times;
+        part.window = whole->window;
+        break;
+    case MEASURE:
+        part.measure = whole->measure;
+        part.score = whole->score;
+        part.ratio_of_means = whole->ratio_of_means;
+        break;
+    case MODEL:
+        part.model = evd_name_of(evd_analysis_model(whole));
+        part.hartung_knapp = whole->hartung_knapp;
+        part.peto = whole->peto;
+        part.mantel_haenszel_random = whole->mantel_haenszel_random;
+        part.three_level = whole->three_level;
+        part.experiments_apart = whole->experiments_apart;
+        if (whole->conventions.value == EVD_CONVENTIONS_REVMAN5) part.conventions = whole->conventions;
+        if (whole->shared_control.value == EVD_SHARED_CONTROL_COMBINED) part.shared_control = whole->shared_control;
+        break;
+    case SUBGROUPS:
+        if (whole->subgroup_question.size_bytes > 0) part.subgroup_question = whole->subgroup_question;
+        part.subgroups_by_bias = whole->subgroups_by_bias;
+        part.subgroups_within = whole->subgroups_within;
+        part.subgroups = whole->subgroups;
+        part.only_listed_subgroups = whole->only_listed_subgroups;
+        break;
+    case MODERATORS: part.moderators = whole->moderators; break;
+    case STUDIES:
+        part.without_high_risk = whole->without_high_risk;
+        part.exclusions = whole->exclusions;
+        break;
+    case ASPECT_COUNT: break;
+    }
+    return part;
+}
+
+static const char *model_name(const struct evd_analysis_definition *definition) {
+    static const char *const names[EVD_END_OF_pooling_model] = {
+        [EVD_POOLING_REML] = "random effects (REML)",
+        [EVD_POOLING_DERSIMONIAN_LAIRD] = "random effects (DerSimonian-Laird)",
+        [EVD_POOLING_INVERSE_VARIANCE] = "common effect (inverse variance)",
+        [EVD_POOLING_MANTEL_HAENSZEL] = "common effect (Mantel-Haenszel)"};
+    return names[evd_analysis_model(definition)];
+}
+
+/* The settings that have a short value. */
+static struct evd_text setting_lines(const struct evd_analysis_definition *definition, struct evd_arena *arena) {
+    struct evd_buffer out;
+    evd_buffer_init(&out, arena, 0);
+    for (size_t i = 0; i < definition->outcomes.count; i++)
+        add_line(&out, "Outcome: ", definition->outcomes.items[i]);
+    for (size_t i = 0; i < definition->times.count; i++)
+        add_line(&out, "Time: ", definition->times.items[i]);
+    add_line(&out, "Measure: ", evd_name_text(&evd_names_effect_measure, definition->measure));
+    add_line(&out, "Model: ", evd_text_from(model_name(definition)));
+    if (definition->hartung_knapp) add_line(&out, "", EVD_TEXT("Hartung-Knapp interval"));
+    if (definition->peto) add_line(&out, "", EVD_TEXT("Peto's method"));
+    if (definition->without_high_risk) add_line(&out, "", EVD_TEXT("Without studies at high risk of bias"));
+    for (size_t i = 0; i < definition->exclusions.count; i++)
+        add_line(&out, "A study is left out: ", definition->exclusions.items[i].reason);
+    return evd_buffer_text(&out);
+}
+
+/* Returns whether they differ. */
+static bool compare_analyses(struct wording *wording, const struct evd_analysis_definition *before,
+                             const struct evd_analysis_definition *after) {
+    struct evd_arena *arena = wording->summary.arena;
+    const char *changed[ASPECT_COUNT];
+    size_t count = 0;
+    for (enum aspect aspect = 0; aspect < ASPECT_COUNT; aspect++) {
+        const struct evd_analysis_definition was = aspect_of(before, aspect), is = aspect_of(after, aspect);
+        if (!evd_bson_equal(&evd_type_analysis_definition, &was, &is, arena)) changed[count++] = aspect_names[aspect];
+    }
+    if (count == 0) return false;
+    separate(&wording->summary, " ");
+    evd_buffer_print(&wording->summary, "The analysis “" EVD_TEXT_FMT "” was changed in its ",
+                     EVD_TEXT_ARG(after->name));
+    add_series(&wording->summary, changed, count);
+    evd_buffer_add_byte(&wording->summary, '.');
+    (void)compare_lines(wording, setting_lines(before, arena), setting_lines(after, arena));
+    return true;
+}
+
+static void add_sentence(struct wording *wording, const struct evd_analysis *analysis, const char *verb) {
+    separate(&wording->summary, " ");
+    evd_buffer_print(&wording->summary, "The analysis “" EVD_TEXT_FMT "” was %s.",
+                     EVD_TEXT_ARG(analysis->definition->name), verb);
+}
+
+struct evd_protocol_change evd_analyses_change(const struct evd_analysis_plan *before,
+                                               const struct evd_analysis_plan *after, struct evd_arena *arena) {
+    struct wording wording = wording_new(arena);
+    const struct evd_analysis *changed = NULL, *added = NULL;
+    for (size_t i = 0; i < before->analyses.count; i++) {
+        const struct evd_analysis *was = &before->analyses.items[i], *is = evd_analysis_find(after, was->id);
+        if (is != NULL && is->version == was->version) continue;
+        if (is == NULL) add_sentence(&wording, was, "removed");
+        if (is == NULL || compare_analyses(&wording, was->definition, is->definition)) changed = was;
+    }
+    for (size_t i = 0; i < after->analyses.count; i++) {
+        if (evd_analysis_find(before, after->analyses.items[i].id) != NULL) continue;
+        added = &after->analyses.items[i];
+        add_sentence(&wording, added, "added");
+    }
+    const struct evd_analysis *subject = changed != NULL ? changed : added;
+    if (subject == NULL) return (struct evd_protocol_change){0};
+    struct evd_protocol_change change = change_of(EVD_AMENDED_ANALYSIS, &after->base, subject->id, &wording);
+    change.scope = subject->definition->form;
+    change.adds_analysis = changed == NULL;
+    return change;
+}
+
+bool evd_change_is_amendment(const struct evd_protocol_change *change, evd_stamp began, evd_stamp planned) {
+    if (change->amendment.summary.size_bytes == 0 || began >= change->amendment.stamp) return false;
+    return !change->adds_analysis || planned < began;
+}

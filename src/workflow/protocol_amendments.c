@@ -1,0 +1,240 @@
+/* The amendments: first every change in the definitions' histories, then as much of the work as it takes to date them.
+ */
+#include "evidenced/base/buffer.h"
+#include "evidenced/domain/analysis/plan.h"
+#include "evidenced/domain/protocol/amendment.h"
+#include "evidenced/domain/protocol/protocol.h"
+#include "evidenced/domain/screening/blinding.h"
+#include "evidenced/domain/screening/screening.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/workflow/batch.h"
+#include "workflow/protocol_parts.h"
+
+#include <stdlib.h>
+
+/* A version of a definition may have a megabyte, and so counts for several records. */
+enum { BATCH_VERSIONS = 10, VERSION_WEIGHT = 10, EXPECTED_SCOPES = 16 };
+
+struct changes {
+    struct evd_protocol_reading *reading;
+    struct evd_buffer found; /* struct evd_protocol_change */
+    unsigned stated;
+    evd_stamp planned;
+    struct evd_uuid_map began; /* evd_stamp of the earliest work found, by profile or form; nil: by any */
+};
+
+static struct evd_protocol_change *changes_list(const struct changes *changes, size_t *ret_count) {
+    *ret_count = changes->found.size_bytes / sizeof(struct evd_protocol_change);
+    return (struct evd_protocol_change *)changes->found.bytes;
+}
+
+/* The histories. */
+
+struct history {
+    evd_collection in;
+    evd_uuid subject;
+    struct evd_text name;
+    int64_t last_seq;
+};
+
+static evd_uuid version_id(evd_uuid project, const struct history *history, int64_t seq) {
+    if (history->in == EVD_IN_PROTOCOL_ENTRY) return evd_protocol_entry_id(project, history->subject, seq);
+    if (history->in == EVD_IN_PROFILE_VERSION) return evd_profile_version_id_in(project, history->subject, seq);
+    if (history->in == EVD_IN_FORM_VERSION) return evd_form_version_id(project, history->subject, seq);
+    return evd_analysis_plan_id(project, seq);
+}
+
+static bool is_whole(evd_collection in, const void *version) {
+    if (version == NULL) return false;
+    if (in == EVD_IN_PROTOCOL_ENTRY) return ((const struct evd_protocol_entry *)version)->statements != NULL;
+    if (in == EVD_IN_PROFILE_VERSION) return ((const struct evd_profile_version *)version)->definition != NULL;
+    if (in == EVD_IN_FORM_VERSION) return true;
+    const struct evd_analysis_plan *plan = version;
+    for (size_t i = 0; i < plan->analyses.count; i++)
+        if (plan->analyses.items[i].definition == NULL) return false;
+    return true;
+}
+
+static struct evd_protocol_change compare(struct changes *changes, const struct history *history, const void *before,
+                                          const void *after) {
+    struct evd_arena *arena = evd_call_arena(changes->reading->call);
+    if (history->in == EVD_IN_PROTOCOL_ENTRY) return evd_question_change(before, after, &changes->stated, arena);
+    if (history->in == EVD_IN_PROFILE_VERSION) return evd_criteria_change(before, after, history->name, arena);
+    if (history->in == EVD_IN_FORM_VERSION) return evd_outcomes_change(before, after, history->name, arena);
+    const struct evd_analysis_plan *plan = before;
+    if (plan->analyses.count > 0 && plan->base.stamp < changes->planned) changes->planned = plan->base.stamp;
+    return evd_analyses_change(before, after, arena);
+}
+
+static void keep(struct changes *changes, struct evd_protocol_change change) {
+    struct evd_text *texts[] = {&change.amendment.summary, &change.amendment.before, &change.amendment.after};
+    if (change.amendment.summary.size_bytes == 0) return;
+    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
+        if (texts[i]->size_bytes > 0) *texts[i] = evd_text_copy(changes->reading->kept, *texts[i]);
+    evd_buffer_add(&changes->found, &change, sizeof change);
+}
+
+/* Compares the versions after `first` with their predecessors. Returns false at the cut. */
+static bool read_versions(struct changes *changes, const struct history *history, int64_t first) {
+    struct evd_protocol_reading *reading = changes->reading;
+    const struct evd_record *versions[BATCH_VERSIONS + 1];
+    size_t count = 0;
+    for (int64_t seq = first; seq <= history->last_seq && count <= BATCH_VERSIONS; seq++)
+        evd_reader_want(reading->call, history->in, version_id(reading->call->ids.project, history, seq),
+                        &versions[count++]);
+    evd_reader_fetch(reading->call);
+    for (size_t i = 0; i < count; i++) {
+        reading->is_corrupt |= !is_whole(history->in, versions[i]);
+        if (reading->is_corrupt || versions[i]->stamp > reading->cut) return false;
+        if (i > 0) keep(changes, compare(changes, history, versions[i - 1], versions[i]));
+    }
+    return true;
+}
+
+static void read_history(struct changes *changes, struct history history) {
+    bool has_more = true;
+    for (int64_t first = 1; has_more && first < history.last_seq; first += BATCH_VERSIONS) {
+        evd_protocol_count(changes->reading, (size_t)BATCH_VERSIONS * VERSION_WEIGHT);
+        const struct evd_reader_scope scope = evd_reader_scope_begin(changes->reading->call);
+        has_more = read_versions(changes, &history, first);
+        evd_reader_scope_end(changes->reading->call, &scope);
+    }
+}
+
+/* The work. */
+
+static evd_stamp began_in(const struct changes *changes, evd_uuid scope) {
+    const evd_stamp *began = evd_uuid_map_get(&changes->began, scope);
+    return began == NULL ? EVD_WORK_NOT_BEGUN : *began;
+}
+
+static void note_work(struct changes *changes, evd_uuid scope, evd_stamp stamp) {
+    const evd_uuid scopes[] = {scope, evd_uuid_nil()};
+    for (size_t i = 0; i < sizeof scopes / sizeof *scopes; i++)
+        if (stamp < began_in(changes, scopes[i]))
+            evd_uuid_map_put(&changes->began, scopes[i], evd_arena_copy(changes->reading->kept, &stamp, sizeof stamp));
+}
+
+/* Could earlier work than was found so far alter the verdict on a change? `kinds` has a bit for each kind to look at.
+ */
+static bool is_undecided(const struct changes *changes, unsigned kinds) {
+    size_t count;
+    const struct evd_protocol_change *items = changes_list(changes, &count);
+    for (size_t i = 0; i < count; i++) {
+        if ((kinds & 1U << items[i].amendment.kind.value) == 0) continue;
+        if (began_in(changes, items[i].scope) >= (items[i].adds_analysis ? changes->planned : items[i].amendment.stamp))
+            return true;
+    }
+    return false;
+}
+
+/* The index has each author's votes in order, so this reads one vote of each. */
+static void read_first_votes(struct changes *changes, evd_uuid profile) {
+    const struct evd_value equal = {.kind = EVD_VALUE_UUID, .uuid = profile};
+    struct evd_value after[] = {{.kind = EVD_VALUE_UUID}, {.kind = EVD_VALUE_TIME, .i64 = INT64_MAX}};
+    struct evd_scan scan = {.index = EVD_INDEX_decisions_of_author, .equal = &equal, .equal_count = 1, .limit = 1};
+    for (;; scan.after = after) {
+        const struct evd_decision *const *votes;
+        size_t count;
+        evd_reader_scan(changes->reading->call, &scan, &votes, &count);
+        if (count == 0) return;
+        evd_protocol_count(changes->reading, VERSION_WEIGHT);
+        note_work(changes, profile, votes[0]->base.stamp);
+        after[0].uuid = votes[0]->author;
+        scan.after_id = votes[0]->base.id;
+    }
+}
+
+/* Answers may follow from an inclusion, so those on a study whose votes are hidden from the caller do not count. */
+static void add_saves(struct changes *changes, const struct evd_form_session_version *const *saves, size_t count) {
+    struct evd_call *call = changes->reading->call;
+    const struct evd_study *studies[EVD_BATCH_RECORDS] = {0};
+    bool may_be_blinded = call->membership != NULL && evd_blinding_is_strict(call->membership);
+    for (size_t i = 0; may_be_blinded && i < count; i++)
+        EVD_WANT(call, STUDY, saves[i]->study, &studies[i]);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++)
+        if (studies[i] == NULL || !evd_any_screening_blinds(call->membership, studies[i]))
+            note_work(changes, saves[i]->form, saves[i]->base.stamp);
+}
+
+static void read_first_saves(struct changes *changes) {
+    struct evd_call *call = changes->reading->call;
+    const struct evd_scan scan = {.index = EVD_INDEX_versions_of_study, .limit = EVD_BATCH_RECORDS};
+    struct evd_walk walk = {0};
+    for (size_t count = scan.limit; count == scan.limit && is_undecided(changes, ~(1U << EVD_AMENDED_CRITERIA));) {
+        const struct evd_reader_scope scope = evd_reader_scope_begin(call);
+        const struct evd_form_session_version *const *saves;
+        count = evd_walk_read(call, &walk, scan, &saves);
+        add_saves(changes, saves, count);
+        if (count > 0) evd_walk_pass(&walk, &scan, saves[count - 1]);
+        evd_reader_scope_end(call, &scope);
+        evd_protocol_count(changes->reading, count);
+    }
+}
+
+/* The whole. A profile or form with work cannot be deleted, so the present ones are enough. */
+
+static void read_changes(struct changes *changes) {
+    struct evd_call *call = changes->reading->call;
+    const struct evd_protocol_subject *stated = evd_protocol_subject_find(changes->reading->head, call->ids.project);
+    const struct evd_analysis_head *analyses;
+    const struct evd_profile *const *profiles;
+    const struct evd_form *const *forms;
+    EVD_WANT(call, ANALYSIS_HEAD, call->ids.project, &analyses);
+    evd_reader_fetch(call);
+    struct evd_scan scan = {.index = EVD_INDEX_profiles, .limit = EVD_LIMIT_PAGE_DEFAULT};
+    size_t profile_count = evd_reader_scan_all(call, scan, &profiles);
+    scan.index = EVD_INDEX_forms;
+    size_t form_count = evd_reader_scan_all(call, scan, &forms);
+
+    if (stated != NULL)
+        read_history(changes,
+                     (struct history){.in = EVD_IN_PROTOCOL_ENTRY, .subject = stated->id, .last_seq = stated->seq});
+    if (analyses != NULL)
+        read_history(changes, (struct history){.in = EVD_IN_ANALYSIS_PLAN, .last_seq = analyses->seq});
+    for (size_t i = 0; i < form_count; i++)
+        read_history(changes, (struct history){.in = EVD_IN_FORM_VERSION,
+                                               .subject = forms[i]->base.id,
+                                               .name = forms[i]->name,
+                                               .last_seq = forms[i]->published_seq});
+    for (size_t i = 0; i < profile_count; i++)
+        read_history(changes, (struct history){.in = EVD_IN_PROFILE_VERSION,
+                                               .subject = profiles[i]->base.id,
+                                               .name = profiles[i]->name,
+                                               .last_seq = profiles[i]->published_seq});
+
+    const unsigned after_votes = 1U << EVD_AMENDED_QUESTION | 1U << EVD_AMENDED_CRITERIA;
+    for (size_t i = 0; i < profile_count && is_undecided(changes, after_votes); i++)
+        read_first_votes(changes, profiles[i]->base.id);
+    read_first_saves(changes);
+}
+
+static int compare_stamps(const void *left, const void *right) {
+    const struct evd_amendment *a = left, *b = right;
+    return a->stamp != b->stamp ? (a->stamp > b->stamp) - (a->stamp < b->stamp) : evd_uuid_compare(a->id, b->id);
+}
+
+void evd_protocol_read_amendments(struct evd_protocol_reading *reading) {
+    struct changes changes = {.reading = reading, .planned = UINT64_MAX};
+    evd_buffer_init(&changes.found, reading->kept, EVD_KIB);
+    evd_uuid_map_init(&changes.began, reading->kept, EXPECTED_SCOPES);
+    read_changes(&changes);
+    size_t change_count, count = 0;
+    const struct evd_protocol_change *found = changes_list(&changes, &change_count);
+    struct evd_amendment *items = EVD_NEW_ARRAY(reading->kept, struct evd_amendment, change_count);
+    for (size_t i = 0; i < change_count; i++) {
+        if (!evd_change_is_amendment(&found[i], began_in(&changes, found[i].scope), changes.planned)) continue;
+        const struct evd_protocol_entry *explained = evd_uuid_map_get(&reading->entries, found[i].amendment.id);
+        struct evd_amendment *amendment = &items[count++];
+        *amendment = found[i].amendment;
+        if (explained == NULL) continue;
+        amendment->reason = explained->reason;
+        amendment->reason_version = explained->seq;
+    }
+    qsort(items, count, sizeof *items, compare_stamps);
+    size_t unlisted = count > EVD_LIMIT_AMENDMENTS ? count - EVD_LIMIT_AMENDMENTS : 0;
+    reading->protocol.amendments.items = items + unlisted;
+    reading->protocol.amendments.count = count - unlisted;
+    reading->protocol.unlisted_amendments = (int64_t)unlisted;
+}

@@ -1,0 +1,25 @@
+/* What the files of the protocol's reader share. */
+#ifndef EVIDENCED_SRC_WORKFLOW_PROTOCOL_PARTS_H
+#define EVIDENCED_SRC_WORKFLOW_PROTOCOL_PARTS_H
+
+#include "evidenced/base/uuid_map.h"
+#include "evidenced/workflow/protocol.h"
+
+struct evd_protocol_reading {
+    struct evd_call *call;
+    evd_stamp cut;
+    struct evd_arena *kept; /* outlasts the reader's scopes */
+    const struct evd_protocol_head *head;
+    struct evd_uuid_map entries; /* struct evd_protocol_entry at the cut, by subject */
+    size_t record_count;         /* read from the history so far */
+    bool is_corrupt;
+    struct evd_protocol protocol;
+};
+
+/** Count records of the history. Beyond what most reviews have, the read becomes a long one. */
+void evd_protocol_count(struct evd_protocol_reading *reading, size_t count);
+
+void evd_protocol_read_searches(struct evd_protocol_reading *reading);
+void evd_protocol_read_amendments(struct evd_protocol_reading *reading);
+
+#endif
