@@ -423,12 +423,14 @@ outcomes:
       - `form`: the form changed since the publisher loaded it (PublishForm).
       - `policy`, `settings`: the publication policy or the stage's settings changed since the administrator looked.
       - `name`: the project, form or stage no longer has the name `baseName`.
+      - `table`, `rating`: the summary-of-findings table or the row's rating has another version.
+      - `result`: the row's result changed since the person looked at it (RateCertainty, ConfirmRating).
       - `metadata`: the study's fields were corrected since the person looked at them (CorrectStudy).
     do: |
       Keep the user's input. Load the current state, show both and let the user choose. Then send the new base with a new
       `Idempotency-Key`. Never substitute the base automatically: that overwrites unseen work.
     members:
-      base: {type: string, enum: [session, decision, importSource, retrieval, externalStep, votes, profile, profileVersion, batchPlan, membership, gold, inputs, task, queryTarget, answers, formVersion, draft, draftSequence, draftLease, form, policy, settings, metadata, highlights, analysis, sorting, name], description: Which base changed.}
+      base: {type: string, enum: [session, decision, importSource, retrieval, externalStep, votes, profile, profileVersion, batchPlan, membership, gold, inputs, task, queryTarget, answers, formVersion, draft, draftSequence, draftLease, form, policy, settings, metadata, highlights, analysis, sorting, table, rating, result, name], description: Which base changed.}
       reason: {type: string, enum: [goldChanged, inputsChanged], description: With the bases `gold` and `inputs`.}
       declared: {type: [string, integer, "null"], description: "The base the request declared: an id, for `form`, `formVersion` and `metadata` a number. Null: none."}
       current: {type: [string, integer, "null"], description: "The current base, or null."}

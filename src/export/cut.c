@@ -60,9 +60,12 @@ void evd_cut_read(struct evd_call *call, const struct evd_cut_search *search) {
     const struct evd_analysis_head *analyses;
     const struct evd_protocol_head *protocol;
     EVD_WANT(call, PROTOCOL_HEAD, call->ids.project, &protocol);
+    const struct evd_grade_head *grade;
+    EVD_WANT(call, GRADE_HEAD, call->ids.project, &grade);
     EVD_WANT(call, ANALYSIS_HEAD, call->ids.project, &analyses);
     evd_reader_fetch(call);
     if (protocol != NULL) cover(last, &protocol->base);
+    if (grade != NULL) cover(last, &grade->base);
     if (analyses != NULL) cover(last, &analyses->base);
     for (size_t i = 0, count; i < sizeof newest / sizeof *newest; i++) {
         evd_reader_scan(call, &newest[i], &records, &count);

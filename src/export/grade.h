@@ -4,6 +4,7 @@
 
 #include "evidenced/domain/grade/views.h"
 #include "export/report.h"
+#include "export/stream.h"
 
 /**
  * The tables at the report's cut, with their numbers, texts and ratings, in the attempt's arena. Fetches.
@@ -14,5 +15,7 @@
  */
 struct evd_outcome evd_report_grade(struct evd_call *call, const struct evd_report *report,
                                     struct evd_grade_summary *ret_summary);
+
+extern const struct evd_export_source evd_source_grade_summary;
 
 #endif

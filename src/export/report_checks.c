@@ -3,6 +3,7 @@
 
 #include "evidenced/domain/checks/analyses.h"
 #include "evidenced/domain/checks/project.h"
+#include "evidenced/domain/checks/ratings.h"
 #include "evidenced/domain/references/duplicate.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/workflow/doubtful_merges.h"
@@ -10,6 +11,7 @@
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/study_update.h"
 #include "export/analyses.h"
+#include "export/grade.h"
 
 #include <assert.h>
 
@@ -220,9 +222,21 @@ static void read_acceptances(struct evd_call *call, struct evd_review_checks *vi
                  &stored[i]);
     evd_reader_fetch(call);
     for (size_t i = 0; i < view->findings.count; i++) {
+        /* Only a confirmation settles an outdated rating. */
+        if (evd_text_equal(view->findings.items[i].kind,
+                           evd_text_from(evd_checklist_kinds[EVD_CHECKLIST_OUTDATED_RATING].name)))
+            stored[i] = NULL;
         view->findings.items[i].accepted = show_acceptance(stored[i], evd_call_arena(call));
         view->open_count += stored[i] == NULL;
     }
+}
+
+/* A damaged set of tables has no findings here. Its own page and the verification report it. */
+static void check_ratings(struct evd_call *call, const struct evd_report *report) {
+    struct evd_grade_summary summary;
+    struct evd_reader_scope scope = evd_reader_scope_inherit(call);
+    if (evd_report_grade(call, report, &summary).code == EVD_OK) evd_check_ratings(&report->checks->checks, &summary);
+    evd_reader_scope_end(call, &scope);
 }
 
 struct evd_review_checks evd_report_findings(struct evd_call *call, const struct evd_report *report) {
@@ -232,6 +246,7 @@ struct evd_review_checks evd_report_findings(struct evd_call *call, const struct
     evd_check_unsearched(&reading->checks, reading->unsearched);
     evd_study_checks_finish(&reading->studies);
     evd_check_analyses(&reading->checks, report->analyses->plan, &report->analyses->data);
+    check_ratings(call, report);
     evd_check_flow(&reading->checks, report->counted.flow);
     const struct evd_uuid_map shown = read_named(call, reading);
     size_t count = 0;

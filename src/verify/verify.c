@@ -8,13 +8,13 @@
 #include <inttypes.h>
 
 static const struct evd_verify_part *const parts[] = {
-    &evd_verify_forms,           &evd_verify_sharing,       &evd_verify_stages,   &evd_verify_studies,
-    &evd_verify_merges,          &evd_verify_identities,    &evd_verify_sessions, &evd_verify_drafts,
-    &evd_verify_versions,        &evd_verify_exposures,     &evd_verify_gold,     &evd_verify_bulk_locks,
-    &evd_verify_statistics,      &evd_verify_reports,       &evd_verify_analyses, &evd_verify_operations,
-    &evd_verify_open_operations, &evd_verify_inbox,         &evd_verify_intents,  &evd_verify_accounts,
-    &evd_verify_files,           &evd_verify_file_contents, &evd_verify_rankings, &evd_verify_tags,
-    &evd_verify_timers};
+    &evd_verify_forms,      &evd_verify_sharing,         &evd_verify_stages,        &evd_verify_studies,
+    &evd_verify_merges,     &evd_verify_identities,      &evd_verify_sessions,      &evd_verify_drafts,
+    &evd_verify_versions,   &evd_verify_exposures,       &evd_verify_gold,          &evd_verify_bulk_locks,
+    &evd_verify_statistics, &evd_verify_reports,         &evd_verify_analyses,      &evd_verify_grade,
+    &evd_verify_operations, &evd_verify_open_operations, &evd_verify_inbox,         &evd_verify_intents,
+    &evd_verify_accounts,   &evd_verify_files,           &evd_verify_file_contents, &evd_verify_rankings,
+    &evd_verify_tags,       &evd_verify_timers};
 
 enum { PARTS = sizeof parts / sizeof parts[0] };
 

@@ -103,6 +103,7 @@ const rights: [Role[], string[]][] = [
     'listAnalyses', 'createAnalysis', 'updateAnalysis', 'deleteAnalysis', 'sortArms', 'sortOutcomes', 'proposeAnalyses', 'getAnalysisResult',
     'exportAnalysisForest', 'exportAnalysisFunnel', 'exportAnalysisBubble', 'exportAnalysisRows', 'exportAnalysisMethods', 'exportAnalysisMetafor',
   ]],
+  [['admin', 'reconciler'], ['listGradeTables', 'createGradeTable', 'updateGradeTable', 'deleteGradeTable', 'rateCertainty', 'confirmRating', 'withdrawRating', 'getSummaryOfFindings']],
   [['admin'], ['setHighlights']],
   [['admin'], ['acceptFinding', 'reopenFinding']],
   [['admin', 'reconciler'], ['getChecks', 'exportCodebookXlsx', 'exportEffectsXlsx', 'exportLeftOutXlsx', 'exportBiasTableXlsx']],

@@ -1,0 +1,19 @@
+/* Tables that follow from the stored analyses. Pure. */
+#ifndef EVIDENCED_DOMAIN_GRADE_PROPOSALS_H
+#define EVIDENCED_DOMAIN_GRADE_PROPOSALS_H
+
+#include "evidenced/domain/analysis/pooling.h"
+#include "evidenced/domain/grade/tables.h"
+
+/** Does the set have no table for the analysis's comparison? Never so for a sensitivity analysis without high risks. */
+bool evd_grade_lacks_table(const struct evd_grade_set *set, const struct evd_analysis_definition *analysis);
+
+/**
+ * Add the analysis's rows to the proposal for its comparison: one for its total, or else one for each subtotal. An
+ * analysis that pools nothing adds none, and a full table takes no more.
+ *
+ * summary    its `proposals` have room for one more. They get no title
+ */
+void evd_grade_propose(struct evd_grade_summary *summary, const struct evd_pooling *pooling, struct evd_arena *arena);
+
+#endif

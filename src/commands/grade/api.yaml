@@ -1,0 +1,246 @@
+tags:
+  Summary of findings: Tables of outcomes with absolute effects and GRADE ratings. See docs/api/summary-of-findings.md.
+
+parameters:
+  table: The id of a summary-of-findings table.
+
+enums:
+  grade_design: Randomised trials start at high certainty. Other studies start low, or high if their risk of bias was judged with ROBINS-I.
+  grade_domain: The first five lower the certainty. The last three raise it, and not for randomised trials.
+  grade_certainty: GRADE's four levels.
+  grade_state: A rating is outdated while its row has another result than the one that its author saw.
+
+operations:
+  CreateGradeTable:
+    tag: Summary of findings
+    summary: Store a summary-of-findings table
+    description: Start from a proposal of GetSummaryOfFindings.
+    request:
+      definition: &definition {interventionId: drug, comparatorId: placebo, rows: [{id: death, outcome: Death, analysisId: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f, importantPer1000: "20"}]}
+    response: &stored {commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d, stamp: "117203451199488002", id: &id 7c2e3f4a-5b6c-8d7e-9f80-1a2b3c4d5e6f, version: 1}
+  UpdateGradeTable:
+    tag: Summary of findings
+    summary: Replace a table's definition
+    description: A row keeps its rating as long as it keeps its id. The summary as of an earlier time keeps the earlier table.
+    request: {baseVersion: 1, definition: *definition}
+    response: *stored
+  DeleteGradeTable:
+    tag: Summary of findings
+    summary: Delete a table with its ratings
+    description: The summary as of an earlier time keeps it.
+    request: {baseVersion: 1}
+    response: *stored
+  RateCertainty:
+    tag: Summary of findings
+    summary: Rate the certainty of a row
+    description: Pools the row's analysis, and refuses if its result is not the one that you name. It replaces an earlier rating and its confirmation. The receipt has the rating's version.
+    request:
+      rowId: death
+      baseVersion: 0
+      resultId: &result 8d3f4a5b-6c7d-8e8f-80a1-2b3c4d5e6f70
+      judgement:
+        design: randomised
+        steps:
+          - {domain: riskOfBias, levels: 0}
+          - {domain: inconsistency, levels: 0}
+          - {domain: indirectness, levels: 0}
+          - {domain: imprecision, levels: 1, reason: The interval includes no effect.}
+          - {domain: publicationBias, levels: 0}
+    response: *stored
+  ConfirmRating:
+    tag: Summary of findings
+    summary: Confirm a rating
+    description: A current rating is confirmed once, by a member other than its author. Confirming an outdated rating makes it your rating of the present result.
+    request: {rowId: death, baseVersion: 2, resultId: *result}
+    response: *stored
+  WithdrawRating:
+    tag: Summary of findings
+    summary: Withdraw a rating
+    description: The row is then not rated.
+    request: {rowId: death, baseVersion: 2}
+    response: *stored
+  ListGradeTables:
+    tag: Summary of findings
+    summary: List the stored tables
+    description: Returns their definitions and ratings. It reads no study, so it does not say which ratings are outdated.
+    response:
+      items: [{id: *id, version: 1, definition: *definition, ratings: [], actorId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4e, at: "2026-03-01T09:30:00.000Z"}]
+  GetSummaryOfFindings:
+    tag: Summary of findings
+    summary: Compute the summary of findings
+    description: Returns every table with its numbers, texts and ratings, all from one cut, and proposes a table for each comparison that has none.
+    response: {tables: [], proposals: [{title: Ibuprofen compared with placebo, definition: *definition}], methods: [], currentCount: 0, unratedCount: 0, outdatedCount: 0}
+
+types:
+  create_grade_table_request:
+    description: A new table.
+    members: {definition: What it shows.}
+  update_grade_table_request:
+    description: The next version of a table.
+    members: {baseVersion: The table's version that you saw., definition: What it shows.}
+  delete_grade_table_request:
+    description: The table to delete.
+    members: {baseVersion: The table's version that you saw.}
+  rate_certainty_request:
+    description: A rating of one row.
+    members:
+      rowId: The row.
+      baseVersion: The version of the rating that you saw, or 0 if the row had none.
+      resultId: The id of the row's `result` that you saw.
+      judgement: What you judged.
+  confirm_rating_request:
+    description: The rating to confirm.
+    members:
+      rowId: The row.
+      baseVersion: The version of the rating that you saw.
+      resultId: The id of the row's present `result`, as you saw it.
+  withdraw_rating_request:
+    description: The rating to withdraw.
+    members: {rowId: The row., baseVersion: The version of the rating that you saw.}
+  assumed_risk:
+    description: The risk of the event with the comparator. For a rate ratio, the rate.
+    members:
+      label: Its name, such as "Low risk". Each of several needs one.
+      per1000: A decimal, per 1,000 people or, for a rate ratio, per 1,000 person-years. Absent for the median of the control arms.
+      source: Where a stated risk comes from. It is required then.
+  familiar_scale:
+    description: A scale that readers know, on which an SMD or a ratio of means is shown.
+    members:
+      unit: The scale's name or unit.
+      sd: Its standard deviation, by which an SMD is multiplied.
+      mean: The mean with the comparator, by which a ratio of means is multiplied.
+      better: The scale's direction. By default, that of the analysis.
+      source: Where the SD or the mean comes from.
+  grade_row:
+    description: One outcome, with an analysis or a narrative. A setting that the analysis's measure does not use is ignored.
+    members:
+      id: Your id for the row, unique in the table.
+      outcome: The outcome's name.
+      followUp: When it was measured. The absolute effect of a hazard ratio needs it.
+      analysisId: The analysis, which must make the table's comparison.
+      subgroup: The name of one of its subgroups. By default, its total.
+      risks: Up to three assumed risks. By default, the median of the control arms.
+      eventFree: Count the people without the event, such as survivors. An assumed risk is still that of the event.
+      scale: Converts an SMD or a ratio of means.
+      importantPer1000: The smallest important difference in a risk or a rate.
+      importantDifference: The smallest important difference in means, in the unit of the analysis or of `scale`. For an SMD without a scale, in standard deviations.
+      narrative: The result in words, where nothing was pooled.
+      studyCount: The studies of a narrative. Without any, there is no evidence to rate.
+      participants: The participants of a narrative.
+  grade_definition:
+    description: What a summary-of-findings table shows.
+    members:
+      title: By default, the comparison.
+      interventionId: The intervention, as in the analyses.
+      comparatorId: The comparator, as in the analyses.
+      rows: The outcomes, in order.
+  grade_step:
+    description: The judgement of one domain.
+    members:
+      domain: The domain.
+      levels: By how many levels it changes the certainty. At most 3 for imprecision, 1 for a dose response or opposing confounding, and otherwise 2.
+      reason: Why. It is required unless `levels` is 0, and becomes a footnote.
+  grade_judgement:
+    description: What a person judged. The certainty follows from it.
+    members:
+      design: Sets the start level.
+      steps: One for each of the five domains that lower the certainty, and any of the others.
+      statement: Replaces the suggested sentence.
+  grade_result:
+    description: A row's result at one time.
+    members:
+      id: A digest of the pooled and absolute effects, the smallest important effect, and each study's numbers and risk of bias.
+      text: The result in words.
+  grade_rating:
+    description: The rating of one row.
+    members:
+      rowId: The row.
+      version: Rises with each change, not always by one.
+      judgement: What was judged.
+      result: The result that its author saw.
+      actorId: Its author.
+      at: When it was made.
+      confirmedBy: The second member who confirmed it for the same result.
+      confirmedAt: When they did.
+  grade_table:
+    description: A stored table.
+    members:
+      id: Its id.
+      version: The version of its definition. A rating does not change it.
+      definition: What it shows.
+      ratings: At most one for each row.
+      actorId: Who last changed the definition.
+      at: When they did.
+  grade_table_list:
+    description: A project's stored tables.
+    members: {items: In the order of their creation.}
+  grade_estimate:
+    description: A number with its 95% confidence interval, each to ten significant digits.
+    members: {estimate: The estimate., lower: The lower limit., upper: The upper limit.}
+  grade_effect:
+    description: An absolute effect.
+    members:
+      label: The name of its assumed risk.
+      per: The numbers are per this many people or person-years. Absent for means.
+      comparator: The assumed risk, rate or mean.
+      intervention: The same with the intervention.
+      difference: The intervention's less the comparator's.
+  grade_cell:
+    description: A cell as it is printed.
+    members: {lines: Its lines of plain text., marks: The letters of its footnotes.}
+  grade_footnote:
+    description: A note under a table.
+    members: {mark: Its letter., text: Its plain text.}
+  grade_facts:
+    description: What bears on one domain.
+    members: {domain: The domain., facts: Sentences that judge nothing.}
+  grade_suggestion:
+    description: The sentence that a rating would give.
+    members: {certainty: The rating's level., statement: The sentence.}
+  grade_row_view:
+    description: One outcome with its result and rating.
+    members:
+      id: The row's id.
+      outcome: The outcome's name.
+      analysisId: Its analysis.
+      state: Whether it has a rating of its present result.
+      cells: One for each of the table's columns.
+      result: What a rating names. Absent if there is nothing to rate.
+      problem: Why its analysis gives no result.
+      measure: The measure's name, such as "risk ratio".
+      pooled: The pooled effect.
+      studyCount: The studies, with those that gave no estimate.
+      studiesWithoutEstimate: How many gave none, such as trials without events.
+      participants: The participants, as far as they are known.
+      effects: The absolute effects. Empty if there is none, and a footnote then says why.
+      rating: The stored rating.
+      certainty: The rating's level, also if it is outdated.
+      certaintyText: As it is printed, such as "Moderate (outdated)" or "Not rated".
+      statement: The sentence of a current rating.
+      change: What has changed since an outdated rating was made.
+      suggestions: The sentence for each level that has one.
+      domains: The facts for the five domains that lower the certainty. Empty without an analysis.
+      hasFunnel: The analysis has a funnel plot of these studies.
+  grade_table_view:
+    description: A table as it is printed.
+    members:
+      id: Its id.
+      version: The version of its definition.
+      definition: What it shows.
+      title: Its title.
+      columns: The headings. Outcome, participants, pooled effect, comparator, intervention, difference, certainty and meaning.
+      rows: The outcomes.
+      footnotes: In reading order.
+      legend: Its abbreviations.
+  grade_proposal:
+    description: A table for a comparison that has none.
+    members: {title: The comparison., definition: "A row for each total, or else for each subtotal."}
+  grade_summary:
+    description: The summary of findings.
+    members:
+      tables: The stored tables.
+      proposals: Tables that could be stored.
+      methods: The sentences of the methods that these tables make true.
+      currentCount: Rows with a rating of their present result.
+      unratedCount: Rows without a rating, other than narratives without studies.
+      outdatedCount: Rows whose rating is outdated.

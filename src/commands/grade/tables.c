@@ -1,0 +1,119 @@
+/* Listing and editing summary-of-findings tables. */
+#include "commands/grade/stored.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/workflow/analysis_plan.h"
+
+struct edit {
+    int64_t base_version;                    /* 0: a new table */
+    struct evd_grade_definition *definition; /* NULL: delete */
+    struct evd_grade_stored stored;
+    const struct evd_analysis_plan *plan;
+};
+
+static void edit_read(struct evd_call *call, struct edit request) {
+    struct edit *edit = EVD_CALL_STATE(call, edit);
+    const struct evd_analysis_head *analyses = NULL;
+    *edit = request;
+    if (edit->definition != NULL) EVD_WANT(call, ANALYSIS_HEAD, call->ids.project, &analyses);
+    evd_grade_stored_read(call, &edit->stored);
+    edit->plan = evd_analysis_plan_at(call, analyses, INT64_MAX);
+}
+
+static struct evd_grade_table next_table(struct evd_call *call, const struct edit *edit) {
+    struct evd_grade_table next = {.id = evd_made_id("gradeTable", call->ids.project, call->command_id, 0)};
+    if (edit->stored.table != NULL) next = *edit->stored.table;
+    next.version++;
+    next.definition = edit->definition;
+    next.actor = call->caller;
+    next.at = call->now_ms;
+    evd_grade_table_prune(&next, evd_call_arena(call));
+    return next;
+}
+
+static struct evd_outcome edit_refuse(struct evd_call *call) {
+    const struct edit *edit = call->state;
+    const struct evd_grade_table *stored = edit->stored.table;
+    struct evd_outcome outcome = evd_grade_stored_refuse(&edit->stored, edit->base_version > 0);
+    if (outcome.code != EVD_OK) return outcome;
+    if (edit->plan == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+    if (stored != NULL && stored->version != edit->base_version)
+        return evd_stale_number(call, "table", edit->base_version, stored->version);
+    if (edit->definition == NULL) return evd_ok();
+    const struct evd_grade_table next = next_table(call, edit);
+    outcome = evd_grade_size_refuse(call, &edit->stored, &next);
+    if (outcome.code != EVD_OK) return outcome;
+    struct evd_errors *errors = EVD_NEW(evd_call_arena(call), struct evd_errors);
+    evd_errors_init(errors, evd_call_arena(call));
+    evd_grade_definition_check(edit->definition, errors);
+    evd_grade_references_check(edit->definition, stored == NULL ? NULL : stored->definition, edit->plan, errors);
+    return evd_errors_outcome(errors);
+}
+
+static void edit_derive(struct evd_call *call) {
+    const struct edit *edit = call->state;
+    const struct evd_grade_table next = next_table(call, edit);
+    evd_grade_stored_write(call, &edit->stored, &next, next.version);
+}
+
+static void delete_derive(struct evd_call *call) {
+    const struct edit *edit = call->state;
+    evd_grade_stored_write(call, &edit->stored, NULL, edit->base_version + 1);
+}
+
+static void create_grade_table_read(struct evd_call *call) {
+    const struct evd_create_grade_table_request *request = call->request;
+    edit_read(call, (struct edit){.definition = request->definition});
+}
+
+static void update_grade_table_read(struct evd_call *call) {
+    const struct evd_update_grade_table_request *request = call->request;
+    edit_read(call, (struct edit){.base_version = request->base_version, .definition = request->definition});
+}
+
+static void delete_grade_table_read(struct evd_call *call) {
+    const struct evd_delete_grade_table_request *request = call->request;
+    edit_read(call, (struct edit){.base_version = request->base_version});
+}
+
+const struct evd_command evd_command_create_grade_table = {
+    EVD_GRADE_COMMAND(create_grade_table, "CreateGradeTable", ""),
+    .outcomes = EVD_OUTCOMES(EVD_SIZE_LIMIT_EXCEEDED, EVD_VALIDATION_FAILED),
+    .refuse = edit_refuse,
+    .derive = edit_derive,
+};
+
+const struct evd_command evd_command_update_grade_table = {
+    EVD_GRADE_COMMAND(update_grade_table, "UpdateGradeTable", "/{table}"),
+    .outcomes = EVD_OUTCOMES(EVD_STALE_BASE, EVD_SIZE_LIMIT_EXCEEDED, EVD_VALIDATION_FAILED),
+    .refuse = edit_refuse,
+    .derive = edit_derive,
+};
+
+const struct evd_command evd_command_delete_grade_table = {
+    EVD_GRADE_COMMAND(delete_grade_table, "DeleteGradeTable", "/{table}/delete"),
+    .outcomes = EVD_OUTCOMES(EVD_STALE_BASE),
+    .refuse = edit_refuse,
+    .derive = delete_derive,
+};
+
+static void list_read(struct evd_call *call) {
+    evd_grade_stored_read(call, EVD_CALL_STATE(call, evd_grade_stored));
+}
+
+static struct evd_outcome list_refuse(struct evd_call *call) {
+    return evd_grade_stored_refuse(call->state, false);
+}
+
+static void list_derive(struct evd_call *call) {
+    const struct evd_grade_stored *stored = call->state;
+    const struct evd_grade_table_list list = {.items = {stored->set->tables.items, stored->set->tables.count}};
+    evd_call_receipt(call, &evd_type_grade_table_list, &list);
+}
+
+const struct evd_command evd_command_list_grade_tables = {
+    EVD_VIEW("ListGradeTables", EVD_GRADE_PATH, EVD_CAN_EXPORT),
+    .answer = &evd_type_grade_table_list,
+    .read = list_read,
+    .refuse = list_refuse,
+    .derive = list_derive,
+};

@@ -1,0 +1,103 @@
+#include "evidenced/domain/grade/absolute.h"
+
+#include "evidenced/base/rounding.h"
+
+#include <math.h>
+
+bool evd_measure_is_of_risk(enum evd_meta_measure measure) {
+    return measure == EVD_META_HR || evd_meta_measure_info(measure)->kind == EVD_META_EVENTS;
+}
+
+/* offset + factor × each number. */
+static struct evd_meta_shown linear(struct evd_meta_shown shown, double factor, double offset) {
+    double lower = offset + factor * shown.lower, upper = offset + factor * shown.upper;
+    return (struct evd_meta_shown){
+        .estimate = offset + factor * shown.estimate, .lower = fmin(lower, upper), .upper = fmax(lower, upper)};
+}
+
+static bool rounds_to_nothing(double number) {
+    return fabs(number) > 1e-12 && evd_round(number * 1000, 0) == 0;
+}
+
+static int per_of(const struct evd_absolute_effect *effect) {
+    return rounds_to_nothing(effect->comparator) || rounds_to_nothing(effect->intervention.estimate) ||
+                   rounds_to_nothing(effect->difference.estimate)
+               ? 10000
+               : 1000;
+}
+
+static double converted_risk(enum evd_meta_measure measure, double effect, double risk, bool *is_capped) {
+    double converted = risk * effect;
+    if (measure == EVD_META_RD) converted = risk + effect;
+    if (measure == EVD_META_HR) converted = -expm1(effect * log1p(-risk));
+    if (measure == EVD_META_OR || measure == EVD_META_PETO_OR) converted /= 1 - risk + converted;
+    *is_capped |= converted < 0 || converted > 1;
+    return fmin(fmax(converted, 0), 1);
+}
+
+static struct evd_absolute_effect of_risk(enum evd_meta_measure measure, struct evd_meta_shown effect, double risk) {
+    bool is_linear = measure == EVD_META_RD;
+    bool is_usable =
+        (risk > 0 || (risk == 0 && is_linear)) && (risk < 1 || (risk == 1 && (is_linear || measure == EVD_META_RR)));
+    struct evd_absolute_effect absolute = {.has_difference = is_linear || is_usable};
+    if (is_linear) absolute.difference = effect;
+    if (!is_usable) return absolute;
+    absolute.has_comparator = absolute.has_intervention = true;
+    absolute.comparator = risk;
+    absolute.intervention.estimate = converted_risk(measure, effect.estimate, risk, &absolute.is_capped);
+    absolute.intervention.lower = converted_risk(measure, effect.lower, risk, &absolute.is_capped);
+    absolute.intervention.upper = converted_risk(measure, effect.upper, risk, &absolute.is_capped);
+    absolute.difference = linear(absolute.intervention, 1, -risk);
+    return absolute;
+}
+
+static struct evd_absolute_effect of_ratio(struct evd_meta_shown ratio, double assumed) {
+    if (!(assumed > 0) || !isfinite(assumed * ratio.upper * 10000)) return (struct evd_absolute_effect){0};
+    return (struct evd_absolute_effect){.has_comparator = true,
+                                        .has_intervention = true,
+                                        .has_difference = true,
+                                        .comparator = assumed,
+                                        .intervention = linear(ratio, assumed, 0),
+                                        .difference = linear(ratio, assumed, -assumed)};
+}
+
+static struct evd_absolute_effect converted(enum evd_meta_measure measure, struct evd_meta_shown effect,
+                                            double assumed) {
+    bool is_assumed = !isnan(assumed);
+    switch (measure) {
+    case EVD_META_RR:
+    case EVD_META_OR:
+    case EVD_META_PETO_OR:
+    case EVD_META_RD:
+    case EVD_META_HR: return of_risk(measure, effect, assumed);
+    case EVD_META_IRR:
+    case EVD_META_ROM: return of_ratio(effect, assumed);
+    case EVD_META_MD:
+        return (struct evd_absolute_effect){.has_comparator = is_assumed,
+                                            .comparator = is_assumed ? assumed : 0,
+                                            .has_difference = true,
+                                            .difference = effect};
+    case EVD_META_SMD:
+        if (!is_assumed) break;
+        return (struct evd_absolute_effect){.has_difference = true, .difference = linear(effect, assumed, 0)};
+    case EVD_META_PROPORTION: return (struct evd_absolute_effect){.has_intervention = true, .intervention = effect};
+    case EVD_META_RATE:
+    case EVD_META_CORRELATION: break;
+    }
+    return (struct evd_absolute_effect){0};
+}
+
+struct evd_absolute_effect evd_absolute_effect_of(enum evd_meta_measure measure, struct evd_meta_shown effect,
+                                                  double assumed) {
+    struct evd_absolute_effect absolute = converted(measure, effect, assumed);
+    if (evd_measure_is_of_risk(measure) || measure == EVD_META_IRR) absolute.per = per_of(&absolute);
+    return absolute;
+}
+
+struct evd_absolute_effect evd_absolute_effect_complement(struct evd_absolute_effect effect) {
+    if (effect.has_comparator) effect.comparator = 1 - effect.comparator;
+    if (effect.has_intervention) effect.intervention = linear(effect.intervention, -1, 1);
+    if (effect.has_difference) effect.difference = linear(effect.difference, -1, 0);
+    effect.per = per_of(&effect);
+    return effect;
+}

@@ -1,0 +1,107 @@
+#include "export/grade.h"
+
+#include "evidenced/export/grade_result.h"
+#include "evidenced/formats/grade_summary.h"
+#include "evidenced/records/json.h"
+#include "evidenced/workflow/grade_set.h"
+#include "export/analyses.h"
+
+#include <assert.h>
+
+enum { PARTS = EVD_REPORT_RESULTS | EVD_REPORT_INCLUDED_ONLY | EVD_REPORT_ANALYSES };
+
+static struct evd_grade_sources sources_of(const struct evd_report *report) {
+    assert(report->analyses != NULL);
+    return (struct evd_grade_sources){.plan = report->analyses->plan, .data = &report->analyses->data};
+}
+
+static struct evd_outcome summarise(struct evd_call *call, const struct evd_report *report, bool is_for_rating,
+                                    struct evd_grade_summary *ret_summary) {
+    struct evd_grade_sources sources = sources_of(report);
+    sources.set = evd_grade_set_read(call, report->request.stamp);
+    sources.is_for_rating = is_for_rating;
+    if (sources.set == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+    *ret_summary = evd_grade_summary_of(sources, evd_call_arena(call));
+    return evd_ok();
+}
+
+struct evd_outcome evd_report_grade(struct evd_call *call, const struct evd_report *report,
+                                    struct evd_grade_summary *ret_summary) {
+    return summarise(call, report, false, ret_summary);
+}
+
+static struct evd_outcome visit_analysed(struct evd_call *call, const struct evd_report *report) {
+    struct evd_outcome outcome = evd_ok();
+    for (size_t i = 0; outcome.code == EVD_OK && i < report->form_count; i++)
+        if (evd_report_analyses_need(report, &report->forms[i].results))
+            outcome = evd_report_visit(call, report, &report->forms[i], (struct evd_study_visitor){0});
+    return outcome;
+}
+
+struct evd_outcome evd_grade_result_read(struct evd_call *call, const struct evd_grade_table *table,
+                                         const struct evd_grade_row *row, struct evd_grade_result **ret_result) {
+    struct evd_grade_sources sources = {0};
+    if (!evd_uuid_is_nil(row->analysis)) {
+        /* One attempt has one snapshot, so it needs no sealed cut. */
+        const struct evd_report_request request = {.parts = PARTS,
+                                                   .stamp = INT64_MAX - 1,
+                                                   .flow_time = {.studies = UINT64_MAX, .searches = UINT64_MAX},
+                                                   .arena = &call->parts.arenas[1]};
+        struct evd_report *report = NULL;
+        call->attempt_arena.cap_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES;
+        struct evd_outcome outcome = evd_report_read(call, request, &report);
+        if (outcome.code == EVD_OK) outcome = visit_analysed(call, report);
+        if (outcome.code != EVD_OK) return outcome;
+        sources = sources_of(report);
+    }
+    *ret_result = evd_grade_result_of(sources, table, row, evd_call_arena(call));
+    return evd_ok();
+}
+
+/* The route. */
+
+struct summarised {
+    struct evd_outcome outcome;
+    struct evd_grade_summary view;
+};
+
+static void summary_read(struct evd_call *call, const struct evd_export_stream *stream) {
+    struct summarised *state = EVD_CALL_STATE(call, summarised);
+    struct evd_report *report = NULL;
+    (void)stream;
+    state->outcome = evd_export_report_read(call, PARTS, &report);
+    if (state->outcome.code == EVD_OK) state->outcome = visit_analysed(call, report);
+    if (state->outcome.code == EVD_OK) state->outcome = summarise(call, report, true, &state->view);
+}
+
+static struct evd_outcome summary_refuse(struct evd_call *call, struct evd_export_stream *stream) {
+    const struct summarised *state = call->state;
+    (void)stream;
+    return state->outcome;
+}
+
+static bool summary_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
+    const struct summarised *state = call->state;
+    (void)stream;
+    evd_json_write(&evd_type_grade_summary, &state->view, out);
+    return false;
+}
+
+const struct evd_export_source evd_source_grade_summary = {
+    .read = summary_read, .refuse = summary_refuse, .write = summary_write, .is_report = true};
+
+static void route_read(struct evd_call *call) {
+    evd_export_stream_read(call, &evd_source_grade_summary);
+}
+
+const struct evd_command evd_command_export_grade_summary = {
+    EVD_VIEW("GetSummaryOfFindings", "/v1/projects/{project}/summary-of-findings", EVD_CAN_EXPORT),
+    .streamed = true,
+    .query = EVD_QUERY(&evd_parameter_as_of),
+    .answer = &evd_type_grade_summary,
+    .outcomes = EVD_OUTCOMES(EVD_SIZE_LIMIT_EXCEEDED, EVD_AS_OF_TOO_RECENT),
+    .parse = evd_cut_parse,
+    .read = route_read,
+    .refuse = evd_export_stream_refuse,
+    .derive = evd_export_stream_derive,
+};

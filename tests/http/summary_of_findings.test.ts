@@ -1,0 +1,171 @@
+// The summary of findings, from a proposal to an outdated rating. Its arithmetic and words are in tests/unit.
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+import { pooled } from './support/analyses.js';
+import type { Caller, Schemas } from './support/caller.js';
+import { Daemon } from './support/daemon.js';
+import { deaths, gradedReview, judgement, seen, summaryOf, type Row } from './support/grade.js';
+import { ctl, dataOf } from './support/integrity.js';
+import { add } from './support/outcome-form.js';
+import { Review } from './support/review.js';
+import { body } from './support/screening.js';
+import { verified } from './support/upgrade.js';
+
+let daemon: Daemon;
+before(async () => {
+  daemon = await Daemon.start();
+});
+after(() => daemon.done());
+
+async function tabled(review: Review, definition?: object) {
+  definition ??= (await summaryOf(review)).proposals[0]!.definition;
+  const { id } = await body(review.admin.post(`${review.path}/grade-tables`, { definition }));
+  const path = `${review.path}/grade-tables/${id}`;
+  const table = async (query = '') => (await summaryOf(review, query)).tables[0]!;
+  return {
+    path,
+    table,
+    row: async (at = 0) => (await table()).rows[at]!,
+    rate: (row: Row, judged: object = judgement()) =>
+      review.admin.post(`${path}/rate`, { ...seen(row), judgement: judged }),
+    confirm: (by: Caller, row: Row) => by.post(`${path}/confirm`, seen(row)),
+  };
+}
+
+const texts = ({ cells }: Row) =>
+  cells.map(({ lines, marks }) => lines.join(' ') + marks.map((mark) => `^${mark}`).join(''));
+async function refusal(request: ReturnType<Caller['post']>): Promise<string> {
+  const { outcome, base, errors } = (await request).json;
+  return [outcome, base, errors?.[0].pointer].filter(Boolean).join(' ');
+}
+const findings = async (review: Review): Promise<Schemas['ReviewFinding'][]> =>
+  (await body(review.admin.get(`${review.path}/checks`))).findings.filter(({ kind }: { kind: string }) =>
+    ['outdatedRating', 'rowWithoutResult'].includes(kind),
+  );
+
+test('a proposed table is rated and confirmed, and a new trial outdates its rating until somebody confirms it', async () => {
+  const review = await gradedReview(daemon);
+  const second = await review.member('reconciler');
+  const { table, row, rate, confirm } = await tabled(review);
+  const first = await row();
+  assert.equal(first.pooled!.estimate, (await pooled(review, first.analysisId!)).pooled!.estimate);
+  assert.deepEqual((await summaryOf(review)).proposals, []);
+
+  const { stamp } = await body(rate(first, judgement({ riskOfBias: [1, 'The largest trial was not blinded'] })));
+  // From metafor's REML fit of the three trials with events.
+  assert.deepEqual(texts(await row()), [
+    'Death at 12 weeks',
+    '800 (4 randomised trials)^a',
+    'RR 0.65 (0.50 to 0.85)',
+    '300 per 1,000^b',
+    '195 per 1,000 (149 to 254)',
+    '105 fewer per 1,000 (151 fewer to 46 fewer)',
+    'Moderate^c',
+    'Drug probably reduces death at 12 weeks.',
+  ]);
+  assert.deepEqual(
+    (await table()).footnotes.slice(0, 3).map(({ text }) => text),
+    [
+      'This includes 1 study that gave no estimate (no events in either arm).',
+      'The median of the control arms.',
+      'Rated down one level for risk of bias: The largest trial was not blinded.',
+    ],
+  );
+  assert.equal(await refusal(rate(first)), 'StaleBase rating');
+  assert.equal(await refusal(confirm(review.admin, await row())), 'AlreadyDecided');
+  assert.match((await summaryOf(review)).methods.join(' '), /for 1 of the 2 outcomes.*no second author confirmed/);
+  await body(confirm(second, await row()));
+  assert.equal(await refusal(confirm(second, await row())), 'AlreadyDecided');
+  assert.match((await summaryOf(review)).methods.join(' '), /and a second author confirmed it/);
+  assert.deepEqual(await findings(review), []);
+
+  const earlier = await row();
+  await add(review, [deaths(50, 30)]);
+  const outdated = await row();
+  assert.deepEqual([outdated.certaintyText, outdated.statement], ['Moderate (outdated)', undefined]);
+  assert.doesNotMatch((await summaryOf(review)).methods.join(' '), /GRADE/);
+  assert.equal(await refusal(rate(earlier)), 'StaleBase result');
+  assert.equal(await refusal(confirm(second, earlier)), 'StaleBase result');
+  const [finding] = await findings(review);
+  assert.match(
+    finding!.detail!,
+    /^Death at 12 weeks \(Drug compared with placebo\): It was made for RR 0\.65 .* now RR 0\.8/,
+  );
+  await body(review.admin.post(`${review.path}/checks/accept`, { findingId: finding!.id, reason: 'Later' }));
+  assert.deepEqual(await findings(review), [finding]);
+  assert.equal((await table(`?asOf=${stamp}`)).rows[0]!.certaintyText, 'Moderate');
+
+  await body(confirm(second, outdated));
+  const { state, rating, statement } = await row();
+  assert.deepEqual([state, rating!.actorId, rating!.confirmedBy], ['current', second.id, undefined]);
+  assert.match(statement!, /^Drug probably makes no clear difference/);
+  assert.deepEqual(await findings(review), []);
+  await verified(daemon, review.project);
+});
+
+test('a row outlives its analysis, and keeps its rating through edits that change no result', async () => {
+  const review = await gradedReview(daemon);
+  const { path, table, row, rate } = await tabled(review);
+  const edit = async (change: (rows: Schemas['GradeRow'][]) => unknown) => {
+    const { version, definition } = await table();
+    change(definition.rows);
+    return review.admin.post(path, { baseVersion: version, definition });
+  };
+  const states = async () => (await table()).rows.map(({ state }) => state).join(' ');
+  await body(rate(await row()));
+  await body(rate(await row(1)));
+  await body(edit((rows) => Object.assign(rows[0]!, { outcome: 'Mortality', followUp: '12 weeks' })));
+  assert.equal(await states(), 'current current');
+  await body(edit((rows) => (rows[1]!.importantDifference = '15')));
+  assert.equal(await states(), 'current outdated');
+  await body(
+    review.admin.post(`${path}/withdraw-rating`, { rowId: 'row2', baseVersion: (await row(1)).rating!.version }),
+  );
+  assert.equal(await states(), 'current unrated');
+
+  const [death, pain] = (await body(review.admin.get(`${review.path}/analyses`))).items;
+  const { interventionId: comparatorId, comparatorId: interventionId } = pain.definition;
+  const definition = { ...pain.definition, interventionId, comparatorId };
+  await body(review.admin.post(`${review.path}/analyses/${pain.id}`, { baseVersion: 1, definition }));
+  await body(review.admin.post(`${review.path}/analyses/${death.id}/delete`, { baseVersion: 1 }));
+  assert.deepEqual(
+    (await findings(review)).map(({ kind, detail }) => `${kind}:${detail!.split(':')[1]}`),
+    [
+      'outdatedRating: The analysis of this outcome was deleted.',
+      'rowWithoutResult: The analysis of this outcome now makes another comparison.',
+    ],
+  );
+  assert.equal((await row()).pooled, undefined);
+  assert.equal(
+    await refusal(edit((rows) => rows.push({ id: 'x', outcome: 'Again', analysisId: death.id }))),
+    'ValidationFailed /definition/rows/2/analysisId',
+  );
+  await body(edit((rows) => rows.shift()));
+  assert.deepEqual((await body(review.admin.get(`${review.path}/grade-tables`))).items[0].ratings, []);
+  assert.equal(await refusal(review.admin.post(`${path}/delete`, { baseVersion: 1 })), 'StaleBase table');
+  await body(review.admin.post(`${path}/delete`, { baseVersion: (await table()).version }));
+  assert.equal(await refusal(review.admin.post(`${path}/delete`, { baseVersion: 1 })), 'NotFound');
+});
+
+test('a review without analyses rates a narrative, and has at most 50 tables', async () => {
+  const review = await Review.create(daemon);
+  const rows = [
+    { id: 'a', outcome: 'Sleep', narrative: 'All three found longer sleep', studyCount: 3, participants: 1200 },
+    { id: 'b', outcome: 'Cost', narrative: 'No study reported it.' },
+  ];
+  const { row, rate } = await tabled(review, { rows });
+  assert.equal(
+    await refusal(rate(await row(), judgement({ imprecision: [1] }))),
+    'ValidationFailed /judgement/steps/3/reason',
+  );
+  await body(rate(await row(), judgement({ doseResponse: [1, 'Longer with each hour.'] }, 'nonRandomised')));
+  assert.equal(
+    texts(await row()).join('|'),
+    'Sleep|1,200 (3 non-randomised studies)|Not pooled|–|–|–|Moderate^a^b|All three found longer sleep.',
+  );
+  assert.deepEqual([(await row(1)).certaintyText, (await summaryOf(review)).unratedCount], ['No evidence', 0]);
+  const create = () => review.admin.post(`${review.path}/grade-tables`, { definition: { rows } });
+  for (let count = 1; count < 50; count++) await body(create());
+  assert.equal(await refusal(create()), 'SizeLimitExceeded');
+});
