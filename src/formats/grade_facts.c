@@ -1,4 +1,5 @@
 /* The facts that bear on each GRADE domain. They judge nothing. */
+#include "evidenced/domain/grade/certainty.h"
 #include "formats/grade_text.h"
 
 #include <assert.h>
@@ -45,7 +46,7 @@ static void add_names(struct facts *facts, const char *heading, const struct nam
     if (names->count > MOST_NAMES)
         ADD(facts, "%s: %s; and %zu more.", heading, names->listed, names->count - MOST_NAMES);
     else if (names->count > 0)
-        ADD(facts, "%s: %s.", heading, names->listed);
+        ADD(facts, "%s: %s", heading, evd_grade_sentence(evd_text_from(names->listed), facts->arena).bytes);
 }
 
 static bool is_high(enum evd_judgement risk) {

@@ -16,6 +16,7 @@
 #include "../support/shared.h"
 #include "../support/store_fixture.h"
 #include "../support/typist.h"
+#include "evidenced/domain/grade/evidence.h"
 #include "runtime/private.h"
 
 enum { EACH_TIMES = 3, COMMANDS_MOST = 512 };

@@ -101,7 +101,7 @@ test('a proposed table is rated and confirmed, and a new trial outdates its rati
   assert.deepEqual([state, rating!.actorId, rating!.confirmedBy], ['current', second.id, undefined]);
   assert.match(statement!, /^Drug probably makes no clear difference/);
   assert.deepEqual(await findings(review), []);
-  await verified(daemon, review.project);
+  await verified(review);
 });
 
 test('a row outlives its analysis, and keeps its rating through edits that change no result', async () => {

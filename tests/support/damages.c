@@ -58,6 +58,12 @@ static void unbound_form(void) {
     CHANGE(form, damaged.house->form, record->bound_stages.count = 0);
 }
 
+static void no_grade_set(void) {
+    struct evd_grade_head head = {.base = {.id = damaged.house->project, .project_id = damaged.house->project},
+                                  .seq = 1};
+    BEHIND_INSERT(damaged.house, grade_head, &head);
+}
+
 static void no_analysis_plan(void) {
     struct evd_analysis_head head = {.base = {.id = damaged.house->project, .project_id = damaged.house->project},
                                      .seq = 1};
@@ -382,6 +388,7 @@ const struct damage damages[] = {
     {"unbound stage", unbound_stage, "binding", "form"},
     {"unbound form", unbound_form, "binding", "form"},
     {"no settings", no_settings, "binding", "settingsVersion"},
+    {"no set of grade tables", no_grade_set, "report", "gradeHead"},
     {"no plan of analyses", no_analysis_plan, "report", "analysisHead"},
     {"no identity", no_identity, "identity", "studyIdentity"},
     {"identity of another", identity_of_another, "identity", "studyIdentity"},

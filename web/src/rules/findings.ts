@@ -9,6 +9,9 @@ export const byKind = (findings: Finding[]): Finding[][] =>
 
 export const isAboutNumber = ({ kind }: Finding): boolean => ['likelySlip', 'notInQuote'].includes(kind);
 
+/** Only a confirmation settles an outdated rating. */
+export const isAcceptable = ({ kind }: Finding): boolean => kind !== 'outdatedRating';
+
 /** `stage` is the finding's own, or one of its form. */
 export function remedyOf({ id, kind, studies, studyCount, analysisId }: Finding, stage?: string): Remedy | undefined {
   const study = studyCount === 1 ? studies[0]?.id : undefined;
@@ -16,6 +19,9 @@ export function remedyOf({ id, kind, studies, studyCount, analysisId }: Finding,
   switch (kind) {
     case 'analysis':
       return { label: 'Open the analysis', path: ['analyses', `${analysisId}?study=${studies[0]?.id ?? ''}`] };
+    case 'outdatedRating':
+    case 'rowWithoutResult':
+      return { label: 'Open the summary of findings', path: ['findings'] };
     case 'mixedComparison':
     case 'unclearDirection':
       return { label: 'Define an analysis', path: ['analyses', 'proposals'] };

@@ -5,7 +5,7 @@ import { Button } from '../../ui/controls';
 import { dateTime } from '../../rules/format';
 import { nameOf, useMembers } from '../../components/members/members';
 import { FindingStudies } from './finding-studies';
-import { remedyOf, type Finding } from '../../rules/findings';
+import { isAcceptable, remedyOf, type Finding } from '../../rules/findings';
 
 /** The usual reasons to accept a finding, which take one click. */
 const CONFIRMATIONS: Partial<Record<Finding['kind'], { label: string; reason: string }>> = {
@@ -20,7 +20,7 @@ export function FindingRow({ finding }: { finding: Finding }) {
   const { id: findingId, accepted } = finding;
   const stage = stages.find(({ id, formId }) => (finding.formId ? formId === finding.formId : id === finding.stageId));
   const remedy = accepted ? undefined : remedyOf(finding, stage?.id);
-  const mayDecide = hasRole('admin') && !archived;
+  const mayDecide = hasRole('admin') && !archived && isAcceptable(finding);
   const confirmation = CONFIRMATIONS[finding.kind];
   return (
     <li class="row">
