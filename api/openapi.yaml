@@ -163,6 +163,8 @@ tags:
       `Origin` header equal to it.
   - name: Studies
     description: The publications under review.
+  - name: Summary of findings
+    description: Tables of outcomes with absolute effects and GRADE ratings. See docs/api/summary-of-findings.md.
   - name: Tags
     description: Members' private or shared labels on studies. See docs/api/studies.md.
   - name: Outcomes
@@ -525,6 +527,8 @@ tags:
       - `form`: the form changed since the publisher loaded it (PublishForm).
       - `policy`, `settings`: the publication policy or the stage's settings changed since the administrator looked.
       - `name`: the project, form or stage no longer has the name `baseName`.
+      - `table`, `rating`: the summary-of-findings table or the row's rating has another version.
+      - `result`: the row's result changed since the person looked at it (RateCertainty, ConfirmRating).
       - `metadata`: the study's fields were corrected since the person looked at them (CorrectStudy).
 
       Keep the user's input. Load the current state, show both and let the user choose. Then send the new base with a new
@@ -31118,6 +31122,802 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+  /v1/projects/{project}/grade-tables:
+    get:
+      operationId: listGradeTables
+      tags:
+        - Summary of findings
+      summary: List the stored tables
+      description: |-
+        Returns their definitions and ratings. It reads no study, so it does not say which ratings are outdated.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/GradeTableList"
+              example:
+                items:
+                  - id: 7c2e3f4a-5b6c-8d7e-9f80-1a2b3c4d5e6f
+                    version: 1
+                    definition:
+                      interventionId: drug
+                      comparatorId: placebo
+                      rows:
+                        - id: death
+                          outcome: Death
+                          analysisId: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                          importantPer1000: "20"
+                    ratings: []
+                    actorId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4e
+                    at: 2026-03-01T09:30:00.000Z
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListGradeTables
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+    post:
+      operationId: createGradeTable
+      tags:
+        - Summary of findings
+      summary: Store a summary-of-findings table
+      description: |-
+        Start from a proposal of GetSummaryOfFindings.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CreateGradeTableRequest"
+            example:
+              definition:
+                interventionId: drug
+                comparatorId: placebo
+                rows:
+                  - id: death
+                    outcome: Death
+                    analysisId: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                    importantPer1000: "20"
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 7c2e3f4a-5b6c-8d7e-9f80-1a2b3c4d5e6f
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: The content is not valid.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: CreateGradeTable
+      x-capability: export
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/grade-tables/{table}:
+    post:
+      operationId: updateGradeTable
+      tags:
+        - Summary of findings
+      summary: Replace a table's definition
+      description: |-
+        A row keeps its rating as long as it keeps its id. The summary as of an earlier time keeps the earlier table.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Table"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/UpdateGradeTableRequest"
+            example:
+              baseVersion: 1
+              definition:
+                interventionId: drug
+                comparatorId: placebo
+                rows:
+                  - id: death
+                    outcome: Death
+                    analysisId: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                    importantPer1000: "20"
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 7c2e3f4a-5b6c-8d7e-9f80-1a2b3c4d5e6f
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: The content is not valid.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: UpdateGradeTable
+      x-capability: export
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/grade-tables/{table}/delete:
+    post:
+      operationId: deleteGradeTable
+      tags:
+        - Summary of findings
+      summary: Delete a table with its ratings
+      description: |-
+        The summary as of an earlier time keeps it.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Table"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DeleteGradeTableRequest"
+            example:
+              baseVersion: 1
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 7c2e3f4a-5b6c-8d7e-9f80-1a2b3c4d5e6f
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: DeleteGradeTable
+      x-capability: export
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/grade-tables/{table}/rate:
+    post:
+      operationId: rateCertainty
+      tags:
+        - Summary of findings
+      summary: Rate the certainty of a row
+      description: |-
+        Pools the row's analysis, and refuses if its result is not the one that you name. It replaces an earlier rating and its confirmation. The receipt has the rating's version.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Table"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RateCertaintyRequest"
+            example:
+              rowId: death
+              baseVersion: 0
+              resultId: 8d3f4a5b-6c7d-8e8f-80a1-2b3c4d5e6f70
+              judgement:
+                design: randomised
+                steps:
+                  - domain: riskOfBias
+                    levels: 0
+                  - domain: inconsistency
+                    levels: 0
+                  - domain: indirectness
+                    levels: 0
+                  - domain: imprecision
+                    levels: 1
+                    reason: The interval includes no effect.
+                  - domain: publicationBias
+                    levels: 0
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 7c2e3f4a-5b6c-8d7e-9f80-1a2b3c4d5e6f
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: The content is not valid.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: RateCertainty
+      x-capability: export
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/grade-tables/{table}/confirm:
+    post:
+      operationId: confirmRating
+      tags:
+        - Summary of findings
+      summary: Confirm a rating
+      description: |-
+        A current rating is confirmed once, by a member other than its author. Confirming an outdated rating makes it your rating of the present result.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Table"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ConfirmRatingRequest"
+            example:
+              rowId: death
+              baseVersion: 2
+              resultId: 8d3f4a5b-6c7d-8e8f-80a1-2b3c4d5e6f70
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 7c2e3f4a-5b6c-8d7e-9f80-1a2b3c4d5e6f
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `AlreadyDecided`: Already decided.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/AlreadyDecided"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    AlreadyDecided: "#/components/schemas/AlreadyDecided"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ConfirmRating
+      x-capability: export
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - AlreadyDecided
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/grade-tables/{table}/withdraw-rating:
+    post:
+      operationId: withdrawRating
+      tags:
+        - Summary of findings
+      summary: Withdraw a rating
+      description: |-
+        The row is then not rated.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Table"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/WithdrawRatingRequest"
+            example:
+              rowId: death
+              baseVersion: 2
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 7c2e3f4a-5b6c-8d7e-9f80-1a2b3c4d5e6f
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: WithdrawRating
+      x-capability: export
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
   /v1/projects/{project}/stages/{stage}/change-requests:
     post:
       operationId: requestChange
@@ -38348,6 +39148,117 @@ paths:
         - StoreUnavailable
         - StoreCorrupt
         - OutOfMemory
+  /v1/projects/{project}/summary-of-findings:
+    get:
+      operationId: getSummaryOfFindings
+      tags:
+        - Summary of findings
+      summary: Compute the summary of findings
+      description: |-
+        Returns every table with its numbers, texts and ratings, all from one cut, and proposes a table for each comparison that has none.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/GradeSummary"
+              example:
+                tables: []
+                proposals:
+                  - title: Ibuprofen compared with placebo
+                    definition:
+                      interventionId: drug
+                      comparatorId: placebo
+                      rows:
+                        - id: death
+                          outcome: Death
+                          analysisId: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                          importantPer1000: "20"
+                methods: []
+                currentCount: 0
+                unratedCount: 0
+                outdatedCount: 0
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetSummaryOfFindings
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
   /v1/projects/{project}/analysis-proposals:
     get:
       operationId: proposeAnalyses
@@ -42286,6 +43197,53 @@ components:
           type: string
           format: date-time
           description: When the assignee will be warned.
+    AssumedRisk:
+      type: object
+      description: The risk of the event with the comparator. For a rate ratio, the rate.
+      properties:
+        label:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: Its name, such as "Low risk". Each of several needs one.
+        per1000:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: A decimal, per 1,000 people or, for a rate ratio, per 1,000 person-years. Absent for the median of the
+            control arms.
+        source:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Where a stated risk comes from. It is required then.
+    AssumedRiskInput:
+      type: object
+      description: The risk of the event with the comparator. For a rate ratio, the rate.
+      properties:
+        label:
+          type:
+            - string
+            - "null"
+          maxLength: 100
+          x-max-bytes: 100
+          description: Its name, such as "Low risk". Each of several needs one.
+        per1000:
+          type:
+            - string
+            - "null"
+          maxLength: 40
+          x-max-bytes: 40
+          description: A decimal, per 1,000 people or, for a rate ratio, per 1,000 person-years. Absent for the median of the
+            control arms.
+        source:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: Where a stated risk comes from. It is required then.
+      additionalProperties: false
     AtCapacity:
       type: object
       description: No reviewer slot is free. All reviewer slots on this study are taken. One may become free.
@@ -44135,6 +45093,29 @@ components:
           x-max-bytes: 2000
           description: For the ledger.
       additionalProperties: false
+    ConfirmRatingRequest:
+      type: object
+      description: The rating to confirm.
+      required:
+        - rowId
+        - baseVersion
+        - resultId
+      properties:
+        rowId:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The row.
+        baseVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The version of the rating that you saw.
+        resultId:
+          type: string
+          format: uuid
+          description: The id of the row's present `result`, as you saw it.
+      additionalProperties: false
     ConflictedLegacyAnswer:
       type: object
       description: A migrated answer has two values. An answer migrated from an older system has two values.
@@ -44329,6 +45310,16 @@ components:
             - boolean
             - "null"
           description: An administrator or reconciler who extracted a study may reconcile it, once all its sessions are completed.
+      additionalProperties: false
+    CreateGradeTableRequest:
+      type: object
+      description: A new table.
+      required:
+        - definition
+      properties:
+        definition:
+          $ref: "#/components/schemas/GradeDefinitionInput"
+          description: What it shows.
       additionalProperties: false
     CreateProfileRequest:
       type: object
@@ -44958,6 +45949,18 @@ components:
           format: int64
           minimum: 1
           description: The version that you saw.
+      additionalProperties: false
+    DeleteGradeTableRequest:
+      type: object
+      description: The table to delete.
+      required:
+        - baseVersion
+      properties:
+        baseVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The table's version that you saw.
       additionalProperties: false
     DisabledRequest:
       type: object
@@ -47146,6 +48149,73 @@ components:
           type: integer
           format: int64
           description: The target of qualifying sessions is met.
+    FamiliarScale:
+      type: object
+      description: A scale that readers know, on which an SMD or a ratio of means is shown.
+      required:
+        - unit
+        - source
+      properties:
+        unit:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The scale's name or unit.
+        sd:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: Its standard deviation, by which an SMD is multiplied.
+        mean:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The mean with the comparator, by which a ratio of means is multiplied.
+        better:
+          $ref: "#/components/schemas/BenefitDirection"
+          description: The scale's direction. By default, that of the analysis.
+        source:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Where the SD or the mean comes from.
+    FamiliarScaleInputOrNull:
+      type:
+        - object
+        - "null"
+      description: A scale that readers know, on which an SMD or a ratio of means is shown.
+      required:
+        - unit
+        - source
+      properties:
+        unit:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The scale's name or unit.
+        sd:
+          type:
+            - string
+            - "null"
+          maxLength: 40
+          x-max-bytes: 40
+          description: Its standard deviation, by which an SMD is multiplied.
+        mean:
+          type:
+            - string
+            - "null"
+          maxLength: 40
+          x-max-bytes: 40
+          description: The mean with the comparator, by which a ratio of means is multiplied.
+        better:
+          $ref: "#/components/schemas/BenefitDirectionOrNull"
+          description: The scale's direction. By default, that of the analysis.
+        source:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Where the SD or the mean comes from.
+      additionalProperties: false
     FenceList:
       type: object
       description: The fences of a project.
@@ -48489,6 +49559,816 @@ components:
           items:
             $ref: "#/components/schemas/GoldAnswer"
           description: All accepted answers.
+    GradeCell:
+      type: object
+      description: A cell as it is printed.
+      required:
+        - lines
+        - marks
+      properties:
+        lines:
+          type: array
+          maxItems: 8
+          items:
+            type: string
+            maxLength: 20000
+            x-max-bytes: 20000
+          description: Its lines of plain text.
+        marks:
+          type: array
+          maxItems: 20
+          items:
+            type: string
+            maxLength: 4
+            x-max-bytes: 4
+          description: The letters of its footnotes.
+    GradeCertainty:
+      type: string
+      description: GRADE's four levels.
+      enum:
+        - veryLow
+        - low
+        - moderate
+        - high
+    GradeDefinition:
+      type: object
+      description: What a summary-of-findings table shows.
+      required:
+        - rows
+      properties:
+        title:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: By default, the comparison.
+        interventionId:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The intervention, as in the analyses.
+        comparatorId:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The comparator, as in the analyses.
+        rows:
+          type: array
+          maxItems: 50
+          items:
+            $ref: "#/components/schemas/GradeRow"
+          description: The outcomes, in order.
+    GradeDefinitionInput:
+      type: object
+      description: What a summary-of-findings table shows.
+      required:
+        - rows
+      properties:
+        title:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: By default, the comparison.
+        interventionId:
+          type:
+            - string
+            - "null"
+          maxLength: 100
+          x-max-bytes: 100
+          description: The intervention, as in the analyses.
+        comparatorId:
+          type:
+            - string
+            - "null"
+          maxLength: 100
+          x-max-bytes: 100
+          description: The comparator, as in the analyses.
+        rows:
+          type: array
+          maxItems: 50
+          items:
+            $ref: "#/components/schemas/GradeRowInput"
+          description: The outcomes, in order.
+      additionalProperties: false
+    GradeDesign:
+      type: string
+      description: Randomised trials start at high certainty. Other studies start low, or high if their risk of bias was
+        judged with ROBINS-I.
+      enum:
+        - randomised
+        - nonRandomised
+        - robinsI
+    GradeDomain:
+      type: string
+      description: The first five lower the certainty. The last three raise it, and not for randomised trials.
+      enum:
+        - riskOfBias
+        - inconsistency
+        - indirectness
+        - imprecision
+        - publicationBias
+        - largeEffect
+        - doseResponse
+        - opposingConfounding
+    GradeEffect:
+      type: object
+      description: An absolute effect.
+      properties:
+        label:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The name of its assumed risk.
+        per:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The numbers are per this many people or person-years. Absent for means.
+        comparator:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The assumed risk, rate or mean.
+        intervention:
+          $ref: "#/components/schemas/GradeEstimate"
+          description: The same with the intervention.
+        difference:
+          $ref: "#/components/schemas/GradeEstimate"
+          description: The intervention's less the comparator's.
+    GradeEstimate:
+      type: object
+      description: A number with its 95% confidence interval, each to ten significant digits.
+      required:
+        - estimate
+        - lower
+        - upper
+      properties:
+        estimate:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The estimate.
+        lower:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The lower limit.
+        upper:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The upper limit.
+    GradeFacts:
+      type: object
+      description: What bears on one domain.
+      required:
+        - domain
+        - facts
+      properties:
+        domain:
+          $ref: "#/components/schemas/GradeDomain"
+          description: The domain.
+        facts:
+          type: array
+          maxItems: 20
+          items:
+            type: string
+            maxLength: 20000
+            x-max-bytes: 20000
+          description: Sentences that judge nothing.
+    GradeFootnote:
+      type: object
+      description: A note under a table.
+      required:
+        - mark
+        - text
+      properties:
+        mark:
+          type: string
+          maxLength: 4
+          x-max-bytes: 4
+          description: Its letter.
+        text:
+          type: string
+          maxLength: 60000
+          x-max-bytes: 60000
+          description: Its plain text.
+    GradeJudgement:
+      type: object
+      description: What a person judged. The certainty follows from it.
+      required:
+        - design
+        - steps
+      properties:
+        design:
+          $ref: "#/components/schemas/GradeDesign"
+          description: Sets the start level.
+        steps:
+          type: array
+          maxItems: 8
+          items:
+            $ref: "#/components/schemas/GradeStep"
+          description: One for each of the five domains that lower the certainty, and any of the others.
+        statement:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Replaces the suggested sentence.
+    GradeJudgementInput:
+      type: object
+      description: What a person judged. The certainty follows from it.
+      required:
+        - design
+        - steps
+      properties:
+        design:
+          $ref: "#/components/schemas/GradeDesign"
+          description: Sets the start level.
+        steps:
+          type: array
+          maxItems: 8
+          items:
+            $ref: "#/components/schemas/GradeStepInput"
+          description: One for each of the five domains that lower the certainty, and any of the others.
+        statement:
+          type:
+            - string
+            - "null"
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Replaces the suggested sentence.
+      additionalProperties: false
+    GradeProposal:
+      type: object
+      description: A table for a comparison that has none.
+      required:
+        - title
+        - definition
+      properties:
+        title:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The comparison.
+        definition:
+          $ref: "#/components/schemas/GradeDefinition"
+          description: A row for each total, or else for each subtotal.
+    GradeRating:
+      type: object
+      description: The rating of one row.
+      required:
+        - rowId
+        - version
+        - judgement
+        - result
+        - actorId
+        - at
+      properties:
+        rowId:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The row.
+        version:
+          type: integer
+          format: int64
+          minimum: 1
+          description: Rises with each change, not always by one.
+        judgement:
+          $ref: "#/components/schemas/GradeJudgement"
+          description: What was judged.
+        result:
+          $ref: "#/components/schemas/GradeResult"
+          description: The result that its author saw.
+        actorId:
+          type: string
+          format: uuid
+          description: Its author.
+        at:
+          type: string
+          format: date-time
+          description: When it was made.
+        confirmedBy:
+          type: string
+          format: uuid
+          description: The second member who confirmed it for the same result.
+        confirmedAt:
+          type: string
+          format: date-time
+          description: When they did.
+    GradeResult:
+      type: object
+      description: A row's result at one time.
+      required:
+        - id
+        - text
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: A digest of the pooled and absolute effects, the smallest important effect, and each study's numbers and
+            risk of bias.
+        text:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The result in words.
+    GradeRow:
+      type: object
+      description: One outcome, with an analysis or a narrative. A setting that the analysis's measure does not use is ignored.
+      required:
+        - id
+        - outcome
+      properties:
+        id:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: Your id for the row, unique in the table.
+        outcome:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The outcome's name.
+        followUp:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: When it was measured. The absolute effect of a hazard ratio needs it.
+        analysisId:
+          type: string
+          format: uuid
+          description: The analysis, which must make the table's comparison.
+        subgroup:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The name of one of its subgroups. By default, its total.
+        risks:
+          type: array
+          maxItems: 3
+          items:
+            $ref: "#/components/schemas/AssumedRisk"
+          description: Up to three assumed risks. By default, the median of the control arms.
+        eventFree:
+          type: boolean
+          description: Count the people without the event, such as survivors. An assumed risk is still that of the event.
+        scale:
+          $ref: "#/components/schemas/FamiliarScale"
+          description: Converts an SMD or a ratio of means.
+        importantPer1000:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The smallest important difference in a risk or a rate.
+        importantDifference:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The smallest important difference in means, in the unit of the analysis or of `scale`. For an SMD without a
+            scale, in standard deviations.
+        narrative:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The result in words, where nothing was pooled.
+        studyCount:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 1000000
+          description: The studies of a narrative. Without any, there is no evidence to rate.
+        participants:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 10000000000
+          description: The participants of a narrative.
+    GradeRowInput:
+      type: object
+      description: One outcome, with an analysis or a narrative. A setting that the analysis's measure does not use is ignored.
+      required:
+        - id
+        - outcome
+      properties:
+        id:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: Your id for the row, unique in the table.
+        outcome:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The outcome's name.
+        followUp:
+          type:
+            - string
+            - "null"
+          maxLength: 100
+          x-max-bytes: 100
+          description: When it was measured. The absolute effect of a hazard ratio needs it.
+        analysisId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The analysis, which must make the table's comparison.
+        subgroup:
+          type:
+            - string
+            - "null"
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The name of one of its subgroups. By default, its total.
+        risks:
+          type:
+            - array
+            - "null"
+          maxItems: 3
+          items:
+            $ref: "#/components/schemas/AssumedRiskInput"
+          description: Up to three assumed risks. By default, the median of the control arms.
+        eventFree:
+          type:
+            - boolean
+            - "null"
+          description: Count the people without the event, such as survivors. An assumed risk is still that of the event.
+        scale:
+          $ref: "#/components/schemas/FamiliarScaleInputOrNull"
+          description: Converts an SMD or a ratio of means.
+        importantPer1000:
+          type:
+            - string
+            - "null"
+          maxLength: 40
+          x-max-bytes: 40
+          description: The smallest important difference in a risk or a rate.
+        importantDifference:
+          type:
+            - string
+            - "null"
+          maxLength: 40
+          x-max-bytes: 40
+          description: The smallest important difference in means, in the unit of the analysis or of `scale`. For an SMD without a
+            scale, in standard deviations.
+        narrative:
+          type:
+            - string
+            - "null"
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The result in words, where nothing was pooled.
+        studyCount:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 0
+          maximum: 1000000
+          description: The studies of a narrative. Without any, there is no evidence to rate.
+        participants:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 0
+          maximum: 10000000000
+          description: The participants of a narrative.
+      additionalProperties: false
+    GradeRowView:
+      type: object
+      description: One outcome with its result and rating.
+      required:
+        - id
+        - outcome
+        - state
+        - cells
+        - studyCount
+        - studiesWithoutEstimate
+        - effects
+        - certaintyText
+        - suggestions
+        - domains
+        - hasFunnel
+      properties:
+        id:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The row's id.
+        outcome:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The outcome's name.
+        analysisId:
+          type: string
+          format: uuid
+          description: Its analysis.
+        state:
+          $ref: "#/components/schemas/GradeState"
+          description: Whether it has a rating of its present result.
+        cells:
+          type: array
+          maxItems: 8
+          items:
+            $ref: "#/components/schemas/GradeCell"
+          description: One for each of the table's columns.
+        result:
+          $ref: "#/components/schemas/GradeResult"
+          description: What a rating names. Absent if there is nothing to rate.
+        problem:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Why its analysis gives no result.
+        measure:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The measure's name, such as "risk ratio".
+        pooled:
+          $ref: "#/components/schemas/GradeEstimate"
+          description: The pooled effect.
+        studyCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The studies, with those that gave no estimate.
+        studiesWithoutEstimate:
+          type: integer
+          format: int64
+          minimum: 0
+          description: How many gave none, such as trials without events.
+        participants:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The participants, as far as they are known.
+        effects:
+          type: array
+          maxItems: 3
+          items:
+            $ref: "#/components/schemas/GradeEffect"
+          description: The absolute effects. Empty if there is none, and a footnote then says why.
+        rating:
+          $ref: "#/components/schemas/GradeRating"
+          description: The stored rating.
+        certainty:
+          $ref: "#/components/schemas/GradeCertainty"
+          description: The rating's level, also if it is outdated.
+        certaintyText:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: As it is printed, such as "Moderate (outdated)" or "Not rated".
+        statement:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The sentence of a current rating.
+        change:
+          type: string
+          maxLength: 60000
+          x-max-bytes: 60000
+          description: What has changed since an outdated rating was made.
+        suggestions:
+          type: array
+          maxItems: 4
+          items:
+            $ref: "#/components/schemas/GradeSuggestion"
+          description: The sentence for each level that has one.
+        domains:
+          type: array
+          maxItems: 8
+          items:
+            $ref: "#/components/schemas/GradeFacts"
+          description: The facts for the five domains that lower the certainty. Empty without an analysis.
+        hasFunnel:
+          type: boolean
+          description: The analysis has a funnel plot of these studies.
+    GradeState:
+      type: string
+      description: A rating is outdated while its row has another result than the one that its author saw.
+      enum:
+        - unrated
+        - current
+        - outdated
+    GradeStep:
+      type: object
+      description: The judgement of one domain.
+      required:
+        - domain
+        - levels
+      properties:
+        domain:
+          $ref: "#/components/schemas/GradeDomain"
+          description: The domain.
+        levels:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 3
+          description: By how many levels it changes the certainty. At most 3 for imprecision, 1 for a dose response or opposing
+            confounding, and otherwise 2.
+        reason:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Why. It is required unless `levels` is 0, and becomes a footnote.
+    GradeStepInput:
+      type: object
+      description: The judgement of one domain.
+      required:
+        - domain
+        - levels
+      properties:
+        domain:
+          $ref: "#/components/schemas/GradeDomain"
+          description: The domain.
+        levels:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 3
+          description: By how many levels it changes the certainty. At most 3 for imprecision, 1 for a dose response or opposing
+            confounding, and otherwise 2.
+        reason:
+          type:
+            - string
+            - "null"
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Why. It is required unless `levels` is 0, and becomes a footnote.
+      additionalProperties: false
+    GradeSuggestion:
+      type: object
+      description: The sentence that a rating would give.
+      required:
+        - certainty
+        - statement
+      properties:
+        certainty:
+          $ref: "#/components/schemas/GradeCertainty"
+          description: The rating's level.
+        statement:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The sentence.
+    GradeSummary:
+      type: object
+      description: The summary of findings.
+      required:
+        - tables
+        - proposals
+        - methods
+        - currentCount
+        - unratedCount
+        - outdatedCount
+      properties:
+        tables:
+          type: array
+          maxItems: 50
+          items:
+            $ref: "#/components/schemas/GradeTableView"
+          description: The stored tables.
+        proposals:
+          type: array
+          maxItems: 200
+          items:
+            $ref: "#/components/schemas/GradeProposal"
+          description: Tables that could be stored.
+        methods:
+          type: array
+          maxItems: 20
+          items:
+            type: string
+            maxLength: 20000
+            x-max-bytes: 20000
+          description: The sentences of the methods that these tables make true.
+        currentCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Rows with a rating of their present result.
+        unratedCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Rows without a rating, other than narratives without studies.
+        outdatedCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Rows whose rating is outdated.
+    GradeTable:
+      type: object
+      description: A stored table.
+      required:
+        - id
+        - version
+        - definition
+        - ratings
+        - actorId
+        - at
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: Its id.
+        version:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The version of its definition. A rating does not change it.
+        definition:
+          $ref: "#/components/schemas/GradeDefinition"
+          description: What it shows.
+        ratings:
+          type: array
+          maxItems: 50
+          items:
+            $ref: "#/components/schemas/GradeRating"
+          description: At most one for each row.
+        actorId:
+          type: string
+          format: uuid
+          description: Who last changed the definition.
+        at:
+          type: string
+          format: date-time
+          description: When they did.
+    GradeTableList:
+      type: object
+      description: A project's stored tables.
+      required:
+        - items
+      properties:
+        items:
+          type: array
+          maxItems: 50
+          items:
+            $ref: "#/components/schemas/GradeTable"
+          description: In the order of their creation.
+    GradeTableView:
+      type: object
+      description: A table as it is printed.
+      required:
+        - id
+        - version
+        - definition
+        - title
+        - columns
+        - rows
+        - footnotes
+        - legend
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: Its id.
+        version:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The version of its definition.
+        definition:
+          $ref: "#/components/schemas/GradeDefinition"
+          description: What it shows.
+        title:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Its title.
+        columns:
+          type: array
+          maxItems: 8
+          items:
+            type: string
+            maxLength: 20000
+            x-max-bytes: 20000
+          description: The headings. Outcome, participants, pooled effect, comparator, intervention, difference, certainty and
+            meaning.
+        rows:
+          type: array
+          maxItems: 50
+          items:
+            $ref: "#/components/schemas/GradeRowView"
+          description: The outcomes.
+        footnotes:
+          type: array
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/GradeFootnote"
+          description: In reading order.
+        legend:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Its abbreviations.
     HeadersTooLarge:
       type: object
       description: The headers are too large. The client has a bug.
@@ -54155,6 +56035,33 @@ components:
           description: The labels include votes that strict blinding hides from the caller. Then `stopping`, `methods` and
             `trainedAt` are null, `curve` and the closure's `p` are empty, `trainedOn` and each `included` are 0, and
             `similarity` is reported as `trained`.
+    RateCertaintyRequest:
+      type: object
+      description: A rating of one row.
+      required:
+        - rowId
+        - baseVersion
+        - resultId
+        - judgement
+      properties:
+        rowId:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The row.
+        baseVersion:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The version of the rating that you saw, or 0 if the row had none.
+        resultId:
+          type: string
+          format: uuid
+          description: The id of the row's `result` that you saw.
+        judgement:
+          $ref: "#/components/schemas/GradeJudgementInput"
+          description: What you judged.
+      additionalProperties: false
     ReasonRequest:
       type: object
       description: Why it is done.
@@ -57319,6 +59226,9 @@ components:
             - highlights
             - analysis
             - sorting
+            - table
+            - rating
+            - result
             - name
           description: Which base changed.
         reason:
@@ -59032,6 +60942,22 @@ components:
           description: Confirms that the settings which `definition` omits are to be reset. Without it, a definition that drops
             all settings added after release 0.5.0 is refused, because its sender may not know them.
       additionalProperties: false
+    UpdateGradeTableRequest:
+      type: object
+      description: The next version of a table.
+      required:
+        - baseVersion
+        - definition
+      properties:
+        baseVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The table's version that you saw.
+        definition:
+          $ref: "#/components/schemas/GradeDefinitionInput"
+          description: What it shows.
+      additionalProperties: false
     UpgradeRequest:
       type: object
       description: The form version to upgrade to.
@@ -59514,6 +61440,24 @@ components:
           type: string
           format: uuid
           description: The outcome's `adjudicationId`.
+      additionalProperties: false
+    WithdrawRatingRequest:
+      type: object
+      description: The rating to withdraw.
+      required:
+        - rowId
+        - baseVersion
+      properties:
+        rowId:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The row.
+        baseVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The version of the rating that you saw.
       additionalProperties: false
     WithdrawRequest:
       type: object
@@ -60019,6 +61963,14 @@ components:
       in: path
       required: true
       description: The study's id.
+      schema:
+        type: string
+        format: uuid
+    Table:
+      name: table
+      in: path
+      required: true
+      description: The id of a summary-of-findings table.
       schema:
         type: string
         format: uuid
