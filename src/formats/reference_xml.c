@@ -29,17 +29,6 @@ struct xml_parser {
     bool lists_editors; /* PubMed's latest AuthorList does */
 };
 
-/* EndNote exports control characters that were pasted into it, although XML forbids them. */
-static size_t read_source(void *context, char *buffer, size_t size_bytes) {
-    struct evd_text text = head(evd_source_peek(context), size_bytes);
-    for (size_t i = 0; i < text.size_bytes; i++) {
-        buffer[i] = text.bytes[i];
-        if ((uint8_t)buffer[i] < ' ' && !is_among(buffer[i], "\r\n")) buffer[i] = ' ';
-    }
-    evd_source_skip(context, text.size_bytes);
-    return text.size_bytes;
-}
-
 /* Indentation collapses to one space. A CR was written as a character reference, and is a real line break. */
 static void add_text(struct evd_buffer *value, struct evd_text text) {
     if (value->size_bytes >= VALUE_BYTES) return;
@@ -175,10 +164,9 @@ static bool next_record(struct evd_references *references, struct evd_reference_
 void evd_reference_xml_open(struct evd_references *references) {
     struct evd_source *source = references->source;
     struct xml_parser *parser = references->parser = EVD_NEW(source->arena, struct xml_parser);
-    evd_source_skip(source, find_any(evd_source_peek(source), "<"));
     evd_buffer_init(&parser->value, source->arena, 0);
     evd_buffer_init(&parser->section, source->arena, 0);
-    parser->xml = evd_xml_new(source, read_source, source);
+    parser->xml = evd_xml_from_source(source);
     if (!evd_xml_next(parser->xml, &parser->event)) return;
     /* EndNote and EBSCOhost share this root, so the first record decides. */
     if (evd_xml_starts(&parser->event, "records")) {

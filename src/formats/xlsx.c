@@ -4,11 +4,11 @@
  */
 #include "evidenced/formats/number_format.h"
 #include "evidenced/formats/spreadsheet.h"
+#include "formats/archive.h"
 #include "formats/table_private.h"
 #include "formats/xml.h"
 
 #include <utf8proc.h>
-#include <zip.h>
 
 enum {
     MAX_SHEETS = 256,
@@ -17,15 +17,13 @@ enum {
     MAX_STRINGS = 8 * 1024 * 1024,
     MAX_RATIO = 100, /* real workbooks inflate 5 to 30 times */
     ALWAYS_INFLATED_BYTES = 16 * 1024 * 1024,
-    MAX_DIRECTORY_BYTES = 1024 * 1024,
     NUMBER_BYTES = 64,
     BUILTIN_FORMATS = 164
 };
 
 struct evd_workbook {
     struct evd_source *source;
-    zip_t *zip;
-    zip_file_t *part;
+    struct evd_archive archive;
     size_t part_bytes, read_bytes; /* declared size of the open part; inflated so far */
     size_t cell_bytes;             /* of all cells so far: a shared string can be used any number of times */
     struct evd_xml *xml;
@@ -48,60 +46,20 @@ static bool fail_size(struct evd_workbook *book, const char *what, size_t limit)
                             "The workbook exceeds the limit of %zu %s. Save the sheet as CSV.", limit, what);
 }
 
-static void close_zip(void *context) {
-    struct evd_workbook *book = context;
-    if (book->part != NULL) (void)zip_fclose(book->part);
-    if (book->zip != NULL) zip_discard(book->zip);
-}
-
-static uint64_t little_endian(struct evd_text text, size_t at, size_t size_bytes) {
-    uint64_t number = 0;
-    for (size_t i = size_bytes; i > 0; i--)
-        number = number << 8 | (uint8_t)char_at(text, at + i - 1);
-    return number;
-}
-
-/* libzip loads, without a limit, the directory of every end record near the end of the file. This is their total size.
- */
-static size_t directory_bytes(struct evd_text content) {
-    enum { SEARCHED_BYTES = 66000, SIZE_AT = 12, ZIP64_OFFSET_AT = 8, ZIP64_SIZE_AT = 40 };
-    size_t total = 0;
-    for (size_t left = limit_or(SEARCHED_BYTES, content.size_bytes); left > 0; left--) {
-        struct evd_text record = tail(content, content.size_bytes - left);
-        uint64_t size = 0;
-        if (begins(record, "PK\x05\x06")) size = little_endian(record, SIZE_AT, 4);
-        if (begins(record, "PK\x06\x07"))
-            size = little_endian(tail(content, little_endian(record, ZIP64_OFFSET_AT, 8)), ZIP64_SIZE_AT, 8);
-        if (size <= content.size_bytes) total += size;
-    }
-    return total;
-}
-
 static bool open_zip(struct evd_workbook *book) {
     struct evd_text content = book->source->content;
-    if (directory_bytes(content) > MAX_DIRECTORY_BYTES)
-        return fail_size(book, "bytes in its zip directory", MAX_DIRECTORY_BYTES);
-    evd_arena_defer(book->source->arena, close_zip, book);
-    zip_source_t *input = zip_source_buffer_create(content.bytes, content.size_bytes, 0, NULL);
-    if (input == NULL) evd_arena_exhausted(book->source->arena);
-    book->zip = zip_open_from_source(input, ZIP_RDONLY, NULL);
-    if (book->zip == NULL) {
-        zip_source_free(input);
-        return fail(book, "the zip archive is damaged or cut off");
+    switch (evd_archive_open(&book->archive, content, book->source->arena)) {
+    case EVD_ARCHIVE_LARGE_DIRECTORY: return fail_size(book, "bytes in its zip directory", EVD_ARCHIVE_DIRECTORY_BYTES);
+    case EVD_ARCHIVE_DAMAGED: return fail(book, "the zip archive is damaged or cut off");
+    case EVD_ARCHIVE_OPEN: break;
     }
-    size_t limit = limit_or(ALWAYS_INFLATED_BYTES + MAX_RATIO * content.size_bytes, EVD_TABLE_INFLATED_BYTES),
-           total = 0;
-    zip_stat_t entry;
-    for (zip_uint64_t i = 0; zip_stat_index(book->zip, i, 0, &entry) == 0; i++) {
-        if (entry.size > limit - total) return fail_size(book, "inflated bytes for a file of its size", limit);
-        total += entry.size;
-    }
-    return true;
+    size_t limit = limit_or(ALWAYS_INFLATED_BYTES + MAX_RATIO * content.size_bytes, EVD_TABLE_INFLATED_BYTES);
+    return evd_archive_fits(&book->archive, limit) || fail_size(book, "inflated bytes for a file of its size", limit);
 }
 
 static size_t inflate_part(void *context, char *buffer, size_t size_bytes) {
     struct evd_workbook *book = context;
-    zip_int64_t size = zip_fread(book->part, buffer, size_bytes);
+    zip_int64_t size = zip_fread(book->archive.entry, buffer, size_bytes);
     if (size < 0 || (size_t)size > book->part_bytes - book->read_bytes) {
         fail(book, "a part is damaged or larger than it declares");
         return 0;
@@ -113,9 +71,9 @@ static size_t inflate_part(void *context, char *buffer, size_t size_bytes) {
 static bool open_part(struct evd_workbook *book, const char *path) {
     zip_stat_t entry;
     if (book->source->failed) return false;
-    if (book->part != NULL) (void)zip_fclose(book->part);
-    book->part = zip_fopen(book->zip, path, ZIP_FL_NOCASE);
-    if (book->part == NULL || zip_stat(book->zip, path, ZIP_FL_NOCASE, &entry) != 0)
+    if (book->archive.entry != NULL) (void)zip_fclose(book->archive.entry);
+    book->archive.entry = zip_fopen(book->archive.zip, path, ZIP_FL_NOCASE);
+    if (book->archive.entry == NULL || zip_stat(book->archive.zip, path, ZIP_FL_NOCASE, &entry) != 0)
         return fail(book, "a part is missing. Unpack a zip archive first, and save other spreadsheets as XLSX or CSV");
     book->part_bytes = entry.size;
     book->read_bytes = 0;
@@ -169,7 +127,7 @@ static struct evd_text resolve(const struct evd_workbook *book, struct evd_text 
 }
 
 static bool has_part(const struct evd_workbook *book, const char *path) {
-    return book->zip != NULL && path != NULL && zip_name_locate(book->zip, path, ZIP_FL_NOCASE) >= 0;
+    return book->archive.zip != NULL && path != NULL && zip_name_locate(book->archive.zip, path, ZIP_FL_NOCASE) >= 0;
 }
 
 static struct evd_text find_main_part(struct evd_workbook *book) {

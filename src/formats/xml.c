@@ -113,6 +113,22 @@ struct evd_xml *evd_xml_new(struct evd_source *source, evd_xml_input *input, voi
     return xml;
 }
 
+/* EndNote exports control characters that were pasted into it, although XML forbids them. */
+static size_t read_source(void *context, char *buffer, size_t size_bytes) {
+    struct evd_text text = head(evd_source_peek(context), size_bytes);
+    for (size_t i = 0; i < text.size_bytes; i++) {
+        buffer[i] = text.bytes[i];
+        if ((uint8_t)buffer[i] < ' ' && !is_among(buffer[i], "\r\n")) buffer[i] = ' ';
+    }
+    evd_source_skip(context, text.size_bytes);
+    return text.size_bytes;
+}
+
+struct evd_xml *evd_xml_from_source(struct evd_source *source) {
+    evd_source_skip(source, find_any(evd_source_peek(source), "<"));
+    return evd_xml_new(source, read_source, source);
+}
+
 void evd_xml_reset(struct evd_xml *xml) {
     current = xml;
     xml->depth = xml->held_bytes = xml->taken_bytes = xml->queue.size_bytes = 0;

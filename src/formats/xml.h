@@ -24,6 +24,9 @@ typedef size_t evd_xml_input(void *context, char *buffer, size_t size_bytes);
 /** Errors go to `source`, and memory comes from its arena. */
 struct evd_xml *evd_xml_new(struct evd_source *source, evd_xml_input *input, void *context);
 
+/** Read the source's own text, from its first `<`. */
+struct evd_xml *evd_xml_from_source(struct evd_source *source);
+
 /** Start on another document. */
 void evd_xml_reset(struct evd_xml *xml);
 
