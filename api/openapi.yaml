@@ -3424,6 +3424,402 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+  /v1/form-templates:
+    get:
+      operationId: listFormTemplates
+      tags:
+        - Projects
+      summary: List the form templates
+      description: |-
+        The questions of a template can be sent to CreateForm as they are. The form for a kind of review is the questions of its
+        sections, with each section's title as the `section` of its first question. Personal tokens may call it.
+      parameters:
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/FormTemplates"
+              example:
+                items:
+                  - id: outcomes
+                    name: Outcomes
+                    description: List your outcomes once.
+                    questions:
+                      - id: arm
+                        label: Arms
+                        kind: unit
+                        measures: arm
+                reviewKinds:
+                  - id: trials
+                    name: Trials
+                    description: A table for each outcome.
+                    usualFormat: events
+                    sections:
+                      - title: Arms and results
+                        templateId: outcomes
+                exclusionReasons:
+                  - id: population
+                    label: Wrong population
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListFormTemplates
+      x-capability: nothing
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/project-imports/preview:
+    post:
+      operationId: previewProjectImport
+      tags:
+        - Projects
+      summary: Preview the import of a sheet of results or a RevMan file
+      description: |-
+        Changes nothing. The body is a CSV, TSV or XLSX file, a RevMan 5 file or a RevMan data package, and its content shows which.
+        `Malformed` with the cause if it cannot be read. Needs the right to create projects. See `docs/api/importing-a-review.md`.
+
+        The body has at most 32 MiB.
+      parameters:
+        - name: name
+          in: query
+          description: The project's name. By default the review's title, or else the file's name.
+          schema:
+            type: string
+        - name: fileName
+          in: query
+          description: The file's name, which the project records as its origin.
+          schema:
+            type: string
+        - name: answers
+          in: query
+          description: "The answers to the report's questions, as JSON: `[{\"id\": \"control\", \"value\": \"Placebo\"}]`."
+          schema:
+            type: string
+      requestBody:
+        required: true
+        content:
+          text/csv:
+            schema:
+              type: string
+            example: |-
+              Study,n.e,mean.e,sd.e,n.c,mean.c,sd.c
+              Lund 2020,48,31.5,10.25,50,38.2,11.125
+          text/tab-separated-values:
+            schema:
+              type: string
+          application/x-research-info-systems:
+            schema:
+              type: string
+          application/octet-stream:
+            schema:
+              type: string
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ProjectImportReport"
+              example:
+                kind: sheet
+                name: Walking
+                ready: true
+                counts:
+                  included: 1
+                  excluded: 0
+                  awaiting: 0
+                  ongoing: 0
+                  references: 0
+                  outcomes: 1
+                  results: 2
+                  judgements: 0
+                  analyses: 1
+                questions: []
+                tables: []
+                studies:
+                  - label: Lund 2020
+                    status: included
+                    results: 2
+                analyses:
+                  - name: Pain
+                    measure: MD
+                    studyCount: 1
+                    totals:
+                      - computed:
+                          estimate: "-6.7"
+                          lower: "-10.9329"
+                          upper: "-2.46711"
+                        differs: false
+                totalsCompared: 0
+                totalsDiffering: 0
+                notTaken: []
+                notTakenCount: 0
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: PreviewProjectImport
+      x-capability: nothing
+      x-max-bytes: 33554432
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/project-imports:
+    post:
+      operationId: importProject
+      tags:
+        - Projects
+      summary: Create a project from a sheet of results or a RevMan file
+      description: |-
+        Stores what the preview shows: studies, exclusions, final answers and analyses. The caller becomes administrator and reviewer.
+        Nobody sees the project until it is complete. After a failure, the same request with the same key goes on where it stopped.
+        `Malformed` while the preview is not `ready`.
+
+        The body has at most 32 MiB.
+      parameters:
+        - name: name
+          in: query
+          description: The project's name. By default the review's title, or else the file's name.
+          schema:
+            type: string
+        - name: fileName
+          in: query
+          description: The file's name, which the project records as its origin.
+          schema:
+            type: string
+        - name: answers
+          in: query
+          description: "The answers to the report's questions, as JSON: `[{\"id\": \"control\", \"value\": \"Placebo\"}]`."
+          schema:
+            type: string
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          text/csv:
+            schema:
+              type: string
+            example: |-
+              Study,n.e,mean.e,sd.e,n.c,mean.c,sd.c
+              Lund 2020,48,31.5,10.25,50,38.2,11.125
+          text/tab-separated-values:
+            schema:
+              type: string
+          application/x-research-info-systems:
+            schema:
+              type: string
+          application/octet-stream:
+            schema:
+              type: string
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ProjectImportReceipt"
+              example:
+                commandId: 7d0c5d10-2f7e-4a51-9a51-0a8d6ff0a2c1
+                stamp: "117203451199488000"
+                id: 3f0c31f1-94c5-8d5e-9b8f-5a0b9a6e7c11
+                report:
+                  kind: sheet
+                  name: Walking
+                  ready: true
+                  counts:
+                    included: 1
+                    excluded: 0
+                    awaiting: 0
+                    ongoing: 0
+                    references: 0
+                    outcomes: 1
+                    results: 2
+                    judgements: 0
+                    analyses: 1
+                  questions: []
+                  tables: []
+                  studies:
+                    - label: Lund 2020
+                      status: included
+                      results: 2
+                  analyses:
+                    - name: Pain
+                      measure: MD
+                      studyCount: 1
+                      totals:
+                        - computed:
+                            estimate: "-6.7"
+                            lower: "-10.9329"
+                            upper: "-2.46711"
+                          differs: false
+                  totalsCompared: 0
+                  totalsDiffering: 0
+                  notTaken: []
+                  notTakenCount: 0
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ImportProject
+      x-capability: nothing
+      x-max-bytes: 33554432
+      x-outcomes:
+        - RetryableConflict
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
   /v1/projects/{project}/members/{investigator}/withdraw-work:
     post:
       operationId: withdrawMemberWork
@@ -47172,6 +47568,12 @@ components:
         - `noUpdate`: The project is not updating a version.
         - `stageNotCompleted`: The stage is not completed.
         - `oneChange`: A change request holds exactly one command, for the stage in its path.
+        - `registeredAndNot`: Give the registration, or say that the review is not registered, but not both.
+        - `protocolAndNone`: Say where the protocol is, or that none was prepared, but not both.
+        - `searchInFuture`: The date of a search cannot be in the future.
+        - `searchWithoutSource`: Name the source that was searched.
+        - `notASearch`: Only records that were found in a named source come from a search.
+        - `sourceIsRecorded`: The source is that of the import or step. Change it there.
         - `invalidAnalysis`: The settings of the analysis do not fit together.
         - `invalidGradeTable`: The settings of the summary of findings do not fit together.
         - `invalidRating`: The rating does not follow the rules of GRADE.
@@ -47362,6 +47764,12 @@ components:
         - noUpdate
         - stageNotCompleted
         - oneChange
+        - registeredAndNot
+        - protocolAndNone
+        - searchInFuture
+        - searchWithoutSource
+        - notASearch
+        - sourceIsRecorded
         - invalidAnalysis
         - invalidGradeTable
         - invalidRating
@@ -48357,6 +48765,43 @@ components:
         overwritesCorrection:
           type: boolean
           description: The old value was corrected or filled in after the import.
+    FileAnalysis:
+      type: object
+      description: An analysis of an imported project.
+      required:
+        - name
+        - measure
+        - studyCount
+        - totals
+      properties:
+        analysisId:
+          type: string
+          format: uuid
+          description: Absent in a preview.
+        number:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: Its number in the file, such as 1.2.
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its name.
+        measure:
+          $ref: "#/components/schemas/EffectMeasure"
+          description: Its effect measure.
+        studyCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The studies that have a row in it.
+        totals:
+          type: array
+          maxItems: 501
+          items:
+            $ref: "#/components/schemas/FileTotal"
+          description: The overall total, then the subtotals.
     FileCandidate:
       type: object
       description: A study, with its title and authors shortened.
@@ -48419,6 +48864,119 @@ components:
           x-max-bytes: 64
           description: Its SHA-256 in lower-case hexadecimal, to learn whether it is attached already.
       additionalProperties: false
+    FileColumn:
+      type: object
+      description: How one column was read.
+      required:
+        - heading
+        - meaning
+        - examples
+      properties:
+        heading:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its heading.
+        meaning:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: What it was read as, in words.
+        questionId:
+          type: string
+          maxLength: 1048576
+          x-max-bytes: 1048576
+          description: The question that changes that.
+        examples:
+          type: array
+          maxItems: 3
+          items:
+            type: string
+            maxLength: 400
+            x-max-bytes: 400
+          description: Some of its values.
+    FileCounts:
+      type: object
+      description: How much was read from a file.
+      required:
+        - included
+        - excluded
+        - awaiting
+        - ongoing
+        - references
+        - outcomes
+        - results
+        - judgements
+        - analyses
+      properties:
+        included:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Included studies.
+        excluded:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Excluded studies.
+        awaiting:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies awaiting classification.
+        ongoing:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Ongoing studies.
+        references:
+          type: integer
+          format: int64
+          minimum: 0
+          description: References of all studies.
+        outcomes:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Outcomes.
+        results:
+          type: integer
+          format: int64
+          minimum: 0
+          description: "Results: one for each arm or estimate."
+        judgements:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Judgements of the risk of bias.
+        analyses:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Analyses.
+    FileEstimate:
+      type: object
+      description: An estimate with its 95 % confidence interval.
+      required:
+        - estimate
+        - lower
+        - upper
+      properties:
+        estimate:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The estimate.
+        lower:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The lower limit.
+        upper:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The upper limit.
     FileKind:
       type: string
       description: A `report` is the study's full text. A `supplement` is any other file.
@@ -48508,6 +49066,79 @@ components:
           items:
             $ref: "#/components/schemas/FileCandidate"
           description: The match, or the first five candidates of an ambiguous file.
+    FileOmission:
+      type: object
+      description: Something in a file that is not imported.
+      required:
+        - where
+        - reason
+      properties:
+        where:
+          type: string
+          maxLength: 600
+          x-max-bytes: 600
+          description: Where it is in the file.
+        reason:
+          type: string
+          maxLength: 600
+          x-max-bytes: 600
+          description: Why it is not imported.
+    FileOption:
+      type: object
+      description: A possible answer to a question about a file.
+      required:
+        - value
+        - label
+      properties:
+        value:
+          type: string
+          maxLength: 1048576
+          x-max-bytes: 1048576
+          description: What to send.
+        label:
+          type: string
+          maxLength: 1048576
+          x-max-bytes: 1048576
+          description: What to show.
+    FileQuestion:
+      type: object
+      description: A question about a file.
+      required:
+        - id
+        - topic
+        - text
+        - options
+        - open
+      properties:
+        id:
+          type: string
+          maxLength: 1048576
+          x-max-bytes: 1048576
+          description: Its id in `answers`. The id `direction` also answers every `direction:…` that has no answer of its own.
+        topic:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: "`control`, `direction`, `spread` (SD or SE), `column` or `other`."
+        text:
+          type: string
+          maxLength: 1048576
+          x-max-bytes: 1048576
+          description: The question.
+        options:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/FileOption"
+          description: The possible answers. Any text if there are none.
+        answer:
+          type: string
+          maxLength: 1048576
+          x-max-bytes: 1048576
+          description: The answer in force, given or read from the file.
+        open:
+          type: boolean
+          description: It must be answered before the import.
     FileReceipt:
       type: object
       description: The attached file.
@@ -48567,6 +49198,78 @@ components:
           format: int64
           minimum: 1
           description: The limit for one file.
+    FileStudy:
+      type: object
+      description: A study in a file.
+      required:
+        - label
+        - status
+        - results
+      properties:
+        label:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its name in the file.
+        status:
+          $ref: "#/components/schemas/OriginStatus"
+          description: How the file lists it.
+        results:
+          type: integer
+          format: int64
+          minimum: 0
+          description: How many results it has.
+    FileTable:
+      type: object
+      description: How one sheet was read.
+      required:
+        - name
+        - layout
+        - rowCount
+        - columns
+      properties:
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The sheet's name.
+        layout:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its layout in words.
+        rowCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Its rows of data.
+        columns:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/FileColumn"
+          description: Its columns.
+    FileTotal:
+      type: object
+      description: A pooled result beside the file's.
+      required:
+        - differs
+      properties:
+        subgroup:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Absent for the overall total.
+        computed:
+          $ref: "#/components/schemas/FileEstimate"
+          description: What the project's plot shows.
+        published:
+          $ref: "#/components/schemas/FileEstimate"
+          description: What the file states.
+        differs:
+          type: boolean
+          description: The file states a total that is not computed here, or a number is off by more than 0.1 % of the interval's
+            width.
     FileView:
       type: object
       description: A report or supplement.
@@ -49177,6 +49880,67 @@ components:
             - "null"
           description: As for a form that is created alone.
       additionalProperties: false
+    FormTemplate:
+      type: object
+      description: A template for a form.
+      required:
+        - id
+        - name
+        - description
+        - questions
+      properties:
+        id:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The template's id.
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its name.
+        description:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: What it is for.
+        guidance:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: "Of a risk-of-bias tool: where its guidance is published."
+        questions:
+          type: array
+          maxItems: 5000
+          items:
+            $ref: "#/components/schemas/Question"
+          description: Its questions.
+    FormTemplates:
+      type: object
+      description: What new forms and projects start from.
+      required:
+        - items
+        - reviewKinds
+        - exclusionReasons
+      properties:
+        items:
+          type: array
+          maxItems: 100
+          items:
+            $ref: "#/components/schemas/FormTemplate"
+          description: The templates. Their question ids let them be combined.
+        reviewKinds:
+          type: array
+          maxItems: 20
+          items:
+            $ref: "#/components/schemas/ReviewKind"
+          description: The forms of new projects.
+        exclusionReasons:
+          type: array
+          maxItems: 100
+          items:
+            $ref: "#/components/schemas/ExclusionReason"
+          description: The reasons of a new project's screening stages.
     FormVersionNotRenderable:
       type: object
       description: This form version cannot be shown. The form version has questions that this service does not support.
@@ -53505,6 +54269,21 @@ components:
           x-max-bytes: 100
           description: An option of the new version.
       additionalProperties: false
+    OriginKind:
+      type: string
+      description: "`sheet`: CSV, TSV or XLSX. `revman5`: a RevMan 5 file. `revmanPackage`: a RevMan data package."
+      enum:
+        - sheet
+        - revman5
+        - revmanPackage
+    OriginStatus:
+      type: string
+      description: How the imported file listed a study. `awaiting` means awaiting classification.
+      enum:
+        - included
+        - excluded
+        - awaiting
+        - ongoing
     OtherField:
       type: object
       description: A column or tag of an imported record.
@@ -55012,6 +55791,184 @@ components:
           format: int64
           minimum: 0
           description: Records erased so far.
+    ProjectImportReceipt:
+      type: object
+      description: An imported project.
+      required:
+        - commandId
+        - stamp
+        - id
+        - report
+      properties:
+        commandId:
+          type: string
+          format: uuid
+          description: The `Idempotency-Key` the command took effect under.
+        stamp:
+          type: string
+          pattern: ^[0-9]{1,20}$
+          description: A hybrid logical clock value, as a decimal string.
+        id:
+          type: string
+          format: uuid
+          description: The project's id.
+        report:
+          $ref: "#/components/schemas/ProjectImportReport"
+          description: As in the preview, without questions and tables.
+    ProjectImportReport:
+      type: object
+      description: How a file was read, and what its project has.
+      required:
+        - kind
+        - name
+        - ready
+        - counts
+        - questions
+        - tables
+        - studies
+        - analyses
+        - totalsCompared
+        - totalsDiffering
+        - notTaken
+        - notTakenCount
+      properties:
+        kind:
+          $ref: "#/components/schemas/OriginKind"
+          description: The kind of file.
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The project's name.
+        title:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The review's title, if the file has one.
+        doi:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The review's DOI.
+        ready:
+          type: boolean
+          description: "It can be imported: no question is open, and there is no obstacle."
+        obstacle:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Why it cannot be imported, such as a limit that it exceeds.
+        counts:
+          $ref: "#/components/schemas/FileCounts"
+          description: How much was read.
+        questions:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/FileQuestion"
+          description: What the file does not say, and the readings that can be corrected.
+        tables:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/FileTable"
+          description: How each sheet was read.
+        studies:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/FileStudy"
+          description: The first 500 studies.
+        analyses:
+          type: array
+          maxItems: 200
+          items:
+            $ref: "#/components/schemas/FileAnalysis"
+          description: The file's analyses, or else those that its results suggest.
+        totalsCompared:
+          type: integer
+          format: int64
+          minimum: 0
+          description: How many totals and subtotals the file states.
+        totalsDiffering:
+          type: integer
+          format: int64
+          minimum: 0
+          description: How many of those differ from the computed ones.
+        notTaken:
+          type: array
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/FileOmission"
+          description: The first 1000 things in the file that the project does not have.
+        notTakenCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: How many there are in all.
+    ProjectOrigin:
+      type: object
+      description: The file that a project was imported from.
+      required:
+        - kind
+        - importedAt
+        - included
+        - excluded
+        - awaiting
+        - ongoing
+      properties:
+        kind:
+          $ref: "#/components/schemas/OriginKind"
+          description: The kind of file.
+        fileName:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its name.
+        importedAt:
+          type: string
+          format: date-time
+          description: When it was imported.
+        title:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The review's title.
+        doi:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The review's DOI.
+        publishedOn:
+          type: string
+          maxLength: 10
+          x-max-bytes: 10
+          description: "When the review was published: YYYY, YYYY-MM or YYYY-MM-DD."
+        searchedOn:
+          type: string
+          maxLength: 10
+          x-max-bytes: 10
+          description: Its last search, in the same form.
+        included:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The included studies in the file.
+        excluded:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The excluded studies in the file.
+        awaiting:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Its studies awaiting classification.
+        ongoing:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Its ongoing studies.
     ProjectPage:
       type: object
       description: One page of projects.
@@ -55106,6 +56063,9 @@ components:
         blinding:
           $ref: "#/components/schemas/BlindingRule"
           description: "`strict`, or absent while blinding follows roles."
+        origin:
+          $ref: "#/components/schemas/ProjectOrigin"
+          description: Only of a project that was imported from a file.
     PublicationInProgress:
       type: object
       description: A publication is running. A new version of this form is being published.
@@ -57224,6 +58184,39 @@ components:
         accepted:
           $ref: "#/components/schemas/AcceptanceView"
           description: Absent while the finding is open.
+    ReviewKind:
+      type: object
+      description: A kind of review, and the form that it starts with.
+      required:
+        - id
+        - name
+        - description
+        - sections
+      properties:
+        id:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The kind's id.
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its name.
+        description:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: What its form asks.
+        usualFormat:
+          $ref: "#/components/schemas/OutcomeFormat"
+          description: Of a newly listed outcome. Absent if the form has no outcome tables.
+        sections:
+          type: array
+          maxItems: 20
+          items:
+            $ref: "#/components/schemas/TemplateSection"
+          description: The parts of its form.
     ReviewerProgress:
       type: object
       description: One reviewer's work. Where strict blinding hides votes from the caller, a colleague's other counts leave
@@ -60697,6 +61690,28 @@ components:
         reviewRequested:
           type: boolean
           description: A requested review is outstanding.
+    TemplateSection:
+      type: object
+      description: A part of a form, which has its own questions or those of a template.
+      required:
+        - title
+      properties:
+        title:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its heading.
+        templateId:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The template whose questions it has.
+        questions:
+          type: array
+          maxItems: 5000
+          items:
+            $ref: "#/components/schemas/Question"
+          description: Its own questions.
     TicketReceipt:
       type: object
       description: A ticket for the event stream.

@@ -21,7 +21,8 @@ static struct evd_outcome refuse(const struct evd_call *call, const struct evd_p
     bool is_get = command->method == EVD_COMMAND_GET;
     assert(command->path != NULL); /* only the edge sets a token */
     if (token == NULL) return evd_outcome_of(EVD_UNAUTHENTICATED);
-    if (is_get && strcmp(command->path, "/v1/me") == 0) return evd_ok();
+    if (is_get && (strcmp(command->path, "/v1/me") == 0 || strcmp(command->path, "/v1/form-templates") == 0))
+        return evd_ok();
     if (command->makes_project || !evd_uuid_equal(token->project, call->ids.project))
         return evd_refused(EVD_REASON_PERMISSION,
                            EVD_TEXT("A personal token works only in the project that it was made for."));

@@ -114,6 +114,9 @@ static void pin_projects(void) {
         reply_done(&reply);
     }
     pin_view(&evd_command_list_projects, none, person(1), "scan ownProject 1\nget project 1\n");
+    pin_view(&evd_command_list_form_templates, none, person(1), "");
+    mark_pinned(&evd_command_preview_project_import); /* these two: test_project_import.c */
+    mark_pinned(&evd_command_import_project);
     pin_view(&evd_command_get_project, ids, person(1), "get project 1\nget membership 1\n");
     pin_view(&evd_command_list_members, ids, house.admin,
              "get membership 1\nscan membership 2\nget person 2\nget account 1\n");

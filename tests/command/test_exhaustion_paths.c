@@ -447,6 +447,8 @@ static void delete (void) {
 START_TEST(whatever_is_asked_is_OutOfMemory_at_every_allocation_writes_nothing_and_succeeds_next) {
     size_t count;
     const struct evd_command *const *table = evd_command_table(&count);
+    times[number_of_command(&evd_command_preview_project_import)]++; /* these two: test_project_import.c */
+    times[number_of_command(&evd_command_import_project)]++;
     for (size_t i = 0; i < count; i++)
         times[i] += strstr(table[i]->path, "/lock") != NULL || table[i]->uses_sign_in ||
                     strstr(table[i]->path, "/v1/server/") != NULL; /* test_locks.c, test_sign_in.c */
@@ -460,6 +462,7 @@ START_TEST(whatever_is_asked_is_OutOfMemory_at_every_allocation_writes_nothing_a
     merging_run_all(&house, NULL);
     reconciling_run_all(&house, NULL);
     analyse();
+    view(&evd_command_list_form_templates, (struct evd_ids){0}, house.admin);
     dumping_link(&house, person(1), person(77));
     view(&evd_command_get_project, (struct evd_ids){.project = house.project}, person(77));
     dumping_link(&house, person(1), evd_uuid_nil());

@@ -46,7 +46,7 @@ test('to whom is no member a project is not there, and neither is one that does 
   const replaced = await review.member('admin', 'reviewer');
   await linked(review, replaced);
   for (const stranger of [new Caller(daemon), replaced]) for (const { method, path, operation } of commands) {
-    if (['createProject', 'listProjects', 'getMe', 'setName', 'findReceipt', 'listOwnLinkRequests', 'getMailPreference', 'setMailPreference'].includes(operation.operationId)) continue; // of no project
+    if (['createProject', 'previewProjectImport', 'importProject', 'listFormTemplates', 'listProjects', 'getMe', 'setName', 'findReceipt', 'listOwnLinkRequests', 'getMailPreference', 'setMailPreference'].includes(operation.operationId)) continue; // of no project
     const theirs = await stranger.refused('NotFound', method.toUpperCase(), review.filled(path, ids), exampleOf(operation));
     const none = await stranger.refused('NotFound', method.toUpperCase(), review.filled(path, { ...ids, project: newKey() }), exampleOf(operation));
     assert.equal(theirs.detail, none.detail);
@@ -94,7 +94,7 @@ const rights: [Role[], string[]][] = [
   [['admin'], ['getRanking', 'closeScreening', 'reopenScreening']],
   [['admin'], ['rebuildProgress', 'setStatisticsMode', 'getReadiness', 'listImpact']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], [
-    'createProject', 'listProjects', 'getProject', 'listForms', 'getForm', 'getFormVersion', 'listStages', 'getStage', 'listStudies', 'getStudy', 'getStudyHistory', 'listCitations',
+    'createProject', 'listFormTemplates', 'listProjects', 'getProject', 'listForms', 'getForm', 'getFormVersion', 'listStages', 'getStage', 'listStudies', 'getStudy', 'getStudyHistory', 'listCitations',
     'getSession', 'listSessionVersions', 'getSessionVersion', 'getSessionChanges', 'getSessionById', 'listSessionVersionsById', 'getSessionVersionById', 'getSessionChangesById',
   ]],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['listWork', 'listProfiles', 'getProfile', 'getProfileVersion', 'getScreening']],
@@ -156,6 +156,7 @@ for (const [role, isLinked] of [['admin'], ['reviewer'], ['reconciler'], ['query
     for (const { method, path, operation } of commands) {
       const { operationId } = operation;
       if (operationId === 'createProject') continue; // by scope: below
+      if (path.startsWith('/v1/project-imports')) continue; // by scope: project_import.test.ts
       if (path.startsWith('/v1/operator/')) continue; // NotFound for every role
       if (operationId === 'getProjectDeletion') continue; // for its requester alone: deletion.test.ts
       const allowed = mayCall.get(operationId);

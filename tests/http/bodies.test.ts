@@ -94,7 +94,7 @@ test('a key that was used for something else is CommandDigestMismatch, whatever 
   const key = newKey();
   assert.equal((await anna.post(`${review.path}/stages`, { name: 'Used' }, key)).status, 200);
   for (const { method, path, operation } of all.filter(one => headersOf(one.operation).get('Idempotency-Key')?.required === true)) {
-    if (operation.operationId === 'createProject') continue; // its key names the project
+    if (['createProject', 'importProject'].includes(operation.operationId)) continue; // its key names the project
     await anna.refused('CommandDigestMismatch', method.toUpperCase(), where(path), { key, ...exampleOf(operation) });
   }
   await review.admin.post('/v1/projects', { name: 'One' }, key);

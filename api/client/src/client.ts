@@ -16,6 +16,7 @@ import { StudyLocks } from './locks.js';
 import { Notices } from './notices.js';
 import { Operations } from './operations.js';
 import { People } from './people.js';
+import { ProjectImports } from './project-imports.js';
 import { Reads } from './reads.js';
 import { Votes } from './votes.js';
 import { Wire, type WireOptions } from './wire.js';
@@ -49,6 +50,7 @@ export class Client {
   readonly reads: Reads;
   readonly studyLocks: StudyLocks;
   readonly operations: Operations;
+  readonly projectImports: ProjectImports;
   readonly exports: Exports;
   readonly files: Files;
   readonly #options: ClientOptions;
@@ -76,6 +78,7 @@ export class Client {
     this.reads = new Reads(this.wire);
     this.studyLocks = new StudyLocks(this.commands, this.reads, options.uuid ?? randomUuid);
     this.operations = new Operations(this.wire, this.commands);
+    this.projectImports = new ProjectImports(this.wire, this.commands);
     this.exports = new Exports(this.wire);
     this.files = new Files(this.wire, this.commands, this.reads);
   }

@@ -31,6 +31,7 @@ export { Files, type ByteRange, type Downloaded, type UploadOptions } from './fi
 export { Operations, type ImportOptions, type LoadOptions, type OperationResult, type OperationView } from './operations.js';
 export { StudyLocks, type LockResult, type StudyPath } from './locks.js';
 export { watchPage } from './page.js';
+export { ProjectImports, type ProjectImportOptions } from './project-imports.js';
 export { ReadFailed, Reads, type Read, type ReadResult } from './reads.js';
 export { Reconciliation } from './reconciliation.js';
 export {

@@ -4,6 +4,9 @@
 
 #include "evidenced/runtime/call.h"
 
+/* A load or import of a project that has written nothing for so long is erased. */
+enum { EVD_LOAD_ABANDONED_MS = 60 * 60 * 1000 };
+
 /** The stored bytes of a record that was read in the current scope. Borrowed from the attempt. */
 struct evd_image evd_reader_image(const struct evd_call *call, evd_collection in, evd_uuid id);
 

@@ -8,8 +8,6 @@
 
 #include <assert.h>
 
-enum { ABANDONED_MS = 60 * 60 * 1000 };
-
 static const struct evd_parameter keep_members = {.name = "keepMembers", .kind = EVD_PARAMETER_FLAG};
 static const struct evd_parameter member_links = {
     .name = "member", .kind = EVD_PARAMETER_TEXT, .max_count = EVD_LOAD_LINKS};
@@ -150,7 +148,7 @@ static struct evd_project_load load_block(struct evd_call *call, const struct lo
                                     .blocks = block->next.number,
                                     .digest = digest_of(&block->next),
                                     .is_finished = block->is_last,
-                                    .expires_at = call->now_ms + ABANDONED_MS};
+                                    .expires_at = call->now_ms + EVD_LOAD_ABANDONED_MS};
     EVD_PUT_RECORD(call, project_load, &load);
     if (block->position.number == 0) begin(call, state);
     for (size_t i = 0; i < block->count; i++)

@@ -25,28 +25,36 @@ static bool is_unattended(const struct evd_call *call, const struct evd_task_rea
            evd_uuid_is_nil(task->gold) == evd_uuid_is_nil(task->settled_for);
 }
 
-static struct evd_gold_publication *prepare(struct evd_call *call, struct evd_phase_step *step,
-                                            const struct evd_task_reads *read) {
-    struct batch *batch = step->reads;
-    struct evd_comparison *comparison = &batch->comparison;
-    struct evd_uuids inputs = evd_task_inputs_read(call, read->study, read->task->form);
+struct evd_gold_publication *evd_gold_read_unanimous(struct evd_call *call, const struct evd_task_reads *read,
+                                                     struct evd_comparison *comparison, struct evd_uuids inputs,
+                                                     evd_uuid publisher) {
     struct evd_errors errors;
-    if (inputs.count == 0 || evd_candidates_read(call, inputs, comparison).code != EVD_OK) {
-        batch->answers = BATCH_ANSWERS; /* how much was read is unknown */
-        return NULL;
-    }
     evd_errors_init(&errors, evd_call_arena(call));
     evd_compare(comparison, NULL, &errors);
     struct evd_gold_answers gold = evd_resolve(comparison, NULL, true, &errors);
-    batch->answers += comparison->row_count;
-    batch->differing += errors.total > 0;
     if (errors.total > 0) return NULL;
     return evd_gold_read(call, read, gold,
                          (struct evd_gold_snapshot){.inputs = inputs,
                                                     .by_value = true,
                                                     .scores_all = true,
                                                     .form_version = evd_definition_version(comparison->definition)->seq,
-                                                    .published_by = step->operation->requested_by});
+                                                    .published_by = publisher});
+}
+
+static struct evd_gold_publication *prepare(struct evd_call *call, struct evd_phase_step *step,
+                                            const struct evd_task_reads *read) {
+    struct batch *batch = step->reads;
+    struct evd_comparison *comparison = &batch->comparison;
+    struct evd_uuids inputs = evd_task_inputs_read(call, read->study, read->task->form);
+    if (inputs.count == 0 || evd_candidates_read(call, inputs, comparison).code != EVD_OK) {
+        batch->answers = BATCH_ANSWERS; /* how much was read is unknown */
+        return NULL;
+    }
+    struct evd_gold_publication *publication =
+        evd_gold_read_unanimous(call, read, comparison, inputs, step->operation->requested_by);
+    batch->answers += comparison->row_count;
+    batch->differing += publication == NULL;
+    return publication;
 }
 
 static void batch_read(struct evd_call *call, struct evd_phase_step *step) {

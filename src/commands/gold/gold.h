@@ -59,6 +59,11 @@ struct evd_gold_publication;
 struct evd_gold_publication *evd_gold_read(struct evd_call *call, const struct evd_task_reads *read,
                                            struct evd_gold_answers gold, struct evd_gold_snapshot snapshot);
 
+/** The same for what all candidates agree on. `comparison` holds `inputs` as its candidates. NULL if they differ. */
+struct evd_gold_publication *evd_gold_read_unanimous(struct evd_call *call, const struct evd_task_reads *read,
+                                                     struct evd_comparison *comparison, struct evd_uuids inputs,
+                                                     evd_uuid publisher);
+
 /** Write the snapshot, close the queries whose targets it changes, and settle or reopen the task. The caller writes the
  * Study. */
 void evd_gold_write(struct evd_call *call, const struct evd_task_reads *read, struct evd_gold_publication *publication);

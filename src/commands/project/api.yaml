@@ -13,6 +13,16 @@ operations:
     description: Does what `setup` does at creation, all or nothing. `Refused` if the project has a stage.
     request: {stages: [{name: Title and abstract, profile: {agreement: {mode: dual}}}]}
     response: {commandId: 7d0c5d10-2f7e-4a51-9a51-0a8d6ff0a2c1, stamp: "117203451199488000", id: 3f0c31f1-94c5-8d5e-9b8f-5a0b9a6e7c11, version: 1}
+  ListFormTemplates:
+    tag: Projects
+    summary: List the form templates
+    description: |
+      The questions of a template can be sent to CreateForm as they are. The form for a kind of review is the questions of its
+      sections, with each section's title as the `section` of its first question. Personal tokens may call it.
+    response:
+      items: [{id: outcomes, name: Outcomes, description: List your outcomes once., questions: [{id: arm, label: Arms, kind: unit, measures: arm}]}]
+      reviewKinds: [{id: trials, name: Trials, description: A table for each outcome., usualFormat: events, sections: [{title: Arms and results, templateId: outcomes}]}]
+      exclusionReasons: [{id: population, label: Wrong population}]
   ListProjects:
     tag: Projects
     summary: List your projects
@@ -138,9 +148,21 @@ types:
     description: A project the caller works in.
     members: {roles: The caller's roles; empty for the operator., archived: True while the project is read-only., memberId: "The caller's id in this project, if it is not the account's."}
     names: {roles: role}
+  form_templates:
+    description: What new forms and projects start from.
+    members: {items: The templates. Their question ids let them be combined., reviewKinds: The forms of new projects., exclusionReasons: The reasons of a new project's screening stages.}
+  form_template:
+    description: A template for a form.
+    members: {id: The template's id., name: Its name., description: What it is for., guidance: "Of a risk-of-bias tool: where its guidance is published.", questions: Its questions.}
+  review_kind:
+    description: A kind of review, and the form that it starts with.
+    members: {id: The kind's id., name: Its name., description: What its form asks., usualFormat: Of a newly listed outcome. Absent if the form has no outcome tables., sections: The parts of its form.}
+  template_section:
+    description: A part of a form, which has its own questions or those of a template.
+    members: {title: Its heading., templateId: The template whose questions it has., questions: Its own questions.}
   project_view:
     description: A project.
-    members: {roles: The caller's roles., blinding: "`strict`, or absent while blinding follows roles.", archived: True while the project is read-only., memberId: "The caller's id in this project, if it is not the account's."}
+    members: {origin: Only of a project that was imported from a file., roles: The caller's roles., blinding: "`strict`, or absent while blinding follows roles.", archived: True while the project is read-only., memberId: "The caller's id in this project, if it is not the account's."}
     names: {roles: role}
   set_member_request:
     description: A person and all their roles.

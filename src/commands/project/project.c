@@ -1,6 +1,7 @@
 /*
  * Projects and who works in them.
  */
+#include "commands/project/create.h"
 #include "commands/project/members.h"
 #include "commands/project/setup.h"
 #include "evidenced/domain/screening/independence.h"
@@ -25,17 +26,23 @@ static void create_read(struct evd_call *call) {
     EVD_WANT(call, PROJECT_DELETION, call->ids.project, &call->state);
 }
 
-static struct evd_outcome create_refuse(struct evd_call *call) {
-    const struct evd_create_project_request *request = call->request;
+struct evd_outcome evd_project_refuse_creation(const struct evd_call *call, bool is_deleted) {
     if (!call->may_create_projects)
         return evd_refused(
             EVD_REASON_PERMISSION,
             EVD_TEXT("Creating projects needs the scope evidenced:create-project, or a role that grants it."));
-    if (call->state != NULL)
+    if (is_deleted)
         return evd_refused(EVD_REASON_ENROLMENT,
                            EVD_TEXT("The project that this key created was deleted. Use a new Idempotency-Key."));
+    return evd_ok();
+}
+
+static struct evd_outcome create_refuse(struct evd_call *call) {
+    const struct evd_create_project_request *request = call->request;
+    struct evd_outcome outcome = evd_project_refuse_creation(call, call->state != NULL);
+    if (outcome.code != EVD_OK) return outcome;
     if (evd_text_is_blank(request->name)) return evd_invalid(call, "/name", EVD_ERROR_BLANK);
-    struct evd_outcome outcome = evd_roles_refuse(call, request->roles);
+    outcome = evd_roles_refuse(call, request->roles);
     if (outcome.code != EVD_OK) return outcome;
     if (request->roles.count > 0 && !grants_admin(request->roles))
         return evd_invalid(call, "/roles", EVD_ERROR_LAST_ADMIN);
@@ -67,26 +74,27 @@ struct evd_own_project evd_own_project_of(const struct evd_membership *membershi
                                     .roles = membership->roles};
 }
 
-static void create_derive(struct evd_call *call) {
-    static struct evd_text admin[] = {EVD_TEXT_INIT("admin")};
-    const struct evd_create_project_request *request = call->request;
-    struct evd_project *project = EVD_NEW(evd_call_arena(call), struct evd_project);
+void evd_project_insert(struct evd_call *call, struct evd_project *project, struct evd_texts roles) {
     project->base.id = call->ids.project;
-    project->name = request->name;
     project->created_by = call->caller;
     project->created_at = call->now_ms;
     project->enrolled = true;
-    project->is_strict = request->blinding.value == EVD_BLINDING_STRICT;
     EVD_INSERT_RECORD(call, project, project);
-    struct evd_texts roles = request->roles.count > 0 ? request->roles : (struct evd_texts){admin, 1};
     struct evd_membership *membership = membership_new(call, project, call->caller, roles);
     EVD_INSERT_RECORD(call, membership, membership);
     struct evd_known_project known = {.base.id = project->base.id, .project = project->base.id, .name = project->name};
     struct evd_own_project own = evd_own_project_of(membership, project);
     EVD_INSERT_RECORD(call, known_project, &known);
     EVD_INSERT_RECORD(call, own_project, &own);
+}
+
+static void create_derive(struct evd_call *call) {
+    static struct evd_text admin[] = {EVD_TEXT_INIT("admin")};
+    const struct evd_create_project_request *request = call->request;
+    struct evd_project project = {.name = request->name, .is_strict = request->blinding.value == EVD_BLINDING_STRICT};
+    evd_project_insert(call, &project, request->roles.count > 0 ? request->roles : ((struct evd_texts){admin, 1}));
     if (request->setup != NULL) evd_setup_write(call, request->setup, (struct evd_published_forms){0});
-    evd_receipt_of_record(call, &project->base);
+    evd_receipt_of_record(call, &project.base);
 }
 
 const struct evd_command evd_command_create_project = {

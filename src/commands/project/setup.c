@@ -62,10 +62,19 @@ evd_uuid evd_setup_write_profile(struct evd_call *call, const struct evd_stage *
     return profile.base.id;
 }
 
-static evd_uuid write_form(struct evd_call *call, const struct evd_stage_setup *given, evd_uuid stage,
+evd_uuid evd_setup_stage_id(const struct evd_call *call, size_t at) {
+    return evd_made_id("stage", call->ids.project, call->command_id, at);
+}
+
+evd_uuid evd_setup_form_id(const struct evd_call *call, size_t at) {
+    return evd_made_id("form", call->ids.project, evd_setup_stage_id(call, at), 0);
+}
+
+static evd_uuid write_form(struct evd_call *call, const struct evd_stage_setup *given, size_t at,
                            struct evd_published_forms *published) {
     struct evd_arena *arena = evd_call_arena(call);
-    struct evd_form form = {.base.id = evd_made_id("form", call->ids.project, stage, 0),
+    evd_uuid stage = evd_setup_stage_id(call, at);
+    struct evd_form form = {.base.id = evd_setup_form_id(call, at),
                             .name = given->name,
                             .capacity = given->form->capacity,
                             .consensus = given->form->consensus,
@@ -90,7 +99,7 @@ void evd_setup_write(struct evd_call *call, const struct evd_setup_request *setu
     evd_uuid last_profile = evd_uuid_nil();
     for (size_t i = 0; i < setup->stages.count; i++) {
         const struct evd_stage_setup *given = &setup->stages.items[i];
-        evd_uuid id = evd_made_id("stage", call->ids.project, call->command_id, i);
+        evd_uuid id = evd_setup_stage_id(call, i);
         struct evd_stage stage = {
             .base.id = id, .name = given->name, .status = evd_name_of(EVD_STAGE_STATUS_ACTIVE), .settings_seq = 1};
         struct evd_settings_version settings = {.base.id = evd_settings_version_id(call->ids.project, id, 1),
@@ -101,7 +110,7 @@ void evd_setup_write(struct evd_call *call, const struct evd_setup_request *setu
                                                 .suspended_grace_minutes = EVD_DEFAULT_GRACE_MINUTES};
         if (given->profile != NULL)
             settings.profile = last_profile = evd_setup_write_profile(call, &stage, given->profile);
-        if (given->form != NULL) settings.form = write_form(call, given, id, &published);
+        if (given->form != NULL) settings.form = write_form(call, given, i, &published);
         EVD_INSERT_RECORD(call, stage, &stage);
         EVD_INSERT_RECORD(call, settings_version, &settings);
     }

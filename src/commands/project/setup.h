@@ -12,6 +12,10 @@ struct evd_outcome evd_setup_refuse(struct evd_call *call, const struct evd_setu
 void evd_setup_write(struct evd_call *call, const struct evd_setup_request *setup,
                      struct evd_published_forms published);
 
+/** The ids that evd_setup_write gives to the stage at a position, and to its form. */
+evd_uuid evd_setup_stage_id(const struct evd_call *call, size_t at);
+evd_uuid evd_setup_form_id(const struct evd_call *call, size_t at);
+
 /** ValidationFailed, with pointers below `/profile`. NULL is valid. */
 struct evd_outcome evd_setup_refuse_profile(struct evd_call *call, const struct evd_profile_definition *definition);
 

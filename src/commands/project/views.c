@@ -23,6 +23,7 @@ static void get_derive(struct evd_call *call) {
                                     .name = project->name,
                                     .version = project->base.version,
                                     .archived = !project->enrolled,
+                                    .origin = project->origin,
                                     .created_at = project->created_at};
     if (project->is_strict) view.blinding = evd_name_of(EVD_BLINDING_STRICT);
     if (call->membership != NULL) view.roles = call->membership->roles;

@@ -31,6 +31,11 @@ export class Review {
     return new Review(daemon, admin, made.id);
   }
 
+  /** A project that exists. */
+  static of(daemon: Daemon, admin: Caller, project: string): Review {
+    return new Review(daemon, admin, project);
+  }
+
   /** One with everything: `studies` of them, `target` reviewers wanted. */
   static async ready(daemon: Daemon, studies = 1, capacity: Schemas['CapacityInput'] = { target: 2 }): Promise<Review> {
     const review = await Review.create(daemon);

@@ -1,0 +1,181 @@
+/*
+ * Importing a project, in one call of many commits: the stages, each pass over the studies, and then the project.
+ *
+ * It hides the project as the load of a dump does. Until the last commit the project has no head and no member, and has
+ * a deletion record, so no request or job touches it. The load's record says how far the import is: a retry with the
+ * same key goes on from there, and commands/deletion erases an import that was abandoned.
+ */
+#include "commands/project/create.h"
+#include "commands/project/setup.h"
+#include "commands/project_import/passes.h"
+#include "evidenced/domain/analysis/plan.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/runtime/copy.h"
+#include "evidenced/runtime/pacing.h"
+
+#include <assert.h>
+
+enum { SLICE_ANSWERS = 1000, REPORT_ANSWERS = 10 }; /* a commit's size, and what a report counts for in it */
+_Static_assert((EVD_LIMIT_PINS + SLICE_ANSWERS) * 2 + SLICE_ANSWERS * 4 <= EVD_LIMIT_WRITES, "a slice fits one commit");
+
+static const struct evd_import_pass *const passes[] = {&evd_import_pass_studies, &evd_import_pass_work,
+                                                       &evd_import_pass_gold};
+
+struct importing {
+    const struct evd_project_deletion *deletion;
+    const struct evd_project_load *load; /* NULL: nothing is written yet. Its `blocks` is 1 + the studies passed */
+    bool has_read_file;                  /* in this attempt, which must therefore write nothing */
+    const struct evd_import_pass *pass;  /* NULL in the first and in the last commit */
+    struct evd_import_slice slice;
+};
+
+static struct evd_text digest_of(const struct evd_call *call) {
+    return (struct evd_text){(const char *)call->digest.bytes, sizeof call->digest.bytes};
+}
+
+static struct evd_outcome refuse_caller(const struct evd_call *call, const struct importing *state) {
+    bool is_under_way = state->load != NULL && !state->load->is_finished;
+    const struct evd_outcome outcome = evd_project_refuse_creation(call, state->deletion != NULL && !is_under_way);
+    if (outcome.code != EVD_OK || state->load == NULL) return outcome;
+    return evd_outcome_of(evd_text_equal(state->load->digest, digest_of(call)) ? EVD_OK : EVD_COMMAND_DIGEST_MISMATCH);
+}
+
+static size_t slice_count(const struct evd_call *call, const struct evd_imported_project *project, size_t first) {
+    size_t end = first;
+    for (size_t size = 0, most = evd_call_batch_size(call, SLICE_ANSWERS);
+         size < most && end < project->review->study_count; end++)
+        size +=
+            project->answer_counts[end] + REPORT_ANSWERS * evd_imported_report_count(&project->review->studies[end]);
+    return end - first;
+}
+
+static void slice_read(struct evd_call *call, struct importing *state) {
+    const struct evd_review_source *source = call->parts.state;
+    const size_t study_count = source->project->review->study_count, passed = (size_t)state->load->blocks - 1;
+    assert(study_count > 0); /* a file without studies has an obstacle */
+    if (passed / study_count >= sizeof passes / sizeof(void *)) return;
+    state->pass = passes[passed / study_count];
+    state->slice =
+        (struct evd_import_slice){.source = source,
+                                  .workflow = evd_workflow_read(call),
+                                  .first = passed % study_count,
+                                  .count = slice_count(call, source->project, passed % study_count),
+                                  .step = evd_made_id("importStep", call->ids.project, call->command_id, passed)};
+    state->pass->read(call, &state->slice);
+}
+
+static void import_read(struct evd_call *call) {
+    const struct evd_review_source *source = call->parts.state;
+    struct importing *state = EVD_CALL_STATE(call, importing);
+    EVD_WANT(call, PROJECT_DELETION, call->ids.project, &state->deletion);
+    EVD_WANT(call, PROJECT_LOAD, call->ids.project, &state->load);
+    evd_reader_fetch(call);
+    if (refuse_caller(call, state).code != EVD_OK) return;
+    state->has_read_file = call->parts.committed == 0;
+    if (state->has_read_file)
+        evd_review_source_read(call);
+    else if (state->load != NULL && source->refusal.code == EVD_OK)
+        slice_read(call, state);
+}
+
+static struct evd_outcome import_refuse(struct evd_call *call) {
+    const struct evd_outcome outcome = refuse_caller(call, call->state);
+    return outcome.code != EVD_OK ? outcome : evd_review_source_refuse_unready(call->parts.state, evd_call_arena(call));
+}
+
+/* Two reviewers screen what an update adds. The file is the one extraction that the form asks for. */
+static void write_stages(struct evd_call *call, const struct evd_review_source *source) {
+    const struct evd_form_templates *templates = source->templates;
+    const struct evd_form_version *version = &source->project->version;
+    struct evd_agreement lenient = {.mode = evd_name_of(EVD_AGREEMENT_DUAL), .consensus = true}, strict = lenient;
+    struct evd_profile_definition screening = {
+        .agreement = &lenient, .reasons = {templates->exclusion_reasons.items, templates->exclusion_reasons.count}};
+    struct evd_profile_definition full_text = screening;
+    strict.unsure_is_conflict = full_text.reason_required = true;
+    full_text.agreement = &strict;
+    struct evd_form_setup form = {.capacity = &(struct evd_capacity){.target = 1},
+                                  .questions = {version->questions.items, version->questions.count},
+                                  .consensus = true};
+    struct evd_stage_setup stages[EVD_IMPORTED_STAGES] = {
+        [EVD_IMPORTED_SCREENING] = {.name = EVD_TEXT("Title and abstract"), .profile = &screening},
+        [EVD_IMPORTED_FULL_TEXT] = {.name = EVD_TEXT("Full text"), .profile = &full_text},
+        [EVD_IMPORTED_EXTRACTION] = {.name = EVD_TEXT("Data extraction"), .form = &form}};
+    evd_setup_write(call, &(struct evd_setup_request){.stages = {stages, EVD_IMPORTED_STAGES}},
+                    (struct evd_published_forms){0});
+}
+
+static void begin(struct evd_call *call) {
+    struct evd_project_deletion deletion = {.base.id = call->ids.project,
+                                            .requested_by = call->caller,
+                                            .requested_at = call->now_ms,
+                                            .finished_at = call->now_ms};
+    EVD_INSERT_RECORD(call, project_deletion, &deletion);
+    write_stages(call, call->parts.state);
+}
+
+static void write_analyses(struct evd_call *call, const struct evd_imported_project *project) {
+    struct evd_analysis_plan plan = project->plan;
+    struct evd_analysis_head head = {.base.id = call->ids.project, .seq = plan.seq};
+    plan.base.id = evd_analysis_plan_id(call->ids.project, plan.seq);
+    plan.analyses.items =
+        evd_arena_copy(evd_call_arena(call), plan.analyses.items, plan.analyses.count * sizeof *plan.analyses.items);
+    for (size_t i = 0; i < plan.analyses.count; i++) {
+        plan.analyses.items[i].actor = call->caller;
+        plan.analyses.items[i].at = call->now_ms;
+    }
+    EVD_INSERT_RECORD(call, analysis_plan, &plan);
+    EVD_INSERT_RECORD(call, analysis_head, &head);
+}
+
+static void finish(struct evd_call *call, const struct importing *state) {
+    static struct evd_text roles[] = {EVD_TEXT_INIT("admin"), EVD_TEXT_INIT("reviewer")};
+    const struct evd_review_source *source = call->parts.state;
+    struct evd_project_origin origin = evd_review_source_origin(source);
+    origin.imported_at = call->now_ms;
+    write_analyses(call, source->project);
+    evd_project_insert(call, &(struct evd_project){.name = source->name, .origin = &origin},
+                       (struct evd_texts){roles, sizeof roles / sizeof *roles});
+    EVD_DELETE_RECORD(call, project_deletion, state->deletion);
+    EVD_DELETE_RECORD(call, project_load, state->load);
+    const struct evd_project_import_receipt receipt = {
+        .command_id = call->command_id,
+        .stamp = call->stamp,
+        .id = call->ids.project,
+        .report = evd_review_source_report(source, false, evd_call_arena(call))};
+    evd_call_receipt(call, &evd_type_project_import_receipt, &receipt);
+}
+
+static void import_derive(struct evd_call *call) {
+    const struct importing *state = call->state;
+    if (state->has_read_file) {
+        evd_call_continue(call);
+        return;
+    }
+    if (state->load != NULL && state->pass == NULL) {
+        finish(call, state);
+        return;
+    }
+    struct evd_project_load load = {
+        .base.id = call->ids.project, .dumped_at = call->now_ms, .blocks = 1, .digest = digest_of(call)};
+    evd_call_continue(call);
+    if (state->load == NULL) {
+        begin(call);
+    } else {
+        load = *state->load;
+        load.blocks += (int64_t)state->slice.count;
+        state->pass->write(call, &state->slice);
+    }
+    load.expires_at = call->now_ms + EVD_LOAD_ABANDONED_MS;
+    EVD_PUT_RECORD(call, project_load, &load);
+}
+
+const struct evd_command evd_command_import_project = {
+    EVD_REVIEW_FILE_COMMAND("ImportProject", "/v1/project-imports"),
+    .commit = EVD_COMMIT_TXN,
+    .scope = EVD_WRITES_DEFINITIONS,
+    .makes_project = true,
+    .answer = &evd_type_project_import_receipt,
+    .read = import_read,
+    .refuse = import_refuse,
+    .derive = import_derive,
+};

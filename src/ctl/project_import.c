@@ -1,0 +1,220 @@
+/* Making a project from a sheet of results or a RevMan file. */
+#include "body.h"
+#include "file.h"
+
+#include "evidenced/base/buffer.h"
+
+#include <unistd.h>
+
+enum { IMPORTING_SECONDS = 900, SHOWN_OPTIONS = 12 };
+
+/* NULL if one is not ID=VALUE. */
+static json_t *answers_of(const struct evd_ctl *ctl) {
+    json_t *answers = json_array();
+    const char *given;
+    for (size_t i = 0; (given = evd_ctl_value_at(ctl, EVD_CTL_OPTION_ANSWER, i)) != NULL; i++) {
+        const char *equals = strchr(given, '=');
+        json_t *answer = equals == NULL
+                             ? NULL
+                             : json_pack("{s:s%, s:s}", "id", given, (size_t)(equals - given), "value", equals + 1);
+        if (json_array_append_new(answers, answer) == 0) continue;
+        json_decref(answers);
+        return NULL;
+    }
+    return answers;
+}
+
+/* Empty for answers that are not ID=VALUE. */
+static struct evd_text query_of(struct evd_ctl *ctl) {
+    const char *path = ctl->operands[0], *slash = strrchr(path, '/'), *name = evd_ctl_value(ctl, EVD_CTL_OPTION_NAME);
+    const struct evd_text file_name = evd_text_from(slash == NULL ? path : slash + 1);
+    json_t *answers = answers_of(ctl);
+    char *json = answers == NULL ? NULL : json_dumps(answers, JSON_COMPACT);
+    struct evd_buffer query;
+    json_decref(answers);
+    if (json == NULL) return EVD_TEXT("");
+    evd_buffer_init(&query, &ctl->arena, 256);
+    evd_ctl_query(&query, "answers", evd_text_from(json));
+    free(json);
+    if (name != NULL) evd_ctl_query(&query, "name", evd_text_from(name));
+    if (strcmp(path, "-") != 0 && evd_text_is_utf8(file_name)) evd_ctl_query(&query, "fileName", file_name);
+    return evd_buffer_text(&query);
+}
+
+static void print(struct evd_text line) {
+    evd_ctl_put(stdout, line, false);
+    evd_ctl_print_line("");
+}
+
+static long long number(const json_t *object, const char *name) {
+    return json_integer_value(json_object_get(object, name));
+}
+
+static void show_table(struct evd_ctl *ctl, const json_t *rows, const struct evd_ctl_column *columns, size_t count) {
+    if (json_array_size(rows) > 0) evd_ctl_print_line("");
+    evd_ctl_show_table(ctl, rows, columns, count);
+}
+
+static void show_sheets(struct evd_ctl *ctl, const json_t *tables) {
+    static const struct evd_ctl_column columns[] = {
+        {"COLUMN", "heading"}, {"READ AS", "meaning"}, {"TO CHANGE, ANSWER", "questionId"}};
+    for (size_t i = 0; i < json_array_size(tables); i++) {
+        const json_t *table = json_array_get(tables, i);
+        const char *name = evd_ctl_member(table, "name");
+        evd_ctl_print_line("");
+        print(evd_text_print(&ctl->arena, "%s%s%s (%lld rows)", name, name[0] == '\0' ? "" : ": ",
+                             evd_ctl_member(table, "layout"), number(table, "rowCount")));
+        evd_ctl_show_table(ctl, json_object_get(table, "columns"), columns, sizeof columns / sizeof *columns);
+    }
+}
+
+static json_t *interval_text(struct evd_ctl *ctl, const json_t *total) {
+    if (total == NULL) return NULL;
+    return json_string(evd_text_print(&ctl->arena, "%s (%s to %s)", evd_ctl_member(total, "estimate"),
+                                      evd_ctl_member(total, "lower"), evd_ctl_member(total, "upper"))
+                           .bytes);
+}
+
+static json_t *total_row(struct evd_ctl *ctl, const json_t *analysis, const json_t *total) {
+    json_t *row = json_pack("{s:O*, s:O*, s:O*}", "number", json_object_get(analysis, "number"), "name",
+                            json_object_get(analysis, "name"), "measure", json_object_get(analysis, "measure"));
+    json_t *subgroup = json_object_get(total, "subgroup");
+    (void)json_object_set(row, subgroup == NULL ? "studies" : "subgroup",
+                          subgroup == NULL ? json_object_get(analysis, "studyCount") : subgroup);
+    (void)json_object_set_new(row, "computed", interval_text(ctl, json_object_get(total, "computed")));
+    if (!json_is_true(json_object_get(total, "differs"))) return row;
+    (void)json_object_set_new(row, "published", interval_text(ctl, json_object_get(total, "published")));
+    return row;
+}
+
+/* A row for each analysis, and for each subgroup that differs from the file. */
+static void show_totals(struct evd_ctl *ctl, const json_t *analyses) {
+    static const struct evd_ctl_column columns[] = {
+        {"NO.", "number"},      {"ANALYSIS", "name"},  {"SUBGROUP", "subgroup"},     {"STUDIES", "studies"},
+        {"MEASURE", "measure"}, {"TOTAL", "computed"}, {"THE FILE HAS", "published"}};
+    json_t *rows = json_array();
+    for (size_t at = 0; at < json_array_size(analyses); at++) {
+        const json_t *analysis = json_array_get(analyses, at), *totals = json_object_get(analysis, "totals");
+        const json_t *first = json_array_get(totals, 0);
+        (void)json_array_append_new(
+            rows, total_row(ctl, analysis, json_object_get(first, "subgroup") == NULL ? first : NULL));
+        for (size_t i = 0; i < json_array_size(totals); i++) {
+            const json_t *total = json_array_get(totals, i);
+            if (json_object_get(total, "subgroup") != NULL && json_is_true(json_object_get(total, "differs")))
+                (void)json_array_append_new(rows, total_row(ctl, analysis, total));
+        }
+    }
+    show_table(ctl, rows, columns, sizeof columns / sizeof *columns);
+    json_decref(rows);
+}
+
+static void show_report(struct evd_ctl *ctl, const json_t *report) {
+    static const struct evd_ctl_column columns[] = {{"NOT TAKEN", "where"}, {"WHY", "reason"}};
+    const json_t *counts = json_object_get(report, "counts"), *omissions = json_object_get(report, "notTaken");
+    print(evd_text_from(evd_ctl_member(report, "name")));
+    print(evd_text_print(
+        &ctl->arena, "Studies: %lld included, %lld excluded, %lld awaiting classification, %lld ongoing.",
+        number(counts, "included"), number(counts, "excluded"), number(counts, "awaiting"), number(counts, "ongoing")));
+    print(evd_text_print(&ctl->arena, "Results: %lld. Judgements of bias: %lld. Analyses: %lld.",
+                         number(counts, "results"), number(counts, "judgements"), number(counts, "analyses")));
+    if (number(report, "totalsCompared") > 0)
+        print(evd_text_print(&ctl->arena, "Totals: %lld compared with the file's, %lld differ.",
+                             number(report, "totalsCompared"), number(report, "totalsDiffering")));
+    show_sheets(ctl, json_object_get(report, "tables"));
+    show_totals(ctl, json_object_get(report, "analyses"));
+    show_table(ctl, omissions, columns, sizeof columns / sizeof *columns);
+    const long long unlisted = number(report, "notTakenCount") - (long long)json_array_size(omissions);
+    if (unlisted > 0) print(evd_text_print(&ctl->arena, "%lld more are not taken.", unlisted));
+}
+
+static void explain_question(struct evd_ctl *ctl, const json_t *question) {
+    const json_t *options = json_object_get(question, "options");
+    const char *id = evd_ctl_member(question, "id");
+    evd_ctl_complain(ctl, "%s", evd_ctl_member(question, "text"));
+    if (json_array_size(options) == 0) evd_ctl_add(ctl, "--answer '%s=TEXT'", id);
+    for (size_t i = 0; i < json_array_size(options) && i < SHOWN_OPTIONS; i++) {
+        const char *value = evd_ctl_member(json_array_get(options, i), "value"),
+                   *label = evd_ctl_member(json_array_get(options, i), "label");
+        evd_ctl_add(ctl, "--answer '%s=%s'%s%s", id, value, strcmp(value, label) == 0 ? "" : "  ",
+                    strcmp(value, label) == 0 ? "" : label);
+    }
+    if (json_array_size(options) > SHOWN_OPTIONS) evd_ctl_add(ctl, "--dry-run --json lists the other choices.");
+}
+
+static enum evd_ctl_exit explain_unready(struct evd_ctl *ctl, const json_t *report) {
+    const json_t *questions = json_object_get(report, "questions");
+    bool has_questions = false;
+    (void)evd_ctl_flush(ctl);
+    for (size_t i = 0; i < json_array_size(questions); i++) {
+        if (!json_is_true(json_object_get(json_array_get(questions, i), "open"))) continue;
+        explain_question(ctl, json_array_get(questions, i));
+        has_questions = true;
+    }
+    evd_ctl_complain(ctl, "Nothing was imported. %s",
+                     has_questions ? "Run it again with the answers." : evd_ctl_member(report, "obstacle"));
+    return EVD_CTL_REFUSED;
+}
+
+static enum evd_ctl_exit send_file(struct evd_ctl *ctl, enum evd_ctl_path path, struct evd_text query,
+                                   const struct evd_ctl_call *file, struct evd_ctl_answer *ret_response) {
+    struct evd_ctl_call call = evd_ctl_call_of(ctl, path, NULL, NULL);
+    if (path == EVD_CTL_PATH_PREVIEW_PROJECT_IMPORT) call.key = NULL;
+    call.path = evd_text_print(&ctl->arena, "%s" EVD_TEXT_FMT, call.path, EVD_TEXT_ARG(query)).bytes;
+    call.content_type = "application/octet-stream";
+    call.silence_s = IMPORTING_SECONDS;
+    call.is_file = true;
+    call.file = file->file;
+    call.file_bytes = file->file_bytes;
+    return evd_ctl_ask(ctl, &call, ret_response);
+}
+
+/* The preview comes first, because only it says how the columns were read and what the choices are. */
+static enum evd_ctl_exit preview_and_import(struct evd_ctl *ctl, struct evd_text query,
+                                            const struct evd_ctl_call *file) {
+    struct evd_ctl_answer response;
+    enum evd_ctl_exit status = send_file(ctl, EVD_CTL_PATH_PREVIEW_PROJECT_IMPORT, query, file, &response);
+    if (status != EVD_CTL_DONE) return status;
+    bool is_ready = json_is_true(json_object_get(response.json, "ready"));
+    bool is_last = !is_ready || evd_ctl_has(ctl, EVD_CTL_OPTION_DRY_RUN);
+    if (!evd_ctl_has(ctl, EVD_CTL_OPTION_JSON)) show_report(ctl, response.json);
+    if (is_last) (void)evd_ctl_print_json(ctl, &response);
+    if (!is_ready) status = explain_unready(ctl, response.json);
+    evd_ctl_answer_done(&response);
+    if (is_last) return status;
+    status = send_file(ctl, EVD_CTL_PATH_IMPORT_PROJECT, query, file, &response);
+    if (status != EVD_CTL_DONE) return status;
+    if (!evd_ctl_print_json(ctl, &response)) {
+        evd_ctl_print_line("");
+        evd_ctl_print_line(evd_ctl_member(response.json, "id"));
+    }
+    evd_ctl_answer_done(&response);
+    return EVD_CTL_DONE;
+}
+
+static enum evd_ctl_exit import_project(struct evd_ctl *ctl) {
+    const struct evd_text query = query_of(ctl);
+    struct evd_ctl_call file = {0};
+    if (query.size_bytes == 0) return evd_ctl_misuse(ctl, "--answer takes ID=VALUE, as in --answer control=Placebo.");
+    enum evd_ctl_exit status = evd_ctl_file_open(ctl, ctl->operands[0], &file.file, &file.file_bytes);
+    if (status != EVD_CTL_DONE) return status;
+    status = preview_and_import(ctl, query, &file);
+    (void)close(file.file);
+    return status;
+}
+
+const struct evd_ctl_verb evd_ctl_verb_project_import = {
+    .name = "project import",
+    .operands = "FILE",
+    .operand = EVD_CTL_OPERAND_FILE,
+    .least = 1,
+    .most = 1,
+    .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(NAME) | EVD_CTL_TAKES(ANSWER) | EVD_CTL_TAKES(DRY_RUN),
+    .summary = "Create a project from a sheet of results or a RevMan file, and print its id last.",
+    .details =
+        "Reads CSV, TSV, XLSX, RevMan 5 files and RevMan data packages. Prints how the file was read, the totals "
+        "of its analyses, and what is not taken. If the file does not say something, such as which arm is the "
+        "control, nothing is imported: the exit status is 3, and the questions are listed with the --answer for "
+        "each choice.",
+    .example = "evidencectl project import results.xlsx --answer control=Placebo --answer direction=lower",
+    .run = import_project,
+};
