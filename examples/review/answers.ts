@@ -1,6 +1,6 @@
 // What a reviewer extracted from a trial's paper, in the form of a new review of trials.
 import type { Schemas } from '@evidenced/client';
-import { ROW_NAME } from '../../web/src/templates/outcome-table';
+import { ROW_NAME } from '../../web/src/rules/outcome-table';
 import { methodsOf, PRINTED, standardError } from './papers';
 import { ARMS, MISREAD, TIME, type Arm, type Trial } from './studies';
 import type { Paper } from './typesetter';

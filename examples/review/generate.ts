@@ -1,7 +1,8 @@
 // Writes the example's files into the directory given as the argument. evidenced-local sends them to the API, without Node.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { TEAM_SIZES } from '../../web/src/rules/team-size';
-import { newReview } from '../../web/src/templates/review';
+import templates from '../../src/commands/project/templates.json';
+import { newReview, type Templates } from '../../web/src/rules/templates';
 import { OUTCOMES } from './answers';
 import { ineligiblePaper, trialPaper } from './papers';
 import {
@@ -20,6 +21,7 @@ import { commands } from './work';
 const PROJECT = newReview({
   name: 'Self-management for adults with asthma (fictional example)',
   roles: ['admin', 'reviewer'],
+  templates: templates as Templates,
   kind: 'trials',
   team: TEAM_SIZES.pair,
   criteria: 'Randomised trials in adults with asthma that compare a self-management programme with usual care.',

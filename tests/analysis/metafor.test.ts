@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
-import { TEMPLATES } from '../../web/src/templates/index.js';
+import { TEMPLATES } from '../console/templates.js';
 import { Daemon } from '../http/support/daemon.js';
 import { approve, reconcile, start, taskPath } from '../http/support/gold.js';
 import { CONTINUOUS, DICHOTOMOUS } from '../http/support/released-templates.js';

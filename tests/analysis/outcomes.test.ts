@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { OUTCOMES } from '../../web/src/templates/outcome-table.js';
+import { OUTCOMES } from '../console/templates.js';
 import { parseRecords } from '../http/support/csv.js';
 import { CASES, estimated, means, trial } from '../http/support/pooling.js';
 import { republish } from '../http/support/publishing.js';

@@ -1,7 +1,7 @@
 // Published data sets, entered by two reviewers and analysed through the API, against the real metafor.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { OUTCOMES } from '../../web/src/templates/outcome-table.js';
+import { OUTCOMES } from '../console/templates.js';
 import { confirm, pooled as resultOf } from '../http/support/analyses.js';
 import { parseRecords } from '../http/support/csv.js';
 import { trial } from '../http/support/pooling.js';

@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before } from 'node:test';
-import { OUTCOMES } from '../../web/src/templates/outcome-table.js';
+import { OUTCOMES } from '../console/templates.js';
 import { Daemon } from '../http/support/daemon.js';
 import { approve } from '../http/support/gold.js';
 import { complete, exported, type Tree } from '../http/support/results.js';

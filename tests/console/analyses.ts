@@ -1,7 +1,7 @@
 // Invented trials with final answers, for the Analyses page.
 import { createHash, randomUUID } from 'node:crypto';
 import type { Page } from 'playwright-core';
-import { OUTCOMES } from '../../web/src/templates/outcome-table.js';
+import { OUTCOMES } from './templates.js';
 import type { Schemas } from '../http/support/caller.js';
 import { upload } from '../http/support/full_texts.js';
 import { approve } from '../http/support/gold.js';

@@ -1,7 +1,7 @@
 // Corrections on their way to the results: unsent, waiting for approval, or discarded.
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
-import { OUTCOMES } from '../../web/src/templates/outcome-table.js';
+import { OUTCOMES } from './templates.js';
 import { Extraction } from '../http/support/extraction.js';
 import { approve, choose, reconcile } from '../http/support/gold.js';
 import { flatten, outcomeTables } from '../http/support/results.js';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Answer, Question } from '../../web/src/rules/tree.js';
-import { OUTCOMES } from '../../web/src/templates/outcome-table.js';
+import { OUTCOMES } from './templates.js';
 import { numberWarnings } from '../../web/src/rules/warnings.js';
 import { Daemon } from '../http/support/daemon.js';
 import { approve } from '../http/support/gold.js';

@@ -1,7 +1,7 @@
 // The exports page shows the risk-of-bias figures, and what the analysis leaves out.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { TEMPLATES } from '../../web/src/templates/index.js';
+import { TEMPLATES } from './templates.js';
 import { Daemon } from '../http/support/daemon.js';
 import { approve } from '../http/support/gold.js';
 import { DICHOTOMOUS } from '../http/support/released-templates.js';

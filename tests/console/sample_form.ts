@@ -1,5 +1,7 @@
 // The extraction form that releases up to 0.4.0 gave a new project. It must keep working.
-import { options, type QuestionInput } from '../../web/src/templates/template.js';
+import type { QuestionInput } from '../../web/src/rules/templates.js';
+
+const options = (labels: Record<string, string>) => Object.entries(labels).map(([id, label]) => ({ id, label }));
 
 export const SAMPLE_QUESTIONS: QuestionInput[] = [
   {

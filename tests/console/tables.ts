@@ -1,7 +1,7 @@
 // A study whose results are extracted into outcome tables.
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
-import { OUTCOMES } from '../../web/src/templates/outcome-table.js';
+import { OUTCOMES } from './templates.js';
 import type { Caller, Schemas } from '../http/support/caller.js';
 import { upload } from '../http/support/full_texts.js';
 import { cells, exported } from '../http/support/results.js';

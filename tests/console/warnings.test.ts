@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { numberWarnings } from '../../web/src/rules/warnings.js';
-import { TEMPLATES } from '../../web/src/templates/index.js';
+import { TEMPLATES } from './templates.js';
 
 const questions: any = [
   { id: 'arm', kind: 'unit', measures: 'arm' },

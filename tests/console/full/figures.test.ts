@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { ANIMAL } from '../../../web/src/templates/animal.js';
+import { ANIMAL } from '../templates.js';
 import { groupBy } from '../../../web/src/rules/tree.js';
 import { testData } from '../../http/support/data.js';
 import { CONTINUOUS } from '../../http/support/released-templates.js';

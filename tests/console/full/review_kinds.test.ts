@@ -2,7 +2,9 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import type { Page } from 'playwright-core';
-import { ANY_DESIGN, SYRCLE, type Tool } from '../../../web/src/templates/risk-of-bias.js';
+import { judgesBias } from '../../../web/src/rules/outcome-table.js';
+import { questionsOf } from '../../../web/src/rules/templates.js';
+import { SERVED } from '../templates.js';
 import { cells, complete, exported, outcomeTables, type Tree } from '../../http/support/results.js';
 import { pooled } from '../analyses.js';
 import { audit, click, question, sees, textbox, visit } from '../browser.js';
@@ -10,8 +12,12 @@ import { analysisRows, biasFigure, judgeAll, ROB_LOW, startedReview } from '../n
 import { open, story } from '../stories.js';
 import { listing, nameArms, submit, trial } from '../tables.js';
 
-const unclear = ({ prefix, domains }: Tool) =>
-  Object.fromEntries(Object.keys(domains).map((id) => [`${prefix}.${id}`, 'unclear']));
+const unclear = (kind: string) =>
+  Object.fromEntries(
+    questionsOf(SERVED, kind)
+      .filter(judgesBias)
+      .map(({ id }) => [id, 'unclear']),
+  );
 const outcomeName = (page: Page, number: number) => question(page, `Outcome ${number}`).getByLabel('Outcome');
 
 async function extractBoth(
@@ -156,7 +162,7 @@ story('a review of animal studies gives a forest plot and a bias figure', async 
   await extractBoth(started, () =>
     outcomeTables(
       [[{ format: 'meanSe' }, { mean: '20', se: '3', participants: 9 }, { mean: '30', se: '3', participants: 9 }]],
-      { species: 'Rat', ...unclear(SYRCLE) },
+      { species: 'Rat', ...unclear('animals') },
     ),
   );
   await visit(lead, 'Analyses');
@@ -167,7 +173,7 @@ story('a review of animal studies gives a forest plot and a bias figure', async 
 
 story('a review without a meta-analysis gives a bias figure', async () => {
   const started = await startedReview((page) => page.getByLabel('No meta-analysis').check());
-  await extractBoth(started, () => ({ studyType: 'cohort', findings: 'Less pain.', ...unclear(ANY_DESIGN) }));
+  await extractBoth(started, () => ({ studyType: 'cohort', findings: 'Less pain.', ...unclear('narrative') }));
   assert.match(await biasFigure(started.lead), /Baker 2020.*Selection of participants/s);
 });
 

@@ -4,6 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { test } from 'node:test';
 import type { Question } from '../../../web/src/rules/tree.js';
 import { withOutcomeTables } from '../../../web/src/pages/forms/outcomes.js';
+import { SERVED } from '../templates.js';
 import { SAMPLE_QUESTIONS } from '../sample_form.js';
 import { complete } from '../../http/support/results.js';
 import { body } from '../../http/support/screening.js';
@@ -73,7 +74,7 @@ story('a form that was completed before the tables returns to its reviewer, with
 
 test('outcome tables replace no question that the lead has added', () => {
   const own = [...SAMPLE_QUESTIONS, { id: 'tool', label: 'Instrument', kind: 'text', unit: 'outcome' }] as Question[];
-  const kept = withOutcomeTables(own).map(({ id }) => id);
+  const kept = withOutcomeTables(own, SERVED).map(({ id }) => id);
   assert.deepEqual(
     own.filter(({ id }) => !kept.includes(id)),
     [],

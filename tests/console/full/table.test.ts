@@ -1,7 +1,7 @@
 // Outcome tables of released forms, beside a PDF, and where the reviewers differ in more than numbers.
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
-import { OUTCOMES } from '../../../web/src/templates/outcome-table.js';
+import { OUTCOMES } from '../templates.js';
 import { CONTINUOUS, DICHOTOMOUS } from '../../http/support/released-templates.js';
 import { complete } from '../../http/support/results.js';
 import { audit, click, question, sees, textbox } from '../browser.js';

@@ -1,6 +1,6 @@
 // Forms from a template, in a project that has the default form.
 import assert from 'node:assert/strict';
-import { OUTCOMES } from '../../../web/src/templates/outcome-table.js';
+import { OUTCOMES } from '../templates.js';
 import { Review } from '../../http/support/review.js';
 import { click, sees, visit } from '../browser.js';
 import { daemon, open, story } from '../stories.js';

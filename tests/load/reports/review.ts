@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { promisify } from 'node:util';
-import { OUTCOMES } from '../../../web/src/templates/outcome-table.js';
+import { OUTCOMES } from '../../console/templates.js';
 import type { Daemon } from '../../http/support/daemon.js';
 import { evidencectl } from '../../http/support/integrity.js';
 import { flatten, type Tree } from '../../http/support/results.js';

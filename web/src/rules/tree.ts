@@ -1,7 +1,7 @@
 // Which questions a form asks, given the answers so far. The server applies the same rules on Complete.
 import type { Place, Schemas } from '@evidenced/client';
 import type { Quote } from './quote';
-import { ROW_NAME } from '../templates/outcome-table';
+import { ROW_NAME } from './outcome-table';
 
 export type Question = Schemas['Question'];
 export type Value = Schemas['AnswerValue'];

@@ -1,6 +1,6 @@
 // The fields of one outcome in the review's list.
 import { useState } from 'preact/hooks';
-import { DIRECTIONS, FORMATS } from '../../templates/outcome-table';
+import { DIRECTIONS, FORMATS } from '../../rules/outcome-table';
 import { Field } from '../../ui/controls';
 import { parseTimes, type ListedOutcome } from './listed-outcome';
 

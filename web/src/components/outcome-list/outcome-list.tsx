@@ -1,6 +1,6 @@
 // The lead lists the review's outcomes once. Reviewers then tick those that a paper reports.
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Format } from '../../templates/outcome-table';
+import type { Format } from '../../rules/outcome-table';
 import type { ListedOutcome } from './listed-outcome';
 import { OutcomeFields } from './outcome-fields';
 

@@ -2,13 +2,14 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { TEAM_SIZES, type TeamSize } from '../../rules/team-size';
-import { REVIEW_KINDS, type Plan, type ReviewKind } from '../../templates/review';
+import type { Plan, Templates } from '../../rules/templates';
 import { Field, Form, textOf } from '../../ui/controls';
 import { firstOutcomes, type ListedOutcome } from '../outcome-list/listed-outcome';
 import { OutcomeList } from '../outcome-list/outcome-list';
 import { Picker } from './picker';
 
 type Props = {
+  templates: Templates;
   submit: string;
   onSubmit: (plan: Plan, data: FormData) => unknown;
   /** The caller's own fields: at the top, for a team of three or more, and at the end. */
@@ -29,12 +30,16 @@ const WHO: Record<TeamSize, { label: string; about: string }> = {
   },
 };
 
-export function ReviewForm({ submit, onSubmit, first, forLargeTeam, children }: Props) {
-  const [kind, setKind] = useState<ReviewKind>('trials');
+export function ReviewForm({ templates, submit, onSubmit, first, forLargeTeam, children }: Props) {
+  const [kind, setKind] = useState('trials');
   const [size, setSize] = useState<TeamSize>('pair');
   const [rows, setRows] = useState<ListedOutcome[]>();
-  const { usualFormat } = REVIEW_KINDS[kind];
+  const { usualFormat } = templates.reviewKinds.find(({ id }) => id === kind)!;
+  const kinds = Object.fromEntries(
+    templates.reviewKinds.map(({ id, name, description }) => [id, { label: name, about: description }]),
+  );
   const planOf = (data: FormData): Plan => ({
+    templates,
     kind,
     team: TEAM_SIZES[size],
     criteria: textOf(data, 'criteria'),
@@ -48,7 +53,7 @@ export function ReviewForm({ submit, onSubmit, first, forLargeTeam, children }: 
           <Picker legend="Who will do the review?" options={WHO} chosen={size} onChange={setSize} />
           {size === 'team' && forLargeTeam}
         </div>
-        <Picker legend="What kind of review is it?" options={REVIEW_KINDS} chosen={kind} onChange={setKind} />
+        <Picker legend="What kind of review is it?" options={kinds} chosen={kind} onChange={setKind} />
       </div>
       <Field label="Eligibility criteria" hint="Shown beside every study during screening.">
         <textarea name="criteria" rows={4} />

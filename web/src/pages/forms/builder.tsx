@@ -9,7 +9,9 @@ import { Badge, ErrorNote, Note, type Tone } from '../../ui/layout';
 import { inOrder, provisionalId } from './edit';
 import type { FormDraft } from './form-draft';
 import { OutcomeList } from '../../components/outcome-list/outcome-list';
-import { judgesBias, ROB_2, ROBINS_I } from '../../templates/risk-of-bias';
+import { useTemplates } from '../../api/templates';
+import { judgesBias } from '../../rules/outcome-table';
+import { templateOf } from '../../rules/templates';
 import {
   outcomeListOf,
   outcomesIn,
@@ -34,7 +36,8 @@ function statusOf(draft: FormDraft): [string, Tone] {
 }
 
 export function Builder({ draft, reopen }: { draft: FormDraft; reopen: () => Promise<void> }) {
-  const { archived } = useProject();
+  const { api, archived } = useProject();
+  const templates = useTemplates(api.client).value;
   const action = useAction();
   const [open, setOpen] = useState<string>();
   const [isPublishing, setIsPublishing] = useState(false);
@@ -96,11 +99,11 @@ export function Builder({ draft, reopen }: { draft: FormDraft; reopen: () => Pro
             if (file) void action.run(() => upload(file).finally(() => (input.value = '')));
           }}
         />
-        {!outcomeList && (
+        {templates && !outcomeList && (
           <Button
             disabled={archived || action.busy}
             confirm={replacedByTables(draft.questions) && REPLACES_OUTCOMES}
-            onClick={() => draft.edit(withOutcomeTables(draft.questions))}
+            onClick={() => draft.edit(withOutcomeTables(draft.questions, templates))}
           >
             Add outcome tables
           </Button>
@@ -129,13 +132,19 @@ export function Builder({ draft, reopen }: { draft: FormDraft; reopen: () => Pro
               <Button onClick={() => draft.edit(withSubgroups)}>Allow subgroups</Button>
             </div>
           )}
-          {!draft.questions.some(judgesBias) && (
+          {templates && !draft.questions.some(judgesBias) && (
             <div class="row">
               <span>Judge the risk of bias of each outcome:</span>
-              <Button onClick={() => draft.edit(withOutcomeBias(draft.questions, outcomeList, ROB_2))}>
+              <Button
+                onClick={() => draft.edit(withOutcomeBias(draft.questions, outcomeList, templateOf(templates, 'rob2')))}
+              >
                 Add RoB 2
               </Button>
-              <Button onClick={() => draft.edit(withOutcomeBias(draft.questions, outcomeList, ROBINS_I))}>
+              <Button
+                onClick={() =>
+                  draft.edit(withOutcomeBias(draft.questions, outcomeList, templateOf(templates, 'robinsI')))
+                }
+              >
                 Add ROBINS-I
               </Button>
             </div>

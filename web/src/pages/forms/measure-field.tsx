@@ -1,6 +1,8 @@
 // A question's part in the effect table or the risk-of-bias exports.
 import { hasElements, type Question } from '../../rules/tree';
-import { OUTCOMES } from '../../templates/outcome-table';
+import { useProject } from '../../api/context';
+import { useTemplates } from '../../api/templates';
+import { templateOf } from '../../rules/templates';
 import { Field } from '../../ui/controls';
 import { update, type Kind } from './edit';
 import type { FormDraft } from './form-draft';
@@ -55,15 +57,17 @@ const MEASURES: Record<Measure, [string, Kind[]]> = {
 };
 
 export function MeasureField({ draft, question }: { draft: FormDraft; question: Question }) {
+  const templates = useTemplates(useProject().api.client).value;
   const kind = hasElements(question) ? 'unit' : question.kind;
   const offered = Object.entries(MEASURES).filter(
     ([id, [, kinds]]) => kinds.includes(kind) || id === question.measures,
   );
-  if (offered.length === 0) return null;
+  if (offered.length === 0 || !templates) return null;
+  const tables = templateOf(templates, 'outcomes').questions;
   function choose(measure: string) {
     // The effect table reads some choices by their option ids, which the template has.
-    const model = OUTCOMES.definition.questions.find(({ measures }) => measures === measure);
-    const options = (model?.options as Question['options']) ?? question.options;
+    const model = tables.find(({ measures }) => measures === measure);
+    const options = model?.options ?? question.options;
     draft.edit(update(draft.questions, question.id, { measures: (measure as Measure) || undefined, options }));
   }
   return (

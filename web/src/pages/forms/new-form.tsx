@@ -3,22 +3,21 @@ import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { readTeamSize } from '../../components/stages/stage-team';
 import { TEAM_SIZES } from '../../rules/team-size';
-import { TEMPLATES } from '../../templates';
-import { withIds, type QuestionInput } from '../../templates/template';
+import { useTemplates } from '../../api/templates';
+import { withIds, type QuestionInput } from '../../rules/templates';
 import type { ProjectApi } from '../../api/project-api';
 import { Choice, Field, Form, textOf } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
 import { useNavigate } from '../../ui/hooks';
-import { Loaded } from '../../ui/layout';
+import { ErrorNote, Loaded } from '../../ui/layout';
 import { useRead } from '../../api/query';
 import { PLACEHOLDER } from './form-draft';
 import { fileError, readQuestions } from './problems';
 
-const STARTS = [
-  { name: 'An empty form', description: 'Add your own questions.', questions: [PLACEHOLDER] },
-  ...TEMPLATES.map(({ name, description, definition }) => ({ name, description, questions: definition.questions })),
-  { name: 'A file', description: 'A form that was downloaded from this or another review.', questions: undefined },
-];
+type Start = { name: string; description: string; questions?: QuestionInput[] };
+
+const EMPTY: Start = { name: 'An empty form', description: 'Add your own questions.', questions: [PLACEHOLDER] };
+const FILE: Start = { name: 'A file', description: 'A form that was downloaded from this or another review.' };
 
 /** Forms share the answer to a question with the same id and label, and a project's first form is made of templates. */
 async function unshared(api: ProjectApi, questions: QuestionInput[]): Promise<QuestionInput[]> {
@@ -38,7 +37,9 @@ export function NewForm() {
   const { api, link, stages } = useProject();
   const navigate = useNavigate();
   const [isOpen, setIsOpen] = useState(false);
-  const [start, setStart] = useState(STARTS[0]!);
+  const [start, setStart] = useState(EMPTY);
+  const templates = useTemplates(api.client);
+  const starts: Start[] = [EMPTY, ...(templates.value?.items ?? []), FILE];
   // A new form follows the review's team size, or one or two people could never settle it.
   const last = stages.at(-1);
   const team = useRead(
@@ -85,8 +86,15 @@ export function NewForm() {
             </Loaded>
             <fieldset class="stack tight">
               <legend>Start from</legend>
-              {STARTS.map((one) => (
-                <Choice type="radio" name="start" checked={one === start} onChange={() => setStart(one)}>
+              <ErrorNote error={templates.error} />
+              {starts.map((one) => (
+                <Choice
+                  key={one.name}
+                  type="radio"
+                  name="start"
+                  checked={one.name === start.name}
+                  onChange={() => setStart(one)}
+                >
                   <span>
                     {one.name}
                     <br />

@@ -1,9 +1,7 @@
 // The review's list of outcomes: the options of the question that measures `listedOutcome`. Pure.
 import { FormTree, type Question } from '../../rules/tree';
 import type { ListedOutcome } from '../../components/outcome-list/listed-outcome';
-import { biasSection, type Tool } from '../../templates/risk-of-bias';
-import { withIds } from '../../templates/template';
-import { OUTCOMES } from '../../templates/outcome-table';
+import { templateOf, withFirst, withIds, type Templates } from '../../rules/templates';
 import { containerOf, inOrder, provisionalId, remove, update } from './edit';
 
 export const outcomeListOf = (questions: Question[]): Question | undefined =>
@@ -34,10 +32,10 @@ export function replacedByTables(questions: Question[]): Question | undefined {
 }
 
 /** The template under new ids: the form, or an earlier version of it, may use the template's own. */
-function tableQuestions(existing: Question[], arms?: Question): Question[] {
+function tableQuestions(templates: Templates, existing: Question[], arms?: Question): Question[] {
   const prefix = provisionalId();
   const idOf = (id: string) => (id === arms?.id ? id : prefix + id);
-  return withIds(OUTCOMES.definition.questions as Question[], idOf).map((question) => {
+  return withIds(templateOf(templates, 'outcomes').questions, idOf).map((question) => {
     if (question.id === arms?.id) return { ...arms, section: undefined, measures: 'arm' };
     const isTaken = question.measures === 'design' && existing.some(({ label }) => label === question.label);
     return isTaken ? { ...question, label: 'Arrangement of the arms' } : question;
@@ -56,21 +54,29 @@ export function withArmSubgroups(questions: Question[]): Question[] | undefined 
   return anyOf.length > own.anyOf.length ? update(questions, subgroup.id, { parent: { ...own, anyOf } }) : undefined;
 }
 
-/** Asks the tool's judgements for each reported outcome. */
-export function withOutcomeBias(questions: Question[], list: Question, tool: Tool): Question[] {
+/** Asks a tool's judgements for each reported outcome, in place of the template's own list of results. */
+export function withOutcomeBias(questions: Question[], list: Question, tool: Templates['items'][number]): Question[] {
   const unit = containerOf(new FormTree(questions, []), list);
-  const added = biasSection({ ...tool, prefix: provisionalId() }, unit) as Question[];
+  const prefix = provisionalId();
+  const judgements = withIds(
+    tool.questions.filter((question) => question.unit),
+    (id) => id.replace(/^[^.]*/, prefix),
+  );
+  const added = withFirst<Question>(
+    { section: 'Risk of bias', help: tool.guidance },
+    judgements.map((question) => ({ ...question, unit })),
+  );
   return inOrder(new FormTree([...questions, ...added], []));
 }
 
 /** The tables use the sample form's arms, and go where those are. In another form they come last. */
-export function withOutcomeTables(questions: Question[]): Question[] {
+export function withOutcomeTables(questions: Question[], templates: Templates): Question[] {
   const replaced = replacedByTables(questions);
   const kept = replaced ? remove(questions, replaced.id) : questions;
   const arms = kept.find(
     ({ id, kind, unit, parent, measures }) => id === 'arm' && kind === 'unit' && !unit && !parent && !measures,
   );
-  const added = tableQuestions(kept, arms);
+  const added = tableQuestions(templates, kept, arms);
   const headed = (section?: string) => update(added, added[0]!.id, { section });
   if (!arms) return [...kept, ...headed(kept.length > 0 ? 'Outcomes' : undefined)];
   const merged = kept.flatMap((question) => (question === arms ? headed(arms.section) : question));

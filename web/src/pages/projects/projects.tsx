@@ -1,8 +1,9 @@
 // Choosing, creating and joining a project.
 import { NameField, saveName, type User } from '../../components/account/user';
 import { ROLES } from '../../rules/roles';
+import { useTemplates } from '../../api/templates';
 import { ReviewForm } from '../../components/stages/review-form';
-import { newReview, type Plan } from '../../templates/review';
+import { newReview, type Plan } from '../../rules/templates';
 import { command, tracked } from '../../api/commands';
 import { ok } from '../../api/project-api';
 import { projectLink } from '../../api/context';
@@ -12,7 +13,7 @@ import { LinkRequestNote } from '../../components/account/link-request-note';
 import { useLinkRequests } from '../../components/account/link-requests';
 import { Field, textOf } from '../../ui/controls';
 import { useNavigate } from '../../ui/hooks';
-import { Badge, Card, Note, Page, PagedList } from '../../ui/layout';
+import { Badge, Card, Loaded, Note, Page, PagedList } from '../../ui/layout';
 
 export function ProjectsPage({ client, me }: User) {
   const requests = useLinkRequests(client, 'me').value ?? [];
@@ -60,6 +61,7 @@ export function ProjectsPage({ client, me }: User) {
 }
 
 export function NewProjectPage(user: User) {
+  const templates = useTemplates(user.client);
   const navigate = useNavigate();
   async function create(plan: Plan, data: FormData) {
     await saveName(user, data);
@@ -82,23 +84,28 @@ export function NewProjectPage(user: User) {
       lead="It starts with title and abstract screening, full-text screening, and an extraction form. Criteria and outcomes can be added later."
     >
       <Card>
-        <ReviewForm
-          submit="Create project"
-          onSubmit={create}
-          first={
-            <Field label="Title of the review">
-              <input name="name" required />
-            </Field>
-          }
-          forLargeTeam={
-            <label class="choice">
-              <input type="checkbox" name="alsoReviews" defaultChecked />
-              <span>I will screen and extract too</span>
-            </label>
-          }
-        >
-          {!user.me.name && <NameField me={user.me} />}
-        </ReviewForm>
+        <Loaded from={templates}>
+          {(loaded) => (
+            <ReviewForm
+              templates={loaded}
+              submit="Create project"
+              onSubmit={create}
+              first={
+                <Field label="Title of the review">
+                  <input name="name" required />
+                </Field>
+              }
+              forLargeTeam={
+                <label class="choice">
+                  <input type="checkbox" name="alsoReviews" defaultChecked />
+                  <span>I will screen and extract too</span>
+                </label>
+              }
+            >
+              {!user.me.name && <NameField me={user.me} />}
+            </ReviewForm>
+          )}
+        </Loaded>
       </Card>
     </Page>
   );

@@ -13,8 +13,9 @@ import { AbandonedWork, hasLeft } from './abandoned-work';
 import { ReviewerProgress } from './reviewer-progress';
 import { ChainRepair } from '../../components/stages/chain-repair';
 import { OperationProgress } from '../../ui/operation';
+import { useTemplates } from '../../api/templates';
 import { ReviewForm } from '../../components/stages/review-form';
-import { reviewSetup } from '../../templates/review';
+import { reviewSetup } from '../../rules/templates';
 
 type Props = { stage: Schemas['StageView']; members: Schemas['MemberView'][] };
 
@@ -154,8 +155,9 @@ function StageCard({ stage, members }: Props) {
 }
 
 export function StagesPage() {
-  const { api, link, stages } = useProject(),
-    members = useAll('/members', {});
+  const { api, link, stages } = useProject();
+  const templates = useTemplates(api.client);
+  const members = useAll('/members', {});
   return (
     <Page
       title="Stages"
@@ -170,10 +172,15 @@ export function StagesPage() {
       {stages.length === 0 && (
         <Card>
           <Empty>This project has no stages yet.</Empty>
-          <ReviewForm
-            submit="Add screening and extraction"
-            onSubmit={(plan) => api.post('/setup', {}, reviewSetup(plan))}
-          />
+          <Loaded from={templates}>
+            {(loaded) => (
+              <ReviewForm
+                templates={loaded}
+                submit="Add screening and extraction"
+                onSubmit={(plan) => api.post('/setup', {}, reviewSetup(plan))}
+              />
+            )}
+          </Loaded>
         </Card>
       )}
       <Loaded from={members}>

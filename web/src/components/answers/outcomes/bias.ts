@@ -1,6 +1,6 @@
 // The risk-of-bias judgements among an outcome's questions. Pure.
 import { placeOf, type Edit, type Node } from '../../../rules/tree';
-import { judgesBias } from '../../../templates/risk-of-bias';
+import { judgesBias } from '../../../rules/outcome-table';
 
 /** A domain is a judgement and the plain questions that follow it, such as its reasons. */
 export function splitBias(fields: Node[]): { settings: Node[]; domains: Node[][] } {

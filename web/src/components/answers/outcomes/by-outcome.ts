@@ -1,5 +1,5 @@
 // Forms that nest outcome, time point and row, where a row refers to its arm. Pure.
-import { NO_TIME, ROW_NAME } from '../../../templates/outcome-table';
+import { NO_TIME, ROW_NAME } from '../../../rules/outcome-table';
 import { columnsOf, fitsCell } from '../table/cells';
 import {
   compareNames,

@@ -1,5 +1,5 @@
 // One outcome: its name, how it is reported, and a row for each time point and arm.
-import { DIRECTIONS } from '../../../templates/outcome-table';
+import { DIRECTIONS } from '../../../rules/outcome-table';
 import type { Editor } from '../editor';
 import { removeInstances } from '../remove';
 import { AnswerTable } from '../table/answer-table';

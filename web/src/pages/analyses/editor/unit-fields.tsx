@@ -1,4 +1,4 @@
-import { DIRECTIONS } from '../../../templates/outcome-table';
+import { DIRECTIONS } from '../../../rules/outcome-table';
 import { Field } from '../../../ui/controls';
 import {
   comparesArms,

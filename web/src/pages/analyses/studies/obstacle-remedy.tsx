@@ -1,5 +1,5 @@
 import { useProject } from '../../../api/context';
-import { DIRECTIONS } from '../../../templates/outcome-table';
+import { DIRECTIONS } from '../../../rules/outcome-table';
 import { Button, Field, Form, textOf } from '../../../ui/controls';
 import { MoveForm } from '../sorting/move-form';
 import { applyStep, type Sorting } from '../sorting/sorting';
