@@ -319,6 +319,22 @@ const struct evd_ctl_verb evd_ctl_verb_export_methods = {
     .run = methods,
 };
 
+static enum evd_ctl_exit manuscript(struct evd_ctl *ctl) {
+    bool is_json = wants_format(ctl, EVD_CTL_OPTION_JSON, ".json");
+    return stream(ctl, is_json ? EVD_CTL_PATH_MANUSCRIPT_JSON : EVD_CTL_PATH_MANUSCRIPT_MD, "");
+}
+
+const struct evd_ctl_verb evd_ctl_verb_export_manuscript = {
+    .name = "export manuscript",
+    .operands = "",
+    .takes = DRAWING | PROFILES | EVD_CTL_TAKES(PREVIOUS) | EVD_CTL_TAKES(JSON),
+    .needs = EVD_CTL_TAKES(PROJECT),
+    .summary = "Export the manuscript as Markdown or JSON.",
+    .details = "The JSON holds the figures. The Markdown links to their files, which `export paper` has.",
+    .example = "evidencectl export manuscript -o manuscript.md",
+    .run = manuscript,
+};
+
 #define TABLE_VERB(table, path, more_options, text)                                                                    \
     static enum evd_ctl_exit table(struct evd_ctl *ctl) {                                                              \
         return stream_csv(ctl, EVD_CTL_PATH_##path);                                                                   \

@@ -29,6 +29,7 @@ static struct evd_meta_row_detail detail_of(const struct evd_pooled_row *row, st
     return (struct evd_meta_row_detail){.times = times,
                                         .time_count = row->times.count,
                                         .year = row->year,
+                                        .is_of_some_participants = row->participants.size_bytes > 0,
                                         .is_change_negated = row->is_change_negated,
                                         .shares_control = row->shares_control};
 }

@@ -26,6 +26,15 @@ outcomes:
     required: [latestAsOf]
     example: {latestAsOf: "2026-03-01T11:58:00.000Z"}
 
+enums:
+  run_kind: How a piece of text is set. A `footnoteMark` is raised, and a `gap` asks for what the records lack.
+  gap_place: The page of the console that fills a gap. With `authors`, only the finished file can.
+  block_kind: Consecutive list items form one list. `references` marks the place of the list of references.
+  figure_kind: What a figure shows.
+  checklist_status: >-
+    A `filled` item has content and no gap, a `partial` one has both, and a `missing` one has only gaps. The authors
+    write the others, and a `notApplicable` one only if it applies.
+
 operations:
   ExportReview:
     tag: Exports
@@ -229,11 +238,41 @@ operations:
 
       It counts only current gold, and says how many studies that leaves out.
     response: "Records were identified from Embase (n = 212; imported on 1 March 2026).\n"
+  ExportManuscript:
+    tag: Exports
+    summary: Build the manuscript
+    description: |
+      The methods, results, appendices and references of a paper, from one cut. Sections hold paragraphs, tables and
+      figures, and each figure has its pages as SVG. What the records lack is a run of the kind `gap`, whose `place` says
+      where to fill it. `checklist` maps PRISMA 2020's items to the sections. The wording may change between releases.
+
+      A manuscript has at most 5,000 included reports, and 32 MiB of text and figures.
+    response:
+      title: Honey for coughs
+      softwareVersion: 0.6.0
+      cut: { asOf: "2026-03-01T09:30:00.000Z", stamp: "116154556416000000", sealed: true }
+      gapCount: 1
+      sections:
+        - id: funding
+          level: 2
+          title: Funding
+          blocks:
+            - kind: paragraph
+              runs: [{ kind: gap, text: "[State the support for the review, and the role of its funders.]", place: protocol }]
+      references: []
+      checklist: [{ number: 25, topic: Who supported the review, status: missing, sectionIds: [funding] }]
+  ExportManuscriptMarkdown:
+    tag: Exports
+    summary: Export the manuscript as Markdown
+    description: |
+      `manuscript.json` in the dialect that pandoc reads. It links each page of a figure as a file in `figures/`, and
+      `paper.zip` has those files.
+    response: "% Honey for coughs\n\n# Methods {#methods}\n"
   ExportPaper:
     tag: Exports
     summary: Export everything for a paper
     description: |
-      One archive from one cut: the PRISMA diagram, the included and excluded studies, the methods, and the tables and
+      One archive from one cut: the PRISMA diagram, the included and excluded studies, the methods, the manuscript, and the tables and
       figures of each published form that a stage uses. `README.txt` explains each file, names any that exceeded a limit
       and was left out, and lists the findings of the checks unless `asOf` is given. Later releases may add files.
     response: "(binary)"
@@ -300,6 +339,93 @@ operations:
     response: {projectId: 3f0c31f1-94c5-8d5e-9b8f-5a0b9a6e7c11, formId: 6f5e4d3c-2b1a-8f0e-9d8c-7b6a59483726, formName: Extraction, note: "The sessions that were completed at `cut.asOf`.", largestStamp: "117203451199488007", studies: 1, reviewers: 1, sessions: 1, answers: 1, formVersions: [{formVersion: 1, sessions: 1, answers: 1}], files: [{name: answers.csv, contentType: "text/csv; charset=utf-8; header=present", records: 1, bytes: 512, sha256: 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08}], columns: [{name: blinding, question: blinding, kind: choice, label: Who was blinded?, options: [{id: double, label: Double}]}]}
 
 types:
+  manuscript:
+    description: The methods, results and appendices of a paper. No text in it is markup.
+    members:
+      title: The project's name.
+      softwareVersion: The release that built it.
+      cut: The state of the project that it shows.
+      gapCount: How many runs are gaps.
+      sections: In reading order. Each belongs to the nearest earlier section of a lower level.
+      references: In the order in which they are first cited.
+      checklist: The 27 items of PRISMA 2020. The section `checklist` has them as a table.
+  manuscript_cut:
+    description: The state of a project that a manuscript shows.
+    members:
+      asOf: Its time, which other exports take as `asOf`.
+      stamp: Its stamp.
+      sealed: False if work that was still being saved may be missing.
+  manuscript_section:
+    description: A heading and what stands under it.
+    members:
+      id: Unique in the manuscript, and the same in later releases.
+      level: The level of its heading.
+      title: Its heading.
+      blocks: Its content.
+      analysisId: The analysis that it reports.
+  manuscript_block:
+    description: A paragraph, a list item, verbatim text, a table, a figure or the place of the references.
+    members:
+      runs: The text of a paragraph or a list item.
+      text: Verbatim text, with its line breaks.
+      table: The table.
+      figure: The figure.
+  manuscript_run:
+    description: A piece of a paragraph, a caption or a cell.
+    members:
+      text: What a reader sees, such as "[3]" or "Table 2".
+      reference: The number of the reference that a citation cites.
+      target: The id of the section, table or figure that a cross-reference names.
+      placeId: The analysis, form or study that a gap is about.
+  manuscript_table:
+    description: A table. Each row covers all columns.
+    members:
+      id: Unique in the manuscript.
+      label: Such as "Table 2".
+      caption: Without the label.
+      columnCount: The number of columns.
+      head: The heading rows.
+      rows: The other rows.
+      footnotes: The notes under it.
+      wide: It needs a landscape page.
+      analysisId: The analysis that it is about.
+      formId: The form whose answers it shows.
+  manuscript_row:
+    description: A row of a table.
+    members: {cells: From left to right., studyId: The study that it is about., analysisId: The analysis that it is about.}
+  manuscript_cell:
+    description: A cell of a table.
+    members: {runs: Its text., span: "How many columns it covers, if more than one."}
+  manuscript_footnote:
+    description: A note under a table.
+    members: {mark: Its letter. Absent for a note on the whole table., runs: Its text.}
+  manuscript_figure:
+    description: A figure in a journal's layout.
+    members:
+      id: Unique in the manuscript.
+      label: Such as "Figure 2".
+      caption: Without the label.
+      alt: A description for readers who cannot see it.
+      pages: One, or more for a long figure.
+      analysisId: The analysis that it shows.
+      formId: The form whose judgements it shows.
+      rowStudyIds: The study of each `data-row` in the SVG.
+  manuscript_page:
+    description: One page of a figure.
+    members: {file: A file name that is unique in the manuscript., svg: The page as standalone SVG.}
+  manuscript_reference:
+    description: A cited work.
+    members:
+      number: Its number, from 1.
+      text: The reference without its DOI.
+      doi: Its DOI.
+      studyId: The record that it is, if the project has it.
+  checklist_item:
+    description: An item of PRISMA 2020.
+    members:
+      number: Its number in the statement.
+      topic: What it asks for, in our own words.
+      sectionIds: The sections that report it.
   export_answer:
     description: One answer of an exported session.
     members: {path: "The enclosing elements, outermost first. An element's own path ends with itself."}

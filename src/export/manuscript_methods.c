@@ -1,4 +1,5 @@
 /* methods.txt. */
+#include "evidenced/domain/manuscript/methods.h"
 #include "export/manuscript.h"
 
 struct drafting {
@@ -21,7 +22,7 @@ static struct evd_outcome methods_refuse(struct evd_call *call, struct evd_expor
 static bool methods_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
     const struct drafting *state = call->state;
     evd_sheet_start(&stream->sheet, out);
-    evd_methods_write(&state->report->methods, out);
+    evd_methods_write_text(&state->report->methods, out);
     return false;
 }
 

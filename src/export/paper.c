@@ -1,6 +1,7 @@
 /* paper.zip: every format of one report. One long read builds the archive, and later runs only send it. */
 #include "export/paper.h"
 
+#include "evidenced/domain/manuscript/methods.h"
 #include "evidenced/formats/flow_write.h"
 #include "export/analyses.h"
 #include "export/manuscript.h"
@@ -64,7 +65,7 @@ static void add_flow_and_methods(struct evd_paper *paper, bool is_earlier) {
     if (is_earlier) flow.as_of = evd_stamp_ms(paper->call->cut.stamp);
     evd_flow_write_svg(&flow, &diagram);
     evd_flow_write_csv(&flow, evd_flow_has_meta_analysis(&flow, paper->report->analyses->count), &table);
-    evd_methods_write(&paper->report->methods, &methods);
+    evd_methods_write_text(&paper->report->methods, &methods);
     evd_paper_add(paper, diagram_file, evd_buffer_text(&diagram));
     evd_paper_add(paper, flow_file, evd_buffer_text(&table));
     evd_paper_add(paper, methods_file, evd_buffer_text(&methods));
@@ -107,7 +108,7 @@ static void add_study(void *self, const struct evd_result_form *form, const stru
     struct folder *folder = self;
     struct evd_call *call = folder->paper->call;
     struct evd_arena_mark mark = evd_arena_mark(evd_call_arena(call));
-    (void)form;
+    if (study != NULL) evd_manuscript_add_study(folder->paper->manuscript, form, study);
     for (size_t i = 0; i < FORM_FILES; i++) {
         struct evd_export_sheet *sheet = folder->sheets[i];
         for (bool is_written = false; !is_written && sheet->error.code == EVD_OK;) {
@@ -161,16 +162,15 @@ static void add_files(struct evd_paper *paper, bool is_earlier) {
 static void paper_read(struct evd_call *call, const struct evd_export_stream *stream) {
     struct evd_paper *paper = EVD_CALL_STATE(call, evd_paper);
     bool is_earlier = evd_call_argument(call, &evd_parameter_as_of).count > 0;
-    unsigned parts = EVD_REPORT_RESULTS | EVD_REPORT_ANALYSES | EVD_REPORT_LISTS | EVD_REPORT_METHODS |
-                     (is_earlier ? 0 : EVD_REPORT_CHECKS);
     struct evd_report *report = NULL;
     (void)stream;
-    paper->outcome = evd_export_report_read(call, parts, &report);
+    paper->outcome = evd_export_report_read(call, evd_export_manuscript_parts(call), &report);
     if (paper->outcome.code != EVD_OK) return;
     struct evd_arena *arena = report->totals;
     *paper = (struct evd_paper){.call = call,
                                 .report = report,
                                 .arena = arena,
+                                .manuscript = evd_manuscript_begin(call, report),
                                 .zip = evd_zip_new(arena, EVD_ZIP_BELOW_4_GIB),
                                 .staged = evd_sheet_new(arena),
                                 .folder = EVD_TEXT("")};
@@ -180,6 +180,8 @@ static void paper_read(struct evd_call *call, const struct evd_export_stream *st
     if (paper->outcome.code != EVD_OK) return;
     const struct evd_review_checks checks =
         is_earlier ? ((struct evd_review_checks){0}) : evd_report_findings(call, report);
+    evd_paper_add_manuscript(paper, is_earlier ? NULL : &checks);
+    if (paper->outcome.code != EVD_OK) return;
     evd_paper_finish(paper, is_earlier ? NULL : &checks);
     paper->outcome = paper->staged->error;
 }

@@ -12,6 +12,7 @@ struct evd_paper {
     struct evd_call *call;
     struct evd_report *report;
     struct evd_arena *arena; /* outlasts reader scopes */
+    struct evd_manuscript_reading *manuscript;
     struct evd_zip *zip;
     struct evd_export_sheet *staged;      /* the archive so far */
     struct evd_text folder;               /* of the next files, with its slash; empty: the top */

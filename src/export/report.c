@@ -4,6 +4,7 @@
 #include "evidenced/workflow/flow_cache.h"
 #include "evidenced/workflow/flow_profiles.h"
 #include "evidenced/workflow/merge.h"
+#include "evidenced/workflow/protocol.h"
 #include "evidenced/workflow/screening_history.h"
 #include "export/analyses.h"
 #include "export/report_checks.h"
@@ -155,6 +156,18 @@ static struct evd_outcome begin_flow(struct walk *walk) {
     return evd_flow_walk_begin(&walk->flow);
 }
 
+static struct evd_outcome read_protocol(struct evd_call *call, struct evd_report *report) {
+    struct evd_protocol *protocol = EVD_NEW(evd_call_arena(call), struct evd_protocol);
+    unsigned parts =
+        has_any(report, EVD_REPORT_AMENDMENTS) ? EVD_PROTOCOL_ALL : EVD_PROTOCOL_STATEMENTS | EVD_PROTOCOL_SEARCHES;
+    report->methods.protocol = protocol;
+    EVD_WANT(call, PROJECT, call->ids.project, &report->project);
+    evd_reader_fetch(call);
+    if (report->project == NULL) return evd_outcome_of(EVD_NOT_FOUND);
+    report->methods.origin = report->project->origin;
+    return evd_protocol_read(call, report->request.flow_time.searches, parts, protocol);
+}
+
 static struct evd_outcome read_records(struct evd_call *call, struct evd_report *report) {
     struct walk walk = {.call = call, .report = report};
     struct evd_outcome outcome = begin_flow(&walk); /* first, because it may reset the totals */
@@ -177,7 +190,7 @@ static struct evd_outcome read_records(struct evd_call *call, struct evd_report 
     for (size_t i = 0; i < report->form_count; i++)
         evd_study_labels_make_unique(report->forms[i].studies.items, report->forms[i].studies.count,
                                      report->request.arena);
-    return evd_ok();
+    return walk.methods != NULL ? read_protocol(call, report) : evd_ok();
 }
 
 struct evd_outcome evd_report_read(struct evd_call *call, struct evd_report_request request,

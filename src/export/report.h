@@ -24,11 +24,12 @@ enum evd_report_part {
     EVD_REPORT_RESULTS = EVD_REPORT_COLUMNS | EVD_REPORT_STUDIES,
     EVD_REPORT_LISTS = 4,
     EVD_REPORT_METHODS = 8,
-    EVD_REPORT_CHECKS = 16,        /* only with the results and the analyses, and for the present */
-    EVD_REPORT_ANALYSES = 32,      /* only with the results; the next two only with this */
-    EVD_REPORT_ONE_ANALYSIS = 64,  /* the one in the path, with the sources of its numbers */
-    EVD_REPORT_PROPOSALS = 128,    /* every result, whether an analysis uses it or not */
-    EVD_REPORT_INCLUDED_ONLY = 256 /* of each form's studies; not with lists, methods or checks */
+    EVD_REPORT_CHECKS = 16,         /* only with the results and the analyses, and for the present */
+    EVD_REPORT_ANALYSES = 32,       /* only with the results; the next two only with this */
+    EVD_REPORT_ONE_ANALYSIS = 64,   /* the one in the path, with the sources of its numbers */
+    EVD_REPORT_PROPOSALS = 128,     /* every result, whether an analysis uses it or not */
+    EVD_REPORT_INCLUDED_ONLY = 256, /* of each form's studies; not with lists, methods or checks */
+    EVD_REPORT_AMENDMENTS = 512     /* only with the methods */
 };
 
 struct evd_report_request {
@@ -79,6 +80,7 @@ struct evd_report {
     const struct evd_workflow *workflow;
     const struct evd_flow_rules *rules; /* NULL unless a part follows the flow, and screening has one order */
     struct evd_flow_reads counted;      /* for the methods, the checks, and the lists of an update */
+    const struct evd_project *project;  /* with the methods */
     struct evd_methods methods;
     struct evd_report_checks *checks;
     struct evd_report_analyses *analyses;

@@ -1,4 +1,6 @@
 /* What the draft of the methods counts: imports, votes and gold. */
+#include "evidenced/domain/imported/origin.h"
+#include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/domain/screening/independence.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/sessions/exposure.h"
@@ -12,7 +14,6 @@
 #include "export/report_parts.h"
 
 #include <assert.h>
-#include <time.h>
 
 /* The state of gold may depend on its answers, so a batch has a limit on those too. */
 enum { EXPECTED_COUNTERS = 256, BATCH_STUDIES = 100, BATCH_ANSWERS = 20000 };
@@ -51,6 +52,8 @@ struct evd_report_methods *evd_report_methods_new(struct evd_report *report) {
         const struct evd_stage_rules *stage = stage_of(rules->workflow, profile);
         if (stage != NULL) evd_stopping_report_init(&screening->priority, stage, arena);
         screening->ratings = (struct evd_rating_table){.id = profile->base.id, .counters = &draft->counters};
+        if (profile->published_seq > 0 && rules->profiles[i].versions[0] != NULL)
+            screening->criteria = evd_text_copy(arena, rules->profiles[i].versions[0]->definition->criteria);
         if (screening->is_full_text && rules->count - rules->screens > 1)
             screening->name = evd_text_copy(arena, profile->name);
     }
@@ -58,8 +61,7 @@ struct evd_report_methods *evd_report_methods_new(struct evd_report *report) {
     methods->forms = EVD_NEW_ARRAY(arena, struct evd_methods_form, report->form_count);
     draft->extracted = EVD_NEW_ARRAY(arena, struct evd_buffer, report->form_count);
     for (size_t i = 0; i < report->form_count; i++) {
-        methods->forms[i] =
-            (struct evd_methods_form){.id = report->forms[i].results.id, .name = report->forms[i].results.name};
+        methods->forms[i] = (struct evd_methods_form){.results = &report->forms[i].results};
         evd_buffer_init(&draft->extracted[i], arena, EVD_KIB);
     }
     return draft;
@@ -76,6 +78,8 @@ static void prefetch_votes(struct evd_call *call, const struct evd_profile *prof
         const struct evd_profile_summary *entry = evd_screening_find(studies.items[i].screened, profile->base.id);
         for (size_t at = 0; at < entry->votes.count && at < EVD_PREFETCHED_PEOPLE; at++)
             EVD_WANT(call, DECISION, entry->votes.items[at].decision, &votes[count++]);
+        if (entry->votes.count == 0 && entry->adjudication != NULL)
+            EVD_WANT(call, DECISION, entry->adjudication->decision, &votes[count++]);
     }
     while (count > 0) {
         size_t fetched = count;
@@ -97,7 +101,10 @@ static struct evd_methods_votes read_votes(struct evd_call *call, const struct e
                       evd_screening_blinds(call->membership, study, profile->base.id);
     size_t count = votes.entry->votes.count;
     const struct evd_decision **decisions = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_decision *, count);
+    const struct evd_decision *adjudication = NULL;
     struct evd_rating *ratings;
+    if (study->origin != NULL && votes.entry->adjudication != NULL)
+        EVD_WANT(call, DECISION, votes.entry->adjudication->decision, &adjudication);
     for (size_t i = 0; i < count; i++)
         EVD_WANT(call, DECISION, votes.entry->votes.items[i].decision, &decisions[i]);
     evd_reader_fetch(call);
@@ -105,6 +112,7 @@ static struct evd_methods_votes read_votes(struct evd_call *call, const struct e
         votes.is_adopted |= !evd_uuid_is_nil(decisions[i]->adopted_by);
         votes.is_merged |= !evd_uuid_equal(decisions[i]->study, decisions[0]->study);
     }
+    votes.is_imported = adjudication != NULL && !evd_uuid_is_nil(adjudication->adopted_by);
     struct evd_vote_doubts doubts;
     votes.rating_count = evd_vote_ratings_read(call, profile, decisions, count, &ratings, &doubts);
     votes.is_unknown = doubts.is_unknown;
@@ -118,7 +126,7 @@ static void add_to_forms(struct evd_report_methods *draft, evd_uuid study, const
     struct evd_report *report = draft->report;
     for (size_t i = 0; i < report->form_count; i++) {
         struct evd_methods_form *form = &report->methods.forms[i];
-        if (!evd_position_counts(evd_position_for_form(report->workflow, form->id, facts, scratch))) continue;
+        if (!evd_position_counts(evd_position_for_form(report->workflow, form->results->id, facts, scratch))) continue;
         if (evd_uuid_map_get(&report->forms[i].gold, study) == NULL)
             form->unfinished++;
         else
@@ -138,6 +146,8 @@ static void add_study(struct evd_call *call, struct evd_report_methods *draft, c
     if (!is_removed) add_to_forms(draft, screened.base.id, &facts, arena);
     if (evd_report_is_previous(report, screened.base.id)) return;
     report->methods.removed += is_removed;
+    report->methods.imported += evd_study_is_as_imported(study->screened) &&
+                                (study->flow.key == EVD_FLOW_INCLUDED || study->flow.key == EVD_FLOW_EXCLUDED);
     for (size_t i = 0; i < report->rules->count; i++) {
         const struct evd_profile *profile = report->rules->profiles[i].head;
         if (!evd_position_counts(evd_position_for_profile(report->workflow, profile->base.id, &facts, arena))) continue;
@@ -201,6 +211,17 @@ static enum evd_exposure_class read_class(struct evd_call *call, const struct ev
     return is_in_doubt ? EVD_EXPOSURE_UNKNOWN : class;
 }
 
+/* A correction of the imported answers is a later version of their session, and is no second extraction. */
+static bool is_imported(struct evd_call *call, const struct evd_study *study,
+                        const struct evd_form_session_version *version) {
+    if (study->origin == NULL || !study->origin->has_answers) return false;
+    while (version != NULL && evd_uuid_is_nil(version->adopted_by)) {
+        EVD_WANT(call, FORM_SESSION_VERSION, version->base_version, &version);
+        evd_reader_fetch(call);
+    }
+    return version != NULL;
+}
+
 static struct evd_methods_authors read_authors(struct evd_call *call, const struct evd_report_methods *draft,
                                                const struct evd_gold_subject *subject) {
     const struct evd_gold_snapshot *gold = subject->snapshot;
@@ -211,6 +232,10 @@ static struct evd_methods_authors read_authors(struct evd_call *call, const stru
         const struct evd_form_session_version *version;
         EVD_WANT(call, FORM_SESSION_VERSION, gold->inputs.items[i], &version);
         evd_reader_fetch(call);
+        if (version != NULL && is_imported(call, subject->study, version)) {
+            authors.has_import = true;
+            continue;
+        }
         if (version == NULL || evd_uuids_contain(authors.ids, version->author)) continue;
         EVD_LIST_PUT(evd_call_arena(call), authors.ids, NULL, &version->author);
         authors.worst_class = evd_exposure_worse(authors.worst_class, read_class(call, draft, version));
@@ -252,7 +277,7 @@ static size_t add_gold(struct evd_call *call, const struct evd_report_methods *d
             !evd_gold_is_split_at(call, subjects[i].study, subjects[i].snapshot->base.id, stamp))
             subjects[whole++] = subjects[i];
     counts->unfinished += (int64_t)(count - whole);
-    const enum evd_gold_state *states = evd_gold_states_read(call, counts->id, stamp, subjects, whole);
+    const enum evd_gold_state *states = evd_gold_states_read(call, counts->results->id, stamp, subjects, whole);
     for (size_t i = 0; i < whole; i++)
         evd_methods_add_gold(counts, subjects[i].snapshot, states[i], read_authors(call, draft, &subjects[i]),
                              report->totals);
@@ -260,14 +285,6 @@ static size_t add_gold(struct evd_call *call, const struct evd_report_methods *d
 }
 
 /* Imports. */
-
-static struct evd_text day_of(int64_t time_ms, struct evd_arena *arena) {
-    time_t seconds = (time_t)(time_ms / 1000);
-    struct tm day = {0};
-    char month[32] = "";
-    if (gmtime_r(&seconds, &day) != NULL) (void)strftime(month, sizeof month, "%B %Y", &day);
-    return evd_text_print(arena, "%d %s", day.tm_mday, month);
-}
 
 static void add_imports(struct evd_call *call, struct evd_report *report, const struct evd_batch *batch) {
     int64_t end_ms = evd_stamp_ms(report->request.flow_time.searches);
@@ -292,7 +309,7 @@ static void add_imports(struct evd_call *call, struct evd_report *report, const 
         bool is_ignored = (undo != NULL && undo->requested_at <= end_ms) || !evd_flow_counts_source(source);
         struct evd_text name =
             evd_flow_label(source != NULL && source->name.size_bytes > 0 ? source->name : import->source);
-        evd_methods_add_import(&report->methods, name, day_of(import->requested_at, report->totals), is_ignored,
+        evd_methods_add_import(&report->methods, name, evd_prose_day(import->requested_at, report->totals), is_ignored,
                                report->totals);
     }
 }

@@ -85,6 +85,10 @@ EXPORT(characteristics_csv, "ExportCharacteristicsCsv", FORM("characteristics.cs
 EXPORT(characteristics_xlsx, "ExportCharacteristicsXlsx", FORM("characteristics.xlsx"), characteristics,
        XLSX(&evd_parameter_as_of, &evd_parameter_format_version));
 EXPORT(paper, "ExportPaper", "exports/paper.zip", paper, .content_type = "application/zip", .query = EVD_QUERY(UPDATE));
+EXPORT(manuscript, "ExportManuscript", "exports/manuscript.json", manuscript, .query = EVD_QUERY(UPDATE),
+       .answer = &evd_type_manuscript);
+EXPORT(manuscript_markdown, "ExportManuscriptMarkdown", "exports/manuscript.md", manuscript_markdown,
+       .content_type = "text/markdown; charset=utf-8", .query = EVD_QUERY(UPDATE));
 
 #define ANALYSIS(file) "analyses/{analysis}/exports/" file
 #define PLAIN_TEXT     "text/plain; charset=utf-8"

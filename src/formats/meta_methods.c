@@ -17,7 +17,8 @@ static void write_question(const struct evd_meta_report *report, struct evd_buff
     evd_meta_add_if(evd_meta_times_differ(report, true), "The forest plot gives the time of each result.", out);
 }
 
-static void write_model(const struct evd_meta_result *result, struct evd_buffer *out) {
+/* `count` names what is pooled. */
+static void write_model(const struct evd_meta_result *result, const char *count, struct evd_buffer *out) {
     static const char *const scales[] = {
         [EVD_META_LINEAR] = "",
         [EVD_META_LOG] = " on the log scale",
@@ -28,7 +29,6 @@ static void write_model(const struct evd_meta_result *result, struct evd_buffer 
     const struct evd_meta_fit *fit = &result->overall;
     const struct evd_meta_survey survey = evd_meta_survey_of(result);
     const char *model = evd_meta_model_name(settings->model, settings->measure),
-               *count = evd_meta_count(fit->row_count, fit->study_count, out->arena),
                *interval = survey.has_hartung_knapp ? "Hartung-Knapp" : "Wald",
                *scale = settings->model == EVD_META_MANTEL_HAENSZEL
                             ? ""
@@ -196,35 +196,62 @@ static void write_subgroups(const struct evd_meta_report *report, const struct e
     evd_meta_add_subgroup_rules(report, out);
 }
 
-static void write_robustness(const struct evd_meta_report *report, const struct evd_meta_survey *survey,
-                             struct evd_buffer *out) {
-    const struct evd_meta_result *result = report->result;
+static void write_sensitivity(const struct evd_meta_result *result, const struct evd_meta_survey *survey,
+                              struct evd_buffer *out) {
     if (result->is_within_subgroups ? survey->has_subtotal : survey->has_total)
         evd_buffer_print(out, " We repeated %s without each %s in turn.",
                          result->is_within_subgroups ? "each subtotal" : "the analysis",
                          survey->has_levels || survey->has_unnested_rows ? "comparison" : "study");
-    evd_meta_add_if(result->egger.df > 0,
-                    "We examined small-study effects with a funnel plot and Egger's regression test.", out);
-    evd_meta_write_cautions(report, out);
+}
+
+static void write_restriction(const struct evd_meta_report *report, struct evd_buffer *out) {
+    evd_meta_add_if(report->omits_high_risk, "Studies at high risk of bias were left out.", out);
+    evd_meta_add_if(report->omits_by_choice, "Some studies were left out for the reasons given under the forest plot.",
+                    out);
+}
+
+void evd_meta_write_topic(const struct evd_meta_report *report, enum evd_meta_topic topic, struct evd_buffer *out) {
+    const struct evd_meta_result *result = report->result;
+    const struct evd_meta_survey survey = evd_meta_survey_of(result);
+    if (report->excess_row_count > 0) return;
+    switch (topic) {
+    case EVD_META_RESTRICTION: write_restriction(report, out); break;
+    case EVD_META_PREPARATION: write_preparation(report, out); break;
+    case EVD_META_MODEL:
+        write_model(result, "the results", out);
+        evd_meta_add_exceptions(report, out);
+        break;
+    case EVD_META_ZERO_CELLS: write_zero_cells(report, &survey, out); break;
+    case EVD_META_HETEROGENEITY: write_heterogeneity(result, &survey, out); break;
+    case EVD_META_SENSITIVITY: write_sensitivity(result, &survey, out); break;
+    case EVD_META_SMALL_STUDIES:
+        evd_meta_add_if(result->egger.df > 0,
+                        "We examined small-study effects with a funnel plot and Egger's regression test.", out);
+        evd_meta_add_if(result->has_funnel && result->egger.df == 0,
+                        "We drew a funnel plot, whose points left the test for asymmetry undefined.", out);
+        break;
+    case EVD_META_GROUPING:
+        write_subgroups(report, &survey, out);
+        if (result->regression != NULL) evd_meta_add_regression_method(report, out);
+        break;
+    case EVD_META_TOPICS: break;
+    }
 }
 
 void evd_meta_write_methods(const struct evd_meta_report *report, struct evd_buffer *out) {
-    const struct evd_meta_result *result = report->result;
-    const struct evd_meta_survey survey = evd_meta_survey_of(result);
+    static const enum evd_meta_topic topics[] = {EVD_META_RESTRICTION,   EVD_META_PREPARATION, EVD_META_ZERO_CELLS,
+                                                 EVD_META_HETEROGENEITY, EVD_META_GROUPING,    EVD_META_SENSITIVITY,
+                                                 EVD_META_SMALL_STUDIES};
+    const struct evd_meta_fit *fit = &report->result->overall;
     write_question(report, out);
     if (report->excess_row_count > 0) {
         evd_meta_add(evd_meta_excess(report, out->arena), out);
         return;
     }
-    write_model(result, out);
+    write_model(report->result, evd_meta_count(fit->row_count, fit->study_count, out->arena), out);
     evd_meta_add_exceptions(report, out);
-    evd_meta_add_if(report->omits_high_risk, "Studies at high risk of bias were left out.", out);
-    evd_meta_add_if(report->omits_by_choice, "Some studies were left out for the reasons given under the forest plot.",
-                    out);
-    write_preparation(report, out);
-    write_zero_cells(report, &survey, out);
-    write_heterogeneity(result, &survey, out);
-    write_subgroups(report, &survey, out);
-    if (result->regression != NULL) evd_meta_add_regression_method(report, out);
-    write_robustness(report, &survey, out);
+    evd_meta_add_participant_subgroups(report, out);
+    for (size_t i = 0; i < sizeof topics / sizeof *topics; i++)
+        evd_meta_write_topic(report, topics[i], out);
+    evd_meta_write_cautions(report, out);
 }

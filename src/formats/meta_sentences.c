@@ -101,6 +101,21 @@ void evd_meta_add_subgroup_rules(const struct evd_meta_report *report, struct ev
                         out);
 }
 
+void evd_meta_add_participant_subgroups(const struct evd_meta_report *report, struct evd_buffer *out) {
+    const struct evd_meta_result *result = report->result;
+    size_t count = 0;
+    for (size_t i = 0; report->details != NULL && i < result->row_count; i++)
+        count += report->details[i].is_of_some_participants;
+    if (count == 0) return;
+    evd_meta_add(count == 1 ? "One result is for only a subgroup of its study's participants:"
+                            : "Some results are for only a subgroup of their study's participants:",
+                 out);
+    for (size_t i = 0, named = 0; i < result->row_count; i++)
+        if (report->details[i].is_of_some_participants)
+            evd_buffer_print(out, " %s%s", evd_meta_name(result->rows[i].label, "", out->arena),
+                             ++named < count ? ";" : ".");
+}
+
 static const char *effect_text(const struct evd_meta_format *format, struct evd_meta_shown shown) {
     return EVD_META_PRINT(format->arena, "%s (%s to %s)", evd_meta_value_text(format, shown.estimate),
                           evd_meta_value_text(format, shown.lower), evd_meta_value_text(format, shown.upper));

@@ -17,6 +17,9 @@ void evd_meta_add_exceptions(const struct evd_meta_report *report, struct evd_bu
 /** How the total and the test avoid counting anybody twice, and which subgroup the test leaves out. */
 void evd_meta_add_subgroup_rules(const struct evd_meta_report *report, struct evd_buffer *out);
 
+/** Which rows hold only a subgroup of their study's participants. */
+void evd_meta_add_participant_subgroups(const struct evd_meta_report *report, struct evd_buffer *out);
+
 /* The next two need a result with a regression, fitted or not. */
 
 void evd_meta_add_regression_method(const struct evd_meta_report *report, struct evd_buffer *out);

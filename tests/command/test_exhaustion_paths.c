@@ -385,6 +385,8 @@ static void analyse(void) {
     view(&evd_command_get_overview, ids, house.admin);
     view(&evd_command_export_checks, ids, house.admin);
     view(&evd_command_export_paper, ids, house.admin);
+    view(&evd_command_export_manuscript, ids, house.admin);
+    view(&evd_command_export_manuscript_markdown, ids, house.admin);
     view(&evd_command_export_bias_table, ids, house.admin);
     view(&evd_command_export_traffic_light, ids, house.admin);
     view(&evd_command_export_bias_summary, ids, house.admin);

@@ -95,7 +95,8 @@ static struct cost cost_of(const struct evd_command *command) {
 
 static const struct evd_command *const reports[] = {&evd_command_export_paper,       &evd_command_export_checks,
                                                     &evd_command_export_methods,     &evd_command_export_included_csv,
-                                                    &evd_command_export_results_csv, &evd_command_export_left_out};
+                                                    &evd_command_export_results_csv, &evd_command_export_left_out,
+                                                    &evd_command_export_manuscript};
 enum { REPORTS = sizeof reports / sizeof(void *) };
 
 START_TEST(store_calls_grow_with_neither_votes_nor_studies_and_an_unchanged_project_takes_one) {

@@ -6,6 +6,7 @@ import { after, before, test } from 'node:test';
 import { Daemon } from './support/daemon.js';
 import { approve } from './support/gold.js';
 import { ctl, dataOf } from './support/integrity.js';
+import { manuscriptOf } from './support/manuscript.js';
 import { posted } from './support/publishing.js';
 import { complete, questions, type Tree } from './support/results.js';
 import { Review } from './support/review.js';
@@ -59,6 +60,11 @@ function paper(review: Review, ...options: string[]): { readme: string; files: M
 async function single(review: Review, path: string, asOf?: string): Promise<Buffer> {
   const name = path.split('/').at(-1)!,
     query = new URLSearchParams(asOf ? { asOf } : {});
+  if (path.startsWith('manuscript/figures/')) {
+    const { sections } = await manuscriptOf(review, `?${query}`);
+    const pages = sections.flatMap(({ blocks }) => blocks.flatMap(({ figure }) => figure?.pages ?? []));
+    return Buffer.from(pages.find(({ file }) => file === name)!.svg);
+  }
   const folder = path.startsWith('1 ') ? `forms/${review.form}/exports/` : name.startsWith('prisma') ? '' : 'exports/';
   if (/^(included.csv|excluded.csv|characteristics.csv|methods.txt)$/.test(name)) query.set('bom', 'true');
   const url = `${daemon.api}${review.path}/${folder}${name.replace('cluded', 'cluded-studies')}?${query}`;
@@ -80,7 +86,7 @@ test('each file is its single export, now and at an earlier time, and the README
   await approve(review);
   const earlier = await body(review.admin.get(`${review.path}/checks`)),
     before = paper(review);
-  assert.equal(before.files.size, 24);
+  assert.equal(before.files.size, 29);
   assert.match(before.readme, /: 1 open finding\.\n\nOPEN: .* \(.+\)\n.*\n {2}Hart 2001, Moss 2001\n/);
   for (const [path, bytes] of before.files) {
     assert.deepEqual(bytes, await single(review, path), path);
@@ -104,7 +110,7 @@ test('each file is its single export, now and at an earlier time, and the README
 test('a form’s name cannot leave its folder, and a workbook that Excel cannot hold is named', async () => {
   const review = await Review.create(daemon),
     ada = await review.member('reviewer');
-  assert.equal(paper(review).files.size, 8);
+  assert.equal(paper(review).files.size, 11);
   await review.addForm({ target: 1 }, [{ id: 'note', label: 'Note', kind: 'text' }]);
   const form = `${review.path}/forms/${review.form}`;
   await posted(review.admin, `${form}/name`, { name: '../a\\b: c?.' });
@@ -113,7 +119,7 @@ test('a form’s name cannot leave its folder, and a workbook that Excel cannot 
   await approve(review);
   const { files, readme } = paper(review);
   assert.deepEqual(
-    [...files.keys()].slice(8),
+    [...files.keys()].slice(8, -3),
     [
       'for-R/characteristics.csv',
       'for-R/results.csv',

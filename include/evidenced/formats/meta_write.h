@@ -23,10 +23,11 @@ struct evd_meta_time {
 struct evd_meta_row_detail {
     const struct evd_meta_time *times; /* of its results: none if unstated, several if its experiments differ */
     size_t time_count;
-    int year;               /* of publication, or 0 */
-    bool is_change_negated; /* the paper gives the change with the opposite sign */
-    bool is_new;            /* the study is not in the version that `new_since` names */
-    bool shares_control;    /* another row of its study has the same, undivided control group */
+    int year;                     /* of publication, or 0 */
+    bool is_change_negated;       /* the paper gives the change with the opposite sign */
+    bool is_new;                  /* the study is not in the version that `new_since` names */
+    bool is_of_some_participants; /* such as the men; its label names them */
+    bool shares_control;          /* another row of its study has the same, undivided control group */
 };
 
 /* Effects and years ascend, weights descend. Rows without the value come last, and ties keep their given order. */
@@ -94,6 +95,21 @@ void evd_meta_write_csv(const struct evd_meta_report *report, struct evd_buffer 
 
 /** A paragraph of plain text for the methods section, without a final newline. */
 void evd_meta_write_methods(const struct evd_meta_report *report, struct evd_buffer *out);
+
+/* The sentences of that paragraph by subject, for methods that describe several analyses at once. */
+enum evd_meta_topic {
+    EVD_META_RESTRICTION,
+    EVD_META_PREPARATION,
+    EVD_META_MODEL, /* without the number of studies */
+    EVD_META_ZERO_CELLS,
+    EVD_META_HETEROGENEITY,
+    EVD_META_SENSITIVITY,
+    EVD_META_SMALL_STUDIES,
+    EVD_META_GROUPING, /* subgroups and meta-regression; only this one has users' text */
+    EVD_META_TOPICS
+};
+
+void evd_meta_write_topic(const struct evd_meta_report *report, enum evd_meta_topic topic, struct evd_buffer *out);
 
 /** An R script that holds the raw numbers and repeats the analysis with metafor. */
 void evd_meta_write_script(const struct evd_meta_report *report, struct evd_buffer *out);

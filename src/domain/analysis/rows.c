@@ -215,6 +215,7 @@ static void add_row(struct evd_analysis_rows *rows, const struct source *source,
     size_t at = rows->count++;
     if (at >= EVD_LIMIT_ANALYSIS_ROWS) return;
     rows->details[at] = detail_of(rows, source);
+    rows->details[at].participants = only_participants(rows, source);
     rows->items[at] = row_of(rows, source);
     if (!evd_term_is_empty(subgroup.term)) rows->items[at].subgroup = add_subgroup(rows, subgroup)->term.name;
     rows->items[at].is_subgroup_unstated = subgroup.is_unstated;

@@ -5,7 +5,6 @@
 
 #include <assert.h>
 #include <stdarg.h>
-#include <stdio.h>
 
 enum { EXPECTED_SOURCES = 1024, LETTERS = 26 };
 
@@ -90,6 +89,7 @@ static struct evd_manuscript_run *append_run(struct evd_builder *builder, enum e
         builder->runs = RUNS_OF(block->runs);
     }
     const struct runs runs = builder->runs;
+    builder->size_bytes += sizeof **runs.items;
     *runs.items = grow(builder->arena, *runs.items, *runs.count, sizeof **runs.items);
     struct evd_manuscript_run *run = &(*runs.items)[(*runs.count)++];
     *run = (struct evd_manuscript_run){.kind = evd_name_of((int)kind),
@@ -427,6 +427,10 @@ struct evd_builder *evd_builder_new(struct evd_arena *arena) {
 
 struct evd_arena *evd_builder_arena(const struct evd_builder *builder) {
     return builder->arena;
+}
+
+struct evd_manuscript *evd_builder_so_far(const struct evd_builder *builder) {
+    return builder->manuscript;
 }
 
 size_t evd_builder_size_bytes(const struct evd_builder *builder) {

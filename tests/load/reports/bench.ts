@@ -88,6 +88,7 @@ const reads = {
   dump: (review: Review) => dump(review, dumpFile(review)).then(() => rmSync(dumpFile(review))),
   checks: ({ admin, path }: Review) => admin.get(`${path}/checks`),
   paper: ({ admin, path }: Review) => admin.get(`${path}/exports/paper.zip`),
+  manuscript: ({ admin, path }: Review) => admin.get(`${path}/exports/manuscript.json`),
   effects: ({ admin, path, form }: Review) => admin.get(`${path}/forms/${form}/exports/effects.csv`),
 };
 type Read = keyof typeof reads;
@@ -118,9 +119,13 @@ async function costsAt(size: number, wanted: Read[]): Promise<Map<Read, Cost>> {
 }
 
 async function measureScale(): Promise<void> {
-  const scaled = (['dump', 'checks', 'paper'] as const).filter((read) => wants(`${read}-scale-memory`));
+  const scaled = (['dump', 'checks', 'paper', 'manuscript'] as const).filter((read) => wants(`${read}-scale-memory`));
   if (scaled.length === 0) return;
-  const usual = await costsAt(scale, wants('paper') ? [...scaled, 'effects'] : scaled);
+  const floors: Read[] = [];
+  if (wants('paper')) floors.push('effects');
+  if (wants('manuscript') && !scaled.includes('paper')) floors.push('paper');
+  const usual = await costsAt(scale, [...scaled, ...floors]);
+  if (wants('manuscript')) report('manuscript', usual.get('manuscript')!.cpuMs, 'CPU ms', 1, usual.get('paper')!.cpuMs);
   if (wants('paper')) report('paper', usual.get('paper')!.cpuMs, 'CPU ms', 3, usual.get('effects')!.cpuMs);
   for (const [read, large] of await costsAt(10 * scale, scaled)) {
     report(`${read}-scale`, large.cpuMs, 'CPU ms', 12, usual.get(read)!.cpuMs);

@@ -15,7 +15,8 @@ enum evd_analysis_overlap {
 
 /* What the files say about a row, apart from its numbers. */
 struct evd_pooled_row {
-    struct evd_texts times; /* none if unstated, several if its experiments differ */
+    struct evd_texts times;       /* none if unstated, several if its experiments differ */
+    struct evd_text participants; /* the subgroup to which it is limited, unless its heading names that */
     int year;
     bool is_change_negated, shares_control;
 };

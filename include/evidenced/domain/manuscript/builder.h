@@ -19,6 +19,9 @@ struct evd_builder;
 struct evd_builder *evd_builder_new(struct evd_arena *arena);
 struct evd_arena *evd_builder_arena(const struct evd_builder *builder);
 
+/** The manuscript as far as its blocks are ended. Cross-references have no text yet. */
+struct evd_manuscript *evd_builder_so_far(const struct evd_builder *builder);
+
 /** Resolves the cross-references and counts the gaps. The caller sets the title, the version and the cut. */
 struct evd_manuscript *evd_builder_document(struct evd_builder *builder);
 

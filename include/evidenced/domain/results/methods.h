@@ -1,12 +1,11 @@
-/*
- * A draft of a paper's methods. It states only what the records show; what the authors must add is in square brackets.
- * Pure.
- */
+/* What the records show about how a review was done. domain/manuscript/methods.h puts it in words. Pure. */
 #ifndef EVIDENCED_DOMAIN_METHODS_H
 #define EVIDENCED_DOMAIN_METHODS_H
 
 #include "evidenced/base/buffer.h"
+#include "evidenced/domain/protocol/views.h"
 #include "evidenced/domain/results/flow.h"
+#include "evidenced/domain/results/form_study.h"
 #include "evidenced/domain/screening/kappa.h"
 #include "evidenced/domain/screening/stopping.h"
 
@@ -18,13 +17,15 @@ struct evd_methods_team {
 
 struct evd_methods_screening {
     struct evd_text name; /* empty unless several profiles assess full texts */
+    struct evd_text criteria;
     struct evd_stopping_report priority;
     bool is_full_text;
     struct evd_methods_team team;
     int64_t by_adjudicator, by_consensus, by_majority, by_changed_vote, overruled, adopted;
-    int64_t other_doubts; /* adjudicated, although no reviewers disagreed */
-    int64_t removed;      /* at this step, without a final outcome */
-    int64_t undecided;    /* in the ratings, but without a final outcome */
+    int64_t other_doubts;  /* adjudicated, although no reviewers disagreed */
+    int64_t without_votes; /* decided here, but by no reviewer */
+    int64_t removed;       /* at this step, without a final outcome */
+    int64_t undecided;     /* in the ratings, but without a final outcome */
     struct evd_rating_table ratings;
     int64_t rated_unknown, rated_adopted; /* among the ratings */
     int64_t informed;                     /* decided, with such a vote as `is_informed` describes */
@@ -32,9 +33,10 @@ struct evd_methods_screening {
 };
 
 struct evd_methods_form {
-    evd_uuid id;
-    struct evd_text name;
-    struct evd_methods_team team;
+    const struct evd_result_form *results;
+    bool has_judgements;          /* of bias, in any current gold. Only the manuscript sets it */
+    struct evd_methods_team team; /* of the studies whose data were not imported */
+    int64_t imported, imported_and_extracted;
     int64_t approved, by_reconciler, by_consensus, unfinished, in_doubt;
     int64_t by_class[EVD_END_OF_exposure_class]; /* studies with several reviewers, by the worst class among them */
 };
@@ -47,6 +49,8 @@ struct evd_methods_import {
 
 struct evd_methods {
     const struct evd_flow *flow;
+    const struct evd_protocol *protocol;
+    const struct evd_project_origin *origin; /* NULL unless the review was imported */
     struct {
         struct evd_methods_import *items;
         size_t count;
@@ -54,7 +58,8 @@ struct evd_methods {
     struct evd_methods_screening *screenings;
     struct evd_methods_form *forms;
     size_t screening_count, form_count;
-    int64_t removed; /* studies, after their first vote */
+    int64_t removed;  /* studies, after their first vote */
+    int64_t imported; /* reports that are included or excluded as the imported file had them */
 };
 
 /* One study under one profile. */
@@ -63,6 +68,7 @@ struct evd_methods_votes {
     const struct evd_rating *ratings;        /* the verdicts that are not informed */
     size_t rating_count;
     bool is_adopted;
+    bool is_imported; /* its adjudication came with the imported file */
     bool is_unknown;  /* a rating is not known to be independent */
     bool is_informed; /* a first vote, or a correction before the study had its votes, is informed */
     bool is_hidden;   /* from the reader */
@@ -78,6 +84,7 @@ void evd_methods_add_votes(struct evd_methods_screening *screening, const struct
 struct evd_methods_authors {
     struct evd_uuids ids;
     enum evd_exposure_class worst_class;
+    bool has_import; /* it also rests on answers from the imported file, whose importer is not among `ids` */
 };
 
 /** Count one study of the form. `gold` is NULL if it has none. */
@@ -88,7 +95,7 @@ void evd_methods_add_gold(struct evd_methods_form *form, const struct evd_gold_s
 void evd_methods_add_import(struct evd_methods *methods, struct evd_text source, struct evd_text day, bool is_ignored,
                             struct evd_arena *arena);
 
-/** Plain text: a paragraph for the sources, one for each step, and one for what else is missing. */
-void evd_methods_write(const struct evd_methods *methods, struct evd_buffer *out);
+/** How many records await a decision. */
+int64_t evd_methods_awaiting(const struct evd_methods *methods);
 
 #endif

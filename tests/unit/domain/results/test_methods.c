@@ -1,5 +1,5 @@
 #include "../forms.h"
-#include "evidenced/domain/results/methods.h"
+#include "evidenced/domain/manuscript/methods.h"
 #include "evidenced/records/keys.h"
 
 static evd_uuid id_of(uint64_t number) {
@@ -61,11 +61,13 @@ START_TEST(the_methods_say_how_each_study_was_decided) {
         evd_buffer_init(&out, &memory, EVD_KIB);
         struct evd_methods_screening screening = {.ratings.counters = &counters};
         add_study(&screening, cases[i].first, cases[i].last, cases[i].origin, &memory);
+        const struct evd_protocol protocol = {.statements = EVD_NEW(&memory, struct evd_protocol_statements)};
         const struct evd_flow_rules rules = {0};
         const struct evd_methods methods = {.flow = evd_flow_finish(evd_flow_tally_new(&memory), &rules, &entries),
+                                            .protocol = &protocol,
                                             .screenings = &screening,
                                             .screening_count = 1};
-        evd_methods_write(&methods, &out);
+        evd_methods_write_text(&methods, &out);
         const char *text = evd_text_copy(&memory, evd_buffer_text(&out)).bytes;
         ck_assert_msg(strstr(text, cases[i].sentence) != NULL, "case %zu: %s", i, text);
         evd_arena_done(&memory);

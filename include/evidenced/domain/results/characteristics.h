@@ -1,0 +1,26 @@
+/* Which answers describe a study, and how the tables of characteristics print them. Pure. */
+#ifndef EVIDENCED_DOMAIN_RESULTS_CHARACTERISTICS_H
+#define EVIDENCED_DOMAIN_RESULTS_CHARACTERISTICS_H
+
+#include "evidenced/domain/results/form_study.h"
+#include "evidenced/domain/results/result_table.h"
+
+/** Is the column's question asked once for the study? */
+bool evd_characteristic_is_of_study(const struct evd_result_form *form, const struct evd_result_column *column);
+
+/** The list of arms that the column describes, or NULL. A form without outcome tables does not mark its arms. */
+const struct evd_question *evd_characteristic_arms(const struct evd_result_form *form,
+                                                   const struct evd_result_column *column);
+
+/** Is it a judgement of bias, the reason for one, or a list of results that exists only to be judged? */
+bool evd_characteristic_is_about_bias(const struct evd_result_form *form, const struct evd_question *question);
+
+/** The study's own answer. Empty without gold. */
+struct evd_result_cell evd_characteristic_cell(const struct evd_result_study *study,
+                                               const struct evd_result_column *column, struct evd_arena *arena);
+
+/** "Aspirin: 40; Placebo: 41" */
+struct evd_text evd_characteristic_arms_cell(const struct evd_result_study *study, const struct evd_question *arms,
+                                             const struct evd_result_column *column, struct evd_arena *arena);
+
+#endif

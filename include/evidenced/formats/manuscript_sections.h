@@ -1,0 +1,57 @@
+/* The sections of a manuscript that have figures or statistics, and its references. Pure. */
+#ifndef EVIDENCED_FORMATS_MANUSCRIPT_SECTIONS_H
+#define EVIDENCED_FORMATS_MANUSCRIPT_SECTIONS_H
+
+#include "evidenced/domain/analysis/views.h"
+#include "evidenced/domain/grade/views.h"
+#include "evidenced/domain/manuscript/studies.h"
+#include "evidenced/formats/figure_pages.h"
+#include "evidenced/formats/meta_write.h"
+
+/** In the Vancouver style, with the authors as they are stored. `label` stands in for a study without details. */
+struct evd_manuscript_reference evd_reference_of_study(const struct evd_study *study, struct evd_text label,
+                                                       struct evd_arena *arena);
+
+/** The section on the selection of the studies, with the PRISMA diagram. */
+void evd_flow_write_section(const struct evd_methods *methods, struct evd_builder *builder, struct evd_arena *scratch);
+
+/** The results on the risk of bias, with their figures. Nothing unless a form judges it. */
+void evd_bias_write_section(const struct evd_described_form *forms, size_t form_count, struct evd_builder *builder,
+                            struct evd_arena *scratch);
+
+/** The appendix with each judgement. Nothing if there is none. */
+void evd_bias_write_tables(const struct evd_described_form *forms, size_t form_count, struct evd_builder *builder);
+
+/* All that a manuscript says about one analysis, so that its rows need not be kept. */
+struct evd_written_analysis {
+    evd_uuid id;
+    struct evd_text title, comparison, outcome, measure;
+    struct evd_text topics[EVD_META_TOPICS];        /* of the methods */
+    struct evd_text results;                        /* a line for each paragraph */
+    struct evd_text small_studies;                  /* Egger's test; empty without a funnel plot */
+    struct evd_figure_pages forest, funnel, bubble; /* without pages if there is no such plot */
+    struct evd_uuids row_studies, total_row_studies;
+    int64_t with_rows, without_outcome, left_out; /* included studies, apart from those of other comparisons */
+    size_t size_bytes;
+    /* The caller's: */
+    int64_t open_findings;
+};
+
+/** Copies all that it keeps to the arena. */
+struct evd_written_analysis evd_written_analysis_of(const struct evd_meta_report *report,
+                                                    const struct evd_analysis_result *view, struct evd_arena *arena,
+                                                    struct evd_arena *scratch);
+
+struct evd_written_analyses {
+    struct evd_written_analysis *items;
+    size_t count;
+    struct evd_grade_summary certainty;
+};
+
+/** The methods of synthesis. With analyses, also the sections on effect measures and on reporting bias. */
+void evd_analyses_write_methods(struct evd_written_analyses analyses, struct evd_builder *builder);
+
+/** A section for each analysis, and one on reporting bias. Nothing without analyses. */
+void evd_analyses_write_results(struct evd_written_analyses analyses, struct evd_builder *builder);
+
+#endif

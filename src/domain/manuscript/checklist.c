@@ -1,0 +1,137 @@
+#include "evidenced/domain/manuscript/checklist.h"
+
+#include "evidenced/domain/manuscript/prose.h"
+
+enum { ITEMS = 27, MOST_SECTIONS = 2 };
+
+static const struct {
+    const char *topic, *sections[MOST_SECTIONS];
+} items[ITEMS] = {
+    {"A title that names the kind of review", {NULL}},
+    {"A structured abstract", {NULL}},
+    {"Why the review was needed", {NULL}},
+    {"The question that it asks", {"question"}},
+    {"Which studies were eligible", {"criteria"}},
+    {"Where and when studies were sought", {"sources"}},
+    {"The searches as they were run", {"strategies"}},
+    {"Who selected the studies, and how", {"selection"}},
+    {"Who collected the data, and how", {"collection"}},
+    {"Which outcomes and other data were sought", {"items"}},
+    {"How the risk of bias was judged", {"bias-methods"}},
+    {"How effects were measured", {"measures"}},
+    {"How results were combined", {"synthesis"}},
+    {"How missing results were looked for", {"reporting-bias-methods"}},
+    {"How certainty was rated", {"certainty-methods"}},
+    {"Which records were included and excluded", {"flow", "excluded"}},
+    {"What the included studies were like", {"characteristics"}},
+    {"Each study's risk of bias", {"bias"}},
+    {"Each study's results", {"analyses"}},
+    {"The combined results", {"analyses"}},
+    {"Signs of missing results", {"reporting-bias"}},
+    {"The certainty of each finding", {"certainty"}},
+    {"What the findings mean, and their limits", {NULL}},
+    {"Registration, protocol and amendments", {"registration", "amendments"}},
+    {"Who supported the review", {"funding"}},
+    {"The authors' interests", {"interests"}},
+    {"Where the data and code are", {"availability"}},
+};
+
+static const struct evd_manuscript_reference statement = {
+    .text = EVD_TEXT_INIT("Page MJ, McKenzie JE, Bossuyt PM, et al. The PRISMA 2020 statement: an updated guideline "
+                          "for reporting systematic reviews. BMJ. 2021;372:n71."),
+    .doi = EVD_TEXT_INIT("10.1136/bmj.n71")};
+
+struct survey {
+    bool has_content, has_gap;
+};
+
+static void survey_runs(struct survey *survey, const struct evd_manuscript_run *runs, size_t count) {
+    for (size_t i = 0; i < count; i++) {
+        bool is_gap = runs[i].kind.value == EVD_RUN_GAP;
+        survey->has_gap |= is_gap;
+        survey->has_content |= !is_gap && !evd_prose_is_blank(runs[i].text);
+    }
+}
+
+static void survey_block(struct survey *survey, const struct evd_manuscript_block *block) {
+    const struct evd_manuscript_table *table = block->table;
+    survey->has_content |= table != NULL || block->figure != NULL || block->text.size_bytes > 0;
+    survey_runs(survey, block->runs.items, block->runs.count);
+    for (size_t i = 0; table != NULL && i < table->footnotes.count; i++)
+        survey_runs(survey, table->footnotes.items[i].runs.items, table->footnotes.items[i].runs.count);
+    for (size_t i = 0; table != NULL && i < table->rows.count; i++)
+        for (size_t at = 0; at < table->rows.items[i].cells.count; at++) {
+            const struct evd_manuscript_cell *cell = &table->rows.items[i].cells.items[at];
+            survey_runs(survey, cell->runs.items, cell->runs.count);
+        }
+}
+
+/* With the sections below it. False if there is no such section. */
+static bool survey_section(struct survey *survey, const struct evd_manuscript *manuscript, struct evd_text id) {
+    const struct evd_manuscript_section *first = NULL;
+    for (size_t i = 0; i < manuscript->sections.count; i++) {
+        const struct evd_manuscript_section *section = &manuscript->sections.items[i];
+        if (first != NULL && section->level <= first->level) break;
+        if (evd_text_equal(section->id, id)) first = section;
+        for (size_t at = 0; first != NULL && at < section->blocks.count; at++)
+            survey_block(survey, &section->blocks.items[at]);
+    }
+    return first != NULL;
+}
+
+static struct evd_checklist_item item_of(const struct evd_manuscript *manuscript, size_t at, struct evd_arena *arena) {
+    struct evd_checklist_item item = {.number = (int64_t)at + 1,
+                                      .topic = evd_text_from(items[at].topic),
+                                      .sections.items = EVD_NEW_ARRAY(arena, struct evd_text, MOST_SECTIONS)};
+    struct survey survey = {0};
+    for (size_t i = 0; i < MOST_SECTIONS && items[at].sections[i] != NULL; i++) {
+        const struct evd_text id = evd_text_from(items[at].sections[i]);
+        if (survey_section(&survey, manuscript, id)) item.sections.items[item.sections.count++] = id;
+    }
+    if (items[at].sections[0] == NULL)
+        item.status.value = EVD_CHECKLIST_AUTHORS;
+    else if (item.sections.count == 0)
+        item.status.value = EVD_CHECKLIST_NOT_APPLICABLE;
+    else if (!survey.has_content)
+        item.status.value = EVD_CHECKLIST_MISSING;
+    else
+        item.status.value = survey.has_gap ? EVD_CHECKLIST_PARTIAL : EVD_CHECKLIST_FILLED;
+    return item;
+}
+
+static void add_row(const struct evd_checklist_item *item, struct evd_builder *builder) {
+    static const char *const remarks[EVD_END_OF_checklist_status] = {
+        [EVD_CHECKLIST_FILLED] = "",
+        [EVD_CHECKLIST_PARTIAL] = " (incomplete)",
+        [EVD_CHECKLIST_MISSING] = " (still to be written)",
+        [EVD_CHECKLIST_AUTHORS] = "For the authors to write",
+        [EVD_CHECKLIST_NOT_APPLICABLE] = "For the authors to write, if it applies"};
+    evd_builder_row(builder);
+    evd_builder_cell(builder);
+    evd_builder_print(builder, "%lld", (long long)item->number);
+    evd_builder_cell(builder);
+    evd_builder_text(builder, item->topic);
+    evd_builder_cell(builder);
+    for (size_t i = 0; i < item->sections.count; i++) {
+        evd_builder_print(builder, "%s", i > 0 ? "; " : "");
+        evd_builder_refer(builder, item->sections.items[i].bytes);
+    }
+    evd_builder_print(builder, "%s", remarks[item->status.value]);
+}
+
+void evd_checklist_write(struct evd_builder *builder) {
+    struct evd_arena *arena = evd_builder_arena(builder);
+    struct evd_manuscript *manuscript = evd_builder_so_far(builder);
+    evd_prose_section(builder, 1, "checklist", "PRISMA 2020 checklist");
+    manuscript->checklist.items = EVD_NEW_ARRAY(arena, struct evd_checklist_item, ITEMS);
+    manuscript->checklist.count = ITEMS;
+    evd_builder_table(builder, "checklist-table");
+    evd_builder_print(builder, "Where the items of PRISMA 2020");
+    evd_builder_cite(builder, statement);
+    evd_builder_print(builder, " are reported");
+    evd_builder_headings(builder, (const char *const[]){"Item", "Topic", "Section", NULL});
+    for (size_t i = 0; i < ITEMS; i++) {
+        manuscript->checklist.items[i] = item_of(manuscript, i, arena);
+        add_row(&manuscript->checklist.items[i], builder);
+    }
+}

@@ -1,0 +1,104 @@
+/* The numbers of the PRISMA flow in words. */
+#include "evidenced/domain/manuscript/prose.h"
+#include "evidenced/domain/manuscript/studies.h"
+
+#define COUNT(array) (sizeof(array) / sizeof *(array))
+
+static int64_t n_of(const struct evd_methods *methods, enum evd_flow_key key) {
+    return (size_t)key < methods->flow->counts.count ? methods->flow->counts.items[key].n : 0;
+}
+
+static const char *were(int64_t n) {
+    return n == 1 ? "was" : "were";
+}
+
+static bool has_step(const struct evd_methods *methods, bool is_full_text) {
+    for (size_t i = 0; i < methods->screening_count; i++)
+        if (methods->screenings[i].is_full_text == is_full_text) return true;
+    return false;
+}
+
+static void add_identification(const struct evd_methods *methods, struct evd_builder *builder) {
+    int64_t searched = n_of(methods, EVD_FLOW_DATABASES) + n_of(methods, EVD_FLOW_REGISTERS),
+            other = n_of(methods, EVD_FLOW_WEBSITES) + n_of(methods, EVD_FLOW_ORGANISATIONS) +
+                    n_of(methods, EVD_FLOW_CITATIONS);
+    const struct evd_share removed[] = {
+        {"as duplicates", n_of(methods, EVD_FLOW_DUPLICATES) + n_of(methods, EVD_FLOW_OTHER_DUPLICATES)},
+        {"with the help of automation", n_of(methods, EVD_FLOW_AUTOMATION)},
+        {"for other reasons", n_of(methods, EVD_FLOW_REMOVED) + n_of(methods, EVD_FLOW_OTHER_REMOVED)}};
+    if (searched + other == 0) return;
+    evd_builder_print(builder, "%s %s identified", evd_prose_count(builder, searched + other, "record", "records"),
+                      were(searched + other));
+    if (other > 0 && searched > 0)
+        evd_builder_print(builder, ", %lld in databases and registers and %lld by other methods", (long long)searched,
+                          (long long)other);
+    evd_builder_print(builder, ". ");
+    evd_prose_shares(builder, "Records were removed without screening", removed, COUNT(removed));
+}
+
+static void add_screening(const struct evd_methods *methods, struct evd_builder *builder) {
+    int64_t excluded = n_of(methods, EVD_FLOW_SCREENED_OUT) + n_of(methods, EVD_FLOW_OTHER_SCREENED_OUT),
+            screened = n_of(methods, EVD_FLOW_SCREENED) + n_of(methods, EVD_FLOW_OTHER_SCREENED_OUT) +
+                       n_of(methods, EVD_FLOW_OTHER_SOUGHT);
+    if (screened == 0 || (excluded == 0 && !has_step(methods, false))) return;
+    evd_builder_print(builder, "Of %s screened, %lld %s excluded. ",
+                      evd_prose_count(builder, screened, "record", "records"), (long long)excluded, were(excluded));
+}
+
+static void add_assessment(const struct evd_methods *methods, struct evd_builder *builder) {
+    int64_t sought = n_of(methods, EVD_FLOW_SOUGHT) + n_of(methods, EVD_FLOW_OTHER_SOUGHT),
+            missing = n_of(methods, EVD_FLOW_NOT_RETRIEVED) + n_of(methods, EVD_FLOW_OTHER_NOT_RETRIEVED),
+            assessed = n_of(methods, EVD_FLOW_ASSESSED) + n_of(methods, EVD_FLOW_OTHER_ASSESSED),
+            excluded = n_of(methods, EVD_FLOW_EXCLUDED) + n_of(methods, EVD_FLOW_OTHER_EXCLUDED);
+    if (missing > 0)
+        evd_builder_print(builder, "Of %s sought, %lld could not be retrieved. ",
+                          evd_prose_count(builder, sought, "report", "reports"), (long long)missing);
+    if (assessed == 0 || (excluded == 0 && !has_step(methods, true))) return;
+    evd_builder_print(builder, "Of %s assessed for eligibility, ",
+                      evd_prose_count(builder, assessed, "report", "reports"));
+    if (excluded == 0) {
+        evd_builder_print(builder, "none was excluded. ");
+        return;
+    }
+    evd_builder_print(builder, "%lld %s excluded (see “", (long long)excluded, were(excluded));
+    evd_builder_refer(builder, "excluded");
+    evd_builder_print(builder, "”). ");
+}
+
+static void add_inclusion(const struct evd_methods *methods, struct evd_builder *builder) {
+    int64_t studies = n_of(methods, EVD_FLOW_TOTAL_STUDIES), reports = n_of(methods, EVD_FLOW_TOTAL_REPORTS),
+            pooled = n_of(methods, EVD_FLOW_POOLED_STUDIES);
+    const struct evd_share origins[] = {{"from the earlier version", studies - n_of(methods, EVD_FLOW_NEW_STUDIES)},
+                                        {"from this update", n_of(methods, EVD_FLOW_NEW_STUDIES)}};
+    if (studies == 0) {
+        if (n_of(methods, EVD_FLOW_SCREENED) > 0 && evd_methods_awaiting(methods) == 0)
+            evd_builder_print(builder, "No study was included. ");
+        else
+            evd_builder_gap(builder, EVD_PLACE_OVERVIEW, "Screening has included no study yet. ");
+        return;
+    }
+    evd_builder_print(builder, "The review included %s", evd_prose_count(builder, studies, "study", "studies"));
+    if (reports != studies)
+        evd_builder_print(builder, ", described in %s", evd_prose_count(builder, reports, "report", "reports"));
+    evd_builder_print(builder, ". ");
+    if (origins[0].n > 0) evd_prose_shares(builder, "They came", origins, COUNT(origins));
+    if (pooled > 0)
+        evd_builder_print(builder, "Of these, %lld %s in a meta-analysis. ", (long long)pooled, were(pooled));
+}
+
+void evd_studies_write_flow(const struct evd_methods *methods, struct evd_builder *builder) {
+    evd_builder_refer(builder, "flow-diagram");
+    evd_builder_print(builder, " shows the selection of the studies. ");
+    if (methods->imported > 0)
+        evd_builder_gap(builder, EVD_PLACE_FLOW,
+                        "The diagram counts the imported reports, but not the records that were screened to find them. "
+                        "Add those numbers. ");
+    else {
+        add_identification(methods, builder);
+        add_screening(methods, builder);
+        add_assessment(methods, builder);
+    }
+    add_inclusion(methods, builder);
+    evd_prose_counted_gap(builder, EVD_PLACE_OVERVIEW, "Records still await a decision", evd_methods_awaiting(methods),
+                          "These numbers will change.");
+}

@@ -1,0 +1,279 @@
+/* The result of an analysis in words. Its numbers are rounded as in the plots. */
+#include "evidenced/domain/manuscript/prose.h"
+#include "evidenced/formats/manuscript_sections.h"
+#include "formats/meta_sentences.h"
+#include "formats/meta_text.h"
+
+#include <math.h>
+
+struct writing {
+    const struct evd_meta_report *report;
+    struct evd_meta_format format;
+    struct evd_buffer *out;
+};
+
+static const char *value_of(const struct writing *writing, double natural) {
+    return evd_meta_value_text(&writing->format, natural);
+}
+
+/* "0.49 (95% CI 0.34 to 0.70; p < 0.001)" */
+static const char *effect_of(const struct writing *writing, const struct evd_meta_fit *fit) {
+    struct evd_arena *arena = writing->out->arena;
+    enum evd_meta_measure measure = writing->format.measure;
+    const char *unit =
+        measure == EVD_META_MD || measure == EVD_META_RATE ? evd_meta_name(writing->report->unit, "", arena) : "";
+    return EVD_META_PRINT(arena, "%s%s%s (95%% CI %s to %s%s%s)", value_of(writing, fit->shown.estimate),
+                          unit[0] != '\0' ? " " : "", unit, value_of(writing, fit->shown.lower),
+                          value_of(writing, fit->shown.upper), fit->has_p ? "; " : "",
+                          fit->has_p ? evd_meta_p(fit->p, arena) : "");
+}
+
+/* "13 studies with 357347 participants". The number is left out where it may not be that of people. */
+static const char *evidence_of(const struct writing *writing, const struct evd_meta_fit *fit) {
+    const struct evd_meta_report *report = writing->report;
+    const struct evd_meta_result *result = report->result;
+    const char *count = evd_meta_count(fit->row_count, fit->study_count, writing->out->arena);
+    bool has_two_arms = evd_meta_measure_info(result->settings.measure)->has_comparator;
+    bool counts_all_rows = result->settings.conventions == EVD_META_REVMAN_5 && fit->left_out.row_count > 0;
+    bool may_count_twice = fit->row_count > fit->study_count && evd_meta_has_mark(report, EVD_META_MARK_SHARED);
+    double people = fit->sums.intervention.n + (has_two_arms ? fit->sums.comparator.n : 0);
+    if (fit->sums.intervention.n <= 0 || (has_two_arms && fit->sums.comparator.n <= 0) || counts_all_rows ||
+        may_count_twice || evd_meta_has_mark(report, EVD_META_MARK_CLUSTER) || fabs(people - round(people)) > 1e-6)
+        return count;
+    return EVD_META_PRINT(writing->out->arena, "%s with %.0f participants", count, people);
+}
+
+static void add_direction(const struct writing *writing, const struct evd_meta_fit *fit) {
+    const struct evd_meta_report *report = writing->report;
+    const struct evd_meta_measure_info *info = evd_meta_measure_info(writing->format.measure);
+    double none = evd_meta_to_natural(writing->format.measure, 0);
+    if (!info->has_comparator) return;
+    if (fit->shown.lower <= none && none <= fit->shown.upper) {
+        evd_meta_add("The interval includes no difference.", writing->out);
+        return;
+    }
+    if (report->direction == EVD_META_DIRECTION_UNKNOWN) return;
+    bool is_better = (fit->shown.upper < none) == (report->direction == EVD_META_LOWER_IS_BETTER);
+    evd_buffer_print(writing->out, " This favours %s.",
+                     is_better ? evd_meta_name(report->intervention, "the intervention", writing->out->arena)
+                               : evd_meta_name(report->comparator, "the comparator", writing->out->arena));
+}
+
+static void add_heterogeneity(const struct writing *writing, const struct evd_meta_fit *fit) {
+    struct evd_arena *arena = writing->out->arena;
+    enum evd_meta_measure measure = writing->format.measure;
+    if (fit->heterogeneity.df == 0) return;
+    evd_buffer_print(writing->out, " Heterogeneity was I² = %s%% (%s", evd_meta_fixed(fit->i2, 0, arena),
+                     evd_meta_test("Q", fit->heterogeneity, arena));
+    if (fit->has_levels)
+        evd_buffer_print(writing->out, "; %s",
+                         evd_meta_levels(fit->tau2_between_studies, fit->tau2_within_studies, arena));
+    else if (fit->has_tau2)
+        evd_buffer_print(writing->out, "; τ² = %s", evd_meta_significant(fit->tau2, arena));
+    evd_buffer_print(writing->out, ").");
+    if (fit->has_tau2 && fit->row_count > 2)
+        evd_buffer_print(writing->out, " The 95%% prediction interval was %s to %s.",
+                         value_of(writing, evd_meta_to_natural(measure, fit->prediction.lower)),
+                         value_of(writing, evd_meta_to_natural(measure, fit->prediction.upper)));
+}
+
+static void add_total(const struct writing *writing) {
+    const struct evd_meta_result *result = writing->report->result;
+    const struct evd_meta_fit *fit = &result->overall;
+    const char *name = evd_meta_measure_info(writing->format.measure)->name,
+               *count = evd_meta_count(fit->row_count, fit->study_count, writing->out->arena);
+    if (fit->status == EVD_META_FITTED) {
+        evd_buffer_print(writing->out, "In %s, the %s%s was %s.", evidence_of(writing, fit),
+                         fit->row_count > 1 ? "pooled " : "", name, effect_of(writing, fit));
+        add_direction(writing, fit);
+        add_heterogeneity(writing, fit);
+    } else if (fit->row_count == 0)
+        evd_buffer_print(writing->out, "No study gave an estimate.");
+    else
+        evd_buffer_print(writing->out, "The %s was estimated in %s, %s.", name, count,
+                         fit->status == EVD_META_NOT_POOLED ? "and no overall total was calculated"
+                                                            : "but the model gave no total");
+    if (fit->left_out.row_count > 0 && fit->row_count > 0)
+        evd_buffer_print(writing->out, " A further %s had data that gave no estimate.",
+                         evd_meta_count(fit->left_out.row_count, fit->left_out.study_count, writing->out->arena));
+}
+
+static void add_risks(const struct writing *writing, const struct evd_analysis_result *view) {
+    size_t counts[EVD_JUDGEMENTS] = {0}, kinds = 0;
+    for (size_t i = 0; i < view->rows.count; i++)
+        for (enum evd_judgement each = EVD_JUDGEMENT_NONE; (int)each < EVD_JUDGEMENTS; each++)
+            if (evd_text_equal(view->rows.items[i].risk, evd_text_from(evd_judgement_name(each))))
+                kinds += counts[each]++ == 0 && each != EVD_JUDGEMENT_NONE;
+    if (kinds == 0) return;
+    evd_buffer_print(writing->out, " The risk of bias of the results was ");
+    for (size_t each = EVD_JUDGEMENT_LOW, at = 0; each < EVD_JUDGEMENTS; each++)
+        if (counts[each] > 0)
+            evd_buffer_print(writing->out, "%s“%s” (n = %zu)", evd_prose_separator(at++, kinds),
+                             evd_judgement_name((enum evd_judgement)each), counts[each]);
+    if (counts[EVD_JUDGEMENT_NONE] > 0)
+        evd_buffer_print(writing->out, ", and was not judged for the rest (n = %zu)", counts[EVD_JUDGEMENT_NONE]);
+    evd_buffer_print(writing->out, ".");
+}
+
+static void add_subgroups(const struct writing *writing) {
+    const struct evd_meta_result *result = writing->report->result;
+    struct evd_arena *arena = writing->out->arena;
+    const size_t *order = evd_meta_subgroup_order(writing->report, arena);
+    size_t shown = 0;
+    if (result->subgroup_count == 1 && result->subgroups[0].name.size_bytes > 0 && !result->subgroups[0].is_unstated)
+        evd_buffer_print(writing->out, " All results are in the subgroup “%s”.",
+                         evd_meta_name(result->subgroups[0].name, "", arena));
+    if (result->subgroup_count == 1 && result->overall.status == EVD_META_FITTED) return;
+    for (size_t i = 0; i < result->subgroup_count; i++) {
+        const struct evd_meta_subgroup *subgroup = &result->subgroups[order[i]];
+        if (subgroup->fit.status != EVD_META_FITTED) continue;
+        if (shown++ == 0)
+            evd_buffer_print(writing->out, "\nBy subgroup, the %s was ",
+                             evd_meta_measure_info(writing->format.measure)->name);
+        evd_buffer_print(writing->out, "%s%s for “%s”, in %s", shown > 1 ? "; " : "",
+                         effect_of(writing, &subgroup->fit), evd_meta_name(subgroup->name, "Not stated", arena),
+                         evidence_of(writing, &subgroup->fit));
+    }
+    if (shown > 0) evd_buffer_print(writing->out, ".");
+    if (result->subgroup_test.df > 0)
+        evd_buffer_print(writing->out, " The test for differences between the subgroups gave %s.",
+                         evd_meta_test("Q", result->subgroup_test, arena));
+}
+
+static void add_leave_one_out(const struct writing *writing) {
+    const struct evd_meta_result *result = writing->report->result;
+    const struct evd_meta_survey survey = evd_meta_survey_of(result);
+    const struct evd_meta_fit *whole = &result->overall;
+    double none = evd_meta_to_natural(writing->format.measure, 0), least = INFINITY, most = -INFINITY;
+    bool includes_none = whole->shown.lower <= none && none <= whole->shown.upper;
+    size_t changes = 0;
+    if (!survey.has_total || result->is_within_subgroups) return;
+    for (size_t i = 0; i < result->row_count; i++) {
+        const struct evd_meta_fit *fit = &result->row_results[i].without;
+        if (!result->row_results[i].has_weight || fit->status != EVD_META_FITTED) continue;
+        least = fmin(least, fit->shown.estimate);
+        most = fmax(most, fit->shown.estimate);
+        changes += (fit->shown.lower <= none && none <= fit->shown.upper) != includes_none;
+    }
+    if (least > most) return;
+    evd_buffer_print(writing->out, "With one %s left out at a time, the estimate ranged from %s to %s.",
+                     survey.has_levels || survey.has_unnested_rows ? "comparison" : "study", value_of(writing, least),
+                     value_of(writing, most));
+    if (changes > 0 && evd_meta_measure_info(writing->format.measure)->has_comparator)
+        evd_buffer_print(writing->out, " In %zu of these analyses, the interval %s no difference.", changes,
+                         includes_none ? "no longer included" : "then included");
+}
+
+static void write_results(const struct evd_meta_report *report, const struct evd_analysis_result *view,
+                          struct evd_buffer *out) {
+    const struct evd_meta_result *result = report->result;
+    const struct writing writing = {.report = report, .format = evd_meta_format_of(result, out->arena), .out = out};
+    if (report->excess_row_count > 0) {
+        evd_meta_add(evd_meta_excess(report, out->arena), out);
+        return;
+    }
+    add_total(&writing);
+    evd_meta_add_participant_subgroups(report, out);
+    add_risks(&writing, view);
+    add_subgroups(&writing);
+    evd_buffer_print(out, "\n");
+    add_leave_one_out(&writing);
+    evd_meta_write_cautions(report, out);
+    const struct evd_meta_lines lines =
+        result->regression == NULL ? ((struct evd_meta_lines){0}) : evd_meta_regression_lines(report, out->arena);
+    for (size_t i = 0; i < lines.count; i++)
+        evd_buffer_print(out, "\n%s%s%s", i == 0 ? "" : "- ", lines.items[i], i == 0 ? ":" : "");
+}
+
+/* Keeping it. */
+
+struct keeping {
+    struct evd_written_analysis *written;
+    struct evd_arena *arena, *scratch;
+};
+
+static struct evd_text keep(struct keeping keeping, struct evd_text text) {
+    keeping.written->size_bytes += text.size_bytes;
+    return evd_text_copy(keeping.arena, text);
+}
+
+static struct evd_figure_pages keep_pages(struct keeping keeping, struct evd_figure_pages pages) {
+    struct evd_text *items = EVD_NEW_ARRAY(keeping.arena, struct evd_text, pages.count);
+    for (size_t i = 0; i < pages.count; i++)
+        items[i] = keep(keeping, pages.items[i]);
+    return (struct evd_figure_pages){
+        .items = items, .count = pages.count, .description = keep(keeping, pages.description)};
+}
+
+static struct evd_uuids studies_of(const struct evd_meta_row *rows, size_t count, struct evd_arena *arena) {
+    const struct evd_uuids studies = {EVD_NEW_ARRAY(arena, evd_uuid, count), count};
+    for (size_t i = 0; i < count; i++)
+        studies.items[i] = rows[i].study_id;
+    return studies;
+}
+
+static void keep_subject(struct keeping keeping, const struct evd_meta_report *report) {
+    struct evd_written_analysis *written = keeping.written;
+    struct evd_arena *scratch = keeping.scratch;
+    enum evd_meta_measure measure = report->result->settings.measure;
+    const char *times = evd_meta_pooled_times(report, scratch);
+    written->title = keep(keeping, evd_text_from(evd_meta_title(report, scratch)));
+    written->outcome = keep(keeping, evd_text_print(scratch, "%s%s%s", evd_meta_name(report->outcome, "", scratch),
+                                                    times[0] != '\0' ? " at " : "", times));
+    written->measure = keep(keeping, evd_text_print(scratch, "%s%s", evd_meta_measure_info(measure)->name,
+                                                    measure == EVD_META_SMD ? " (Hedges' g)" : ""));
+    if (evd_meta_measure_info(measure)->has_comparator)
+        written->comparison = keep(keeping, evd_text_print(scratch, "%s versus %s",
+                                                           evd_meta_name(report->intervention, "Intervention", scratch),
+                                                           evd_meta_name(report->comparator, "comparator", scratch)));
+}
+
+static void keep_plots(struct keeping keeping, const struct evd_meta_report *report) {
+    struct evd_written_analysis *written = keeping.written;
+    struct evd_arena *scratch = keeping.scratch;
+    const struct evd_meta_result *result = report->result;
+    const struct evd_meta_egger *egger = &result->egger;
+    written->row_studies = studies_of(result->rows, result->row_count, keeping.arena);
+    written->total_row_studies = studies_of(result->total_rows, result->total_row_count, keeping.arena);
+    if (result->row_count > 0) written->forest = keep_pages(keeping, evd_meta_forest_pages(report, scratch));
+    if (evd_meta_has_bubble(report)) written->bubble = keep_pages(keeping, evd_meta_bubble_pages(report, scratch));
+    if (!result->has_funnel) return;
+    written->funnel = keep_pages(keeping, evd_meta_funnel_pages(report, scratch));
+    written->small_studies =
+        egger->df == 0
+            ? EVD_TEXT("Undefined")
+            : keep(keeping, evd_text_print(scratch, "t(%zu) = %s, %s", egger->df, evd_meta_fixed(egger->t, 2, scratch),
+                                           evd_meta_p(egger->p, scratch)));
+}
+
+static void count_studies(struct evd_written_analysis *written, const struct evd_analysis_result *view) {
+    for (size_t i = 0; i < view->studies.count; i++) {
+        const struct evd_text reason = view->studies.items[i].reason;
+        if (reason.size_bytes == 0)
+            written->with_rows++;
+        else if (evd_text_equal(reason, EVD_TEXT("notReported")))
+            written->without_outcome++;
+        else if (!evd_text_equal(reason, EVD_TEXT("otherComparison")))
+            written->left_out++;
+    }
+}
+
+struct evd_written_analysis evd_written_analysis_of(const struct evd_meta_report *report,
+                                                    const struct evd_analysis_result *view, struct evd_arena *arena,
+                                                    struct evd_arena *scratch) {
+    struct evd_written_analysis written = {.id = view->analysis->id};
+    const struct keeping keeping = {.written = &written, .arena = arena, .scratch = scratch};
+    struct evd_buffer out;
+    evd_buffer_init(&out, scratch, 4 * EVD_KIB);
+    write_results(report, view, &out);
+    written.results = keep(keeping, evd_buffer_text(&out));
+    for (enum evd_meta_topic topic = 0; topic < EVD_META_TOPICS; topic++) {
+        out.size_bytes = 0;
+        evd_meta_write_topic(report, topic, &out);
+        written.topics[topic] = keep(keeping, evd_text_trim(evd_buffer_text(&out)));
+    }
+    keep_subject(keeping, report);
+    keep_plots(keeping, report);
+    count_studies(&written, view);
+    return written;
+}

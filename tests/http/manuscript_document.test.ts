@@ -1,0 +1,236 @@
+// The manuscript of whole reviews. The unit tests have each sentence of the methods.
+import assert from 'node:assert/strict';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+import { confirm, pooled } from './support/analyses.js';
+import type { Schemas } from './support/caller.js';
+import { Daemon } from './support/daemon.js';
+import { importCsv } from './support/flow.js';
+import { approve } from './support/gold.js';
+import { ctl, dataOf } from './support/integrity.js';
+import { itemsWith, manuscriptOf, textOf, type Manuscript } from './support/manuscript.js';
+import { add, reviewOf } from './support/outcome-form.js';
+import { read } from './support/publishing.js';
+import { complete } from './support/results.js';
+import { Review } from './support/review.js';
+import { body, Screening } from './support/screening.js';
+import { TRIAL_QUESTIONS, trialWith } from './support/trials.js';
+
+let daemon: Daemon;
+before(async () => {
+  daemon = await Daemon.start();
+});
+after(() => daemon.done());
+
+const lacksPandoc = spawnSync('pandoc', ['--version']).error !== undefined && 'pandoc is not installed';
+const LOWER = { scale: 'VAS', direction: 'lower' };
+const pain = (drug: number, risk = 'Low') =>
+  trialWith({ '8 weeks': [drug, 40] }, { outcome: LOWER, study: { biasOverall: risk, children: drug % 2 === 0 } });
+const idsOf = ({ sections }: Manuscript) => sections.map(({ id }) => id);
+const twoPlaces = (decimal: string) => Number(decimal).toFixed(2).replace('-', '−');
+
+/** Also checks what every manuscript must keep to. */
+async function checked(review: Review, query = ''): Promise<Manuscript> {
+  const manuscript = await manuscriptOf(review, query);
+  const blocks = manuscript.sections.flatMap((section) => section.blocks);
+  const ids = [...idsOf(manuscript), ...blocks.flatMap(({ table, figure }) => table?.id ?? figure?.id ?? [])];
+  const cited = new Set([...textOf(manuscript).matchAll(/\[(\d+)\]/g)].map(([, number]) => Number(number)));
+  assert.equal(new Set(ids).size, ids.length);
+  assert.doesNotMatch(textOf(manuscript), /\[not shown\]/);
+  assert.deepEqual(
+    [...cited],
+    manuscript.references.map(({ number }) => number),
+  );
+  assert.equal(JSON.stringify(manuscript).split('"kind":"gap"').length - 1, manuscript.gapCount);
+  return manuscript;
+}
+
+test('an analysis is reported with the numbers of its result, and shared methods are stated once', async () => {
+  const trials = [30, 31, 35, 28, 33, 38, 29, 32, 36].map((drug) => pain(drug));
+  const review = await reviewOf(daemon, [...trials, pain(21, 'High')], TRIAL_QUESTIONS);
+  const main = await confirm(review, { name: 'All', biasFormId: review.form });
+  const alone = await checked(review);
+  assert.match(textOf(alone, 'synthesis'), /in a random-effects model \(REML\), with a 95% Wald confidence interval\./);
+  assert.doesNotMatch(textOf(alone, 'synthesis'), /high risk|Subgroups|\(analys/);
+  assert.doesNotMatch(textOf(alone, 'reporting-bias-methods'), /no funnel plot/i);
+
+  const { definition } = (await pooled(review, main)).analysis;
+  const vary = (changes: object) =>
+    body(review.admin.post(`${review.path}/analyses`, { definition: { ...definition, ...changes } }));
+  await vary({ name: 'Sound', withoutHighRisk: true });
+  await vary({ name: 'By age', subgroupQuestionId: 'children', model: 'inverseVariance' });
+  const manuscript = await checked(review);
+  const { pooled: total, rows, forestSvg } = await pooled(review, main);
+  const [estimate, lower, upper] = [total!.estimate, total!.interval.lower, total!.interval.upper].map(twoPlaces);
+  const without = rows.map(({ leaveOneOut }) => Number(leaveOneOut!.estimate));
+  const result = textOf(manuscript, `analysis-${main}`);
+  assert.ok(forestSvg.includes(estimate!));
+  for (const sentence of [
+    `In 10 studies with 2000 participants, the pooled mean difference was ${estimate} VAS (95% CI ${lower} to ${upper};`,
+    'This favours Drug.',
+    `I² = ${Math.round(Number(total!.i2))}%`,
+    'was “Low” (n = 9) and “High” (n = 1).',
+    `ranged from ${twoPlaces(`${Math.min(...without)}`)} to ${twoPlaces(`${Math.max(...without)}`)}.`,
+  ])
+    assert.ok(result.includes(sentence), `${sentence}\n${result}`);
+  assert.match(
+    textOf(manuscript, 'analysis-'),
+    /By subgroup, .* for “Yes”, in 5 studies .* between the subgroups gave/,
+  );
+
+  const synthesis = textOf(manuscript, 'synthesis');
+  assert.match(synthesis, /Studies at high risk of bias were left out \(analysis 2\)\./);
+  assert.match(synthesis, /\(REML\), with a 95% Wald confidence interval \(analyses 1 and 2\)\./);
+  assert.match(synthesis, /\nAnalysis 3\. Subgroups by in children were pooled separately/);
+  assert.equal(synthesis.split('We repeated the analysis without each study in turn.').length, 2);
+  assert.match(
+    textOf(manuscript, 'reporting-bias-methods'),
+    /a funnel plot, .* undefined \[\d+\] \(analyses 1 and 3\)\. The other analyses/,
+  );
+  assert.match(textOf(manuscript, 'reporting-bias'), /\n2\. Sound \| 9 \| 0 \| 1 \| Not done\n/);
+
+  const forest = manuscript.sections.find(({ analysisId }) => analysisId === main)!.blocks.at(-1)!.figure!;
+  assert.deepEqual(
+    forest.rowStudyIds,
+    rows.map(({ studyId }) => studyId),
+  );
+  assert.ok(forest.pages[0]!.svg.includes(estimate!));
+
+  await add(review, [pain(10)]);
+  assert.match(textOf(await checked(review), `analysis-${main}`), /^In 11 studies/);
+  assert.equal(textOf(await checked(review, `?asOf=${manuscript.cut.asOf}`), 'analys'), textOf(manuscript, 'analys'));
+});
+
+test('a result of only the men says so, and one study is not called pooled', async () => {
+  const men = trialWith({ '8 weeks': [{ means: [38, 40], subgroup: 'Men' }] }, { outcome: LOWER });
+  const review = await reviewOf(daemon, [men], TRIAL_QUESTIONS);
+  const id = await confirm(review);
+  const manuscript = await checked(review);
+  const sentence = /One result is for only a subgroup of its study's participants: S0 n\.d\., Men\./;
+  assert.match(textOf(manuscript, 'analysis-'), sentence);
+  assert.match((await pooled(review, id)).methods, sentence);
+  assert.match(textOf(manuscript, 'analysis-'), /^In 1 study .*, the mean difference was .* includes no difference/);
+  assert.match(textOf(manuscript, 'synthesis'), /Only one study gave an estimate, so nothing was pooled\./);
+  assert.match(textOf(manuscript, 'reporting-bias-methods'), /No funnel plot was drawn/);
+});
+
+/** Three records, of which one is included and described, one is excluded at full text, and one awaits screening. */
+async function scopingReview(text = 'Ghana'): Promise<Review> {
+  const review = await Review.create(daemon);
+  const ada = await review.member('reviewer');
+  const cell = `"${text.replaceAll('"', '""')}"`;
+  await importCsv(
+    review,
+    `title,authors,year,journal,volume,pages,doi\n${cell},Lee A; Öz B,2020,BMJ,3,1-9,10.1/a\nOut,Moss C,2019,,,,\nLate,Roy D,2018,,,,\n`,
+    '?source=Embase',
+  );
+  const { items }: Schemas['StudyPage'] = await read(review, '/studies');
+  const [lee, moss] = [2020, 2019].map((year) => items.find((study) => study.year === year)!.id) as [string, string];
+  const single = { agreement: { mode: 'single' } } as const;
+  const abstracts = await Screening.add(review, { ...single, criteria: text });
+  const exclusionReasons = [{ id: 'p', label: 'Population' }];
+  const texts = await Screening.add(review, { ...single, exclusionReasons }, { requiresInclude: abstracts.profile });
+  for (const study of [lee, moss]) await body(abstracts.decide(ada, study, 'include'));
+  await body(texts.decide(ada, lee, 'include'));
+  await body(texts.decide(ada, moss, 'exclude', { reason: 'p' }));
+  await review.addForm({ target: 1 }, [{ id: 'country', label: 'Country', kind: 'text' }]);
+  await complete(review, ada, lee, { country: text });
+  await approve(review);
+  return review;
+}
+
+test('a scoping review has fewer sections, and shows what is unfinished', async () => {
+  const review = await scopingReview();
+  const manuscript = await checked(review);
+  assert.deepEqual(
+    idsOf(manuscript).filter((id) => /bias|analys|measures|certainty/.test(id)),
+    [],
+  );
+  assert.match(textOf(manuscript, 'open-findings'), /\[Undecided studies: 1 open finding\./);
+  assert.match(textOf(manuscript, 'criteria'), /as follows\.\nGhana$/);
+  assert.match(textOf(manuscript, 'selection'), /^Titles and abstracts were screened by one reviewer \(n = 2\)\.\n/);
+  assert.match(
+    textOf(manuscript, 'flow'),
+    /3 records were identified\. Of 2 records screened, 0 were excluded\. Of 2 reports assessed for eligibility, 1 was excluded .* included 1 study\. \[Records still await/,
+  );
+  assert.match(textOf(manuscript, 'characteristics'), /\nStudy \| Country\nLee 2020 \[1\] \| Ghana\n/);
+  assert.match(textOf(manuscript, 'excluded'), /\nMoss 2019 \[2\] \| Population$/);
+  assert.deepEqual(
+    [manuscript.references[0]!.text, manuscript.references[0]!.doi],
+    ['Lee A, Öz B. Ghana. BMJ. 2020;3:1-9.', '10.1/a'],
+  );
+  assert.deepEqual(itemsWith(manuscript, 'authors'), [1, 2, 3, 23]);
+  assert.deepEqual(itemsWith(manuscript, 'filled'), [5, 10]);
+  assert.deepEqual(itemsWith(manuscript, 'missing'), [4, 7, 13, 25, 26, 27]);
+  assert.deepEqual(itemsWith(manuscript, 'notApplicable'), [11, 12, 14, 15, 18, 19, 20, 21, 22]);
+
+  const token = `${dataOf(daemon)}/token`;
+  writeFileSync(token, review.admin.token, { mode: 0o600 });
+  const exported = (...options: string[]) =>
+    ctl([
+      'export',
+      'manuscript',
+      ...options,
+      '--token-file',
+      token,
+      '--server',
+      daemon.api,
+      '--project',
+      review.project,
+    ]);
+  assert.deepEqual(JSON.parse(exported('--json')), manuscript);
+  assert.equal(exported(), (await review.admin.get(`${review.path}/exports/manuscript.md`)).text);
+});
+
+test('a project without any work has only gaps to fill', async () => {
+  const manuscript = await checked(await Review.create(daemon));
+  assert.deepEqual(itemsWith(manuscript, 'filled'), []);
+  assert.doesNotMatch(textOf(manuscript, 'flow'), /screened|assessed/);
+});
+
+const MARKUP = [
+  '1. *a* _b_ `c` [d](e) ![f](g) <b>h</b> &amp; $i$ @j ^k^ ~l~ ~~m~~ \\newpage "n" -- o... {#p} | q [^r] <!-- s -->',
+  '# heading',
+  '> quote',
+  '+ plus',
+  'iv) roman',
+  '(@) example',
+  ': definition',
+  '---',
+  '===',
+  '::: div',
+  '```',
+  'Table: caption',
+  '李 وزملاؤه',
+];
+
+test('pandoc reads users’ text in the Markdown as text', { skip: lacksPandoc }, async () => {
+  const hostile = MARKUP.join('\n');
+  const review = await scopingReview(hostile);
+  const { text: input } = await review.admin.get(`${review.path}/exports/manuscript.md`);
+  const pandoc = (format: string) =>
+    execFileSync(
+      'pandoc',
+      ['--from=markdown', `--to=${format}`, '--columns=2000', '--wrap=none', '--fail-if-warnings'],
+      {
+        input,
+        encoding: 'utf8',
+      },
+    );
+  const kinds = new Set([...pandoc('json').matchAll(/"t":"(\w+)"/g)].map(([, kind]) => kind!));
+  const ours =
+    /^(Meta|Align|ColWidth)|^(Str|Space|Para|Plain|Header|Table|Strong|Span|Link|Image|BulletList|LineBreak|Quoted|DoubleQuote|RawInline)$/;
+  assert.deepEqual(
+    [...kinds].filter((kind) => !ours.test(kind)),
+    [],
+  );
+  assert.deepEqual([...new Set(pandoc('json').match(/"RawInline","c":\[.*?\]/g))], ['"RawInline","c":["html","<br>"]']);
+  const plain = pandoc('plain');
+  assert.ok(plain.includes(MARKUP.join('\n\n')), 'as paragraphs');
+  assert.ok(plain.includes(MARKUP.join(' ')), 'in a cell');
+  assert.equal(
+    pandoc('html').split('<h1').length - 1,
+    (await manuscriptOf(review)).sections.filter(({ level }) => level === 1).length,
+  );
+});
