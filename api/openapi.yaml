@@ -39425,7 +39425,7 @@ paths:
         - Exports
       summary: Export everything for a paper
       description: |-
-        One archive from one cut: the PRISMA diagram, the included and excluded studies, the methods, and the tables and
+        One archive from one cut: the PRISMA diagram, the included and excluded studies, the methods, the manuscript, and the tables and
         figures of each published form that a stage uses. `README.txt` explains each file, names any that exceeded a limit
         and was left out, and lists the findings of the checks unless `asOf` is given. Later releases may add files.
 
@@ -39644,6 +39644,274 @@ paths:
         default:
           $ref: "#/components/responses/Transport"
       x-command: GetSummaryOfFindings
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/exports/manuscript.json:
+    get:
+      operationId: exportManuscript
+      tags:
+        - Exports
+      summary: Build the manuscript
+      description: |-
+        The methods, results, appendices and references of a paper, from one cut. Sections hold paragraphs, tables and
+        figures, and each figure has its pages as SVG. What the records lack is a run of the kind `gap`, whose `place` says
+        where to fill it. `checklist` maps PRISMA 2020's items to the sections. The wording may change between releases.
+
+        A manuscript has at most 5,000 included reports, and 32 MiB of text and figures.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
+          schema:
+            type: string
+        - name: screening
+          in: query
+          description: The profile that screens titles and abstracts. The default is the one whose stages require no other.
+          schema:
+            type: string
+            format: uuid
+        - name: eligibility
+          in: query
+          description: The profile that assesses full texts. The default follows the stages' `requiresInclude`.
+          schema:
+            type: string
+            format: uuid
+        - name: previous
+          in: query
+          description: A frozen report that is the previous version of the review. The flow then counts only the later searches.
+          schema:
+            type: string
+            format: uuid
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Manuscript"
+              example:
+                title: Honey for coughs
+                softwareVersion: 0.6.0
+                cut:
+                  asOf: 2026-03-01T09:30:00.000Z
+                  stamp: "116154556416000000"
+                  sealed: true
+                gapCount: 1
+                sections:
+                  - id: funding
+                    level: 2
+                    title: Funding
+                    blocks:
+                      - kind: paragraph
+                        runs:
+                          - kind: gap
+                            text: "[State the support for the review, and the role of its funders.]"
+                            place: protocol
+                references: []
+                checklist:
+                  - number: 25
+                    topic: Who supported the review
+                    status: missing
+                    sectionIds:
+                      - funding
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportManuscript
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/exports/manuscript.md:
+    get:
+      operationId: exportManuscriptMarkdown
+      tags:
+        - Exports
+      summary: Export the manuscript as Markdown
+      description: |-
+        `manuscript.json` in the dialect that pandoc reads. It links each page of a figure as a file in `figures/`, and
+        `paper.zip` has those files.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
+          schema:
+            type: string
+        - name: screening
+          in: query
+          description: The profile that screens titles and abstracts. The default is the one whose stages require no other.
+          schema:
+            type: string
+            format: uuid
+        - name: eligibility
+          in: query
+          description: The profile that assesses full texts. The default follows the stages' `requiresInclude`.
+          schema:
+            type: string
+            format: uuid
+        - name: previous
+          in: query
+          description: A frozen report that is the previous version of the review. The flow then counts only the later searches.
+          schema:
+            type: string
+            format: uuid
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
+          content:
+            text/markdown:
+              schema:
+                type: string
+              example: |-
+                % Honey for coughs
+
+                # Methods {#methods}
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportManuscriptMarkdown
       x-capability: export
       x-outcomes:
         - RetryableConflict
@@ -43907,6 +44175,16 @@ components:
       enum:
         - strict
         - null
+    BlockKind:
+      type: string
+      description: Consecutive list items form one list. `references` marks the place of the list of references.
+      enum:
+        - paragraph
+        - listItem
+        - verbatim
+        - table
+        - figure
+        - references
     Blocker:
       type: object
       description: Unfinished work.
@@ -44837,6 +45115,47 @@ components:
           x-max-bytes: 40
           description: Its decimal value.
       additionalProperties: false
+    ChecklistItem:
+      type: object
+      description: An item of PRISMA 2020.
+      required:
+        - number
+        - topic
+        - status
+        - sectionIds
+      properties:
+        number:
+          type: integer
+          format: int64
+          minimum: 1
+          maximum: 27
+          description: Its number in the statement.
+        topic:
+          type: string
+          maxLength: 200
+          x-max-bytes: 200
+          description: What it asks for, in our own words.
+        status:
+          $ref: "#/components/schemas/ChecklistStatus"
+          description: The stage's status.
+        sectionIds:
+          type: array
+          maxItems: 8
+          items:
+            type: string
+            maxLength: 100
+            x-max-bytes: 100
+          description: The sections that report it.
+    ChecklistStatus:
+      type: string
+      description: A `filled` item has content and no gap, a `partial` one has both, and a `missing` one has only gaps. The
+        authors write the others, and a `notApplicable` one only if it applies.
+      enum:
+        - filled
+        - partial
+        - missing
+        - authors
+        - notApplicable
     CitationPage:
       type: object
       description: One page of citations.
@@ -48765,6 +49084,16 @@ components:
         overwritesCorrection:
           type: boolean
           description: The old value was corrected or filled in after the import.
+    FigureKind:
+      type: string
+      description: What a figure shows.
+      enum:
+        - flow
+        - forest
+        - funnel
+        - bubble
+        - trafficLight
+        - biasSummary
     FileAnalysis:
       type: object
       description: An analysis of an imported project.
@@ -50124,6 +50453,23 @@ components:
         - notAdopted
         - beforeAdoption
         - captureOverflow
+    GapPlace:
+      type: string
+      description: The page of the console that fills a gap. With `authors`, only the finished file can.
+      enum:
+        - authors
+        - protocol
+        - searches
+        - amendments
+        - findings
+        - analyses
+        - checks
+        - conflicts
+        - flow
+        - forms
+        - studies
+        - overview
+        - versions
     GoldAnswer:
       type: object
       description: An accepted answer.
@@ -52889,6 +53235,386 @@ components:
           outcome: Malformed
           retryable: false
           pointer: /baseVerison
+    Manuscript:
+      type: object
+      description: The methods, results and appendices of a paper. No text in it is markup.
+      required:
+        - title
+        - softwareVersion
+        - cut
+        - gapCount
+        - sections
+        - references
+        - checklist
+      properties:
+        title:
+          type: string
+          maxLength: 33554432
+          x-max-bytes: 33554432
+          description: The project's name.
+        softwareVersion:
+          type: string
+          maxLength: 80
+          x-max-bytes: 80
+          description: The release that built it.
+        cut:
+          $ref: "#/components/schemas/ManuscriptCut"
+          description: The state of the project that it shows.
+        gapCount:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 2147483647
+          description: How many runs are gaps.
+        sections:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/ManuscriptSection"
+          description: In reading order. Each belongs to the nearest earlier section of a lower level.
+        references:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/ManuscriptReference"
+          description: In the order in which they are first cited.
+        checklist:
+          type: array
+          maxItems: 27
+          items:
+            $ref: "#/components/schemas/ChecklistItem"
+          description: The 27 items of PRISMA 2020. The section `checklist` has them as a table.
+    ManuscriptBlock:
+      type: object
+      description: A paragraph, a list item, verbatim text, a table, a figure or the place of the references.
+      required:
+        - kind
+      properties:
+        kind:
+          $ref: "#/components/schemas/BlockKind"
+          description: The question kind.
+        runs:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/ManuscriptRun"
+          description: The text of a paragraph or a list item.
+        text:
+          type: string
+          maxLength: 33554432
+          x-max-bytes: 33554432
+          description: Verbatim text, with its line breaks.
+        table:
+          $ref: "#/components/schemas/ManuscriptTable"
+          description: The table.
+        figure:
+          $ref: "#/components/schemas/ManuscriptFigure"
+          description: The figure.
+    ManuscriptCell:
+      type: object
+      description: A cell of a table.
+      required:
+        - runs
+      properties:
+        runs:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/ManuscriptRun"
+          description: Its text.
+        span:
+          type: integer
+          format: int64
+          minimum: 2
+          maximum: 2147483647
+          description: How many columns it covers, if more than one.
+    ManuscriptCut:
+      type: object
+      description: The state of a project that a manuscript shows.
+      required:
+        - asOf
+        - stamp
+        - sealed
+      properties:
+        asOf:
+          type: string
+          format: date-time
+          description: Its time, which other exports take as `asOf`.
+        stamp:
+          type: string
+          pattern: ^[0-9]{1,20}$
+          description: Its stamp.
+        sealed:
+          type: boolean
+          description: False if work that was still being saved may be missing.
+    ManuscriptFigure:
+      type: object
+      description: A figure in a journal's layout.
+      required:
+        - id
+        - label
+        - kind
+        - caption
+        - alt
+        - pages
+      properties:
+        id:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: Unique in the manuscript.
+        label:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: Such as "Figure 2".
+        kind:
+          $ref: "#/components/schemas/FigureKind"
+          description: The question kind.
+        caption:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/ManuscriptRun"
+          description: Without the label.
+        alt:
+          type: string
+          maxLength: 33554432
+          x-max-bytes: 33554432
+          description: A description for readers who cannot see it.
+        pages:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/ManuscriptPage"
+          description: One, or more for a long figure.
+        analysisId:
+          type: string
+          format: uuid
+          description: The analysis that it shows.
+        formId:
+          type: string
+          format: uuid
+          description: The form whose judgements it shows.
+        rowStudyIds:
+          type: array
+          maxItems: 2147483647
+          items:
+            type: string
+            format: uuid
+          description: The study of each `data-row` in the SVG.
+    ManuscriptFootnote:
+      type: object
+      description: A note under a table.
+      required:
+        - runs
+      properties:
+        mark:
+          type: string
+          maxLength: 8
+          x-max-bytes: 8
+          description: Its letter. Absent for a note on the whole table.
+        runs:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/ManuscriptRun"
+          description: Its text.
+    ManuscriptPage:
+      type: object
+      description: One page of a figure.
+      required:
+        - file
+        - svg
+      properties:
+        file:
+          type: string
+          maxLength: 80
+          x-max-bytes: 80
+          description: A file name that is unique in the manuscript.
+        svg:
+          type: string
+          maxLength: 33554432
+          x-max-bytes: 33554432
+          description: The page as standalone SVG.
+    ManuscriptReference:
+      type: object
+      description: A cited work.
+      required:
+        - number
+        - text
+      properties:
+        number:
+          type: integer
+          format: int64
+          minimum: 1
+          maximum: 2147483647
+          description: Its number, from 1.
+        text:
+          type: string
+          maxLength: 33554432
+          x-max-bytes: 33554432
+          description: The reference without its DOI.
+        doi:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its DOI.
+        studyId:
+          type: string
+          format: uuid
+          description: The record that it is, if the project has it.
+    ManuscriptRow:
+      type: object
+      description: A row of a table.
+      required:
+        - cells
+      properties:
+        cells:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/ManuscriptCell"
+          description: From left to right.
+        studyId:
+          type: string
+          format: uuid
+          description: The study that it is about.
+        analysisId:
+          type: string
+          format: uuid
+          description: The analysis that it is about.
+    ManuscriptRun:
+      type: object
+      description: A piece of a paragraph, a caption or a cell.
+      required:
+        - kind
+        - text
+      properties:
+        kind:
+          $ref: "#/components/schemas/RunKind"
+          description: The question kind.
+        text:
+          type: string
+          maxLength: 33554432
+          x-max-bytes: 33554432
+          description: What a reader sees, such as "[3]" or "Table 2".
+        reference:
+          type: integer
+          format: int64
+          minimum: 1
+          maximum: 2147483647
+          description: The number of the reference that a citation cites.
+        target:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The id of the section, table or figure that a cross-reference names.
+        place:
+          $ref: "#/components/schemas/GapPlace"
+          description: The row number, counting the header as 1. In RIS, the record's first line.
+        placeId:
+          type: string
+          format: uuid
+          description: The analysis, form or study that a gap is about.
+    ManuscriptSection:
+      type: object
+      description: A heading and what stands under it.
+      required:
+        - id
+        - level
+        - title
+        - blocks
+      properties:
+        id:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: Unique in the manuscript, and the same in later releases.
+        level:
+          type: integer
+          format: int64
+          minimum: 1
+          maximum: 3
+          description: The level of its heading.
+        title:
+          type: string
+          maxLength: 33554432
+          x-max-bytes: 33554432
+          description: Its heading.
+        blocks:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/ManuscriptBlock"
+          description: Its content.
+        analysisId:
+          type: string
+          format: uuid
+          description: The analysis that it reports.
+    ManuscriptTable:
+      type: object
+      description: A table. Each row covers all columns.
+      required:
+        - id
+        - label
+        - caption
+        - columnCount
+        - head
+        - rows
+        - footnotes
+      properties:
+        id:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: Unique in the manuscript.
+        label:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: Such as "Table 2".
+        caption:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/ManuscriptRun"
+          description: Without the label.
+        columnCount:
+          type: integer
+          format: int64
+          minimum: 1
+          maximum: 2147483647
+          description: The number of columns.
+        head:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/ManuscriptRow"
+          description: The heading rows.
+        rows:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/ManuscriptRow"
+          description: The other rows.
+        footnotes:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/ManuscriptFootnote"
+          description: The notes under it.
+        wide:
+          type: boolean
+          description: It needs a landscape page.
+        analysisId:
+          type: string
+          format: uuid
+          description: The analysis that it is about.
+        formId:
+          type: string
+          format: uuid
+          description: The form whose answers it shows.
     MarkReadReceipt:
       type: object
       description: The result of marking notices.
@@ -58354,6 +59080,18 @@ components:
         - removed
         - stayed
         - empty
+    RunKind:
+      type: string
+      description: How a piece of text is set. A `footnoteMark` is raised, and a `gap` asks for what the records lack.
+      enum:
+        - text
+        - emphasis
+        - strong
+        - footnoteMark
+        - lineBreak
+        - citation
+        - crossReference
+        - gap
     SaveRequest:
       type: object
       description: What changed since `baseVersion`.
