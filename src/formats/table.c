@@ -8,7 +8,7 @@
 
 enum { HEADER_SEARCH_ROWS = 100, LONGEST_NAME_BYTES = 80, VERTICAL_NAMES = 3 };
 
-static const char delimiters[] = ",;\t|";
+static const char delimiters[] = EVD_TABLE_DELIMITERS;
 static const char *const delimiter_names[] = {"comma", "semicolon", "tab", "vertical bar"};
 
 bool evd_table_fail(struct evd_table *table, enum evd_error_code code, size_t limit) {
@@ -38,8 +38,7 @@ static struct evd_text cell_text(const struct evd_table *table, size_t column) {
     return column < stored_cells(table) ? strip(table->cells[column].text) : EVD_TEXT("");
 }
 
-/* The next row that has text. */
-static bool read_row(struct evd_table *table) {
+bool evd_table_read_row(struct evd_table *table) {
     do {
         table->count = table->width = table->filled = table->storage.size_bytes = 0;
         if (!(table->workbook != NULL ? evd_workbook_read_row(table) : evd_delimited_read_row(table))) return false;
@@ -68,8 +67,7 @@ static char take_sep_line(struct evd_source *source) {
     return line.bytes[0];
 }
 
-/* A layout is the index of a sheet or of a delimiter. */
-static void start_layout(struct evd_table *table, size_t layout) {
+void evd_table_start_layout(struct evd_table *table, size_t layout) {
     table->row = 0;
     if (table->workbook != NULL) {
         evd_workbook_select(table->workbook, layout);
@@ -92,8 +90,8 @@ struct candidate {
 static struct candidate find_header(struct evd_table *table, size_t layout) {
     struct candidate best = {.layout = layout};
     size_t leading_names = 0;
-    start_layout(table, layout);
-    for (size_t i = 0; i < HEADER_SEARCH_ROWS && best.confidence != SEVERAL_NAMES && read_row(table); i++) {
+    evd_table_start_layout(table, layout);
+    for (size_t i = 0; i < HEADER_SEARCH_ROWS && best.confidence != SEVERAL_NAMES && evd_table_read_row(table); i++) {
         size_t known = count_known(table);
         enum confidence confidence = known == 0 ? NO_NAME : table->count == 1 ? SINGLE_COLUMN : ONE_NAME;
         if (known > (best.is_vertical ? 2U : 1U)) confidence = SEVERAL_NAMES;
@@ -180,8 +178,8 @@ static struct evd_text copy_name(const struct evd_table *table, size_t column) {
 static bool detect_trailing_delimiter(struct evd_table *table, struct candidate chosen) {
     size_t columns = 0, rows = 0;
     bool is_regular = true;
-    start_layout(table, chosen.layout);
-    while (is_regular && rows < HEADER_SEARCH_ROWS && read_row(table)) {
+    evd_table_start_layout(table, chosen.layout);
+    while (is_regular && rows < HEADER_SEARCH_ROWS && evd_table_read_row(table)) {
         if (table->row == chosen.row) columns = table->count;
         if (table->row <= chosen.row) continue;
         is_regular = table->count == columns + 1 && table->width <= columns;
@@ -195,8 +193,8 @@ static bool read_header(struct evd_table *table, struct candidate chosen) {
     struct evd_table_header *header = &table->header;
     struct evd_table_place place = {.row = chosen.row};
     table->has_trailing_delimiter = table->workbook == NULL && detect_trailing_delimiter(table, chosen);
-    start_layout(table, chosen.layout);
-    while (read_row(table) && table->row < chosen.row)
+    evd_table_start_layout(table, chosen.layout);
+    while (evd_table_read_row(table) && table->row < chosen.row)
         if (table->preamble_count < EVD_TABLE_PREAMBLE_ROWS)
             table->preamble[table->preamble_count++] = copy_name(table, 0);
     if (table->source->failed || chosen.row == 0) return evd_source_fail(table->source, EVD_ERROR_NO_HEADER, place, 0);
@@ -220,14 +218,20 @@ static bool read_header(struct evd_table *table, struct candidate chosen) {
     return true;
 }
 
-struct evd_table *evd_table_from_source(struct evd_source *source, const struct evd_table_options *options) {
+struct evd_table *evd_table_new(struct evd_source *source, const struct evd_table_options *options) {
     struct evd_table *table = EVD_NEW(source->arena, struct evd_table);
     *table = (struct evd_table){.source = source, .options = *options};
     table->options.max_columns = limit_or(options->max_columns, EVD_LIMIT_IMPORT_COLUMNS);
     table->options.max_cell_bytes = limit_or(options->max_cell_bytes, EVD_LIMIT_IMPORT_CELL_BYTES);
     table->cells = EVD_NEW_ARRAY(source->arena, struct evd_table_cell, table->options.max_columns);
     evd_buffer_init(&table->storage, source->arena, 0); /* cells stay valid when it grows: the arena holds old bytes */
-    if (source->is_zip) table->workbook = evd_workbook_open(source);
+    if (source->is_zip)
+        table->workbook = evd_workbook_open(source, limit_or(options->max_inflated_bytes, EVD_TABLE_INFLATED_BYTES));
+    return table;
+}
+
+struct evd_table *evd_table_from_source(struct evd_source *source, const struct evd_table_options *options) {
+    struct evd_table *table = evd_table_new(source, options);
     if (source->failed) return NULL;
     struct candidate chosen = source->is_zip ? choose_sheet(table) : choose_delimiter(table);
     if (source->is_zip && !source->failed) evd_workbook_read_merged(table, chosen.layout);
@@ -328,7 +332,7 @@ static void join_continuation(struct evd_table *table, size_t column) {
 
 enum evd_table_next evd_table_next(struct evd_table *table, struct evd_table_row *ret_row,
                                    struct evd_table_refusal *ret_refusal) {
-    bool has_row = table->is_held || read_row(table);
+    bool has_row = table->is_held || evd_table_read_row(table);
     const char *skipped = has_row ? skip_reason(table) : NULL;
     table->is_held = false;
     if (table->source->failed) {

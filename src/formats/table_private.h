@@ -28,6 +28,17 @@ struct evd_table {
 /** As evd_table_open, on an open source. NULL when the source has failed. */
 struct evd_table *evd_table_from_source(struct evd_source *source, const struct evd_table_options *options);
 
+/** A table without a header, for readers that look for their own. Check source->failed afterwards. */
+struct evd_table *evd_table_new(struct evd_source *source, const struct evd_table_options *options);
+
+#define EVD_TABLE_DELIMITERS ",;\t|"
+
+/** Go to the first row of a layout: the index of a sheet, or of a delimiter in EVD_TABLE_DELIMITERS. */
+void evd_table_start_layout(struct evd_table *table, size_t layout);
+
+/** Read the next row that has text. False at the end and on errors. */
+bool evd_table_read_row(struct evd_table *table);
+
 /** Append a cell to the current row. False when the file is refused. */
 bool evd_table_add_cell(struct evd_table *table, struct evd_table_cell cell);
 
@@ -44,7 +55,7 @@ struct evd_sheet {
 };
 
 /** Check source->failed afterwards. */
-struct evd_workbook *evd_workbook_open(struct evd_source *source);
+struct evd_workbook *evd_workbook_open(struct evd_source *source, size_t max_inflated_bytes);
 
 /** NULL past the last sheet. */
 const struct evd_sheet *evd_workbook_sheet(const struct evd_workbook *workbook, size_t index);

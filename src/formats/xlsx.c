@@ -46,14 +46,14 @@ static bool fail_size(struct evd_workbook *book, const char *what, size_t limit)
                             "The workbook exceeds the limit of %zu %s. Save the sheet as CSV.", limit, what);
 }
 
-static bool open_zip(struct evd_workbook *book) {
+static bool open_zip(struct evd_workbook *book, size_t max_inflated_bytes) {
     struct evd_text content = book->source->content;
     switch (evd_archive_open(&book->archive, content, book->source->arena)) {
     case EVD_ARCHIVE_LARGE_DIRECTORY: return fail_size(book, "bytes in its zip directory", EVD_ARCHIVE_DIRECTORY_BYTES);
     case EVD_ARCHIVE_DAMAGED: return fail(book, "the zip archive is damaged or cut off");
     case EVD_ARCHIVE_OPEN: break;
     }
-    size_t limit = limit_or(ALWAYS_INFLATED_BYTES + MAX_RATIO * content.size_bytes, EVD_TABLE_INFLATED_BYTES);
+    size_t limit = limit_or(ALWAYS_INFLATED_BYTES + MAX_RATIO * content.size_bytes, max_inflated_bytes);
     return evd_archive_fits(&book->archive, limit) || fail_size(book, "inflated bytes for a file of its size", limit);
 }
 
@@ -225,12 +225,12 @@ static bool read_strings(struct evd_workbook *book) {
     return true;
 }
 
-struct evd_workbook *evd_workbook_open(struct evd_source *source) {
+struct evd_workbook *evd_workbook_open(struct evd_source *source, size_t max_inflated_bytes) {
     struct evd_workbook *book = EVD_NEW(source->arena, struct evd_workbook);
     book->source = source;
     book->xml = evd_xml_new(source, inflate_part, book);
     evd_buffer_init(&book->value, source->arena, 0);
-    if (!open_zip(book)) return book;
+    if (!open_zip(book, max_inflated_bytes)) return book;
     struct evd_text path = find_main_part(book), folder = folder_of(path);
     if (!ends(path, ".bin") && open_part(book, path.bytes)) read_sheet_list(book);
     if (book->sheet_count == 0) fail(book, "it has no sheets in that format. Save the table as XLSX or CSV");

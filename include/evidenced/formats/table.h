@@ -44,6 +44,7 @@ struct evd_table_options {
     bool may_be_export;                 /* a studyId column shows that the file came from our references export */
     struct evd_text encoding, sheet;    /* an iconv name, a sheet name; empty: detect */
     size_t max_columns, max_cell_bytes; /* 0: EVD_LIMIT_IMPORT_COLUMNS, EVD_LIMIT_IMPORT_CELL_BYTES */
+    size_t max_inflated_bytes;          /* of a workbook; 0: EVD_TABLE_INFLATED_BYTES */
 };
 
 /* How a workbook displays a cell, compared with the cell's text. Thousands separators do not count. */

@@ -54,9 +54,9 @@ static struct evd_outcome read_review(const struct evd_call *call, const struct 
     for (size_t i = 0; i < file.choice_count; i++)
         choices[i] = (struct evd_imported_choice){.id = source->answers.items.items[i].id,
                                                   .value = source->answers.items.items[i].value};
-    if (!evd_revman_detect(file.content, scratch))
-        return (struct evd_outcome){.code = EVD_MALFORMED, .detail = EVD_TEXT("This is not a RevMan file.")};
-    bool is_read = evd_revman_read(&file, arena, ret_review, &refusal);
+    bool is_read = evd_revman_detect(file.content, scratch)
+                       ? evd_revman_read(&file, arena, ret_review, &refusal)
+                       : evd_result_sheets_read(&file, arena, ret_review, &refusal);
     return is_read ? evd_ok() : ((struct evd_outcome){.code = EVD_MALFORMED, .detail = refusal.message});
 }
 

@@ -3,11 +3,13 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/base/ascii.h"
 #include "evidenced/domain/fold.h"
+#include "evidenced/domain/forms/cell.h"
+#include "evidenced/domain/studies/finder.h"
 
 #include <assert.h>
 #include <utf8proc.h>
 
-enum { NAME_BYTES = 60, MOST_INITIALS = 3, TITLE_WORDS = 3, LETTERS = 26 };
+enum { NAME_BYTES = 60, MOST_INITIALS = 3, TITLE_WORDS = 3, LETTERS = 26, MOST_NAMES = 5, YEAR_DIGITS = 4 };
 
 static struct evd_text before_any(struct evd_text text, const char *separators) {
     size_t end = 0;
@@ -48,11 +50,85 @@ static bool is_any(struct evd_text word, const char *const *words) {
     return *words != NULL;
 }
 
-/* The words after the initials, or else those before them. */
-static struct evd_text surname_of(struct evd_text authors) {
+static struct evd_text after(struct evd_text text, size_t size_bytes) {
+    assert(size_bytes <= text.size_bytes);
+    return size_bytes == 0 ? text : (struct evd_text){text.bytes + size_bytes, text.size_bytes - size_bytes};
+}
+
+/* The first item of `['Berg C', 'Ek D']` or `c("Berg C", "Ek D")`, which earlier releases stored as it was written. */
+static struct evd_text without_list_syntax(struct evd_text authors) {
+    size_t start = evd_text_starts_with(authors, EVD_TEXT("c(")) ? 2 : evd_text_starts_with(authors, EVD_TEXT("["));
+    if (start == 0 || start == authors.size_bytes || strchr("'\"", authors.bytes[start]) == NULL) return authors;
+    return before_any(after(authors, start + 1), (const char[]){authors.bytes[start], '\0'});
+}
+
+static bool is_particle(struct evd_text word) {
+    return evd_cell_is(word, "al;da;de;del;della;den;der;di;dos;du;el;la;le;ten;ter;van;von");
+}
+
+static bool names_group(struct evd_text name) {
+    while (name.size_bytes > 0)
+        if (evd_cell_is(take_word(&name),
+                        "of;for;the;on;academy;administration;agency;association;board;center;centre;collaboration;"
+                        "collaborative;collaborators;college;commission;committee;consortium;council;department;"
+                        "foundation;group;health;hospital;inc;institute;investigators;ltd;ministry;national;network;"
+                        "organisation;organization;pharma;pharmaceuticals;project;research;society;study;team;trial;"
+                        "trialists;university"))
+            return true;
+    return false;
+}
+
+/* East Asian names are written in either order. */
+static bool is_asian_surname(struct evd_text word) {
+    return evd_cell_is(word,
+                       "Cao;Chen;Cheng;Choi;Deng;Feng;Gao;Guo;He;Hu;Huang;Jiang;Kim;Li;Liang;Lin;Liu;Luo;Ma;Nguyen;"
+                       "Park;Song;Sun;Tang;Wang;Wu;Xie;Xu;Yang;Zhang;Zhao;Zheng;Zhou;Zhu");
+}
+
+/* The surname in "Anna Lund" or "Anna van Dam and Bo Moe". The text itself unless it starts with such a name. */
+static struct evd_text without_given_names(struct evd_text name) {
+    struct evd_text words[MOST_NAMES], rest = name;
+    size_t count = 0;
+    while (rest.size_bytes > 0) {
+        const struct evd_text word = take_word(&rest);
+        if (evd_cell_is(word, "and;&")) break;
+        bool is_word = before_any(word, "0123456789(").size_bytes == word.size_bytes && (uint8_t)word.bytes[0] < 0xE0 &&
+                       (word.size_bytes < 2 || word.bytes[1] < 'A' || word.bytes[1] > 'Z');
+        if (count == MOST_NAMES || !is_word) return name;
+        words[count++] = word;
+    }
+    if (count < 2 || is_particle(words[0]) || names_group(name)) return name;
+    const struct evd_text last = words[count - 1];
+    if (is_asian_surname(words[0]) && !is_asian_surname(last)) return words[0];
+    size_t start = 1;
+    while (start + 1 < count && !is_particle(words[start]))
+        start++;
+    return (struct evd_text){words[start].bytes, (size_t)(last.bytes + last.size_bytes - words[start].bytes)};
+}
+
+/* In "Garcia Lopez, Maria" the comma ends a surname. In "Anna Lund, B. Moe" it ends a person. */
+static bool has_given_names_after_comma(struct evd_text authors) {
+    const struct evd_text entry = before_any(authors, ";\r\n");
+    size_t comma = before_any(entry, ",").size_bytes;
+    if (comma == entry.size_bytes) return false;
+    struct evd_text next = evd_text_trim(before_any(after(entry, comma + 1), ",")), word = {0};
+    bool has_third = before_any(after(entry, comma + 1), ",").size_bytes < entry.size_bytes - comma - 1;
+    size_t count = 0;
+    for (struct evd_text rest = next; rest.size_bytes > 0; count++) {
+        const struct evd_text taken = take_word(&rest);
+        if (evd_cell_is(taken, "and;&;et")) break;
+        word = taken;
+    }
+    if (count == 0) return false;
+    return count == 1 || is_initials(word, false) || (!has_third && entry.size_bytes < authors.size_bytes);
+}
+
+/* The words after the initials, or else those before them, or else those after the given names. */
+static struct evd_text surname_of(struct evd_text authors, bool may_have_given_names) {
     static const char *const ends[] = {"et", "Jr", "Jr.", "Sr", "Sr.", "2nd", "3rd", NULL};
     static const char *const joins[] = {"and", "&", NULL};
-    struct evd_text rest = evd_text_trim(before_any(evd_text_trim(authors), ",;\r\n")), name = {rest.bytes, 0};
+    authors = without_list_syntax(evd_text_trim(authors));
+    struct evd_text rest = evd_text_trim(before_any(authors, ",;\r\n")), name = {rest.bytes, 0};
     bool has_initials = false, starts_anew = true;
     for (bool is_first = true; rest.size_bytes > 0; is_first = false) {
         struct evd_text word = take_word(&rest);
@@ -65,7 +141,8 @@ static struct evd_text surname_of(struct evd_text authors) {
         starts_anew = false;
         name.size_bytes = (size_t)(word.bytes + word.size_bytes - name.bytes);
     }
-    return name;
+    return has_initials || !may_have_given_names || has_given_names_after_comma(authors) ? name
+                                                                                         : without_given_names(name);
 }
 
 static struct evd_text first_words(struct evd_text title) {
@@ -86,12 +163,44 @@ static struct evd_text shortened(struct evd_text name) {
     return evd_text_trim(evd_text_cut(name, end > 0 ? end : NAME_BYTES));
 }
 
-struct evd_text evd_study_label(const struct evd_study *study, struct evd_arena *arena) {
-    struct evd_text name = surname_of(study->authors);
+/* Authors that were taken from a name such as "Garcia Lopez 2020" are surnames already. */
+static bool has_authors_from_name(const struct evd_study *study) {
+    for (size_t i = 0; i < study->labels.count; i++)
+        if (evd_text_equal(study->labels.items[i].name, EVD_TEXT(EVD_LABEL_STUDY_NAME)))
+            return evd_text_starts_with(study->labels.items[i].value, study->authors);
+    return false;
+}
+
+struct evd_text evd_study_short_name(const struct evd_study *study) {
+    struct evd_text name = surname_of(study->authors, !has_authors_from_name(study));
     if (name.size_bytes == 0) name = evd_text_trim(study->custom_id);
     if (name.size_bytes == 0) name = first_words(study->title);
-    if (name.size_bytes == 0) name = EVD_TEXT("Anonymous");
-    name = shortened(name);
+    return name.size_bytes == 0 ? EVD_TEXT("Anonymous") : shortened(name);
+}
+
+/* Where "Lund 2020", "Lund (2020)" or "Lund2020b" has that year, or any recent one for 0. 0 if it ends otherwise. */
+static size_t year_position(struct evd_text name, int64_t year) {
+    enum { FIRST_YEAR = 1900, LAST_YEAR = 2100 };
+    size_t end = name.size_bytes;
+    if (end > 0 && name.bytes[end - 1] == ')') end--;
+    if (end > 0 && name.bytes[end - 1] >= 'a' && name.bytes[end - 1] <= 'z') end--;
+    int64_t found;
+    if (end <= YEAR_DIGITS || strchr("0123456789", name.bytes[end - YEAR_DIGITS - 1]) != NULL ||
+        !evd_text_to_i64((struct evd_text){name.bytes + end - YEAR_DIGITS, YEAR_DIGITS}, &found))
+        return 0;
+    return (year == 0 ? found >= FIRST_YEAR && found <= LAST_YEAR : found == year) ? end - YEAR_DIGITS : 0;
+}
+
+struct evd_text evd_study_label(const struct evd_study *study, struct evd_arena *arena) {
+    if (study->origin != NULL) return evd_text_copy(arena, study->origin->label);
+    struct evd_text name = evd_study_short_name(study);
+    size_t at = year_position(name, study->year);
+    if (at > 0) {
+        const struct evd_text year = before_any(after(name, at), ")");
+        while (at > 1 && strchr(" (,_-", name.bytes[at - 1]) != NULL)
+            at--;
+        return evd_text_print(arena, "%.*s " EVD_TEXT_FMT, (int)at, name.bytes, EVD_TEXT_ARG(year));
+    }
     if (study->year == 0) return evd_text_print(arena, EVD_TEXT_FMT " n.d.", EVD_TEXT_ARG(name));
     return evd_text_print(arena, EVD_TEXT_FMT " %d", EVD_TEXT_ARG(name), (int)study->year);
 }
@@ -127,7 +236,6 @@ static int compare_studies(const void *left, const void *right) {
     return (a->order > b->order) - (a->order < b->order);
 }
 
-/* A label ends in a digit or a full stop, so one with letters equals no other. */
 static struct evd_text lettered(struct evd_text label, size_t number, struct evd_arena *arena) {
     char letters[16] = "";
     size_t start = sizeof letters - 1;

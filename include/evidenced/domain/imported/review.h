@@ -81,6 +81,7 @@ struct evd_imported_judgement {
     size_t outcome;            /* EVD_IMPORTED_NONE: the whole study */
     struct evd_text judgement; /* Low, Unclear, Some concerns, Moderate, High, Serious, Critical or No information */
     struct evd_text support;
+    struct evd_text result; /* what a table says was judged, if that is none of the outcomes */
 };
 
 struct evd_imported_study {
@@ -100,6 +101,8 @@ struct evd_imported_study {
     size_t result_count;
     struct evd_imported_judgement *judgements;
     size_t judgement_count;
+    struct evd_text sheet; /* where a table first names it */
+    int64_t row;
 };
 
 /* A pooled result as the file states it, on the scale that people read. */

@@ -7,9 +7,13 @@
 
 /**
  * The first author's surname and the year, or "n.d.", in the arena. Without authors, the custom id or the start of the
- * title stands in. A name that has no comma or initial to show its surname is kept whole.
+ * title stands in. A group's name is kept whole, and a name that ends in its year gets no second one. A study that
+ * was imported with its review keeps the label that it had there.
  */
 struct evd_text evd_study_label(const struct evd_study *study, struct evd_arena *arena);
+
+/** The part of that label before the year. Borrows from the study. */
+struct evd_text evd_study_short_name(const struct evd_study *study);
 
 /* Namesakes get their letters in this order, so that records which are in no paper take none from those that are. */
 enum evd_label_rank { EVD_LABEL_IN_FORM, EVD_LABEL_SCREENED_IN, EVD_LABEL_OTHER, EVD_LABEL_GONE };

@@ -1,0 +1,261 @@
+/* Stores results with their outcomes and arms, and finds the controls. */
+#include "formats/sheets/sheets.h"
+
+#include <assert.h>
+
+enum { MOST_ARMS = 100, MOST_REPEATS = 200 };
+
+struct evd_sheet_arm {
+    struct evd_text name; /* as the file has it, without the number of a repeat */
+    enum evd_side side;
+    size_t partner; /* the other arm of its first row, or EVD_IMPORTED_NONE */
+};
+
+static size_t outcome_of(struct evd_sheet_reader *reader, const struct evd_imported_outcome *outcome) {
+    struct evd_imported_review *review = &reader->review;
+    const char kind[] = {(char)('a' + outcome->format), (char)('a' + outcome->score), (char)('a' + outcome->better),
+                         (char)('a' + outcome->estimate_type)};
+    const struct evd_text names[] = {outcome->name, outcome->unit, outcome->ci_level, {kind, sizeof kind}};
+    size_t *at = evd_sheet_position(reader, "outcome", names, sizeof names / sizeof *names);
+    if (*at == EVD_IMPORTED_NONE &&
+        evd_sheet_has_room(reader, review->outcome_count, EVD_IMPORTED_OUTCOMES, "outcomes")) {
+        *at = review->outcome_count;
+        *EVD_SHEET_APPEND(reader, review->outcomes, review->outcome_count) = *outcome;
+    }
+    return *at;
+}
+
+static struct evd_text numbered(const struct evd_sheet_reader *reader, struct evd_text name, size_t repeat) {
+    if (repeat == 1 || name.size_bytes == 0) return name;
+    return evd_text_print(reader->arena, EVD_TEXT_FMT " (%zu)", EVD_TEXT_ARG(name), repeat);
+}
+
+static size_t arm_of(struct evd_sheet_reader *reader, size_t study_at, struct evd_text name, size_t repeat,
+                     enum evd_side side) {
+    struct evd_imported_study *study = &reader->review.studies[study_at];
+    struct evd_sheet_study *own = &reader->studies[study_at];
+    if (name.size_bytes == 0) return EVD_IMPORTED_NONE;
+    const struct evd_text names[] = {study->label, numbered(reader, name, repeat)};
+    size_t *at = evd_sheet_position(reader, "arm", names, 2), count = study->arm_count;
+    if (*at == EVD_IMPORTED_NONE) {
+        if (!evd_sheet_has_room(reader, count, MOST_ARMS, "arms in a study")) return EVD_IMPORTED_NONE;
+        *at = count;
+        *EVD_SHEET_APPEND(reader, own->arms, count) =
+            (struct evd_sheet_arm){.name = name, .partner = EVD_IMPORTED_NONE};
+        *EVD_SHEET_APPEND(reader, study->arms, study->arm_count) =
+            (struct evd_imported_arm){.name = names[1], .control = EVD_IMPORTED_NONE};
+    }
+    if (side > own->arms[*at].side) own->arms[*at].side = side;
+    return *at;
+}
+
+/* Where the study's result of this outcome, time, subgroup and arm is. */
+static size_t *position_of(struct evd_sheet_reader *reader, size_t study, const struct evd_sheet_result *result,
+                           size_t repeat) {
+    char kind[sizeof "result 18446744073709551615 18446744073709551615"];
+    (void)snprintf(kind, sizeof kind, "result %zu %zu", result->result.outcome, repeat);
+    const struct evd_text names[] = {reader->review.studies[study].label, result->result.time, result->result.subgroup,
+                                     result->arm, result->comparator};
+    return evd_sheet_position(reader, kind, names, sizeof names / sizeof *names);
+}
+
+enum fit { FREE, SAME, TAKEN };
+
+static enum fit fit_of(struct evd_sheet_reader *reader, size_t study, const struct evd_sheet_result *result,
+                       size_t repeat) {
+    size_t at = *position_of(reader, study, result, repeat);
+    if (at == EVD_IMPORTED_NONE) return FREE;
+    const struct evd_imported_result *stored = &reader->review.studies[study].results[at];
+    for (size_t i = 0; i < EVD_IMPORTED_NUMBERS; i++)
+        if (!evd_text_equal(stored->numbers[i], result->result.numbers[i])) return TAKEN;
+    return SAME;
+}
+
+static size_t count_fits(struct evd_sheet_reader *reader, size_t study, const struct evd_sheet_result *results,
+                         size_t count, enum fit fit) {
+    size_t found = 0;
+    for (size_t i = 0; i < count; i++)
+        found += fit_of(reader, study, &results[i], 1) == fit;
+    return found;
+}
+
+/* Returns the result's arm. An arm that has other numbers already gets a number after its name. */
+static size_t store_result(struct evd_sheet_reader *reader, size_t study_at, const struct evd_sheet_result *result) {
+    struct evd_imported_study *study = &reader->review.studies[study_at];
+    size_t repeat = 1;
+    while (fit_of(reader, study_at, result, repeat) == TAKEN)
+        repeat++;
+    size_t *at = position_of(reader, study_at, result, repeat);
+    if (*at != EVD_IMPORTED_NONE) return study->results[*at].arm;
+    if (!evd_sheet_has_room(reader, reader->result_count++, EVD_IMPORTED_RESULTS, "results")) return EVD_IMPORTED_NONE;
+    *at = study->result_count;
+    struct evd_imported_result *stored = EVD_SHEET_APPEND(reader, study->results, study->result_count);
+    *stored = result->result;
+    stored->arm = arm_of(reader, study_at, result->arm, repeat, result->side);
+    stored->comparator = arm_of(reader, study_at, result->comparator, 1, EVD_SIDE_CONTROL);
+    return stored->arm;
+}
+
+static struct evd_text ask_about_repeats(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                                         bool may_be_arms) {
+    static struct evd_imported_option options[] = {
+        {EVD_TEXT_INIT("studies"), EVD_TEXT_INIT("Each is a study of its own, with its own participants")},
+        {EVD_TEXT_INIT("first"), EVD_TEXT_INIT("Take the first, and leave out the others")},
+        {EVD_TEXT_INIT("arms"), EVD_TEXT_INIT("They are further arms of the one study")}};
+    const struct evd_text id = evd_sheet_question_id(reader, "repeats", place->sheet->name),
+                          *asked = evd_sheet_asked(reader, id);
+    if (asked != NULL) return *asked;
+    const struct evd_text where = evd_sheet_where(reader, place->sheet, place->row, NULL);
+    return evd_sheet_ask(
+        reader, (struct evd_imported_question){
+                    .id = id,
+                    .topic = EVD_IMPORTED_ASKS_OTHER,
+                    .text = evd_text_print(
+                        reader->arena,
+                        EVD_TEXT_FMT ": " EVD_TEXT_FMT " has other numbers for the same result in an earlier row. If a "
+                                     "column tells such rows apart, have it read as the outcome, "
+                                     "time point or subgroup. Otherwise, what are they?",
+                        EVD_TEXT_ARG(where), EVD_TEXT_ARG(place->label)),
+                    .options = options,
+                    .option_count = sizeof options / sizeof *options - !may_be_arms});
+}
+
+/* The study that takes a row which repeats a result; EVD_IMPORTED_NONE if it is left out. */
+static size_t place_repeat(struct evd_sheet_reader *reader, const struct evd_sheet_place *place, size_t study,
+                           const struct evd_sheet_result *results, size_t count) {
+    bool has_arms = results[0].arm.size_bytes > 0;
+    const struct evd_text answer = ask_about_repeats(reader, place, has_arms);
+    if (equals(answer, "arms") && has_arms) return study;
+    if (!equals(answer, "studies")) {
+        if (answer.size_bytes > 0) evd_sheet_omit(reader, place->sheet, place->row, "An earlier row has this result.");
+        return EVD_IMPORTED_NONE;
+    }
+    for (size_t repeat = 2; evd_sheet_has_room(reader, repeat - 1, MOST_REPEATS, "studies of one name"); repeat++) {
+        study = evd_sheet_study(reader, place, numbered(reader, place->label, repeat), true);
+        if (study == EVD_IMPORTED_NONE || count_fits(reader, study, results, count, FREE) == count) return study;
+    }
+    return EVD_IMPORTED_NONE;
+}
+
+static bool has_namesakes(const struct evd_sheet_result *results, size_t count) {
+    for (size_t i = 0; i < count; i++)
+        for (size_t at = 0; at < i; at++)
+            if (evd_text_equal_ignoring_case(results[i].arm, results[at].arm)) return true;
+    return false;
+}
+
+size_t evd_sheet_store(struct evd_sheet_reader *reader, const struct evd_sheet_place *place, size_t study,
+                       const struct evd_sheet_result *given, size_t count) {
+    struct evd_sheet_result results[EVD_SHEET_GROUPS];
+    size_t arms[EVD_SHEET_GROUPS];
+    assert(count > 0 && count <= EVD_SHEET_GROUPS);
+    for (size_t i = 0; i < count; i++) {
+        results[i] = given[i];
+        results[i].result.outcome = outcome_of(reader, &given[i].outcome);
+        if (has_namesakes(given, count) && given[i].side == EVD_SIDE_CONTROL) results[i].arm = EVD_TEXT("Control");
+    }
+    size_t same = count_fits(reader, study, results, count, SAME),
+           taken = count_fits(reader, study, results, count, TAKEN);
+    if (same == count) evd_sheet_omit(reader, place->sheet, place->row, "An earlier row has the same numbers.");
+    /* Rows that repeat one arm's numbers are the comparisons of a trial with several arms. */
+    size_t target = taken > 0 && same == 0 ? place_repeat(reader, place, study, results, count) : study;
+    if (target == EVD_IMPORTED_NONE || reader->source->failed) return study;
+    for (size_t i = 0; i < count; i++)
+        arms[i] = store_result(reader, target, &results[i]);
+    for (size_t i = 0; i < count && count == 2 && !reader->source->failed && arms[i] != EVD_IMPORTED_NONE; i++) {
+        struct evd_sheet_arm *arm = &reader->studies[target].arms[arms[i]];
+        if (arm->partner == EVD_IMPORTED_NONE) arm->partner = arms[1 - i];
+    }
+    return target;
+}
+
+static size_t count_controls(const struct evd_imported_study *study) {
+    size_t count = 0;
+    for (size_t i = 0; i < study->arm_count; i++)
+        count += study->arms[i].is_control;
+    return count;
+}
+
+static bool lacks_control(const struct evd_imported_study *study) {
+    return study->arm_count > 1 && count_controls(study) == 0;
+}
+
+/* The file names a control by a column, a heading, or an arm's name that can mean nothing else. */
+static void take_stated_controls(struct evd_imported_study *study, const struct evd_sheet_arm *arms) {
+    static const char *const names[] = {"control|controls|control group|control arm|ctrl|comparator", "placebo|sham"};
+    for (size_t i = 0; i < study->arm_count; i++)
+        study->arms[i].is_control = arms[i].side == EVD_SIDE_CONTROL;
+    if (!lacks_control(study)) return;
+    size_t found = 0, last = 0;
+    for (size_t kind = 0; kind < sizeof names / sizeof *names; kind++)
+        for (size_t i = 0; i < study->arm_count; i++) {
+            if (!is_listed(study->arms[i].name, names[kind]) || arms[i].side != EVD_SIDE_NONE) continue;
+            found++;
+            last = i;
+        }
+    for (size_t i = 0; i < study->arm_count && found == 1; i++)
+        study->arms[i].is_control = evd_text_equal_ignoring_case(arms[i].name, arms[last].name);
+}
+
+/* Offers the arms of the studies that have no control yet. Empty if there are none, or no answer. */
+static struct evd_text ask_for_control(struct evd_sheet_reader *reader, size_t round) {
+    enum { MOST_OPTIONS = 200 };
+    struct evd_imported_question question = {.id = round == 1 ? EVD_TEXT("control")
+                                                              : evd_text_print(reader->arena, "control%zu", round),
+                                             .topic = EVD_IMPORTED_ASKS_CONTROL};
+    struct evd_text first = {0};
+    size_t lacking = 0;
+    for (size_t at = 0; at < reader->review.study_count; at++) {
+        const struct evd_imported_study *study = &reader->review.studies[at];
+        if (!lacks_control(study)) continue;
+        if (lacking++ == 0) first = study->label;
+        for (size_t i = 0; i < study->arm_count && question.option_count < MOST_OPTIONS; i++) {
+            const struct evd_text names[] = {question.id, reader->studies[at].arms[i].name};
+            size_t *offered = evd_sheet_position(reader, "controlOption", names, 2);
+            if (*offered != EVD_IMPORTED_NONE) continue;
+            *offered = question.option_count;
+            *EVD_SHEET_APPEND(reader, question.options, question.option_count) =
+                (struct evd_imported_option){names[1], names[1]};
+        }
+    }
+    if (lacking == 0) return EVD_TEXT("");
+    if (question.option_count > 2) {
+        *EVD_SHEET_APPEND(reader, question.options, question.option_count) =
+            (struct evd_imported_option){EVD_TEXT("(first)"), EVD_TEXT("The first arm of each study")};
+        *EVD_SHEET_APPEND(reader, question.options, question.option_count) =
+            (struct evd_imported_option){EVD_TEXT("(last)"), EVD_TEXT("The last arm of each study")};
+    }
+    question.text = round == 1 ? EVD_TEXT("Which arm is the control?")
+                               : evd_text_print(reader->arena,
+                                                "Studies without that arm: %zu, such as " EVD_TEXT_FMT
+                                                ". Which arm is the control there?",
+                                                lacking, EVD_TEXT_ARG(first));
+    return evd_sheet_ask(reader, question);
+}
+
+static void take_chosen_control(struct evd_imported_study *study, const struct evd_sheet_arm *arms,
+                                struct evd_text name) {
+    if (!lacks_control(study)) return;
+    if (equals(name, "(first)")) name = arms[0].name;
+    if (equals(name, "(last)")) name = arms[study->arm_count - 1].name;
+    for (size_t i = 0; i < study->arm_count; i++)
+        study->arms[i].is_control = evd_text_equal_ignoring_case(arms[i].name, name);
+}
+
+void evd_sheet_finish_arms(struct evd_sheet_reader *reader) {
+    struct evd_imported_review *review = &reader->review;
+    for (size_t at = 0; at < review->study_count; at++)
+        take_stated_controls(&review->studies[at], reader->studies[at].arms);
+    struct evd_text name;
+    for (size_t round = 1; (name = ask_for_control(reader, round)).size_bytes > 0; round++)
+        for (size_t at = 0; at < review->study_count; at++)
+            take_chosen_control(&review->studies[at], reader->studies[at].arms, name);
+    for (size_t at = 0; at < review->study_count; at++) {
+        struct evd_imported_study *study = &review->studies[at];
+        for (size_t i = 0; i < study->arm_count && count_controls(study) > 1; i++) {
+            size_t partner = reader->studies[at].arms[i].partner;
+            if (!study->arms[i].is_control && partner != EVD_IMPORTED_NONE && study->arms[partner].is_control)
+                study->arms[i].control = partner;
+        }
+    }
+}

@@ -1,0 +1,354 @@
+/*
+ * Sorts the columns of numbers by arm and by outcome.
+ *
+ * The words that a heading has beside its number and its arm name an outcome, as in "Pain control SD", or else an arm,
+ * as in "Walking SD". Numbers that complete no result become questions about the study.
+ */
+#include "formats/sheets/sheets.h"
+
+#define EACH_COLUMN(column, sheet)                                                                                     \
+    for (struct evd_sheet_column *column = (sheet)->columns; (column) < (sheet)->columns + (sheet)->column_count;      \
+         (column)++)
+
+size_t evd_sheet_group(struct evd_result_sheet *sheet, struct evd_text key, struct evd_arena *arena) {
+    for (size_t at = 1; at <= sheet->group_count; at++)
+        if (evd_text_equal_ignoring_case(sheet->groups[at].key, key)) return at;
+    if (sheet->group_count == EVD_SHEET_GROUPS) return 0;
+    struct evd_sheet_group group = {.key = key, .name = key};
+    if (equals(key, "treatment")) group = (struct evd_sheet_group){key, EVD_TEXT("Intervention"), EVD_SIDE_TREATMENT};
+    if (equals(key, "control")) group = (struct evd_sheet_group){key, EVD_TEXT("Control"), EVD_SIDE_CONTROL};
+    if (span_digits(key) == key.size_bytes)
+        group.name = evd_text_print(arena, "Group " EVD_TEXT_FMT, EVD_TEXT_ARG(key));
+    sheet->groups[++sheet->group_count] = group;
+    return sheet->group_count;
+}
+
+static bool is_arm_value(enum evd_column_role role) {
+    return role == EVD_HOLDS_EVENTS || role == EVD_HOLDS_MEAN || role == EVD_HOLDS_MEDIAN;
+}
+
+static bool is_free(const struct evd_sheet_column *column) {
+    return evd_holds_number(column->role) && column->group == 0 && !column->is_chosen;
+}
+
+static bool is_bare(const struct evd_sheet_column *column) {
+    return is_free(column) && column->heading.rest.size_bytes == 0;
+}
+
+static bool have_same_rest(const struct evd_sheet_column *a, const struct evd_sheet_column *b) {
+    return evd_text_equal_ignoring_case(a->heading.rest, b->heading.rest);
+}
+
+static struct evd_text key_of(const struct evd_heading *heading) {
+    if (heading->side == EVD_SIDE_CONTROL) return EVD_TEXT("control");
+    if (heading->digit.size_bytes > 0) return heading->digit;
+    return heading->side == EVD_SIDE_TREATMENT ? EVD_TEXT("treatment") : EVD_TEXT("");
+}
+
+static size_t count_role(const struct evd_result_sheet *sheet, enum evd_column_role role) {
+    size_t count = 0;
+    EACH_COLUMN(column, sheet)
+    count += column->role == role;
+    return count;
+}
+
+/* Beside "N" or "Total" and without a mean, "n" counts the events. In `Ne, Me, Se` the last is an SD. */
+static void read_short_names(struct evd_result_sheet *sheet) {
+    bool has_values = false, has_sc = false;
+    EACH_COLUMN(column, sheet) {
+        has_values |= evd_holds_value(column->role);
+        has_sc |= is_listed(column->name, "sc|s.c|s_c");
+    }
+    EACH_COLUMN(column, sheet) {
+        if (has_sc && is_listed(column->name, "se|s.e|s_e")) {
+            column->role = EVD_HOLDS_SD;
+            column->heading.side = EVD_SIDE_TREATMENT;
+            column->heading.numbers = EVD_COLUMN_BIT(EVD_HOLDS_SD);
+        }
+        struct evd_sheet_column *next = column + 1;
+        if (has_values || next == sheet->columns + sheet->column_count || column->role != EVD_HOLDS_PARTICIPANTS ||
+            next->role != EVD_HOLDS_PARTICIPANTS)
+            continue;
+        bool is_same_arm =
+            have_same_rest(column, next) && evd_text_equal(key_of(&column->heading), key_of(&next->heading));
+        if (is_same_arm && count_char(column->name, 'n') > count_char(next->name, 'n')) column->role = EVD_HOLDS_EVENTS;
+    }
+}
+
+/* A column such as "M/F" with cells like `12/14` is a result only where the headings name no other. */
+static void drop_unnamed_values(struct evd_result_sheet *sheet) {
+    bool has_named = false;
+    EACH_COLUMN(column, sheet)
+    has_named |= evd_holds_value(column->role) && column->filled > 0 &&
+                 (column->heading.numbers & EVD_COLUMN_BIT(column->role)) != 0 && column->heading.event.size_bytes == 0;
+    EACH_COLUMN(column, sheet)
+    if (has_named && evd_holds_value(column->role) && key_of(&column->heading).size_bytes == 0 &&
+        (column->heading.numbers & ~EVD_COLUMN_BIT(EVD_HOLDS_PARTICIPANTS)) == 0 && column->shape != EVD_SHAPE_NUMBER &&
+        !contains(column->name, "n/n"))
+        column->role = EVD_HOLDS_CHARACTERISTIC;
+}
+
+static bool has_own_size(const struct evd_result_sheet *sheet, const struct evd_sheet_column *value) {
+    EACH_COLUMN(column, sheet)
+    if ((column->role == EVD_HOLDS_PARTICIPANTS || column->role == EVD_HOLDS_NON_EVENTS ||
+         column->role == EVD_HOLDS_PERSON_TIME) &&
+        column->group == value->group && have_same_rest(column, value))
+        return true;
+    return value->shape == EVD_SHAPE_FRACTION;
+}
+
+static bool goes_with(enum evd_column_role role, enum evd_column_role value) {
+    if (role == EVD_HOLDS_PARTICIPANTS) return is_arm_value(value);
+    if (role == EVD_HOLDS_NON_EVENTS || role == EVD_HOLDS_PERSON_TIME) return value == EVD_HOLDS_EVENTS;
+    if (role == EVD_HOLDS_SD) return value == EVD_HOLDS_MEAN;
+    if (role >= EVD_HOLDS_SE && role <= EVD_HOLDS_INTERVAL)
+        return value == EVD_HOLDS_MEAN || value == EVD_HOLDS_ESTIMATE;
+    return role >= EVD_HOLDS_Q1 && role <= EVD_HOLDS_RANGE && value == EVD_HOLDS_MEDIAN;
+}
+
+/* In "Mean, SD, Total, Mean, SD, Total", each repeat of a heading starts another arm. */
+static void number_repeats(struct evd_result_sheet *sheet, struct evd_arena *arena) {
+    size_t counts[EVD_COLUMN_ROLES] = {0}, seen[EVD_COLUMN_ROLES] = {0};
+    bool repeats = false;
+    EACH_COLUMN(column, sheet)
+    if (is_bare(column) && column->heading.score == 0 && column->heading.event.size_bytes == 0)
+        repeats |= ++counts[column->role] > 1 && is_arm_value(column->role);
+    EACH_COLUMN(column, sheet)
+    if (repeats && is_bare(column) && counts[column->role] > 1)
+        column->group = evd_sheet_group(sheet, evd_text_print(arena, "%zu", ++seen[column->role]), arena);
+}
+
+/* A bare "SD" belongs to the nearest value on its left. A bare "N" does so only if each value has one. */
+static void attach_bare_columns(struct evd_result_sheet *sheet) {
+    size_t sizes = 0, values = 0;
+    EACH_COLUMN(column, sheet) {
+        sizes += is_bare(column) && column->role == EVD_HOLDS_PARTICIPANTS;
+        values += is_arm_value(column->role);
+    }
+    const struct evd_sheet_column *sized = sheet->columns;
+    EACH_COLUMN(column, sheet) {
+        if (!is_bare(column) || evd_holds_value(column->role)) continue;
+        const struct evd_sheet_column *value = column;
+        if (column->role == EVD_HOLDS_PARTICIPANTS) {
+            if (sizes != values || sizes < 2) continue;
+            while (!is_arm_value(sized->role))
+                sized++;
+            value = sized++;
+        }
+        while (value > sheet->columns && !goes_with(column->role, value->role))
+            value--;
+        bool names_estimate = (column->heading.numbers & EVD_COLUMN_BIT(EVD_HOLDS_ESTIMATE)) != 0;
+        if (!goes_with(column->role, value->role) || (names_estimate && value->role != EVD_HOLDS_ESTIMATE)) continue;
+        column->group = value->group;
+        column->heading.rest = value->heading.rest;
+        if (column->heading.score == 0) column->heading.score = value->heading.score;
+    }
+}
+
+static size_t count_groups_with_values(const struct evd_result_sheet *sheet, const struct evd_sheet_column *like) {
+    bool has_value[EVD_SHEET_GROUPS + 1] = {false};
+    size_t count = 0;
+    EACH_COLUMN(column, sheet) {
+        if (!is_arm_value(column->role) || column->group == 0 || (like != NULL && !have_same_rest(column, like)))
+            continue;
+        count += !has_value[column->group];
+        has_value[column->group] = true;
+    }
+    return count;
+}
+
+/* "Walking mean" and "Walking n", beside another such set or beside the control's. */
+static void name_groups(struct evd_result_sheet *sheet, struct evd_arena *arena) {
+    size_t named = 0, known = count_groups_with_values(sheet, NULL);
+    EACH_COLUMN(column, sheet)
+    named += is_free(column) && is_arm_value(column->role) && has_own_size(sheet, column);
+    if (known > 1 || named + known < 2) return;
+    EACH_COLUMN(value, sheet) {
+        if (!is_free(value) || !is_arm_value(value->role) || !has_own_size(sheet, value)) continue;
+        const struct evd_text rest = value->heading.rest;
+        if (rest.size_bytes == 0 && known == 0) continue;
+        bool faces_control = known == 1 && sheet->groups[1].side == EVD_SIDE_CONTROL;
+        struct evd_text key = rest.size_bytes > 0 ? rest : evd_text_from(faces_control ? "treatment" : "0");
+        size_t group = evd_sheet_group(sheet, evd_text_cut(key, EVD_SHEET_NAME_BYTES), arena);
+        EACH_COLUMN(column, sheet) {
+            if (!is_free(column) || !evd_text_equal_ignoring_case(column->heading.rest, rest)) continue;
+            if (column->role == EVD_HOLDS_ESTIMATE) break;
+            column->group = group;
+            column->heading.rest = EVD_TEXT("");
+        }
+    }
+}
+
+/* In "Intervention (walking) mean" and "Control (usual care) mean", the other words name no outcome. */
+static void take_arm_names(struct evd_result_sheet *sheet) {
+    EACH_COLUMN(column, sheet)
+    if (column->group != 0 && is_arm_value(column->role) && count_groups_with_values(sheet, column) > 1) return;
+    EACH_COLUMN(column, sheet) {
+        if (column->group == 0 || column->heading.rest.size_bytes == 0 || column->role == EVD_HOLDS_ARM) continue;
+        if (is_arm_value(column->role))
+            sheet->groups[column->group].name = evd_text_cut(column->heading.rest, EVD_SHEET_NAME_BYTES);
+        column->heading.rest = EVD_TEXT("");
+    }
+}
+
+static bool has_several_rows_of_a_study(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet) {
+    struct evd_text names[] = {sheet->name, {0}, {0}};
+    const struct evd_sheet_column *study = NULL, *year = NULL;
+    EACH_COLUMN(column, sheet) {
+        if (column->role == EVD_HOLDS_STUDY || (study == NULL && column->role == EVD_HOLDS_AUTHOR)) study = column;
+        if (column->role == EVD_HOLDS_YEAR) year = column;
+    }
+    for (size_t at = sheet->first_data_row; at < sheet->row_count; at++) {
+        names[1] = evd_sheet_text(&sheet->rows[at], study);
+        names[2] = evd_sheet_text(&sheet->rows[at], year);
+        size_t *first = evd_sheet_position(reader, "studyRow", names, sizeof names / sizeof *names);
+        if (*first != EVD_IMPORTED_NONE || (names[1].size_bytes == 0 && sheet->rows[at].filled > 1)) return true;
+        *first = at;
+    }
+    return false;
+}
+
+static void find_groups(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
+    read_short_names(sheet);
+    drop_unnamed_values(sheet);
+    EACH_COLUMN(column, sheet)
+    if (evd_holds_number(column->role) && column->role != EVD_HOLDS_ESTIMATE && key_of(&column->heading).size_bytes > 0)
+        column->group = evd_sheet_group(sheet, key_of(&column->heading), reader->arena);
+    if (count_groups_with_values(sheet, NULL) == 0) number_repeats(sheet, reader->arena);
+    attach_bare_columns(sheet);
+    bool has_arm_rows = count_role(sheet, EVD_HOLDS_ARM) + count_role(sheet, EVD_HOLDS_IS_CONTROL) > 0 &&
+                        has_several_rows_of_a_study(reader, sheet);
+    if (!has_arm_rows || count_groups_with_values(sheet, NULL) > 0) name_groups(sheet, reader->arena);
+    bool is_wide = count_groups_with_values(sheet, NULL) > 1;
+    bool names_pair = count_role(sheet, EVD_HOLDS_ARM) == 2 && count_role(sheet, EVD_HOLDS_ESTIMATE) > 0;
+    if (is_wide) take_arm_names(sheet);
+    EACH_COLUMN(column, sheet) {
+        if (column->role != EVD_HOLDS_ARM && column->role != EVD_HOLDS_IS_CONTROL) continue;
+        const struct evd_text key = key_of(&column->heading);
+        bool names_group = column->role == EVD_HOLDS_ARM && key.size_bytes > 0 && column->shape == EVD_SHAPE_TEXT;
+        if ((is_wide || names_pair) && names_group)
+            column->group = evd_sheet_group(sheet, key, reader->arena);
+        else if (is_wide || !has_arm_rows)
+            column->role = EVD_HOLDS_CHARACTERISTIC;
+    }
+}
+
+static struct evd_sheet_block *block_of(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet,
+                                        struct evd_text outcome, enum evd_score_type score) {
+    for (size_t at = 0; at < sheet->block_count; at++)
+        if (evd_text_equal_ignoring_case(sheet->blocks[at].outcome, outcome) && sheet->blocks[at].score == score)
+            return &sheet->blocks[at];
+    struct evd_sheet_block *block = EVD_SHEET_APPEND(reader, sheet->blocks, sheet->block_count);
+    block->outcome = outcome;
+    block->score = score;
+    return block;
+}
+
+static struct evd_text outcome_of(const struct evd_sheet_column *column) {
+    const struct evd_heading *heading = &column->heading;
+    return evd_text_cut(heading->rest.size_bytes > 0 ? heading->rest : heading->event, EVD_SHEET_NAME_BYTES);
+}
+
+/* Higher for a column that is more surely this block's. One that names no outcome serves every block. */
+static int fit(const struct evd_sheet_column *column, const struct evd_sheet_block *block) {
+    if (column->heading.score != 0 && column->heading.score != block->score) return 0;
+    int score = column->is_chosen ? 4 : column->heading.score == block->score;
+    if (column->heading.rest.size_bytes == 0) return 1 + score;
+    if (evd_text_equal_ignoring_case(outcome_of(column), block->outcome)) return 3 + score;
+    return column->is_chosen ? 1 : 0;
+}
+
+static void complete_block(const struct evd_result_sheet *sheet, struct evd_sheet_block *block) {
+    EACH_COLUMN(column, sheet) {
+        if (column->role < EVD_HOLDS_ARM || evd_holds_value(column->role)) continue;
+        const struct evd_sheet_column **slot = &block->columns[column->group][column->role];
+        int order = *slot == NULL ? fit(column, block) : fit(column, block) - fit(*slot, block);
+        /* The number analysed is preferred to the number randomised. */
+        if (order > 0 || (order == 0 && *slot != NULL && contains(column->name, "analy"))) *slot = column;
+    }
+}
+
+static bool is_complete(const struct evd_sheet_column *const *columns, enum evd_column_role value) {
+    const struct evd_sheet_column *column = columns[value];
+    bool has_size = columns[EVD_HOLDS_PARTICIPANTS] != NULL, has_spread = column->shape > EVD_SHAPE_NUMBER;
+    for (int role = EVD_HOLDS_NON_EVENTS; role < EVD_COLUMN_ROLES; role++)
+        has_spread |= columns[role] != NULL && goes_with((enum evd_column_role)role, value);
+    if (column->is_chosen) return true;
+    if (column->filled == 0) return false;
+    if (value == EVD_HOLDS_EVENTS) return has_size || (has_spread && column->shape != EVD_SHAPE_WITH_PERCENT);
+    if (value == EVD_HOLDS_TRUE_POSITIVES) return columns[EVD_HOLDS_FALSE_POSITIVES] != NULL;
+    if (value == EVD_HOLDS_CORRELATION) return has_size;
+    return has_spread;
+}
+
+static bool is_used(const struct evd_sheet_column *const *columns, enum evd_column_role role) {
+    for (int value = EVD_HOLDS_EVENTS; value <= EVD_HOLDS_TRUE_POSITIVES; value++) {
+        if (columns[value] == NULL) continue;
+        if (role == EVD_HOLDS_PARTICIPANTS || goes_with(role, (enum evd_column_role)value)) return true;
+        if (value == EVD_HOLDS_TRUE_POSITIVES && role >= EVD_HOLDS_FALSE_POSITIVES) return true;
+    }
+    return evd_holds_value(role) || role == EVD_HOLDS_ARM;
+}
+
+/* Removes the columns that make no result. False if none is left. */
+static bool prune_block(struct evd_sheet_block *block, bool is_wide) {
+    bool has_values = false;
+    for (size_t group = 0; group <= EVD_SHEET_GROUPS; group++) {
+        const struct evd_sheet_column **columns = block->columns[group];
+        for (int value = EVD_HOLDS_EVENTS; value <= EVD_HOLDS_TRUE_POSITIVES; value++) {
+            bool is_total = is_wide && group == 0 && is_arm_value((enum evd_column_role)value);
+            if (columns[value] != NULL && (is_total || !is_complete(columns, (enum evd_column_role)value)))
+                columns[value] = NULL;
+            has_values |= columns[value] != NULL;
+        }
+        for (int role = EVD_HOLDS_PARTICIPANTS; role < EVD_COLUMN_ROLES; role++)
+            if (!is_used(columns, (enum evd_column_role)role)) columns[role] = NULL;
+    }
+    return has_values;
+}
+
+static void find_blocks(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
+    enum { MOST_BLOCKS = 100 };
+    bool is_wide = count_groups_with_values(sheet, NULL) > 1;
+    EACH_COLUMN(column, sheet) {
+        if (!evd_holds_value(column->role) ||
+            !evd_sheet_has_room(reader, sheet->block_count, MOST_BLOCKS + 1, "outcomes in the headings of a sheet"))
+            continue;
+        struct evd_sheet_block *block = block_of(reader, sheet, outcome_of(column), column->heading.score);
+        const struct evd_sheet_column **slot = &block->columns[column->group][column->role];
+        if (*slot == NULL || (column->is_chosen && !(*slot)->is_chosen)) *slot = column;
+    }
+    size_t kept = 0;
+    for (size_t at = 0; at < sheet->block_count; at++) {
+        complete_block(sheet, &sheet->blocks[at]);
+        if (prune_block(&sheet->blocks[at], is_wide)) sheet->blocks[kept++] = sheet->blocks[at];
+    }
+    sheet->block_count = kept;
+}
+
+static bool is_in_block(const struct evd_result_sheet *sheet, const struct evd_sheet_column *column) {
+    for (size_t at = 0; at < sheet->block_count; at++)
+        if (sheet->blocks[at].columns[column->group][column->role] == column) return true;
+    return false;
+}
+
+void evd_sheet_group_columns(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
+    find_groups(reader, sheet);
+    evd_sheet_apply_choices(reader, sheet);
+    find_blocks(reader, sheet);
+    EACH_COLUMN(column, sheet)
+    if (column->is_chosen && column->group == 0 && sheet->by_role[column->role] == NULL)
+        sheet->by_role[column->role] = column;
+    EACH_COLUMN(column, sheet) {
+        bool is_single = column->role > EVD_HOLDS_IGNORE && column->role < EVD_HOLDS_BIAS_DOMAIN;
+        bool is_spare = is_single ? sheet->by_role[column->role] != NULL && sheet->by_role[column->role] != column
+                                  : column->role >= EVD_HOLDS_ARM && !is_in_block(sheet, column);
+        if (is_spare && !column->is_chosen) {
+            bool is_copy = equals(column->name, "resultArm");
+            column->role = column->filled == 0 || is_copy ? EVD_HOLDS_IGNORE : EVD_HOLDS_CHARACTERISTIC;
+            column->group = 0;
+        }
+        if (column->group == 0 && sheet->by_role[column->role] == NULL) sheet->by_role[column->role] = column;
+    }
+    sheet->has_bias = sheet->by_role[EVD_HOLDS_BIAS_DOMAIN] != NULL || sheet->by_role[EVD_HOLDS_BIAS_OVERALL] != NULL;
+}

@@ -1,0 +1,138 @@
+/* A cell is cut into numbers and symbols, and the sequence of those is looked up among the known shapes. */
+#include "formats/sheets/cell.h"
+
+#include "formats/scan.h"
+
+enum { MOST_SYMBOLS = 10, LONGEST_CELL_BYTES = 120, GROUP_DIGITS = 3 };
+
+struct scanner {
+    struct evd_text rest;
+    char symbols[MOST_SYMBOLS + 1]; /* n for a number, - between two limits, ~ for ±, and / ( % */
+    size_t symbol_count, number_count;
+    struct evd_sheet_cell cell;
+};
+
+bool evd_sheet_cell_is_missing(struct evd_text text) {
+    return is_listed(text, "|NR|N/R|N.R.|NA|N/A|N.A.|#N/A|<NA>|NaN|NULL|ND|n.d.|NE|.|-|--|–|—|?|missing|not reported|"
+                           "not available|not applicable|not estimable|not stated|no data");
+}
+
+static bool consume_any(struct evd_text *text, const char *words) {
+    for (struct evd_text rest = evd_text_from(words); rest.size_bytes > 0;) {
+        struct evd_text word = until(rest, "|");
+        if (evd_text_equal_ignoring_case(head(*text, word.size_bytes), word)) {
+            *text = tail(*text, word.size_bytes);
+            return true;
+        }
+        rest = tail(rest, word.size_bytes + 1);
+    }
+    return false;
+}
+
+#define SPACES " |" NO_BREAK_SPACE "|\xE2\x80\x89|\xE2\x80\xAF"
+#define DASHES "-|−|–|—|‐|‑"
+
+/* What follows the digits, separators and exponent at the start of a text. */
+static struct evd_text after_digits(struct evd_text text) {
+    for (;;) {
+        struct evd_text next = text = tail(text, span_digits(text));
+        bool continues = consume_any(&next, ".|,|'|’|·")
+                             ? is_digit(char_at(next, 0))
+                             : consume_any(&next, SPACES) && span_digits(next) == GROUP_DIGITS;
+        if (!continues) break;
+        text = next;
+    }
+    struct evd_text exponent = text;
+    return consume_any(&exponent, "e-|e+|e") && is_digit(char_at(exponent, 0)) ? tail(exponent, span_digits(exponent))
+                                                                               : text;
+}
+
+/* In `0.6,1.1` and `0.6,1`, the comma separates two numbers. In `1.234,5` it does not. */
+static struct evd_text before_list_comma(struct evd_text number) {
+    size_t comma = find_any(number, ",");
+    if (comma == number.size_bytes || !contains(number, ".")) return number;
+    struct evd_text left = head(number, comma), right = tail(number, comma + 1);
+    bool is_grouped = contains(left, ".")
+                          ? !contains(right, ".") && char_at(left, left.size_bytes - 1 - GROUP_DIGITS) == '.'
+                          : span_digits(right) == GROUP_DIGITS;
+    return is_grouped ? number : left;
+}
+
+static char last_symbol(const struct scanner *scanner) {
+    if (scanner->symbol_count == 0) return '\0';
+    return scanner->symbols[scanner->symbol_count - 1];
+}
+
+static bool take_number(struct scanner *scanner) {
+    struct evd_text digits = scanner->rest;
+    if (last_symbol(scanner) != 'n' && consume_any(&digits, "+|-|−|–")) (void)consume_any(&digits, SPACES);
+    bool starts_with_mark = begins(digits, ".") || (begins(digits, ",") && scanner->symbol_count == 0);
+    if (!is_digit(char_at(digits, starts_with_mark)) || scanner->number_count == EVD_CELL_NUMBERS) return false;
+    struct evd_text number =
+        before_list_comma(head(scanner->rest, scanner->rest.size_bytes - after_digits(digits).size_bytes));
+    scanner->cell.numbers[scanner->number_count++] = number;
+    scanner->rest = tail(scanner->rest, number.size_bytes);
+    return true;
+}
+
+/* `(-3 -1)` may end at 1 or at -1. */
+static bool is_unclear_dash(const struct scanner *scanner) {
+    struct evd_text rest = scanner->rest;
+    if (last_symbol(scanner) != 'n') return false;
+    struct evd_text lower = scanner->cell.numbers[scanner->number_count - 1];
+    return consume_any(&lower, DASHES) && consume_any(&rest, SPACES) && consume_any(&rest, DASHES) &&
+           is_digit(char_at(rest, 0));
+}
+
+static bool take_label(struct scanner *scanner) {
+    static const struct {
+        const char *words;
+        enum evd_column_role says;
+    } labels[] = {{"95% CI|95%CI|95 % CI|95%-CI|CI 95%|CI", EVD_HOLDS_INTERVAL},
+                  {"SD", EVD_HOLDS_SD},
+                  {"SEM|SE", EVD_HOLDS_SE},
+                  {"IQR", EVD_HOLDS_QUARTILES},
+                  {"range", EVD_HOLDS_RANGE}};
+    for (size_t i = 0; i < sizeof labels / sizeof *labels; i++) {
+        if (!consume_any(&scanner->rest, labels[i].words)) continue;
+        scanner->cell.says = labels[i].says;
+        (void)consume_any(&scanner->rest, ",");
+        return true;
+    }
+    return false;
+}
+
+/* A space for what carries no meaning, and ? for what is not understood. */
+static char take_symbol(struct scanner *scanner) {
+    struct evd_text *rest = &scanner->rest;
+    if (is_unclear_dash(scanner)) return '?';
+    if (consume_any(rest, SPACES "|\n|\r|\t|)|]|=|:|*|†|‡") || take_label(scanner)) return ' ';
+    if (consume_any(rest, "±|+/-|+/−|+-")) return '~';
+    if (take_number(scanner)) return 'n';
+    if (consume_any(rest, "(|[")) return '(';
+    if (consume_any(rest, "/|out of|of")) return '/';
+    if (consume_any(rest, DASHES "|to|,|;|~")) return '-';
+    return consume(rest, "%") ? '%' : '?';
+}
+
+struct evd_sheet_cell evd_sheet_cell_parse(struct evd_text text) {
+    static const char *const shapes[EVD_SHAPES] = {[EVD_SHAPE_NUMBER] = "n",
+                                                   [EVD_SHAPE_FRACTION] = "n/n|n/n(n%|n/n(n",
+                                                   [EVD_SHAPE_WITH_PERCENT] = "n(n%",
+                                                   [EVD_SHAPE_WITH_SPREAD] = "n(n|n~n|n(~n",
+                                                   [EVD_SHAPE_WITH_INTERVAL] = "n(n-n",
+                                                   [EVD_SHAPE_INTERVAL] = "n-n|(n-n"};
+    struct scanner scanner = {.rest = text};
+    if (evd_sheet_cell_is_missing(text)) return (struct evd_sheet_cell){.shape = EVD_SHAPE_MISSING};
+    while (scanner.rest.size_bytes > 0) {
+        char symbol = take_symbol(&scanner);
+        if (symbol == '?' || scanner.symbol_count == MOST_SYMBOLS || text.size_bytes > LONGEST_CELL_BYTES)
+            return (struct evd_sheet_cell){.shape = EVD_SHAPE_TEXT};
+        if (symbol != ' ') scanner.symbols[scanner.symbol_count++] = symbol;
+    }
+    for (int shape = EVD_SHAPE_NUMBER; shape < EVD_SHAPES; shape++) {
+        scanner.cell.shape = (enum evd_shape)shape;
+        if (is_listed(evd_text_from(scanner.symbols), shapes[shape])) return scanner.cell;
+    }
+    return (struct evd_sheet_cell){.shape = EVD_SHAPE_TEXT};
+}

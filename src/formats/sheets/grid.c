@@ -1,0 +1,103 @@
+/* Loads every visible sheet into memory, because a column's meaning depends on all its cells. */
+#include "formats/sheets/sheets.h"
+#include "formats/table_private.h"
+
+enum { SAMPLED_ROWS = 40, CELL_BYTES = 60000 };
+
+struct loader {
+    struct evd_sheet_reader *reader;
+    struct evd_table *table;
+    size_t rows, cells, columns, text_bytes;
+};
+
+/* The delimiter that gives one row the most known headings, and failing that the most cells. */
+static size_t choose_delimiter(const struct loader *loader) {
+    struct evd_table *table = loader->table;
+    size_t best = 0, best_score = 0;
+    for (size_t layout = 0; layout < strlen(EVD_TABLE_DELIMITERS); layout++) {
+        evd_table_start_layout(table, layout);
+        for (size_t i = 0; i < SAMPLED_ROWS && evd_table_read_row(table); i++) {
+            size_t count = table->width < table->options.max_columns ? table->width : table->options.max_columns;
+            size_t known = count < 2 ? 0 : evd_sheet_count_headings(table->cells, count, loader->reader->arena);
+            size_t score = known * (EVD_LIMIT_IMPORT_COLUMNS + 1) + count;
+            if (score <= best_score) continue;
+            best = layout;
+            best_score = score;
+        }
+        table->source->failed = false; /* a wrong delimiter causes quoting errors; real ones recur */
+    }
+    return best;
+}
+
+static void fill_merged_cells(struct evd_table *table) {
+    table->header.count = table->options.max_columns;
+    while (table->count < table->header.count)
+        table->cells[table->count++] = (struct evd_table_cell){.text = EVD_TEXT("")};
+    evd_merged_cells_fill(table);
+    table->header.count = 0;
+    for (size_t at = table->width; at < table->options.max_columns; at++)
+        if (table->cells[at].text.size_bytes > 0) table->width = at + 1;
+}
+
+static bool add_row(struct loader *loader, struct evd_result_sheet *sheet) {
+    struct evd_sheet_reader *reader = loader->reader;
+    struct evd_table *table = loader->table;
+    if (table->width > table->options.max_columns)
+        return evd_source_fail(table->source, EVD_ERROR_TOO_MANY_COLUMNS, (struct evd_table_place){.row = table->row},
+                               table->options.max_columns);
+    if (table->merged != NULL) fill_merged_cells(table);
+    if (table->width > sheet->column_count) {
+        loader->columns += table->width - sheet->column_count;
+        sheet->column_count = table->width;
+    }
+    loader->cells += table->width;
+    for (size_t i = 0; i < table->width; i++)
+        loader->text_bytes += table->cells[i].text.size_bytes;
+    if (!evd_sheet_has_room(reader, loader->rows++, EVD_SHEET_ROWS, "rows") ||
+        !evd_sheet_has_room(reader, loader->cells - 1, EVD_SHEET_CELLS, "cells") ||
+        !evd_sheet_has_room(reader, loader->columns - 1, EVD_SHEET_COLUMNS, "columns in all its sheets") ||
+        !evd_sheet_has_room(reader, loader->text_bytes - 1, EVD_IMPORTED_FILE_BYTES, "bytes of text"))
+        return false;
+    struct evd_sheet_row *row = EVD_SHEET_APPEND(reader, sheet->rows, sheet->row_count);
+    row->number = table->row;
+    row->count = table->width;
+    row->cells = evd_arena_copy(reader->arena, table->cells, row->count * sizeof *row->cells);
+    for (size_t i = 0; i < row->count; i++) {
+        struct evd_text text = strip(row->cells[i].text);
+        row->cells[i].text = text.size_bytes == 0 ? EVD_TEXT("") : evd_text_copy(reader->arena, text);
+        row->filled += text.size_bytes > 0;
+    }
+    return true;
+}
+
+static void add_sheet(struct loader *loader, size_t layout, struct evd_text name) {
+    struct evd_sheet_reader *reader = loader->reader;
+    struct evd_result_sheet sheet = {.name = name};
+    evd_table_start_layout(loader->table, layout);
+    while (evd_table_read_row(loader->table) && add_row(loader, &sheet)) {
+    }
+    if (sheet.row_count > 0) *EVD_SHEET_APPEND(reader, reader->sheets, reader->sheet_count) = sheet;
+}
+
+void evd_sheet_load(struct evd_sheet_reader *reader) {
+    const struct evd_table_options options = {.max_cell_bytes = CELL_BYTES,
+                                              .max_inflated_bytes = EVD_IMPORTED_INFLATED_BYTES};
+    struct loader loader = {.reader = reader, .table = evd_table_new(reader->source, &options)};
+    if (reader->source->failed) return;
+    if (loader.table->workbook == NULL) {
+        add_sheet(&loader, choose_delimiter(&loader), EVD_TEXT(""));
+        return;
+    }
+    const struct evd_sheet *sheet;
+    for (size_t i = 0; !reader->source->failed && (sheet = evd_workbook_sheet(loader.table->workbook, i)) != NULL;
+         i++) {
+        if (sheet->path.size_bytes == 0) continue;
+        if (sheet->is_hidden) {
+            evd_sheet_omit(reader, &(struct evd_result_sheet){.name = sheet->name}, NULL, "The sheet is hidden.");
+            continue;
+        }
+        loader.table->merged = NULL;
+        evd_workbook_read_merged(loader.table, i);
+        add_sheet(&loader, i, sheet->name);
+    }
+}

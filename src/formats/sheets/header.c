@@ -1,0 +1,146 @@
+/* Finds the rows of headings, below any title, and joins them into one name for each column. */
+#include "formats/sheets/sheets.h"
+
+#include <assert.h>
+
+enum { SEARCHED_ROWS = 40, MOST_HEADER_ROWS = 3, HEADING_BYTES = 200 };
+
+struct row_summary {
+    size_t known, numbers, sides, data; /* its cells: known headings, names of numbers, names of arms, and numbers */
+};
+
+static struct row_summary summarise(const struct evd_table_cell *cells, size_t count, struct evd_arena *arena) {
+    struct row_summary summary = {0};
+    const struct evd_arena_mark mark = evd_arena_mark(arena);
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_text text = strip(cells[i].text);
+        if (text.size_bytes == 0 || text.size_bytes > HEADING_BYTES) continue;
+        if (evd_sheet_cell_parse(text).shape > EVD_SHAPE_TEXT || evd_sheet_judgement(text).size_bytes > 0) {
+            summary.data++;
+            continue;
+        }
+        const struct evd_heading heading = evd_heading_read(text, (struct evd_heading_context){0}, arena);
+        summary.known += evd_heading_is_known(&heading);
+        summary.numbers += heading.numbers != 0 && heading.rest.size_bytes == 0;
+        summary.sides += heading.side != EVD_SIDE_NONE && heading.rest.size_bytes == 0;
+    }
+    evd_arena_rewind(arena, mark);
+    return summary;
+}
+
+size_t evd_sheet_count_headings(const struct evd_table_cell *cells, size_t count, struct evd_arena *arena) {
+    return summarise(cells, count, arena).known;
+}
+
+static struct row_summary summary_at(const struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
+                                     size_t at) {
+    return summarise(sheet->rows[at].cells, sheet->rows[at].count, reader->arena);
+}
+
+static struct evd_text text_at(const struct evd_sheet_row *row, size_t at) {
+    return at < row->count ? row->cells[at].text : EVD_TEXT("");
+}
+
+/* Data can have known words too, such as "Control". So a later row must be clearly better. */
+static size_t find_main_row(const struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet) {
+    size_t best = sheet->row_count, best_known = 0;
+    for (size_t at = 0; at < SEARCHED_ROWS && at + 1 < sheet->row_count; at++) {
+        const struct row_summary summary = summary_at(reader, sheet, at);
+        if (best_known > 0 && summary.data > 1) break;
+        if (sheet->rows[at].filled < 2 || summary.known <= best_known || summary.data > summary.known) continue;
+        best = at;
+        best_known = summary.known;
+    }
+    return best;
+}
+
+static bool has_repeats(const struct evd_sheet_row *row) {
+    for (size_t i = 0; i < row->count; i++)
+        for (size_t at = 0; at < i && row->cells[i].text.size_bytes > 0; at++)
+            if (evd_text_equal_ignoring_case(row->cells[i].text, row->cells[at].text)) return true;
+    return false;
+}
+
+/* Is the row at `at` part of the header that continues in the next one, rather than a title? */
+static bool is_upper_row(const struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet, size_t at) {
+    const struct evd_sheet_row *row = &sheet->rows[at], *below = row + 1;
+    const struct row_summary summary = summary_at(reader, sheet, at);
+    if (row->number + 1 != below->number || summary.data > 0 || (row->filled == 1 && row->count == 1)) return false;
+    bool fills_gap = false;
+    for (size_t i = 0; i < row->count; i++)
+        fills_gap |= row->cells[i].text.size_bytes > 0 && text_at(below, i).size_bytes == 0;
+    return summary.sides > 0 || has_repeats(below) || (fills_gap && summary.known > 0);
+}
+
+static bool is_lower_row(const struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet, size_t at) {
+    const struct row_summary summary = summary_at(reader, sheet, at);
+    return summary.data == 0 && summary.numbers + summary.sides >= 2 &&
+           2 * (summary.numbers + summary.sides) >= sheet->rows[at].filled;
+}
+
+/* A heading also covers the empty cells to its right, as long as the columns below them are numbers or arms. */
+static void prefix_row(const struct evd_sheet_reader *reader, struct evd_result_sheet *sheet,
+                       const struct evd_sheet_row *row) {
+    struct evd_text cover = EVD_TEXT("");
+    for (size_t i = 0; i < sheet->column_count; i++) {
+        struct evd_sheet_column *column = &sheet->columns[i];
+        const struct evd_heading below = evd_heading_read(column->name, (struct evd_heading_context){0}, reader->arena);
+        bool is_result = below.numbers != 0 || below.names_arm || below.is_percent;
+        if (text_at(row, i).size_bytes > 0 || !is_result) cover = evd_text_cut(text_at(row, i), HEADING_BYTES);
+        if (cover.size_bytes == 0 || below.role != 0 || evd_text_equal(cover, column->name)) continue;
+        column->name = strip(evd_text_print(reader->arena, EVD_TEXT_FMT " " EVD_TEXT_FMT, EVD_TEXT_ARG(cover),
+                                            EVD_TEXT_ARG(column->name)));
+        if (!is_result && column->name.size_bytes == cover.size_bytes) cover = EVD_TEXT("");
+    }
+}
+
+static void read_headings(const struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
+    struct evd_heading_context context = {0};
+    for (size_t i = 0; i < sheet->column_count; i++) {
+        const struct evd_heading heading =
+            evd_heading_read(sheet->columns[i].name, (struct evd_heading_context){0}, reader->arena);
+        context.has_metafor_table |= equals(sheet->columns[i].name, "ai");
+        context.has_numbered_control |= heading.side == EVD_SIDE_CONTROL && heading.digit.size_bytes > 0;
+    }
+    for (size_t i = 0; i < sheet->column_count; i++)
+        sheet->columns[i].heading = evd_heading_read(sheet->columns[i].name, context, reader->arena);
+}
+
+static void count_shapes(const struct evd_result_sheet *sheet, struct evd_sheet_column *column) {
+    const struct evd_sheet_row *header = &sheet->rows[sheet->first_data_row - 1];
+    for (size_t at = sheet->first_data_row; at < sheet->row_count; at++) {
+        const struct evd_text text = evd_sheet_text(&sheet->rows[at], column);
+        if (sheet->rows[at].filled < 2 || evd_text_equal(text, evd_sheet_text(header, column))) continue;
+        enum evd_shape shape = evd_sheet_cell_parse(text).shape;
+        column->shapes[shape]++;
+        column->filled += shape != EVD_SHAPE_MISSING;
+    }
+    size_t most = 0;
+    for (int shape = EVD_SHAPE_NUMBER; shape < EVD_SHAPES; shape++) {
+        if (column->shapes[shape] == 0 || column->shapes[shape] < most) continue;
+        most = column->shapes[shape];
+        column->shape = (enum evd_shape)shape;
+    }
+    if (2 * column->shapes[EVD_SHAPE_TEXT] > column->filled) column->shape = EVD_SHAPE_TEXT;
+}
+
+bool evd_sheet_find_header(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
+    size_t first = find_main_row(reader, sheet), last = first;
+    if (first == sheet->row_count) return false;
+    while (last - first + 1 < MOST_HEADER_ROWS && last + 2 < sheet->row_count && is_lower_row(reader, sheet, last + 1))
+        last++;
+    while (last - first + 1 < MOST_HEADER_ROWS && first > 0 && is_upper_row(reader, sheet, first - 1))
+        first--;
+    sheet->first_data_row = last + 1;
+    assert(sheet->first_data_row < sheet->row_count);
+    sheet->columns = EVD_NEW_ARRAY(reader->arena, struct evd_sheet_column, sheet->column_count);
+    for (size_t i = 0; i < sheet->column_count; i++)
+        sheet->columns[i] = (struct evd_sheet_column){
+            .index = i, .name = evd_text_cut(text_at(&sheet->rows[last], i), HEADING_BYTES), .item = EVD_IMPORTED_NONE};
+    for (size_t at = last; at > first; at--)
+        prefix_row(reader, sheet, &sheet->rows[at - 1]);
+    read_headings(reader, sheet);
+    for (size_t i = 0; i < sheet->column_count; i++)
+        count_shapes(sheet, &sheet->columns[i]);
+    return true;
+}

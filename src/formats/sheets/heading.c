@@ -1,0 +1,285 @@
+#include "formats/sheets/heading.h"
+
+#include "evidenced/base/buffer.h"
+#include "formats/scan.h"
+
+enum { MOST_WORDS = 24, JOINED_WORDS = 5, JOINED_BYTES = 40 };
+
+enum flag {
+    FILLER = 1 << 0,
+    LOG = 1 << 1,
+    ANALYSIS_SCALE = 1 << 2,
+    PERCENT = 1 << 3,
+    ARM = 1 << 4,
+    SAMPLE = 1 << 5,
+    EVENT = 1 << 6,
+    CHANGE = 1 << 7,
+    FINAL = 1 << 8,
+    ALONE = 1 << 9 /* only as the whole heading */
+};
+
+/* Words are in lower case, and those of a phrase are joined. */
+struct term {
+    const char *words;
+    enum evd_column_role role;
+    enum evd_side side;
+    enum evd_effect_measure measure;
+    unsigned flags;
+};
+
+#define T .side = EVD_SIDE_TREATMENT
+#define C .side = EVD_SIDE_CONTROL
+
+// NOLINTBEGIN(bugprone-suspicious-missing-comma): long lists are wrapped
+static const struct term terms[] = {
+    {"study|studies|studyid|studyname|studylabel|studlab|slab|studyorsubgroup|trial|trialname|trialid|label|acronym|"
+     "authoryear|authorandyear|authorsyear|firstauthoryear|firstauthorandyear|studyyear|studyauthoryear|citation|"
+     "reference|ref|paper|article|source|name|id|studyidentifier|studyref|estudo|estudio|studie|etude",
+     .role = EVD_HOLDS_STUDY, .flags = ALONE},
+    {"author|authors|firstauthor|1stauthor|authorname|leadauthor|studyauthor|autor|autores|auteur",
+     .role = EVD_HOLDS_AUTHOR, .flags = ALONE},
+    {"year|yr|pubyear|publicationyear|yearofpublication|yearpublished|yearofstudy|ano|jahr", .role = EVD_HOLDS_YEAR,
+     .flags = ALONE},
+    {"title|articletitle|studytitle|papertitle", .role = EVD_HOLDS_TITLE, .flags = ALONE},
+    {"journal", .role = EVD_HOLDS_JOURNAL, .flags = ALONE},
+    {"doi", .role = EVD_HOLDS_DOI, .flags = ALONE},
+    {"pmid|pubmedid", .role = EVD_HOLDS_PMID, .flags = ALONE},
+    {"design|studydesign", .role = EVD_HOLDS_DESIGN, .flags = ALONE},
+    {"clustersize|averageclustersize", .role = EVD_HOLDS_CLUSTER_SIZE, .flags = ALONE},
+    {"icc", .role = EVD_HOLDS_ICC, .flags = ALONE},
+    {"outcome|outcomes|outcomename|outclab|endpoint|outcomemeasure", .role = EVD_HOLDS_OUTCOME, .flags = ALONE},
+    {"time|timepoint|timepoints|visit", .role = EVD_HOLDS_TIME, .flags = ALONE},
+    {"unit|units|unitorscale", .role = EVD_HOLDS_UNIT, .flags = ALONE},
+    {"direction|directionofbenefit|better", .role = EVD_HOLDS_DIRECTION, .flags = ALONE},
+    {"score|scoretype", .role = EVD_HOLDS_SCORE, .flags = ALONE},
+    {"measure|effectmeasure|estimatetype|typeofestimate|effecttype|estype|sm|metric", .role = EVD_HOLDS_MEASURE,
+     .flags = ALONE},
+    {"cilevel|confidencelevel", .role = EVD_HOLDS_CI_LEVEL, .flags = ALONE},
+    {"iscontrol|isthisthecontrolarm", .role = EVD_HOLDS_IS_CONTROL, .flags = ALONE},
+    {"format|reportedas|resultarm", .role = EVD_HOLDS_IGNORE, .flags = ALONE},
+
+    /* metafor, meta and the books on them. */
+    {"ai|tpos|x1i|xti|xt|ee|rt|evt", .role = EVD_HOLDS_EVENTS, T},
+    {"cpos|x2i|xci|xc|ec|rc|evc", .role = EVD_HOLDS_EVENTS, C},
+    {"bi|tneg", .role = EVD_HOLDS_NON_EVENTS, T},
+    {"di|cneg", .role = EVD_HOLDS_NON_EVENTS, C},
+    {"n1i|nti|nei|nt|ne", .role = EVD_HOLDS_PARTICIPANTS, T},
+    {"n2i|nci|nc", .role = EVD_HOLDS_PARTICIPANTS, C},
+    {"m1i|mt|me|meant|meane", .role = EVD_HOLDS_MEAN, T},
+    {"m2i|mc|meanc", .role = EVD_HOLDS_MEAN, C},
+    {"sd1i|sdt|sde", .role = EVD_HOLDS_SD, T},
+    {"sd2i|sdc|sc", .role = EVD_HOLDS_SD, C},
+    {"t1i|timee", .role = EVD_HOLDS_PERSON_TIME, T},
+    {"t2i|timec", .role = EVD_HOLDS_PERSON_TIME, C},
+    {"yi|te", .role = EVD_HOLDS_ESTIMATE, .flags = ANALYSIS_SCALE},
+
+    {"events|event|cases|case|xi|x|nevents|ncases|positive|pos|ev|eventcount", .role = EVD_HOLDS_EVENTS},
+    {"deaths|death|died|dead|responders|resp|successes|failures|dropouts|relapses|infections", .role = EVD_HOLDS_EVENTS,
+     .flags = EVENT},
+    {"nonevents|nonevent|noevent|noevents|withoutevent|withoutevents|noncases|nonresponders|negative|neg",
+     .role = EVD_HOLDS_NON_EVENTS},
+    {"n|ni|total|totals|tot|participants|patients|subjects|samplesize|size|sample|number|num|no|randomised|randomized|"
+     "analysed|analyzed|denominator",
+     .role = EVD_HOLDS_PARTICIPANTS},
+    {"persontime|personyears|patientyears|persondays|personmonths|pyears|pyrs|py|ti", .role = EVD_HOLDS_PERSON_TIME},
+    {"mean|means|m|mi|y|average|avg", .role = EVD_HOLDS_MEAN},
+    {"sd|sdi|s|std|stdev|stddev|standarddeviation", .role = EVD_HOLDS_SD},
+    {"se|sei|sem|sete|stderr|stderror|standarderror", .role = EVD_HOLDS_SE},
+    {"selog|seln|selnor|selogor|selnhr|seloghr|selnrr|selogrr", .role = EVD_HOLDS_SE, .flags = LOG},
+    {"spread|dispersion|error|variability", .role = EVD_HOLDS_SPREAD},
+    {"variance|var|vi|v", .role = EVD_HOLDS_VARIANCE},
+    {"lower|low|lo|lb|ll|lcl|lci|cil|cilow|cilower|lowerci|cistart|cimin|l95", .role = EVD_HOLDS_LOWER},
+    {"upper|high|hi|up|ub|ul|ucl|uci|ciu|cihigh|ciupper|upperci|ciend|cimax|u95", .role = EVD_HOLDS_UPPER},
+    {"ci|confidenceinterval|conf|confint", .role = EVD_HOLDS_INTERVAL},
+    {"median|med", .role = EVD_HOLDS_MEDIAN},
+    {"q1|p25|firstquartile|lowerquartile", .role = EVD_HOLDS_Q1},
+    {"q3|p75|thirdquartile|upperquartile", .role = EVD_HOLDS_Q3},
+    {"iqr|interquartilerange|q1q3", .role = EVD_HOLDS_QUARTILES},
+    {"min|minimum", .role = EVD_HOLDS_MINIMUM},
+    {"max|maximum", .role = EVD_HOLDS_MAXIMUM},
+    {"range|minmax", .role = EVD_HOLDS_RANGE},
+    {"r|ri|cor|corr|correlation", .role = EVD_HOLDS_CORRELATION},
+    {"tp|truepositive|truepositives", .role = EVD_HOLDS_TRUE_POSITIVES},
+    {"fp|falsepositive|falsepositives", .role = EVD_HOLDS_FALSE_POSITIVES},
+    {"fn|falsenegative|falsenegatives", .role = EVD_HOLDS_FALSE_NEGATIVES},
+    {"tn|truenegative|truenegatives", .role = EVD_HOLDS_TRUE_NEGATIVES},
+
+    {"estimate|est|effect|effectsize|es|pointestimate", .role = EVD_HOLDS_ESTIMATE},
+    {"or|aor|oddsratio", .role = EVD_HOLDS_ESTIMATE, .measure = EVD_EFFECT_OR},
+    {"rr|riskratio|relativerisk", .role = EVD_HOLDS_ESTIMATE, .measure = EVD_EFFECT_RR},
+    {"hr|ahr|hazardratio", .role = EVD_HOLDS_ESTIMATE, .measure = EVD_EFFECT_HR},
+    {"irr|rateratio|incidencerateratio", .role = EVD_HOLDS_ESTIMATE, .measure = EVD_EFFECT_IRR},
+    {"rd|riskdifference", .role = EVD_HOLDS_ESTIMATE, .measure = EVD_EFFECT_RD},
+    {"md|wmd|meandifference|meandiff", .role = EVD_HOLDS_ESTIMATE, .measure = EVD_EFFECT_MD},
+    {"smd|hedgesg|hedgessg|cohensd|cohend|stdmeandifference|standardisedmeandifference|standardizedmeandifference",
+     .role = EVD_HOLDS_ESTIMATE, .measure = EVD_EFFECT_SMD},
+    {"g|d", .role = EVD_HOLDS_ESTIMATE, .measure = EVD_EFFECT_SMD, .flags = ALONE},
+    {"logor|lnor", .role = EVD_HOLDS_ESTIMATE, .measure = EVD_EFFECT_OR, .flags = LOG},
+    {"logrr|lnrr", .role = EVD_HOLDS_ESTIMATE, .measure = EVD_EFFECT_RR, .flags = LOG},
+    {"loghr|lnhr", .role = EVD_HOLDS_ESTIMATE, .measure = EVD_EFFECT_HR, .flags = LOG},
+    {"log|ln", .flags = LOG},
+
+    {"treatment|treat|treated|trt|tx|t|intervention|interv|int|i|ig|experimental|exp|e|eg|active|exposed", T,
+     .flags = ARM},
+    {"control|controls|ctrl|ctl|cont|con|c|cg|comparator|comparison|comp|unexposed|nonexposed", C, .flags = ARM},
+    {"placebo|plac|pbo|sham", C, .flags = ARM},
+    {"arm|arms|armname|group|groupname|grp|drug|condition|regimen", .flags = ARM},
+    {"percent|percentage|pct|perc|prop|proportion|rate|p|pvalue|weight", .flags = PERCENT},
+    {"age|sex|gender|male|males|female|females|men|women|mf|fm|baseline|pre|pretest|duration|dose|followup|sessions",
+     .flags = SAMPLE},
+    {"change|changefrombaseline|delta", .flags = CHANGE},
+    {"post|posttest|final|postintervention|posttreatment", .flags = FINAL},
+    {"of|in|the|with|for|and|limit|bound|value|count|95", .flags = FILLER},
+};
+// NOLINTEND(bugprone-suspicious-missing-comma)
+
+static const struct term control_events = {"ci", .role = EVD_HOLDS_EVENTS, C};
+
+struct words {
+    struct evd_text items[MOST_WORDS];
+    size_t count;
+};
+
+static bool is_lower(char c) {
+    return c >= 'a' && c <= 'z';
+}
+
+/* Bytes of other scripts count as letters, except in the punctuation and signs that headings have. */
+static size_t separator_bytes(struct evd_text text) {
+    if (begins(text, "\xC2")) return 2;
+    if (begins(text, "\xE2\x80") || begins(text, "\xE2\x88") || begins(text, "\xEF\xBC")) return 3;
+    char c = char_at(text, 0);
+    return !is_letter(c) && !is_digit(c) && (c & 0x80) == 0;
+}
+
+/* `meanCtrl`, `SDPain` and `n1` have two words each. */
+static bool starts_word(struct evd_text text, size_t at) {
+    char before = text.bytes[at - 1], c = text.bytes[at];
+    return is_digit(before) != is_digit(c) || (is_lower(before) && is_upper(c)) ||
+           (is_upper(before) && is_upper(c) && is_lower(char_at(text, at + 1)) && is_lower(char_at(text, at + 2)));
+}
+
+/* None if there are too many: that is a sentence. */
+static struct words split(struct evd_text text) {
+    struct words words = {.count = 0};
+    while (text.size_bytes > 0) {
+        size_t size = separator_bytes(text);
+        if (size == 0) {
+            if (words.count == MOST_WORDS) return (struct words){.count = 0};
+            for (size = 1;
+                 size < text.size_bytes && separator_bytes(tail(text, size)) == 0 && !starts_word(text, size);)
+                size++;
+            words.items[words.count++] = head(text, size);
+        }
+        text = tail(text, size);
+    }
+    return words;
+}
+
+static const struct term *find_term(const struct words *words, size_t from, size_t count) {
+    char joined[JOINED_BYTES];
+    size_t size = 0;
+    for (size_t i = from; i < from + count; i++) {
+        if (size + words->items[i].size_bytes > sizeof joined) return NULL;
+        memcpy(joined + size, words->items[i].bytes, words->items[i].size_bytes);
+        size += words->items[i].size_bytes;
+    }
+    for (size_t i = 0; i < sizeof terms / sizeof *terms; i++)
+        if ((count == words->count || !(terms[i].flags & ALONE)) &&
+            is_listed((struct evd_text){joined, size}, terms[i].words))
+            return &terms[i];
+    return NULL;
+}
+
+/* The longest phrase that starts here. Moves on by one word if there is none. */
+static const struct term *take_term(const struct words *words, size_t *at) {
+    size_t count = words->count - *at < JOINED_WORDS ? words->count - *at : JOINED_WORDS;
+    for (; count > 0; count--) {
+        const struct term *term = find_term(words, *at, count);
+        if (term == NULL) continue;
+        *at += count;
+        return term;
+    }
+    ++*at;
+    return NULL;
+}
+
+static void apply(struct evd_heading *heading, const struct term *term, struct evd_text word) {
+    if (evd_holds_number(term->role))
+        heading->numbers |= EVD_COLUMN_BIT(term->role);
+    else if (term->role != 0)
+        heading->role = term->role;
+    if (term->side != EVD_SIDE_NONE && heading->side != EVD_SIDE_CONTROL) heading->side = term->side;
+    if (term->measure != 0) heading->measure = term->measure;
+    if (term->flags & EVENT) heading->event = word;
+    if (term->flags & CHANGE) heading->score = EVD_SCORE_CHANGE;
+    if (term->flags & FINAL && heading->score == 0) heading->score = EVD_SCORE_FINAL;
+    heading->is_log |= (term->flags & LOG) != 0;
+    heading->is_analysis_scale |= (term->flags & ANALYSIS_SCALE) != 0;
+    heading->is_percent |= (term->flags & PERCENT) != 0;
+    heading->names_arm |= (term->flags & ARM) != 0;
+    heading->describes_sample |= (term->flags & SAMPLE) != 0;
+}
+
+static bool is_about_bias(const struct words *words) {
+    static const char *const stems[] = {"domain",   "bias",    "rob",     "random",    "sequence",
+                                        "alloc",    "conceal", "blind",   "attrit",    "incompl",
+                                        "select",   "report",  "deviat",  "missing",   "measurem",
+                                        "confound", "classif", "overall", "performan", "detection"};
+    for (size_t i = 0; i < words->count; i++)
+        for (size_t at = 0; at < sizeof stems / sizeof *stems; at++)
+            if (begins(words->items[i], stems[at])) return true;
+    return words->count > 1 && equals(words->items[0], "d") && is_digit(words->items[1].bytes[0]);
+}
+
+/* "Death or stroke" names no odds ratio. */
+static bool is_prose(const struct words *words, size_t at) {
+    struct evd_text word = words->items[at];
+    return at > 0 && at + 1 < words->count && evd_text_equal(word, EVD_TEXT("or")) && word.bytes[-1] == ' ';
+}
+
+/* As "of" does in "Length of stay". */
+static bool links_phrase(const struct words *words, size_t at, const struct term *term) {
+    return term->flags == FILLER && !is_digit(words->items[at].bytes[0]) && at + 1 < words->count &&
+           find_term(words, at + 1, 1) == NULL;
+}
+
+static bool numbers_arm(const struct words *words, size_t at) {
+    struct evd_text word = words->items[at];
+    return word.size_bytes == 1 && is_digit(word.bytes[0]) && at > 0 &&
+           (at + 1 == words->count ||
+            !is_listed(words->items[at + 1],
+                       "h|hours|d|day|days|w|wk|wks|week|weeks|mo|month|months|y|yr|year|years|mg|c"));
+}
+
+struct evd_heading evd_heading_read(struct evd_text text, struct evd_heading_context context, struct evd_arena *arena) {
+    const struct words words = split(text);
+    struct evd_heading heading = {.is_percent = contains(text, "%"), .is_about_bias = is_about_bias(&words)};
+    struct evd_buffer rest = {.arena = arena};
+    const char *rest_end = NULL;
+    for (size_t at = 0; at < words.count;) {
+        size_t from = at;
+        struct evd_text word = words.items[at];
+        const struct term *term = take_term(&words, &at);
+        if (context.has_metafor_table && equals(text, "ci")) term = &control_events;
+        if (at == from + 1 && is_prose(&words, from)) term = NULL;
+        if (term != NULL) apply(&heading, term, word);
+        if (term != NULL && !(rest_end != NULL && links_phrase(&words, from, term))) continue;
+        if (is_listed(word, "80|90|99") && (contains(text, "%") || contains(text, "ci"))) {
+            heading.level = word;
+        } else if (!context.has_numbered_control && heading.digit.size_bytes == 0 && numbers_arm(&words, from)) {
+            heading.digit = word;
+        } else {
+            bool is_joined = word.bytes == rest_end || (word.bytes - 1 == rest_end && *rest_end == '-');
+            if (rest_end != NULL && word.bytes != rest_end) evd_buffer_add_byte(&rest, is_joined ? '-' : ' ');
+            evd_buffer_add_text(&rest, word);
+            rest_end = word.bytes + word.size_bytes;
+        }
+    }
+    heading.rest = rest_end == NULL ? EVD_TEXT("") : evd_buffer_text(&rest);
+    return heading;
+}
+
+bool evd_heading_is_known(const struct evd_heading *heading) {
+    return heading->role != 0 || heading->numbers != 0 || heading->names_arm || heading->is_about_bias;
+}

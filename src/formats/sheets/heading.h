@@ -1,0 +1,43 @@
+/* What a column's heading says, read word by word: `Pain_Ctrl_SD` is an SD of the control arm, and leaves `Pain`. */
+#ifndef FORMATS_SHEETS_HEADING_H
+#define FORMATS_SHEETS_HEADING_H
+
+#include "evidenced/domain/imported/review.h"
+#include "formats/sheets/cell.h"
+
+enum evd_side { EVD_SIDE_NONE, EVD_SIDE_TREATMENT, EVD_SIDE_CONTROL };
+
+#define EVD_COLUMN_BIT(role) (UINT64_C(1) << (role))
+_Static_assert(EVD_COLUMN_ROLES <= 64, "a set of roles has a bit for each");
+
+struct evd_heading {
+    enum evd_column_role role; /* that the whole heading names, such as the study or the year; or 0 */
+    uint64_t numbers;          /* the roles of the numbers that its words name */
+    enum evd_side side;
+    struct evd_text digit; /* as in `mean1` */
+    struct evd_text rest;  /* its other words */
+    struct evd_text event; /* a word that names both the number and the outcome, as "Deaths" does */
+    struct evd_text level; /* of an interval, unless it is 95 */
+    enum evd_effect_measure measure;
+    enum evd_score_type score;
+    bool is_log;
+    bool is_analysis_scale; /* metafor's yi or meta's TE, which hold a ratio as its logarithm */
+    bool is_percent;
+    bool names_arm;        /* as "Group" and "Drug" do */
+    bool describes_sample; /* as "Mean age" and "Baseline SD" do */
+    bool is_about_bias;
+};
+
+/* What the other headings of a sheet decide. */
+struct evd_heading_context {
+    bool has_metafor_table;    /* a column `ai`, so that `ci` is no confidence interval */
+    bool has_numbered_control; /* so the digits in headings do not number the arms */
+};
+
+/** The result borrows from the text and the arena. */
+struct evd_heading evd_heading_read(struct evd_text text, struct evd_heading_context context, struct evd_arena *arena);
+
+/** Does it say anything that a heading of results would? */
+bool evd_heading_is_known(const struct evd_heading *heading);
+
+#endif

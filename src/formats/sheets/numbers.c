@@ -1,0 +1,246 @@
+/* Turns a group's cells into the numbers of the model. */
+#include "formats/sheets/sheets.h"
+
+#include "evidenced/domain/forms/number.h"
+
+#include <math.h>
+#include <stdlib.h>
+
+enum { PLAIN_BYTES = 30, NUMBER_BYTES = 64 };
+
+/* One cell while it is read. */
+struct reading {
+    struct evd_sheet_reader *reader;
+    const struct evd_sheet_place *place;
+    const struct evd_sheet_column *column;
+    struct evd_text outcome;
+    struct evd_sheet_cell cell;
+    bool is_number; /* in a workbook, so its point is a decimal point */
+    struct evd_sheet_numbers *numbers;
+};
+
+void evd_sheet_find_mark(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet) {
+    for (size_t at = sheet->first_data_row; at < sheet->row_count; at++) {
+        const struct evd_sheet_row *row = &sheet->rows[at];
+        for (size_t i = 0; i < row->count; i++) {
+            if (!evd_holds_number(sheet->columns[i].role) || row->cells[i].is_number) continue;
+            const struct evd_sheet_cell cell = evd_sheet_cell_parse(row->cells[i].text);
+            for (size_t n = 0; n < EVD_CELL_NUMBERS && cell.numbers[n].size_bytes > 0; n++)
+                reader->mark |= evd_decimal_mark_shown(cell.numbers[n]);
+        }
+    }
+}
+
+/* Empty if it is no number. Most numbers are written as the model has them, and need no memory. */
+static struct evd_text normalised(const struct evd_sheet_reader *reader, struct evd_text text) {
+    const struct evd_text digits = tail(text, begins(text, "-"));
+    size_t whole = span_digits(digits), decimals = span_digits(tail(digits, whole + 1));
+    bool is_plain = whole > 0 && (whole == 1 || digits.bytes[0] != '0') && digits.size_bytes <= PLAIN_BYTES &&
+                    (whole == digits.size_bytes ||
+                     (digits.bytes[whole] == '.' && decimals > 0 && whole + 1 + decimals == digits.size_bytes));
+    return is_plain || evd_number_read(text, false, reader->arena, &text) <= EVD_NUMBER_SPACED ? text : EVD_TEXT("");
+}
+
+struct evd_text evd_sheet_plain_number(const struct evd_sheet_reader *reader, struct evd_text text) {
+    if (evd_sheet_cell_parse(text).shape != EVD_SHAPE_NUMBER) return EVD_TEXT("");
+    if (evd_decimal_mark_in_doubt(text) == EVD_MARK_COMMA && reader->mark == EVD_MARK_COMMA)
+        text = evd_decimal_mark_resolve(text, true, reader->arena);
+    return normalised(reader, text);
+}
+
+double evd_sheet_double(struct evd_text number) {
+    char digits[NUMBER_BYTES] = "";
+    if (number.size_bytes == 0 || number.size_bytes >= sizeof digits) return NAN;
+    memcpy(digits, number.bytes, number.size_bytes);
+    return strtod(digits, NULL);
+}
+
+struct evd_text evd_sheet_print(const struct evd_sheet_reader *reader, double number) {
+    return isfinite(number) ? normalised(reader, evd_text_print(reader->arena, "%.12g", number)) : EVD_TEXT("");
+}
+
+static bool is_count(enum evd_column_role role) {
+    return role == EVD_HOLDS_EVENTS || role == EVD_HOLDS_TRUE_POSITIVES || role == EVD_HOLDS_PARTICIPANTS ||
+           role == EVD_HOLDS_NON_EVENTS || role >= EVD_HOLDS_FALSE_POSITIVES;
+}
+
+/* "decimal" or "thousands"; empty until a person answers. */
+static struct evd_text meaning_of_separator(const struct reading *reading, enum evd_column_role role,
+                                            struct evd_text number) {
+    static struct evd_imported_option options[] = {
+        {EVD_TEXT_INIT("decimal"), EVD_TEXT_INIT("It marks decimals")},
+        {EVD_TEXT_INIT("thousands"), EVD_TEXT_INIT("It separates thousands")}};
+    struct evd_sheet_reader *reader = reading->reader;
+    enum evd_decimal_mark separator = evd_decimal_mark_in_doubt(number), mark = reader->mark;
+    bool is_large = is_count(role) || role == EVD_HOLDS_PERSON_TIME, is_comma = separator == EVD_MARK_COMMA;
+    if (mark == separator || (mark == EVD_MARK_UNKNOWN && !is_comma && !is_large)) return options[0].value;
+    if (mark == EVD_MARK_UNKNOWN ? is_comma && is_count(role) : mark != EVD_MARK_BOTH && is_large)
+        return options[1].value;
+    const struct evd_text id = evd_text_from(is_comma ? "separator:comma" : "separator:point");
+    const struct evd_text *asked = evd_sheet_asked(reader, id);
+    if (asked != NULL) return *asked;
+    const struct evd_text where = evd_sheet_where(reader, reading->place->sheet, reading->place->row, reading->column);
+    return evd_sheet_ask(
+        reader, (struct evd_imported_question){
+                    .id = id,
+                    .topic = EVD_IMPORTED_ASKS_OTHER,
+                    .text = evd_text_print(reader->arena, EVD_TEXT_FMT ": what does the %s in " EVD_TEXT_FMT " mean?",
+                                           EVD_TEXT_ARG(where), is_comma ? "comma" : "point", EVD_TEXT_ARG(number)),
+                    .options = options,
+                    .option_count = sizeof options / sizeof *options});
+}
+
+static bool reject(const struct reading *reading, const char *problem) {
+    evd_sheet_reject(reading->reader, reading->place, reading->column, problem);
+    return false;
+}
+
+/* Gives the cell's number at `at` a role. */
+static bool take(const struct reading *reading, size_t at, enum evd_column_role role) {
+    struct evd_text number = reading->cell.numbers[at];
+    if (!reading->is_number && evd_decimal_mark_in_doubt(number) != EVD_MARK_UNKNOWN) {
+        const struct evd_text meaning = meaning_of_separator(reading, role, number);
+        if (meaning.size_bytes == 0) return false;
+        number = evd_decimal_mark_resolve(number, equals(meaning, "decimal"), reading->reader->arena);
+    }
+    number = normalised(reading->reader, number);
+    if (number.size_bytes == 0) return reject(reading, "is not a number");
+    if (is_count(role)) {
+        enum { COUNT_DIGITS = 15 };
+        const struct evd_text decimals = tail(number, span_digits(number) + 1);
+        if (span_digits(number) == 0 || span_digits(number) > COUNT_DIGITS || span(decimals, "0") < decimals.size_bytes)
+            return reject(reading, "is not a count, which is a whole number from 0 up");
+        number = head(number, span_digits(number));
+    }
+    if (reading->numbers->of[role].size_bytes == 0) reading->numbers->of[role] = number;
+    return true;
+}
+
+/* The role that the cell, or else its heading, gives the numbers in brackets. 0 unless exactly one is named. */
+static enum evd_column_role named_among(const struct reading *reading, enum evd_column_role first,
+                                        enum evd_column_role second) {
+    if (reading->cell.says == first || reading->cell.says == second) return reading->cell.says;
+    bool has_first = reading->column->heading.numbers & EVD_COLUMN_BIT(first);
+    bool has_second = reading->column->heading.numbers & EVD_COLUMN_BIT(second);
+    return has_first == has_second ? 0 : has_first ? first : second;
+}
+
+static struct evd_text ask_about_outcome(const struct reading *reading, const char *topic, const char *wording,
+                                         struct evd_imported_option options[2]) {
+    struct evd_sheet_reader *reader = reading->reader;
+    const struct evd_text id = evd_sheet_question_id(reader, topic, reading->outcome),
+                          *asked = evd_sheet_asked(reader, id);
+    if (asked != NULL) return *asked;
+    const struct evd_text example = evd_sheet_text(reading->place->row, reading->column);
+    return evd_sheet_ask(reader,
+                         (struct evd_imported_question){
+                             .id = id,
+                             .topic = EVD_IMPORTED_ASKS_SPREAD,
+                             .text = evd_text_print(reader->arena, EVD_TEXT_FMT ": %s, as in " EVD_TEXT_FMT "?",
+                                                    EVD_TEXT_ARG(reading->outcome), wording, EVD_TEXT_ARG(example)),
+                             .options = options,
+                             .option_count = 2});
+}
+
+static bool take_spread(const struct reading *reading, size_t at) {
+    static struct evd_imported_option options[] = {{EVD_TEXT_INIT("sd"), EVD_TEXT_INIT("Standard deviation (SD)")},
+                                                   {EVD_TEXT_INIT("se"), EVD_TEXT_INIT("Standard error (SE)")}};
+    enum evd_column_role role = named_among(reading, EVD_HOLDS_SD, EVD_HOLDS_SE);
+    if (role != 0) return take(reading, at, role);
+    const struct evd_text answer = ask_about_outcome(reading, "spread", "is the spread an SD or an SE", options);
+    return answer.size_bytes > 0 && take(reading, at, equals(answer, "sd") ? EVD_HOLDS_SD : EVD_HOLDS_SE);
+}
+
+static bool take_pair(const struct reading *reading, size_t at, enum evd_column_role pair) {
+    enum evd_column_role lower = pair == EVD_HOLDS_INTERVAL ? EVD_HOLDS_LOWER
+                                 : pair == EVD_HOLDS_RANGE  ? EVD_HOLDS_MINIMUM
+                                                            : EVD_HOLDS_Q1;
+    return take(reading, at, lower) && take(reading, at + 1, (enum evd_column_role)(lower + 1));
+}
+
+static bool take_median(const struct reading *reading) {
+    static struct evd_imported_option options[] = {{EVD_TEXT_INIT("quartiles"), EVD_TEXT_INIT("Quartiles")},
+                                                   {EVD_TEXT_INIT("range"), EVD_TEXT_INIT("Minimum and maximum")}};
+    enum evd_column_role pair = named_among(reading, EVD_HOLDS_QUARTILES, EVD_HOLDS_RANGE);
+    if (pair == 0) {
+        const struct evd_text answer =
+            ask_about_outcome(reading, "limits", "are the limits quartiles or the range", options);
+        if (answer.size_bytes == 0) return false;
+        pair = equals(answer, "range") ? EVD_HOLDS_RANGE : EVD_HOLDS_QUARTILES;
+    }
+    return take(reading, 0, EVD_HOLDS_MEDIAN) && take_pair(reading, 1, pair);
+}
+
+/* Beside an arm, `21 (18 to 25)` may also be a median. */
+static bool take_mean_with_limits(const struct reading *reading) {
+    static struct evd_imported_option options[] = {
+        {EVD_TEXT_INIT("mean"), EVD_TEXT_INIT("A mean with its confidence interval")},
+        {EVD_TEXT_INIT("median"), EVD_TEXT_INIT("A median with quartiles or its range")}};
+    if (named_among(reading, EVD_HOLDS_QUARTILES, EVD_HOLDS_RANGE) != 0)
+        return (reading->column->heading.numbers & EVD_COLUMN_BIT(EVD_HOLDS_MEAN)) != 0
+                   ? reject(reading, "has quartiles or a range, which do not go with a mean")
+                   : take_median(reading);
+    if (named_among(reading, EVD_HOLDS_INTERVAL, EVD_HOLDS_IGNORE) == 0) {
+        const struct evd_text answer = ask_about_outcome(reading, "average", "what are the three numbers", options);
+        if (!equals(answer, "mean")) return answer.size_bytes > 0 && take_median(reading);
+    }
+    return take(reading, 0, EVD_HOLDS_MEAN) && take_pair(reading, 1, EVD_HOLDS_INTERVAL);
+}
+
+static bool take_cell(const struct reading *reading) {
+    const enum evd_column_role role = reading->column->role;
+    bool is_pair = role == EVD_HOLDS_INTERVAL || role == EVD_HOLDS_QUARTILES || role == EVD_HOLDS_RANGE;
+    switch (reading->cell.shape) {
+    case EVD_SHAPE_MISSING: return true;
+    case EVD_SHAPE_TEXT: return reject(reading, "is not a number");
+    case EVD_SHAPE_NUMBER:
+        if (is_pair) break;
+        return role == EVD_HOLDS_SPREAD ? take_spread(reading, 0) : take(reading, 0, role);
+    case EVD_SHAPE_FRACTION:
+        if (role != EVD_HOLDS_EVENTS) break;
+        return take(reading, 0, role) && take(reading, 1, EVD_HOLDS_PARTICIPANTS);
+    case EVD_SHAPE_WITH_PERCENT:
+        if (!is_count(role)) break;
+        return take(reading, 0, role);
+    case EVD_SHAPE_WITH_SPREAD:
+        if (role == EVD_HOLDS_MEAN) return take(reading, 0, role) && take_spread(reading, 1);
+        if (role == EVD_HOLDS_ESTIMATE && named_among(reading, EVD_HOLDS_SE, EVD_HOLDS_SD) == EVD_HOLDS_SE)
+            return take(reading, 0, role) && take(reading, 1, EVD_HOLDS_SE);
+        if (role != EVD_HOLDS_EVENTS || !reading->column->heading.is_percent) break;
+        return take(reading, 0, role);
+    case EVD_SHAPE_WITH_INTERVAL:
+        if (role == EVD_HOLDS_MEDIAN) return take_median(reading);
+        if (role == EVD_HOLDS_MEAN) return take_mean_with_limits(reading);
+        if (role != EVD_HOLDS_ESTIMATE) break;
+        return take(reading, 0, role) && take_pair(reading, 1, EVD_HOLDS_INTERVAL);
+    case EVD_SHAPE_INTERVAL:
+        if (is_pair) return take_pair(reading, 0, role);
+        break;
+    }
+    return reject(reading, "does not have the numbers that this column is read for");
+}
+
+bool evd_sheet_read_numbers(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                            const struct evd_sheet_column *const columns[EVD_COLUMN_ROLES], struct evd_text outcome,
+                            struct evd_sheet_numbers *ret_numbers) {
+    struct evd_sheet_numbers numbers = {0};
+    bool is_read = true;
+    for (int role = EVD_HOLDS_EVENTS; role < EVD_COLUMN_ROLES; role++) {
+        if (columns[role] == NULL || columns[role]->index >= place->row->count) continue;
+        const struct evd_table_cell *cell = &place->row->cells[columns[role]->index];
+        const struct reading reading = {.reader = reader,
+                                        .place = place,
+                                        .column = columns[role],
+                                        .outcome = outcome,
+                                        .cell = evd_sheet_cell_parse(cell->text),
+                                        .is_number = cell->is_number,
+                                        .numbers = &numbers};
+        if (cell->display == EVD_DISPLAY_DIFFERENT ||
+            (cell->is_number && count_char(cell->text, '-') > 1 && !contains(cell->text, "e")))
+            is_read = reject(&reading, "is stored as a date or a fraction. Format the cell as Text and type it again");
+        else
+            is_read &= take_cell(&reading);
+    }
+    if (is_read) *ret_numbers = numbers;
+    return is_read;
+}

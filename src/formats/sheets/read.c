@@ -1,0 +1,168 @@
+/* Reads a file's sheets in turn, and asks what is still missing at the end. */
+#include "formats/sheets/sheets.h"
+
+enum { EXPECTED_NAMES = 16384 };
+
+static bool names_studies(const struct evd_result_sheet *sheet) {
+    return sheet->by_role[EVD_HOLDS_STUDY] != NULL || sheet->by_role[EVD_HOLDS_AUTHOR] != NULL ||
+           sheet->by_role[EVD_HOLDS_TITLE] != NULL;
+}
+
+static bool is_wanted(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet) {
+    static struct evd_imported_option options[] = {{EVD_TEXT_INIT("read"), EVD_TEXT_INIT("Read it")},
+                                                   {EVD_TEXT_INIT("ignore"), EVD_TEXT_INIT("Leave it out")}};
+    if (reader->sheet_count == 1) return true;
+    const struct evd_imported_question question = {
+        .id = evd_sheet_question_id(reader, "sheet", sheet->name),
+        .topic = EVD_IMPORTED_ASKS_OTHER,
+        .text = evd_text_print(reader->arena, "Should the sheet " EVD_TEXT_FMT " be read?", EVD_TEXT_ARG(sheet->name)),
+        .options = options,
+        .option_count = sizeof options / sizeof *options,
+        .answer = options[0].value};
+    return equals(evd_sheet_ask(reader, question), "read");
+}
+
+/* Keeps the sheets that have a table. */
+static void read_layouts(struct evd_sheet_reader *reader) {
+    size_t kept = 0;
+    for (size_t at = 0; at < reader->sheet_count && !reader->source->failed; at++) {
+        struct evd_result_sheet *sheet = &reader->sheets[at];
+        if (!evd_sheet_find_header(reader, sheet)) {
+            evd_sheet_omit(reader, sheet, NULL, "No row has headings such as Study, Events or Mean.");
+        } else if (!is_wanted(reader, sheet)) {
+            evd_sheet_omit(reader, sheet, NULL, "The sheet is left out on request.");
+        } else {
+            evd_sheet_assign_roles(reader, sheet);
+            evd_sheet_group_columns(reader, sheet);
+            evd_sheet_describe(reader, sheet);
+            evd_sheet_find_mark(reader, sheet);
+            reader->sheets[kept++] = *sheet;
+        }
+    }
+    reader->sheet_count = kept;
+}
+
+/* Any answer leaves it open: only the columns' meanings can close it. */
+static void ask_for_columns(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet, const char *what) {
+    static struct evd_imported_option options[] = {
+        {EVD_TEXT_INIT("corrected"), EVD_TEXT_INIT("Correct the meanings of the columns")}};
+    const struct evd_text where = evd_sheet_where(reader, sheet, NULL, NULL);
+    (void)evd_sheet_ask(reader,
+                        (struct evd_imported_question){
+                            .id = evd_sheet_question_id(reader, "columns", sheet->name),
+                            .topic = EVD_IMPORTED_ASKS_OTHER,
+                            .text = evd_text_print(reader->arena,
+                                                   EVD_TEXT_FMT " has no column that is known to hold %s. Say what "
+                                                                "its columns hold.",
+                                                   EVD_TEXT_ARG(where), what),
+                            .options = options,
+                            .option_count = 1,
+                            .is_open = true});
+}
+
+/* Sheets of results say which studies there are. Other sheets may list excluded ones too. */
+static void read_sheets(struct evd_sheet_reader *reader) {
+    bool has_data = false;
+    for (size_t at = 0; at < reader->sheet_count; at++) {
+        struct evd_result_sheet *sheet = &reader->sheets[at];
+        if (sheet->block_count == 0 && !sheet->has_bias) continue;
+        has_data = true;
+        if (names_studies(sheet))
+            evd_sheet_read_rows(reader, sheet, true);
+        else
+            ask_for_columns(reader, sheet, "the studies’ names");
+    }
+    if (!has_data) ask_for_columns(reader, &reader->sheets[0], "results or risk of bias");
+    for (size_t at = 0; at < reader->sheet_count && has_data; at++) {
+        struct evd_result_sheet *sheet = &reader->sheets[at];
+        if (sheet->block_count > 0 || sheet->has_bias) continue;
+        if (names_studies(sheet))
+            evd_sheet_read_rows(reader, sheet, false);
+        else
+            evd_sheet_omit(reader, sheet, NULL, "No column names the studies.");
+    }
+}
+
+static void ask_for_directions(struct evd_sheet_reader *reader) {
+    static struct evd_imported_option options[] = {{EVD_TEXT_INIT("lower"), EVD_TEXT_INIT("Lower is better")},
+                                                   {EVD_TEXT_INIT("higher"), EVD_TEXT_INIT("Higher is better")},
+                                                   {EVD_TEXT_INIT("none"), EVD_TEXT_INIT("Neither, or not known")}};
+    for (size_t at = 0; at < reader->review.outcome_count; at++) {
+        struct evd_imported_outcome *outcome = &reader->review.outcomes[at];
+        if (outcome->better != 0 || outcome->format > EVD_REPORTED_AS_ESTIMATE) continue;
+        const struct evd_text answer =
+            evd_sheet_ask(reader, (struct evd_imported_question){
+                                      .id = evd_sheet_question_id(reader, "direction", outcome->name),
+                                      .topic = EVD_IMPORTED_ASKS_DIRECTION,
+                                      .text = evd_text_print(reader->arena, EVD_TEXT_FMT ": is lower or higher better?",
+                                                             EVD_TEXT_ARG(outcome->name)),
+                                      .options = options,
+                                      .option_count = sizeof options / sizeof *options});
+        if (equals(answer, "lower")) outcome->better = EVD_BENEFIT_LOWER;
+        if (equals(answer, "higher")) outcome->better = EVD_BENEFIT_HIGHER;
+    }
+}
+
+/* A bad cell is a question and no refusal, because its cause may be a misread column, which a person can correct. */
+static void report_losses(struct evd_sheet_reader *reader) {
+    static struct evd_imported_option options[] = {
+        {EVD_TEXT_INIT("skip"), EVD_TEXT_INIT("Leave out what cannot be read")}};
+    if (reader->unlisted_omissions > 0)
+        *EVD_SHEET_APPEND(reader, reader->review.omissions, reader->review.omission_count) =
+            (struct evd_imported_omission){
+                .where = EVD_TEXT("The file"),
+                .reason =
+                    evd_text_print(reader->arena, "Further rows or cells left out: %zu.", reader->unlisted_omissions)};
+    if (reader->bad_cells == 0) return;
+    const struct evd_text more =
+        reader->bad_cells == 1
+            ? EVD_TEXT("")
+            : evd_text_print(reader->arena, " Further cells that cannot be read: %zu.", reader->bad_cells - 1);
+    (void)evd_sheet_ask(reader,
+                        (struct evd_imported_question){
+                            .id = EVD_TEXT("unreadable"),
+                            .topic = EVD_IMPORTED_ASKS_OTHER,
+                            .text = evd_text_print(reader->arena,
+                                                   EVD_TEXT_FMT EVD_TEXT_FMT
+                                                   " Correct the file or the column’s meaning, or leave that out.",
+                                                   EVD_TEXT_ARG(reader->first_bad_cell), EVD_TEXT_ARG(more)),
+                            .options = options,
+                            .option_count = 1});
+}
+
+static void read_file(struct evd_sheet_reader *reader) {
+    evd_sheet_load(reader);
+    read_layouts(reader);
+    if (reader->source->failed) return;
+    if (reader->sheet_count == 0) {
+        evd_source_failf(reader->source, EVD_ERROR_NO_KNOWN_COLUMN,
+                         "The file has no table of results. That needs a row of headings such as Study, Events and "
+                         "Total, and rows of numbers below it.");
+        return;
+    }
+    read_sheets(reader);
+    if (reader->source->failed) return;
+    evd_sheet_finish_studies(reader);
+    evd_sheet_finish_arms(reader);
+    ask_for_directions(reader);
+    report_losses(reader);
+}
+
+bool evd_result_sheets_read(const struct evd_review_file *file, struct evd_arena *arena,
+                            struct evd_imported_review *ret_review, struct evd_table_refusal *ret_refusal) {
+    struct evd_sheet_reader reader = {.file = file, .arena = arena, .review = {.kind = EVD_IMPORTED_SHEET}};
+    if (file->content.size_bytes > EVD_IMPORTED_FILE_BYTES) {
+        *ret_refusal =
+            evd_table_refuse(EVD_ERROR_TOO_MANY_BYTES, (struct evd_table_place){0}, EVD_IMPORTED_FILE_BYTES, arena);
+        return false;
+    }
+    evd_uuid_map_init(&reader.positions, arena, EXPECTED_NAMES);
+    reader.source = evd_source_open(file->content, evd_sheet_choice(&reader, EVD_TEXT("encoding")),
+                                    (struct evd_page_eviction){0}, arena);
+    if (!reader.source->failed) read_file(&reader);
+    if (reader.source->failed)
+        *ret_refusal = reader.source->error;
+    else
+        *ret_review = reader.review;
+    return !reader.source->failed;
+}

@@ -1,0 +1,232 @@
+/* The results in one block of one row. */
+#include "formats/sheets/sheets.h"
+
+#include <math.h>
+
+static struct evd_text cell_of(const struct evd_sheet_place *place, enum evd_column_role role) {
+    return evd_sheet_text(place->row, place->sheet->by_role[role]);
+}
+
+/* A sheet that has no column of outcomes is named after its outcome, or else the file is. */
+static struct evd_text outcome_of_sheet(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet) {
+    const struct evd_text id = evd_sheet_question_id(reader, "outcome", sheet->name),
+                          *asked = evd_sheet_asked(reader, id);
+    if (asked != NULL) return asked->size_bytes > 0 ? *asked : EVD_TEXT("Outcome");
+    const struct evd_text names[] = {sheet->name, until(reader->file->name, ".")};
+    struct evd_text name = EVD_TEXT("Outcome");
+    for (size_t i = sizeof names / sizeof *names; i-- > 0;) {
+        const struct evd_text word = head(names[i], span_letters(names[i]));
+        bool is_generic = is_listed(word, "sheet|tabelle|feuil|hoja|planilha|foglio|blad|book|data|dat|dataset|results|"
+                                          "extraction|meta|table|untitled");
+        if (evd_sheet_name(reader, names[i]).size_bytes > 0 && (!is_generic || (i == 0 && reader->sheet_count > 1)))
+            name = evd_sheet_name(reader, names[i]);
+    }
+    const struct evd_text where = evd_sheet_where(reader, sheet, NULL, NULL);
+    (void)evd_sheet_ask(reader, (struct evd_imported_question){
+                                    .id = id,
+                                    .topic = EVD_IMPORTED_ASKS_OTHER,
+                                    .text = evd_text_print(reader->arena, EVD_TEXT_FMT ": what is its outcome called?",
+                                                           EVD_TEXT_ARG(where)),
+                                    .answer = name});
+    return outcome_of_sheet(reader, sheet);
+}
+
+/* What all results of the block have in common. */
+static struct evd_sheet_result describe(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                                        const struct evd_sheet_block *block) {
+    const struct evd_text direction = cell_of(place, EVD_HOLDS_DIRECTION), score = cell_of(place, EVD_HOLDS_SCORE);
+    struct evd_sheet_result common = {
+        .outcome = {.name = place->outcome,
+                    .unit = evd_sheet_name(reader, cell_of(place, EVD_HOLDS_UNIT)),
+                    .score = block->score,
+                    .ci_level = evd_sheet_plain_number(reader, until(cell_of(place, EVD_HOLDS_CI_LEVEL), "%"))},
+        .result = {.time = place->time,
+                   .subgroup = evd_sheet_name(reader, cell_of(place, EVD_HOLDS_SUBGROUP)),
+                   .arm = EVD_IMPORTED_NONE,
+                   .comparator = EVD_IMPORTED_NONE,
+                   .sheet = place->sheet->name,
+                   .row = place->row->number}};
+    struct evd_text *name = &common.outcome.name;
+    if (name->size_bytes > 0 && block->outcome.size_bytes > 0 && place->sheet->block_count > 1)
+        *name = evd_sheet_name(reader, evd_text_print(reader->arena, EVD_TEXT_FMT ", " EVD_TEXT_FMT,
+                                                      EVD_TEXT_ARG(*name), EVD_TEXT_ARG(block->outcome)));
+    bool prefers_sheet = reader->sheet_count > 1 && place->sheet->block_count == 1;
+    if (name->size_bytes == 0 && !prefers_sheet) *name = block->outcome;
+    if (name->size_bytes == 0) *name = outcome_of_sheet(reader, place->sheet);
+    if (begins(direction, "lower")) common.outcome.better = EVD_BENEFIT_LOWER;
+    if (begins(direction, "higher")) common.outcome.better = EVD_BENEFIT_HIGHER;
+    if (begins(score, "final")) common.outcome.score = EVD_SCORE_FINAL;
+    if (begins(score, "change")) common.outcome.score = EVD_SCORE_CHANGE;
+    return common;
+}
+
+static void name_arm(const struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                     const struct evd_sheet_block *block, size_t group, struct evd_sheet_result *result) {
+    if (group != 0) {
+        result->arm = evd_sheet_name(reader, evd_sheet_text(place->row, block->columns[group][EVD_HOLDS_ARM]));
+        if (result->arm.size_bytes == 0) result->arm = place->sheet->groups[group].name;
+        result->side = place->sheet->groups[group].side;
+        return;
+    }
+    const struct evd_text flag = cell_of(place, EVD_HOLDS_IS_CONTROL);
+    result->arm = place->arm;
+    if (evd_sheet_cell_is_missing(flag)) return;
+    result->side = is_listed(flag, "yes|y|true|1") ? EVD_SIDE_CONTROL : EVD_SIDE_TREATMENT;
+    if (result->arm.size_bytes == 0)
+        result->arm = evd_text_from(result->side == EVD_SIDE_CONTROL ? "Control" : "Intervention");
+}
+
+static void take_events(const struct evd_sheet_reader *reader, const struct evd_sheet_column *const *columns,
+                        const struct evd_sheet_numbers *numbers, struct evd_sheet_result *result) {
+    struct evd_text *taken = result->result.numbers;
+    const struct evd_text events = numbers->of[EVD_HOLDS_EVENTS];
+    bool has_arm = result->arm.size_bytes > 0;
+    result->outcome.score = 0;
+    if (numbers->of[EVD_HOLDS_PERSON_TIME].size_bytes > 0 ||
+        (columns[EVD_HOLDS_PERSON_TIME] != NULL && columns[EVD_HOLDS_PARTICIPANTS] == NULL)) {
+        result->outcome.format = has_arm ? EVD_REPORTED_AS_RATE : EVD_REPORTED_AS_INCIDENCE;
+        taken[has_arm ? EVD_MEASURE_EVENT_COUNT : EVD_MEASURE_CASES] = events;
+        taken[EVD_MEASURE_PERSON_TIME] = numbers->of[EVD_HOLDS_PERSON_TIME];
+        return;
+    }
+    result->outcome.format = has_arm ? EVD_REPORTED_AS_EVENTS : EVD_REPORTED_AS_PROPORTION;
+    taken[has_arm ? EVD_MEASURE_EVENTS : EVD_MEASURE_CASES] = events;
+    taken[EVD_MEASURE_PARTICIPANTS] =
+        numbers->of[EVD_HOLDS_NON_EVENTS].size_bytes == 0
+            ? numbers->of[EVD_HOLDS_PARTICIPANTS]
+            : evd_text_print(reader->arena, "%.0f",
+                             evd_sheet_double(events) + evd_sheet_double(numbers->of[EVD_HOLDS_NON_EVENTS]));
+}
+
+static void take_mean(const struct evd_sheet_reader *reader, const struct evd_sheet_column *const *columns,
+                      const struct evd_sheet_numbers *numbers, struct evd_sheet_result *result) {
+    struct evd_text *taken = result->result.numbers, sd = numbers->of[EVD_HOLDS_SD];
+    if (sd.size_bytes == 0) sd = evd_sheet_print(reader, sqrt(evd_sheet_double(numbers->of[EVD_HOLDS_VARIANCE])));
+    bool has_limits = numbers->of[EVD_HOLDS_LOWER].size_bytes > 0;
+    bool has_se = numbers->of[EVD_HOLDS_SE].size_bytes > 0 ||
+                  (!has_limits && columns[EVD_HOLDS_SE] != NULL && columns[EVD_HOLDS_SD] == NULL);
+    taken[EVD_MEASURE_MEAN] = numbers->of[EVD_HOLDS_MEAN];
+    taken[EVD_MEASURE_PARTICIPANTS] = numbers->of[EVD_HOLDS_PARTICIPANTS];
+    if (sd.size_bytes > 0 || (!has_se && !has_limits)) {
+        result->outcome.format = EVD_REPORTED_AS_MEAN_SD;
+        taken[EVD_MEASURE_SD] = sd;
+    } else if (has_se) {
+        result->outcome.format = EVD_REPORTED_AS_MEAN_SE;
+        taken[EVD_MEASURE_SE] = numbers->of[EVD_HOLDS_SE];
+    } else {
+        result->outcome.format = EVD_REPORTED_AS_MEAN_CI;
+        taken[EVD_MEASURE_CI_LOWER] = numbers->of[EVD_HOLDS_LOWER];
+        taken[EVD_MEASURE_CI_UPPER] = numbers->of[EVD_HOLDS_UPPER];
+    }
+}
+
+/* The formats whose numbers are taken as they are. */
+static void take_plain(const struct evd_sheet_numbers *numbers, enum evd_outcome_format format,
+                       struct evd_sheet_result *result) {
+    static const struct {
+        enum evd_outcome_format format;
+        enum evd_column_role role;
+        enum evd_measure measure;
+    } parts[] = {{EVD_REPORTED_AS_MEDIAN, EVD_HOLDS_MEDIAN, EVD_MEASURE_MEDIAN},
+                 {EVD_REPORTED_AS_MEDIAN, EVD_HOLDS_Q1, EVD_MEASURE_Q1},
+                 {EVD_REPORTED_AS_MEDIAN, EVD_HOLDS_Q3, EVD_MEASURE_Q3},
+                 {EVD_REPORTED_AS_MEDIAN, EVD_HOLDS_MINIMUM, EVD_MEASURE_MINIMUM},
+                 {EVD_REPORTED_AS_MEDIAN, EVD_HOLDS_MAXIMUM, EVD_MEASURE_MAXIMUM},
+                 {EVD_REPORTED_AS_MEDIAN, EVD_HOLDS_PARTICIPANTS, EVD_MEASURE_PARTICIPANTS},
+                 {EVD_REPORTED_AS_CORRELATION, EVD_HOLDS_CORRELATION, EVD_MEASURE_CORRELATION},
+                 {EVD_REPORTED_AS_CORRELATION, EVD_HOLDS_PARTICIPANTS, EVD_MEASURE_PARTICIPANTS},
+                 {EVD_REPORTED_AS_DIAGNOSTIC, EVD_HOLDS_TRUE_POSITIVES, EVD_MEASURE_TRUE_POSITIVES},
+                 {EVD_REPORTED_AS_DIAGNOSTIC, EVD_HOLDS_FALSE_POSITIVES, EVD_MEASURE_FALSE_POSITIVES},
+                 {EVD_REPORTED_AS_DIAGNOSTIC, EVD_HOLDS_FALSE_NEGATIVES, EVD_MEASURE_FALSE_NEGATIVES},
+                 {EVD_REPORTED_AS_DIAGNOSTIC, EVD_HOLDS_TRUE_NEGATIVES, EVD_MEASURE_TRUE_NEGATIVES}};
+    result->outcome.format = format;
+    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
+        if (parts[i].format == format) result->result.numbers[parts[i].measure] = numbers->of[parts[i].role];
+}
+
+/* A group gives one result: the first of these that its row has. False if it has none but an estimate. */
+static bool take_raw_numbers(const struct evd_sheet_reader *reader, const struct evd_sheet_column *const *columns,
+                             const struct evd_sheet_numbers *numbers, struct evd_sheet_result *result) {
+    if (numbers->of[EVD_HOLDS_TRUE_POSITIVES].size_bytes > 0)
+        take_plain(numbers, EVD_REPORTED_AS_DIAGNOSTIC, result);
+    else if (numbers->of[EVD_HOLDS_MEAN].size_bytes > 0)
+        take_mean(reader, columns, numbers, result);
+    else if (numbers->of[EVD_HOLDS_MEDIAN].size_bytes > 0)
+        take_plain(numbers, EVD_REPORTED_AS_MEDIAN, result);
+    else if (numbers->of[EVD_HOLDS_EVENTS].size_bytes > 0)
+        take_events(reader, columns, numbers, result);
+    else if (numbers->of[EVD_HOLDS_CORRELATION].size_bytes > 0)
+        take_plain(numbers, EVD_REPORTED_AS_CORRELATION, result);
+    else
+        return false;
+    bool needs_arm = result->outcome.format <= EVD_REPORTED_AS_RATE;
+    if (!needs_arm) result->arm = EVD_TEXT("");
+    if (needs_arm && result->arm.size_bytes == 0) result->arm = EVD_TEXT("All participants");
+    return true;
+}
+
+static void take_level(const struct evd_sheet_column *const *columns, struct evd_imported_outcome *outcome) {
+    for (int role = EVD_HOLDS_EVENTS; role < EVD_COLUMN_ROLES && outcome->ci_level.size_bytes == 0; role++)
+        if (columns[role] != NULL) outcome->ci_level = columns[role]->heading.level;
+    bool has_interval = outcome->format == EVD_REPORTED_AS_MEAN_CI || outcome->format == EVD_REPORTED_AS_ESTIMATE;
+    if (!has_interval || equals(outcome->ci_level, "95")) outcome->ci_level = EVD_TEXT("");
+}
+
+/* The first of two named arms is the treatment, unless the headings say otherwise. */
+static void name_estimate_arms(const struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                               const struct evd_sheet_block *block, struct evd_sheet_result *result) {
+    struct evd_text names[2] = {{0}};
+    size_t count = 0;
+    bool is_reversed = false;
+    for (size_t group = 1; group <= place->sheet->group_count && count < 2; group++) {
+        if (block->columns[group][EVD_HOLDS_ARM] == NULL) continue;
+        is_reversed |= count == 0 && place->sheet->groups[group].side == EVD_SIDE_CONTROL;
+        names[count++] = evd_sheet_name(reader, evd_sheet_text(place->row, block->columns[group][EVD_HOLDS_ARM]));
+    }
+    if (names[0].size_bytes == 0 || names[1].size_bytes == 0 || evd_text_equal_ignoring_case(names[0], names[1]))
+        return;
+    result->arm = names[is_reversed];
+    result->comparator = names[!is_reversed];
+    result->side = EVD_SIDE_TREATMENT;
+}
+
+static bool has_value(const struct evd_sheet_place *place, const struct evd_sheet_column *const *columns) {
+    for (int role = EVD_HOLDS_EVENTS; role <= EVD_HOLDS_TRUE_POSITIVES; role++)
+        if (!evd_sheet_cell_is_missing(evd_sheet_text(place->row, columns[role]))) return true;
+    return false;
+}
+
+size_t evd_sheet_read_block(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                            const struct evd_sheet_block *block,
+                            struct evd_sheet_result ret_results[EVD_SHEET_GROUPS]) {
+    const struct evd_sheet_result common = describe(reader, place, block);
+    struct evd_sheet_numbers numbers;
+    size_t count = 0;
+    for (size_t group = 1; group <= place->sheet->group_count; group++) {
+        const struct evd_sheet_column *const *columns = block->columns[group];
+        if (!has_value(place, columns) ||
+            !evd_sheet_read_numbers(reader, place, columns, common.outcome.name, &numbers))
+            continue;
+        ret_results[count] = common;
+        name_arm(reader, place, block, group, &ret_results[count]);
+        if (take_raw_numbers(reader, columns, &numbers, &ret_results[count]))
+            take_level(columns, &ret_results[count++].outcome);
+    }
+    /* An estimate beside the arms' numbers was computed from them. */
+    const struct evd_sheet_column *const *columns = block->columns[0];
+    if (count > 1 || !has_value(place, columns) ||
+        !evd_sheet_read_numbers(reader, place, columns, common.outcome.name, &numbers))
+        return count;
+    struct evd_sheet_result *result = &ret_results[0];
+    *result = common;
+    /* The cases and participants beside an odds ratio describe the study. */
+    bool is_ratio = numbers.of[EVD_HOLDS_ESTIMATE].size_bytes > 0 && columns[EVD_HOLDS_ESTIMATE]->heading.measure != 0;
+    if (!is_ratio || place->arm.size_bytes > 0) name_arm(reader, place, block, 0, result);
+    if ((is_ratio && result->arm.size_bytes == 0) || !take_raw_numbers(reader, columns, &numbers, result)) {
+        *result = common;
+        if (!evd_sheet_read_estimate(reader, place, columns, &numbers, result)) return 0;
+        if (result->outcome.format == EVD_REPORTED_AS_ESTIMATE) name_estimate_arms(reader, place, block, result);
+    }
+    take_level(columns, &result->outcome);
+    return 1;
+}

@@ -1,0 +1,250 @@
+/*
+ * The state of the reader of result tables. docs/api/result-sheets.md has its rules.
+ *
+ * grid.c loads the cells, header.c finds the headings, columns.c gives each column a role, and blocks.c groups the
+ * columns into results. rows.c then walks the rows. It builds the model through studies.c, results.c and arms.c.
+ */
+#ifndef FORMATS_SHEETS_SHEETS_H
+#define FORMATS_SHEETS_SHEETS_H
+
+#include "evidenced/base/uuid_map.h"
+#include "evidenced/formats/decimal_mark.h"
+#include "evidenced/formats/imported_review.h"
+#include "formats/sheets/heading.h"
+#include "formats/source.h"
+
+enum {
+    EVD_SHEET_CELLS = 1000000, /* of a file, up to the last one with text in each row */
+    EVD_SHEET_ROWS = 100000,   /* of a file */
+    EVD_SHEET_COLUMNS = 2000,  /* of a file */
+    EVD_SHEET_GROUPS = 12,     /* arms in a row */
+    EVD_SHEET_NAME_BYTES = 100 /* of a study, an arm, an outcome or a time */
+};
+
+struct evd_sheet_row {
+    int64_t number;
+    struct evd_table_cell *cells; /* trimmed */
+    size_t count, filled;
+};
+
+struct evd_sheet_column {
+    size_t index;
+    struct evd_text name;
+    struct evd_heading heading;
+    size_t filled, shapes[EVD_SHAPES]; /* of its data cells; filled: not missing */
+    enum evd_shape shape;              /* the commonest but for missing */
+    enum evd_column_role role;
+    size_t group;   /* its arm in the sheet's groups; 0: none */
+    bool is_chosen; /* a person gave its role */
+    size_t item;    /* its characteristic or bias domain in the model, or EVD_IMPORTED_NONE */
+};
+
+/* One of the arms in a row, as the headings name it. */
+struct evd_sheet_group {
+    struct evd_text key, name; /* key: "treatment", "control", a digit or the name */
+    enum evd_side side;
+};
+
+/* The columns of one outcome, by group and role. */
+struct evd_sheet_block {
+    struct evd_text outcome; /* empty: the row or the sheet names it */
+    enum evd_score_type score;
+    const struct evd_sheet_column *columns[EVD_SHEET_GROUPS + 1][EVD_COLUMN_ROLES];
+};
+
+struct evd_result_sheet {
+    struct evd_text name; /* empty outside a workbook */
+    struct evd_sheet_row *rows;
+    size_t row_count, first_data_row;
+    struct evd_sheet_column *columns;
+    size_t column_count;
+    const struct evd_sheet_column *by_role[EVD_COLUMN_ROLES]; /* the first without a group */
+    struct evd_sheet_group groups[EVD_SHEET_GROUPS + 1];
+    size_t group_count; /* they start at 1 */
+    struct evd_sheet_block *blocks;
+    size_t block_count;
+    bool has_bias;
+};
+
+struct evd_sheet_reader {
+    const struct evd_review_file *file;
+    struct evd_arena *arena;
+    struct evd_source *source; /* holds the refusal */
+    struct evd_result_sheet *sheets;
+    size_t sheet_count;
+    struct evd_imported_review review;
+    struct evd_uuid_map positions; /* of questions, studies, outcomes and results, by kind and name */
+    enum evd_decimal_mark mark;
+    size_t result_count, judgement_count, unlisted_omissions;
+    size_t bad_cells;
+    struct evd_text first_bad_cell;
+    struct evd_sheet_study *studies; /* parallel to the review's */
+};
+
+/* What the model does not keep of a study. */
+struct evd_sheet_study {
+    struct evd_sheet_arm *arms; /* parallel to its arms */
+};
+
+/* The row being read, with what it inherits from those above. */
+struct evd_sheet_place {
+    struct evd_result_sheet *sheet;
+    const struct evd_sheet_row *row;
+    struct evd_text label, outcome, time, arm;
+    int64_t year;
+};
+
+/** Append a zeroed element to an array of the arena, and return it. Earlier pointers into the array become stale. */
+#define EVD_SHEET_APPEND(reader, items, count)                                                                         \
+    ((items) = evd_sheet_grow((reader)->arena, (items), (count), sizeof *(items)), &(items)[(count)++])
+
+void *evd_sheet_grow(struct evd_arena *arena, void *items, size_t count, size_t item_bytes);
+
+/** Empty for a NULL column, and past the end of the row. */
+static inline struct evd_text evd_sheet_text(const struct evd_sheet_row *row, const struct evd_sheet_column *column) {
+    return column != NULL && column->index < row->count ? row->cells[column->index].text : EVD_TEXT("");
+}
+
+/* reader.c */
+
+/** The position that is stored under these names, ignoring case. It is EVD_IMPORTED_NONE until the caller sets it. */
+size_t *evd_sheet_position(struct evd_sheet_reader *reader, const char *kind, const struct evd_text *names,
+                           size_t count);
+
+/** The person's answer to this id, or else to the part before its colon. No bytes without one. */
+struct evd_text evd_sheet_choice(const struct evd_sheet_reader *reader, struct evd_text id);
+
+/**
+ * List a question once, and return the value in force. That is the person's if it is among the options, or else
+ * `answer`. The question is open if that is empty. Borrows the options.
+ */
+struct evd_text evd_sheet_ask(struct evd_sheet_reader *reader, struct evd_imported_question question);
+
+/** The answer to a question that has been asked; NULL otherwise. It saves building the question for each row. */
+const struct evd_text *evd_sheet_asked(struct evd_sheet_reader *reader, struct evd_text id);
+
+/** `topic`, or `topic:name`. */
+struct evd_text evd_sheet_question_id(const struct evd_sheet_reader *reader, const char *topic, struct evd_text name);
+
+/** "Sheet Pain, row 14, column 3 (SD)". The row and the column may be NULL. */
+struct evd_text evd_sheet_where(const struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
+                                const struct evd_sheet_row *row, const struct evd_sheet_column *column);
+
+void evd_sheet_omit(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
+                    const struct evd_sheet_row *row, const char *reason);
+
+/** Leave a cell out. Nothing is imported until a person agrees. `problem` completes a sentence about its text. */
+void evd_sheet_reject(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                      const struct evd_sheet_column *column, const char *problem);
+
+/** Refuse the file if `count` has reached the limit. */
+bool evd_sheet_has_room(struct evd_sheet_reader *reader, size_t count, size_t limit, const char *what);
+
+/** On one line, and at most EVD_SHEET_NAME_BYTES. Empty for a missing value. */
+struct evd_text evd_sheet_name(const struct evd_sheet_reader *reader, struct evd_text text);
+
+/* grid.c: fills `sheets`. */
+void evd_sheet_load(struct evd_sheet_reader *reader);
+
+/* header.c: sets the columns with their headings and shapes. False if no row looks like a header. */
+bool evd_sheet_find_header(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet);
+
+/** The number of a row's cells that are known headings. */
+size_t evd_sheet_count_headings(const struct evd_table_cell *cells, size_t count, struct evd_arena *arena);
+
+/* columns.c */
+void evd_sheet_assign_roles(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet);
+
+/* blocks.c: sets the groups and blocks, and turns numbers that make no result into characteristics. */
+void evd_sheet_group_columns(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet);
+
+/** The group with this key, which is added if it is new. 0 if there is no room. */
+size_t evd_sheet_group(struct evd_result_sheet *sheet, struct evd_text key, struct evd_arena *arena);
+
+/* meanings.c */
+
+/** Give the columns the roles that a person chose. */
+void evd_sheet_apply_choices(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet);
+
+/** Add the sheet to the review's tables, with a question for each column. */
+void evd_sheet_describe(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet);
+
+/* rows.c */
+void evd_sheet_read_rows(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet, bool adds_studies);
+
+/* numbers.c */
+
+/* The numbers of one arm, or of one estimate, by role. */
+struct evd_sheet_numbers {
+    struct evd_text of[EVD_COLUMN_ROLES];
+};
+
+/** Add what the sheet's numbers show to the file's decimal mark. */
+void evd_sheet_find_mark(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet);
+
+/** A text that is one number, as the model writes it; otherwise empty. Asks nothing. */
+struct evd_text evd_sheet_plain_number(const struct evd_sheet_reader *reader, struct evd_text text);
+
+/** Read a group's cells. Numbers that share a cell get their own roles. False if a cell was rejected. */
+bool evd_sheet_read_numbers(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                            const struct evd_sheet_column *const columns[EVD_COLUMN_ROLES], struct evd_text outcome,
+                            struct evd_sheet_numbers *ret_numbers);
+
+double evd_sheet_double(struct evd_text number);
+
+/** A computed number with 12 digits; empty if it is out of range. */
+struct evd_text evd_sheet_print(const struct evd_sheet_reader *reader, double number);
+
+/* results.c */
+
+/* A result before it has a study. */
+struct evd_sheet_result {
+    struct evd_imported_outcome outcome;
+    struct evd_imported_result result;
+    struct evd_text arm, comparator; /* names; empty: none */
+    enum evd_side side;
+};
+
+/** The row's results in one block. Returns their number. */
+size_t evd_sheet_read_block(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                            const struct evd_sheet_block *block, struct evd_sheet_result ret_results[EVD_SHEET_GROUPS]);
+
+/* estimates.c: fills in the type and numbers of an estimate. False if it has to wait for an answer, or is rejected. */
+bool evd_sheet_read_estimate(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                             const struct evd_sheet_column *const columns[EVD_COLUMN_ROLES],
+                             const struct evd_sheet_numbers *numbers, struct evd_sheet_result *result);
+
+/** Does the text name a type of estimate? */
+bool evd_sheet_is_measure(struct evd_text text, struct evd_arena *arena);
+
+/* studies.c */
+
+/** The study with this label, which is added if `adds`. EVD_IMPORTED_NONE if there is none. */
+size_t evd_sheet_study(struct evd_sheet_reader *reader, const struct evd_sheet_place *place, struct evd_text label,
+                       bool adds);
+
+/** Take what the row says about the study itself: its reference, characteristics and risk of bias. */
+void evd_sheet_describe_study(struct evd_sheet_reader *reader, const struct evd_sheet_place *place, size_t study);
+
+/** Answer the study's question "Subgroup". */
+void evd_sheet_add_subgroup(struct evd_sheet_reader *reader, size_t study, struct evd_text name);
+
+/** After all rows: decide each characteristic's kind of question. */
+void evd_sheet_finish_studies(struct evd_sheet_reader *reader);
+
+/** As the model spells it; empty if the text is no judgement. */
+struct evd_text evd_sheet_judgement(struct evd_text text);
+
+/** `parallel`, `cluster`, `crossover` or `other`; empty if the text is none of them. */
+struct evd_text evd_sheet_design(struct evd_text text);
+
+/* arms.c */
+
+/** Store the results of one block of a row. Returns their study, which is another if the row repeats a name. */
+size_t evd_sheet_store(struct evd_sheet_reader *reader, const struct evd_sheet_place *place, size_t study,
+                       const struct evd_sheet_result *results, size_t count);
+
+/** After all rows: ask which arms are controls, where the file does not say. */
+void evd_sheet_finish_arms(struct evd_sheet_reader *reader);
+
+#endif

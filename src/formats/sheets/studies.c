@@ -1,0 +1,250 @@
+/* What rows say about their studies: references, characteristics and risk of bias. */
+#include "formats/sheets/sheets.h"
+
+#include "evidenced/domain/references/study_identity.h"
+#include "evidenced/domain/results/measure.h"
+
+enum { VALUE_BYTES = 4000, JOINED_BYTES = 200, MOST_OPTIONS = 30, OPTION_BYTES = 60, MOST_JUDGEMENTS = 100000 };
+
+size_t evd_sheet_study(struct evd_sheet_reader *reader, const struct evd_sheet_place *place, struct evd_text label,
+                       bool adds) {
+    struct evd_imported_review *review = &reader->review;
+    size_t *at = evd_sheet_position(reader, "study", &label, 1), count = review->study_count;
+    if (*at != EVD_IMPORTED_NONE || !adds || !evd_sheet_has_room(reader, count, EVD_IMPORTED_STUDIES, "studies"))
+        return *at;
+    *at = count;
+    (void)EVD_SHEET_APPEND(reader, reader->studies, count);
+    *EVD_SHEET_APPEND(reader, review->studies, review->study_count) = (struct evd_imported_study){
+        .label = label, .year = place->year, .sheet = place->sheet->name, .row = place->row->number};
+    return *at;
+}
+
+struct evd_text evd_sheet_judgement(struct evd_text text) {
+    static const char *const others[EVD_JUDGEMENTS] = {[EVD_JUDGEMENT_SOME_CONCERNS] = "some concern|some",
+                                                       [EVD_JUDGEMENT_UNCLEAR] = "uncertain",
+                                                       [EVD_JUDGEMENT_NO_INFORMATION] = "NI|no info"};
+    enum evd_judgement judgement = evd_judgement_of(&(struct evd_question_option){.label = text});
+    for (int other = 0; other < EVD_JUDGEMENTS; other++)
+        if (others[other] != NULL && is_listed(text, others[other])) judgement = (enum evd_judgement)other;
+    return evd_text_from(evd_judgement_name(judgement));
+}
+
+struct evd_text evd_sheet_design(struct evd_text text) {
+    if (is_listed(text, "parallel|parallel group|parallel groups|parallel-group|parallel RCT"))
+        return EVD_TEXT("parallel");
+    if (is_listed(text, "cluster|cluster RCT|cluster-RCT|cluster randomised|cluster randomized|cluster-randomised|"
+                        "cluster-randomized"))
+        return EVD_TEXT("cluster");
+    if (is_listed(text, "crossover|cross-over|cross over|crossover RCT|cross-over RCT")) return EVD_TEXT("crossover");
+    return equals(text, "other") ? EVD_TEXT("other") : EVD_TEXT("");
+}
+
+static struct evd_text cell_of(const struct evd_sheet_place *place, enum evd_column_role role, size_t max_bytes) {
+    const struct evd_text text = evd_sheet_text(place->row, place->sheet->by_role[role]);
+    return evd_sheet_cell_is_missing(text) ? EVD_TEXT("") : evd_text_cut(text, max_bytes);
+}
+
+static struct evd_text identifier_of(const struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                                     enum evd_column_role role, enum evd_identity_kind kind) {
+    const struct evd_text text = cell_of(place, role, EVD_LIMIT_NAME_BYTES);
+    return text.size_bytes == 0 ? text : evd_study_identity_normalise(kind, text, reader->arena);
+}
+
+static void take_reference(const struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                           struct evd_imported_study *study) {
+    if (study->reference_count > 0) return;
+    const struct evd_study_row reference = {.title = cell_of(place, EVD_HOLDS_TITLE, EVD_LIMIT_TEXT_BYTES),
+                                            .authors = cell_of(place, EVD_HOLDS_AUTHOR, EVD_LIMIT_TEXT_BYTES),
+                                            .year = study->year,
+                                            .journal = cell_of(place, EVD_HOLDS_JOURNAL, EVD_LIMIT_NAME_BYTES),
+                                            .doi = identifier_of(reader, place, EVD_HOLDS_DOI, EVD_IDENTITY_DOI),
+                                            .pmid = identifier_of(reader, place, EVD_HOLDS_PMID, EVD_IDENTITY_PMID)};
+    bool lists_authors = find_any(reference.authors, ",;") < reference.authors.size_bytes &&
+                         find_any(reference.authors, "12") == reference.authors.size_bytes;
+    if (reference.title.size_bytes + reference.doi.size_bytes + reference.pmid.size_bytes == 0 && !lists_authors)
+        return;
+    study->references = evd_arena_copy(reader->arena, &reference, sizeof reference);
+    study->reference_count = 1;
+}
+
+/* Columns of one name in several sheets are one question. In one sheet, the second gets its column's number. */
+static struct evd_text label_of(const struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                                const struct evd_sheet_column *column) {
+    struct evd_text label = evd_sheet_name(reader, column->name);
+    bool is_taken = label.size_bytes == 0;
+    for (const struct evd_sheet_column *other = place->sheet->columns; other < column; other++)
+        is_taken |=
+            other->role == column->role && evd_text_equal_ignoring_case(evd_sheet_name(reader, other->name), label);
+    if (is_taken)
+        label =
+            strip(evd_text_print(reader->arena, EVD_TEXT_FMT " (column %zu)", EVD_TEXT_ARG(label), column->index + 1));
+    return label;
+}
+
+static bool has_part(struct evd_text list, struct evd_text part) {
+    if (evd_text_equal(list, part)) return true;
+    for (; list.size_bytes > 0 && list.size_bytes <= JOINED_BYTES; list = tail(list, find(list, "; ") + 2))
+        if (evd_text_equal(head(list, find(list, "; ")), part)) return true;
+    return false;
+}
+
+static size_t characteristic_of(struct evd_sheet_reader *reader, struct evd_text label) {
+    struct evd_imported_review *review = &reader->review;
+    size_t *at = evd_sheet_position(reader, "characteristic", &label, 1);
+    if (*at == EVD_IMPORTED_NONE &&
+        evd_sheet_has_room(reader, review->characteristic_count, EVD_IMPORTED_QUESTIONS, "other columns")) {
+        *at = review->characteristic_count;
+        EVD_SHEET_APPEND(reader, review->characteristics, review->characteristic_count)->label = label;
+    }
+    return *at;
+}
+
+/* The values of a study's rows are joined where they differ. */
+static void add_value(const struct evd_sheet_reader *reader, struct evd_imported_study *study, size_t characteristic,
+                      struct evd_text text) {
+    if (reader->source->failed) return;
+    for (size_t i = 0; i < study->value_count; i++) {
+        struct evd_text *list = &study->values[i].text;
+        if (study->values[i].characteristic != characteristic) continue;
+        if (ends(*list, "; …") || has_part(*list, text)) return;
+        if (list->size_bytes + text.size_bytes + strlen("; ") > JOINED_BYTES) text = EVD_TEXT("…");
+        *list = evd_text_print(reader->arena, EVD_TEXT_FMT "; " EVD_TEXT_FMT, EVD_TEXT_ARG(*list), EVD_TEXT_ARG(text));
+        return;
+    }
+    *EVD_SHEET_APPEND(reader, study->values, study->value_count) = (struct evd_imported_value){characteristic, text};
+}
+
+static void take_value(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                       struct evd_sheet_column *column, struct evd_imported_study *study) {
+    if (column->item == EVD_IMPORTED_NONE) column->item = characteristic_of(reader, label_of(reader, place, column));
+    add_value(reader, study, column->item, evd_text_cut(evd_sheet_text(place->row, column), VALUE_BYTES));
+}
+
+void evd_sheet_add_subgroup(struct evd_sheet_reader *reader, size_t study, struct evd_text name) {
+    add_value(reader, &reader->review.studies[study], characteristic_of(reader, EVD_TEXT("Subgroup")), name);
+}
+
+static size_t domain_of(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                        struct evd_sheet_column *column) {
+    struct evd_imported_review *review = &reader->review;
+    if (column->item != EVD_IMPORTED_NONE) return column->item;
+    const struct evd_text name = label_of(reader, place, column);
+    size_t *at = evd_sheet_position(reader, "domain", &name, 1);
+    if (*at == EVD_IMPORTED_NONE &&
+        evd_sheet_has_room(reader, review->bias_domain_count, EVD_IMPORTED_QUESTIONS, "domains of bias")) {
+        *at = review->bias_domain_count;
+        *EVD_SHEET_APPEND(reader, review->bias_domains, review->bias_domain_count) =
+            (struct evd_imported_bias_domain){.name = name, .is_overall = column->role == EVD_HOLDS_BIAS_OVERALL};
+    }
+    return column->item = *at;
+}
+
+static void take_judgement(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                           struct evd_sheet_column *column, struct evd_imported_study *study) {
+    struct evd_imported_judgement judgement = {.domain = domain_of(reader, place, column),
+                                               .outcome = EVD_IMPORTED_NONE,
+                                               .judgement = evd_sheet_judgement(evd_sheet_text(place->row, column)),
+                                               .result = place->outcome};
+    if (judgement.judgement.size_bytes == 0) {
+        evd_sheet_reject(reader, place, column, "is no judgement, such as Low, Some concerns, Unclear or High");
+        return;
+    }
+    if (reader->source->failed) return;
+    if (column->index + 1 < place->sheet->column_count && column[1].role == EVD_HOLDS_BIAS_SUPPORT)
+        judgement.support = evd_text_cut(evd_sheet_text(place->row, column + 1), VALUE_BYTES);
+    const struct evd_text names[] = {study->label, reader->review.bias_domains[judgement.domain].name, place->outcome};
+    size_t *at = evd_sheet_position(reader, "judgement", names, sizeof names / sizeof *names);
+    if (*at != EVD_IMPORTED_NONE) {
+        if (!evd_text_equal(study->judgements[*at].judgement, judgement.judgement))
+            evd_sheet_reject(reader, place, column, "differs from this study’s judgement in an earlier row");
+    } else if (evd_sheet_has_room(reader, reader->judgement_count++, MOST_JUDGEMENTS, "judgements")) {
+        *at = study->judgement_count;
+        *EVD_SHEET_APPEND(reader, study->judgements, study->judgement_count) = judgement;
+    }
+}
+
+static void take_design(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                        const struct evd_sheet_column *column, struct evd_imported_study *study) {
+    const struct evd_text text = evd_sheet_text(place->row, column);
+    bool is_design = column->role == EVD_HOLDS_DESIGN;
+    const struct evd_text value = is_design ? evd_sheet_design(text) : evd_sheet_plain_number(reader, text);
+    if (value.size_bytes == 0)
+        evd_sheet_reject(reader, place, column,
+                         is_design ? "is none of parallel, cluster, crossover and other" : "is not a number");
+    else
+        *(is_design ? &study->design : column->role == EVD_HOLDS_ICC ? &study->icc : &study->cluster_size) = value;
+}
+
+void evd_sheet_describe_study(struct evd_sheet_reader *reader, const struct evd_sheet_place *place, size_t at) {
+    struct evd_imported_study *study = &reader->review.studies[at];
+    take_reference(reader, place, study);
+    for (size_t i = 0; i < place->row->count && !reader->source->failed; i++) {
+        struct evd_sheet_column *column = &place->sheet->columns[i];
+        const enum evd_column_role role = column->role;
+        if (evd_sheet_cell_is_missing(place->row->cells[i].text)) continue;
+        if (role == EVD_HOLDS_CHARACTERISTIC) take_value(reader, place, column, study);
+        if (role == EVD_HOLDS_BIAS_DOMAIN || role == EVD_HOLDS_BIAS_OVERALL)
+            take_judgement(reader, place, column, study);
+        if (role >= EVD_HOLDS_DESIGN && role <= EVD_HOLDS_ICC) take_design(reader, place, column, study);
+    }
+}
+
+/* What a characteristic's values have in common. */
+struct survey {
+    bool has_text, has_decimals, has_long_text;
+    size_t count, distinct;
+    struct evd_text options[MOST_OPTIONS + 1];
+};
+
+/* Spellings that differ only in case become the first of them. */
+static void survey_value(const struct evd_sheet_reader *reader, struct survey *survey, struct evd_text *text) {
+    enum { INTEGER_DIGITS = 15 };
+    const struct evd_arena_mark mark = evd_arena_mark(reader->arena);
+    const struct evd_text number = survey->has_text ? EVD_TEXT("") : evd_sheet_plain_number(reader, *text);
+    survey->has_text |= number.size_bytes == 0 || (begins(*text, "0") && is_digit(char_at(*text, 1)));
+    survey->has_decimals |= contains(number, ".") || number.size_bytes > INTEGER_DIGITS;
+    evd_arena_rewind(reader->arena, mark);
+    survey->has_long_text |= text->size_bytes > OPTION_BYTES || find_any(*text, "\r\n") < text->size_bytes;
+    survey->count++;
+    for (size_t i = 0; i < survey->distinct; i++)
+        if (evd_text_equal_ignoring_case(survey->options[i], *text)) {
+            *text = survey->options[i];
+            return;
+        }
+    if (survey->distinct <= MOST_OPTIONS) survey->options[survey->distinct++] = *text;
+}
+
+static enum evd_question_kind kind_of(const struct survey *survey) {
+    if (!survey->has_text) return survey->has_decimals ? EVD_QUESTION_DECIMAL : EVD_QUESTION_INTEGER;
+    bool has_classes = survey->distinct <= MOST_OPTIONS && survey->distinct < survey->count && !survey->has_long_text;
+    return has_classes ? EVD_QUESTION_CHOICE : EVD_QUESTION_TEXT;
+}
+
+static void link_judgements(struct evd_sheet_reader *reader, struct evd_imported_study *study) {
+    for (size_t i = 0; i < study->judgement_count; i++) {
+        struct evd_imported_judgement *judgement = &study->judgements[i];
+        if (judgement->result.size_bytes == 0) continue;
+        judgement->outcome = *evd_sheet_position(reader, "outcomeName", &judgement->result, 1);
+        if (judgement->outcome != EVD_IMPORTED_NONE) judgement->result = EVD_TEXT("");
+    }
+}
+
+void evd_sheet_finish_studies(struct evd_sheet_reader *reader) {
+    struct evd_imported_review *review = &reader->review;
+    struct survey *surveys = EVD_NEW_ARRAY(reader->arena, struct survey, review->characteristic_count);
+    for (size_t at = review->outcome_count; at-- > 0;)
+        *evd_sheet_position(reader, "outcomeName", &review->outcomes[at].name, 1) = at;
+    for (size_t at = 0; at < review->study_count; at++) {
+        struct evd_imported_study *study = &review->studies[at];
+        link_judgements(reader, study);
+        for (size_t i = 0; i < study->value_count; i++)
+            survey_value(reader, &surveys[study->values[i].characteristic], &study->values[i].text);
+    }
+    for (size_t i = 0; i < review->characteristic_count; i++)
+        review->characteristics[i].kind = kind_of(&surveys[i]);
+    for (size_t at = 0; at < review->study_count; at++)
+        for (size_t i = 0; i < review->studies[at].value_count; i++) {
+            struct evd_imported_value *value = &review->studies[at].values[i];
+            if (!surveys[value->characteristic].has_text) value->text = evd_sheet_plain_number(reader, value->text);
+        }
+}
