@@ -70,7 +70,9 @@ struct evd_text evd_revman_name(struct evd_revman_builder *builder, struct evd_t
     char *bytes = evd_arena_alloc(builder->arena, text.size_bytes + 1);
     size_t size = 0;
     for (size_t i = 0; i < text.size_bytes; i++) {
-        if ((uint8_t)text.bytes[i] > ' ')
+        const bool is_no_break = begins(tail(text, i), NO_BREAK_SPACE);
+        i += is_no_break;
+        if ((uint8_t)text.bytes[i] > ' ' && !is_no_break)
             bytes[size++] = text.bytes[i];
         else if (size > 0 && bytes[size - 1] != ' ')
             bytes[size++] = ' ';
@@ -116,8 +118,16 @@ void evd_revman_omit(struct evd_revman_builder *builder, struct evd_text where, 
     evd_buffer_add(&builder->omissions, &omission, sizeof omission);
 }
 
+/* Case counts, and the kind of space does not. */
+static evd_uuid study_key(struct evd_revman_builder *builder, struct evd_text id) {
+    const struct evd_arena_mark mark = evd_arena_mark(builder->arena);
+    const evd_uuid key = exact_key("study", 0, evd_revman_name(builder, id));
+    evd_arena_rewind(builder->arena, mark);
+    return key;
+}
+
 struct evd_revman_study *evd_revman_find_study(struct evd_revman_builder *builder, struct evd_text id) {
-    return evd_uuid_map_get(&builder->named, exact_key("study", 0, strip(id)));
+    return evd_uuid_map_get(&builder->named, study_key(builder, id));
 }
 
 struct evd_revman_study *evd_revman_add_study(struct evd_revman_builder *builder, struct evd_text id,
@@ -136,8 +146,7 @@ struct evd_revman_study *evd_revman_add_study(struct evd_revman_builder *builder
         .judgements = evd_revman_list(builder->arena),
         .index = index};
     (void)evd_year_read(strip(year), &study->study.year);
-    if (evd_revman_find_study(builder, id) == NULL)
-        evd_uuid_map_put(&builder->named, exact_key("study", 0, strip(id)), study);
+    if (evd_revman_find_study(builder, id) == NULL) evd_uuid_map_put(&builder->named, study_key(builder, id), study);
     void *const item = study;
     evd_buffer_add(&builder->studies, &item, sizeof item);
     return study;

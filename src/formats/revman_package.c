@@ -13,6 +13,7 @@ struct package {
     bool *is_read;              /* by entry */
     struct evd_buffer analyses; /* of pointers */
     struct evd_buffer plain, decoded;
+    size_t judgement_count;          /* in the rows of analyses */
     enum evd_imported_status status; /* of the list of studies that is being read */
     /* The table that is being read. */
     struct evd_text file;
@@ -145,15 +146,32 @@ static bool is_true(const struct package *package, const char *names) {
     return is_listed(cell(package, names), "true|yes|1");
 }
 
-/* A spreadsheet that saves with semicolons writes decimal commas. */
+static void omit_row(const struct package *package, const char *reason) {
+    evd_revman_omit(package->builder, package->file, "Row %lld: %s.", (long long)package->row.number, reason);
+}
+
+/* NAN for an empty cell, and for one that is listed as unreadable. A file with semicolons may have decimal commas. */
 static double number(const struct package *package, const char *names) {
     char digits[KEY_BYTES];
-    const struct evd_text text = head(until(cell(package, names), "%"), sizeof digits);
-    for (size_t i = 0; i < text.size_bytes; i++) {
-        digits[i] = text.bytes[i];
-        if (digits[i] == ',' && package->header->delimiter == ';') digits[i] = '.';
+    const struct evd_text text = cell(package, names);
+    struct evd_text rest = head(until(text, "%"), sizeof digits - 1);
+    size_t size = 0;
+    if (consume(&rest, "−")) digits[size++] = '-';
+    for (size_t i = 0; i < rest.size_bytes; i++, size++) {
+        digits[size] = rest.bytes[i];
+        if (digits[size] == ',' && package->header->delimiter == ';') digits[size] = '.';
     }
-    return evd_revman_number((struct evd_text){digits, text.size_bytes});
+    const double value = evd_revman_number((struct evd_text){digits, size});
+    if (isnan(value) && !is_listed(text, "|NA|NaN|#N/A"))
+        evd_revman_omit(package->builder, package->file, "Row %lld: “" EVD_TEXT_FMT "” is not a number.",
+                        (long long)package->row.number, EVD_TEXT_ARG(evd_table_shown(text)));
+    return value;
+}
+
+/* Without the ".0" that programs add to a whole number. */
+static struct evd_text whole_number(const struct package *package, const char *names) {
+    const struct evd_text text = cell(package, names);
+    return ends(text, ".0") ? head(text, text.size_bytes - strlen(".0")) : text;
 }
 
 /* A cell's HTML as plain text, with a line for each paragraph. Valid until the next call. */
@@ -171,10 +189,6 @@ static struct evd_text plain_text(struct package *package, struct evd_text html)
         if (equals(tag, "sup") && is_digit(last)) evd_buffer_add_byte(out, '^');
     }
     return strip(evd_entities_decode(evd_buffer_text(out), &package->decoded));
-}
-
-static void omit_row(struct package *package, const char *reason) {
-    evd_revman_omit(package->builder, package->file, "Row %lld: %s.", (long long)package->row.number, reason);
 }
 
 static void read_table(struct package *package, const char *end, void (*read_row)(struct package *package)) {
@@ -238,20 +252,26 @@ static void read_studies(struct package *package) {
     }
 }
 
-/* The judgement in this column, if it has one: "Domain (judgement): NAME" or "NAME (judgement)". */
+/* The domain in a heading such as "Domain (support): NAME" or "NAME (support)". Empty for other headings. */
+static struct evd_text domain_of(struct evd_text heading, const char *part) {
+    if (ends(heading, part)) return strip(head(heading, heading.size_bytes - strlen(part)));
+    bool has_prefix = consume(&heading, "Domain ") && consume(&heading, part) && consume(&heading, ":");
+    return has_prefix ? strip(heading) : EVD_TEXT("");
+}
+
+/* The judgement in this column, if it has one. */
 static bool read_judgement(struct package *package, size_t column, struct evd_revman_judgement *ret_judgement) {
-    struct evd_text domain = package->header->names[column], support = EVD_TEXT("");
+    const struct evd_text domain = domain_of(package->header->names[column], "(judgement)");
     const struct evd_text judgement = strip(package->row.cells[column].text);
-    if (ends(domain, " (judgement)"))
-        domain.size_bytes -= strlen(" (judgement)");
-    else if (!consume(&domain, "Domain (judgement):"))
-        return false;
-    if (judgement.size_bytes == 0) return false;
-    if (column + 1 < package->header->count && contains(package->header->names[column + 1], "(support)"))
-        support = plain_text(package, package->row.cells[column + 1].text);
-    *ret_judgement = (struct evd_revman_judgement){.domain = strip(domain),
-                                                   .judgement = evd_revman_name(package->builder, judgement),
-                                                   .support = evd_text_copy(package->builder->arena, support)};
+    struct evd_text support = EVD_TEXT("");
+    if (domain.size_bytes == 0 || judgement.size_bytes == 0) return false;
+    for (size_t i = 0; i < package->header->count; i++)
+        if (evd_text_equal_ignoring_case(domain_of(package->header->names[i], "(support)"), domain))
+            support = package->row.cells[i].text;
+    *ret_judgement =
+        (struct evd_revman_judgement){.domain = domain,
+                                      .judgement = evd_revman_name(package->builder, judgement),
+                                      .support = evd_text_copy(package->builder->arena, plain_text(package, support))};
     return true;
 }
 
@@ -273,8 +293,8 @@ static void read_bias(struct package *package) {
 
 static struct evd_text analysis_number(const struct package *package, char bytes[KEY_BYTES]) {
     (void)snprintf(bytes, KEY_BYTES, EVD_TEXT_FMT "." EVD_TEXT_FMT,
-                   EVD_TEXT_ARG(evd_text_cut(cell(package, "Analysis group"), 8)),
-                   EVD_TEXT_ARG(evd_text_cut(cell(package, "Analysis number"), 8)));
+                   EVD_TEXT_ARG(evd_text_cut(whole_number(package, "Analysis group"), 8)),
+                   EVD_TEXT_ARG(evd_text_cut(whole_number(package, "Analysis number"), 8)));
     return evd_text_from(bytes);
 }
 
@@ -347,7 +367,7 @@ static struct evd_revman_analysis *named_analysis(const struct package *package)
 /* Earlier packages name a row's subgroup and do not number it. */
 static evd_uuid subgroup_key(const struct package *package, const char *column) {
     const evd_uuid analysis = analysis_key(package);
-    const struct evd_text parts[] = {evd_uuid_part(&analysis), cell(package, column)};
+    const struct evd_text parts[] = {evd_uuid_part(&analysis), whole_number(package, column)};
     return evd_uuid_derive(column, parts, 2);
 }
 
@@ -377,7 +397,9 @@ static void read_row_judgements(struct package *package, struct evd_revman_row *
     struct evd_buffer judgements = evd_revman_list(package->builder->arena);
     struct evd_revman_judgement judgement;
     for (size_t i = 0; i < package->header->count; i++)
-        if (read_judgement(package, i, &judgement)) evd_buffer_add(&judgements, &judgement, sizeof judgement);
+        if (read_judgement(package, i, &judgement) && evd_revman_has_room(package->builder, package->judgement_count++,
+                                                                          EVD_REVMAN_ANSWERS, "judgements of results"))
+            evd_buffer_add(&judgements, &judgement, sizeof judgement);
     row->judgements = EVD_REVMAN_ITEMS(judgements, struct evd_revman_judgement);
     row->judgement_count = EVD_REVMAN_COUNT(judgements, struct evd_revman_judgement);
 }

@@ -236,6 +236,23 @@ START_TEST(an_early_package_names_its_subgroups_and_may_lack_its_studies) {
 }
 END_TEST
 
+START_TEST(a_package_that_another_program_saved_is_still_joined) {
+    const struct entry entries[] = {
+        {"study-information.csv", EVD_TEXT("Study,Year\nA" NO_BREAK_SPACE "B,2001\n")},
+        {"overall-estimates-and-settings.csv",
+         EVD_TEXT("Analysis group,Analysis number,Analysis name,Data type,Effect measure,Mean\n"
+                  "1.0,2.0,Pain,Contrast level,Mean Difference,(3)\n")},
+        {"data-rows.csv", EVD_TEXT("D (support),Analysis group,Analysis number,Study,GIV Mean,GIV SE,D (judgement)\n"
+                                   "Why,1,2,A B,−3,1,High risk\n")}};
+    expect(zipped(entries, 3), STUDIES | ANALYSES | OMISSIONS,
+           "A B, 2001, included\n"
+           "  D of Pain is High: Why\n"
+           "1.2 Pain: MD inverseVariance none\n"
+           "  A B, Experimental v Control -3 1\n"
+           "overall-estimates-and-settings.csv: Row 2: “(3)” is not a number.\n");
+}
+END_TEST
+
 START_TEST(rows_that_cannot_be_pooled_are_named) {
     expect(EVD_TEXT(ANALYSES_OF(
                RISK_RATIO("<DICH_DATA STUDY_ID='a' EVENTS_1='9' TOTAL_1='8' EVENTS_2='2' TOTAL_2='8'/>"
@@ -365,6 +382,7 @@ END_TEST
 
 EVD_TEST_MAIN("formats: RevMan", a_revman_5_file_gives_its_studies, a_revman_5_file_gives_its_analyses,
               what_is_not_taken_is_listed, a_package_gives_its_studies_and_analyses,
+              a_package_that_another_program_saved_is_still_joined,
               an_early_package_names_its_subgroups_and_may_lack_its_studies, rows_that_cannot_be_pooled_are_named,
               equal_names_are_made_distinct, graph_labels_give_the_direction_or_none,
               the_encoding_is_the_declared_one_unless_the_file_is_utf_8, entities_are_neither_expanded_nor_fetched,
