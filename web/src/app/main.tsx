@@ -16,6 +16,7 @@ import { ConfirmAddressPage } from '../pages/sign-in/confirm-address-page';
 import { LinkPage } from '../pages/sign-in/link-page';
 import { PasswordPrompt } from '../pages/sign-in/password-prompt';
 import { SignInPage } from '../pages/sign-in/sign-in-page';
+import { StartPage } from '../pages/start/start-page';
 import { tabStore, workStore } from '../api/storage';
 import { TokensCard } from '../pages/account/tokens-card';
 import { useLoad } from '../ui/hooks';
@@ -97,6 +98,9 @@ function App() {
                       </Route>
                       <Route path="/new">
                         <NewProjectPage {...user} />
+                      </Route>
+                      <Route path="/start">
+                        <StartPage {...user} />
                       </Route>
                       <Route path="/join/:project/:secret">
                         {(link) => <JoinPage {...user} project={link.project} secret={link.secret} />}

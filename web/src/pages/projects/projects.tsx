@@ -32,9 +32,14 @@ export function ProjectsPage({ client, me }: User) {
       title="Projects"
       actions={
         me.canCreateProjects && (
-          <a class="button primary" href="#/new">
-            New project
-          </a>
+          <div class="row">
+            <a class="button" href="#/start">
+              Start from your data
+            </a>
+            <a class="button primary" href="#/new">
+              New project
+            </a>
+          </div>
         )
       }
     >

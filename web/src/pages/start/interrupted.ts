@@ -1,0 +1,22 @@
+// An import whose response was lost. The client keeps its idempotency key, but not its file.
+import type { Client } from '@evidenced/client';
+
+export const INTENT = 'project import';
+
+export type ImportRequest = { name?: string; fileName?: string; answers: { id: string; value: string }[] };
+
+export function interruptedImport(client: Client): ImportRequest | null {
+  const pending = client.commands.pending(INTENT);
+  if (!pending) return null;
+  const query = new URLSearchParams(pending.path.slice(pending.path.indexOf('?')));
+  return {
+    name: query.get('name') ?? undefined,
+    fileName: query.get('fileName') ?? undefined,
+    answers: JSON.parse(query.get('answers') ?? '[]') as ImportRequest['answers'],
+  };
+}
+
+/** Sent again with the same request, this file finishes the import or finds its project. */
+export const resumes = (client: Client, file: File): boolean =>
+  interruptedImport(client)?.fileName === file.name &&
+  client.commands.pending(INTENT)?.mark === `${file.size} ${file.lastModified}`;

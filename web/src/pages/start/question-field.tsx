@@ -1,0 +1,41 @@
+import { Choice, Field } from '../../ui/controls';
+import { AnswerSelect } from './answer-select';
+import type { OnAnswer, Question } from './report';
+
+const MOST_BUTTONS = 8;
+
+type Props = { question: Question; answer?: string; onAnswer: OnAnswer };
+
+export function QuestionField({ question, answer, onAnswer }: Props) {
+  const { id, text, options } = question;
+  if (options.length === 0)
+    return (
+      <Field label={text}>
+        <input defaultValue={answer} onInput={({ currentTarget }) => onAnswer({ [id]: currentTarget.value.trim() })} />
+      </Field>
+    );
+  if (options.length > MOST_BUTTONS)
+    return (
+      <Field label={text}>
+        <AnswerSelect question={question} answer={answer} onAnswer={onAnswer} />
+      </Field>
+    );
+  return (
+    <fieldset>
+      <legend>{text}</legend>
+      <div class="row tight">
+        {options.map(({ value, label }) => (
+          <Choice
+            key={value}
+            type="radio"
+            name={id}
+            checked={value === answer}
+            onChange={() => onAnswer({ [id]: value })}
+          >
+            {label}
+          </Choice>
+        ))}
+      </div>
+    </fieldset>
+  );
+}
