@@ -9,6 +9,7 @@ import { parseRecords } from '../../http/support/csv.js';
 import { Daemon } from '../../http/support/daemon.js';
 import { dataOf } from '../../http/support/integrity.js';
 import { timeAnalysis } from './analysis.js';
+import { timeProjectImport } from './project_import.js';
 import { addRecords, answersOf, dump, generate, load, screen, sessionPath, USUAL, type Review } from './review.js';
 
 type Row = {
@@ -143,7 +144,23 @@ async function measureAnalysis(): Promise<void> {
   await daemon.done();
 }
 
+async function measureProjectImport(): Promise<void> {
+  const daemon = await Daemon.start();
+  const small = [];
+  const large = [];
+  await timeProjectImport(daemon, 20, 10); // warms the daemon up
+  for (let round = 0; round < ROUNDS; round++) {
+    await awaitIdle(daemon);
+    small.push(await timeProjectImport(daemon, 20, 10));
+    await awaitIdle(daemon);
+    large.push(await timeProjectImport(daemon, 200, 100));
+  }
+  report('project-import', median(large), 'ms', 12, median(small));
+  await daemon.done();
+}
+
 async function measureEmbedded(): Promise<void> {
+  if (wants('project-import')) await measureProjectImport();
   await measureScale();
   if (wants('analysis')) await measureAnalysis();
 }

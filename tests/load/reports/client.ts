@@ -29,6 +29,11 @@ export class Client {
     return JSON.parse((await this.#send('POST', path, headers, JSON.stringify(body))).toString()) as Receipt;
   }
 
+  async upload<Receipt>(path: string, file: string): Promise<Receipt> {
+    const headers = { 'Idempotency-Key': randomUUID(), 'Content-Type': 'application/octet-stream' };
+    return JSON.parse((await this.#send('POST', path, headers, file)).toString()) as Receipt;
+  }
+
   async #send(method: string, path: string, headers: Record<string, string>, body?: string): Promise<Buffer> {
     const options = { method, agent, headers: { ...headers, Authorization: `Bearer ${this.token}` } };
     for (let tries = 1; ; tries++) {
