@@ -30,8 +30,10 @@ static void write_text(struct writer *writer, struct evd_text text) {
     for (size_t at = 0; at < text.size_bytes; at++) {
         unsigned char byte = (unsigned char)text.bytes[at];
         if (byte == ' ' && writer->is_at_start) continue;
-        bool is_ascii_mark = byte < 0x80 && ispunct(byte) != 0;
-        if (is_markup(text, at) || (writer->is_in_first_word && is_ascii_mark)) evd_buffer_add_byte(writer->out, '\\');
+        bool begins_block = writer->is_at_start
+                                ? byte < 0x80 && ispunct(byte) != 0
+                                : writer->is_in_first_word && (byte == '.' || byte == ')' || byte == ':');
+        if (is_markup(text, at) || begins_block) evd_buffer_add_byte(writer->out, '\\');
         evd_buffer_add_byte(writer->out, byte);
         writer->is_in_first_word &= is_word_byte(text, at);
         writer->is_at_start = false;

@@ -104,9 +104,9 @@ static void add_summary(const struct evd_described_form *described, const struct
     evd_builder_refer(builder, evd_builder_id(builder, "bias-summary", form));
     evd_builder_print(builder, " summarises the domains, and ");
     evd_builder_refer(builder, evd_builder_id(builder, "bias-lights", form));
-    evd_builder_print(builder, " and ");
-    evd_builder_refer(builder, evd_builder_id(builder, "bias-table", form));
-    evd_builder_print(builder, " give each judgement. ");
+    evd_builder_print(builder, " shows each judgement (see also “");
+    evd_builder_refer(builder, "judgements");
+    evd_builder_print(builder, "”). ");
     evd_prose_counted_gap(builder, EVD_PLACE_CHECKS, "Some included studies have no complete, final judgement",
                           unjudged, "Judge them.");
 }

@@ -43,12 +43,17 @@ static const char *evidence_of(const struct writing *writing, const struct evd_m
     return EVD_META_PRINT(writing->out->arena, "%s with %.0f participants", count, people);
 }
 
+static bool includes_no_difference(const struct writing *writing, const struct evd_meta_fit *fit) {
+    double none = evd_meta_to_natural(writing->format.measure, 0);
+    return fit->shown.lower <= none && none <= fit->shown.upper;
+}
+
 static void add_direction(const struct writing *writing, const struct evd_meta_fit *fit) {
     const struct evd_meta_report *report = writing->report;
     const struct evd_meta_measure_info *info = evd_meta_measure_info(writing->format.measure);
     double none = evd_meta_to_natural(writing->format.measure, 0);
     if (!info->has_comparator) return;
-    if (fit->shown.lower <= none && none <= fit->shown.upper) {
+    if (includes_no_difference(writing, fit)) {
         evd_meta_add("The interval includes no difference.", writing->out);
         return;
     }
@@ -63,7 +68,7 @@ static void add_heterogeneity(const struct writing *writing, const struct evd_me
     struct evd_arena *arena = writing->out->arena;
     enum evd_meta_measure measure = writing->format.measure;
     if (fit->heterogeneity.df == 0) return;
-    evd_buffer_print(writing->out, " Heterogeneity was I² = %s%% (%s", evd_meta_fixed(fit->i2, 0, arena),
+    evd_buffer_print(writing->out, " For heterogeneity, I² was %s%% (%s", evd_meta_fixed(fit->i2, 0, arena),
                      evd_meta_test("Q", fit->heterogeneity, arena));
     if (fit->has_levels)
         evd_buffer_print(writing->out, "; %s",
@@ -140,28 +145,41 @@ static void add_subgroups(const struct writing *writing) {
                          evd_meta_test("Q", result->subgroup_test, arena));
 }
 
+/* Of a subgroup. The index after the last one gives the total. */
+static void add_range(const struct writing *writing, size_t index, const char *unit) {
+    const struct evd_meta_result *result = writing->report->result;
+    const struct evd_meta_fit *whole = evd_meta_fit_at(result, index);
+    struct evd_arena *arena = writing->out->arena;
+    bool is_total = index == result->subgroup_count;
+    double least = INFINITY, most = -INFINITY;
+    size_t changes = 0;
+    for (size_t i = 0; evd_meta_fit_pools(whole) && i < result->row_count; i++) {
+        const struct evd_meta_row_result *row = &result->row_results[i];
+        if (!row->has_weight || row->without.status != EVD_META_FITTED || (!is_total && row->subgroup != index))
+            continue;
+        least = fmin(least, row->without.shown.estimate);
+        most = fmax(most, row->without.shown.estimate);
+        changes += includes_no_difference(writing, &row->without) != includes_no_difference(writing, whole);
+    }
+    if (least > most) return;
+    const char *of = is_total ? ""
+                              : EVD_META_PRINT(arena, " for “%s”",
+                                               evd_meta_name(result->subgroups[index].name, "Not stated", arena));
+    evd_buffer_print(writing->out, " With one %s left out at a time, the estimate%s ranged from %s to %s.", unit, of,
+                     value_of(writing, least), value_of(writing, most));
+    if (changes > 0 && evd_meta_measure_info(writing->format.measure)->has_comparator)
+        evd_buffer_print(writing->out, " In %zu of these analyses, the interval %s no difference.", changes,
+                         includes_no_difference(writing, whole) ? "no longer included" : "then included");
+}
+
 static void add_leave_one_out(const struct writing *writing) {
     const struct evd_meta_result *result = writing->report->result;
     const struct evd_meta_survey survey = evd_meta_survey_of(result);
-    const struct evd_meta_fit *whole = &result->overall;
-    double none = evd_meta_to_natural(writing->format.measure, 0), least = INFINITY, most = -INFINITY;
-    bool includes_none = whole->shown.lower <= none && none <= whole->shown.upper;
-    size_t changes = 0;
-    if (!survey.has_total || result->is_within_subgroups) return;
-    for (size_t i = 0; i < result->row_count; i++) {
-        const struct evd_meta_fit *fit = &result->row_results[i].without;
-        if (!result->row_results[i].has_weight || fit->status != EVD_META_FITTED) continue;
-        least = fmin(least, fit->shown.estimate);
-        most = fmax(most, fit->shown.estimate);
-        changes += (fit->shown.lower <= none && none <= fit->shown.upper) != includes_none;
-    }
-    if (least > most) return;
-    evd_buffer_print(writing->out, "With one %s left out at a time, the estimate ranged from %s to %s.",
-                     survey.has_levels || survey.has_unnested_rows ? "comparison" : "study", value_of(writing, least),
-                     value_of(writing, most));
-    if (changes > 0 && evd_meta_measure_info(writing->format.measure)->has_comparator)
-        evd_buffer_print(writing->out, " In %zu of these analyses, the interval %s no difference.", changes,
-                         includes_none ? "no longer included" : "then included");
+    const char *unit = survey.has_levels || survey.has_unnested_rows ? "comparison" : "study";
+    const size_t *order = evd_meta_subgroup_order(writing->report, writing->out->arena);
+    if (!result->is_within_subgroups) add_range(writing, result->subgroup_count, unit);
+    for (size_t i = 0; result->is_within_subgroups && i < result->subgroup_count; i++)
+        add_range(writing, order[i], unit);
 }
 
 static void write_results(const struct evd_meta_report *report, const struct evd_analysis_result *view,

@@ -69,7 +69,7 @@ test('an analysis is reported with the numbers of its result, and shared methods
   for (const sentence of [
     `In 10 studies with 2000 participants, the pooled mean difference was ${estimate} VAS (95% CI ${lower} to ${upper};`,
     'This favours Drug.',
-    `I² = ${Math.round(Number(total!.i2))}%`,
+    `I² was ${Math.round(Number(total!.i2))}%`,
     'was “Low” (n = 9) and “High” (n = 1).',
     `ranged from ${twoPlaces(`${Math.min(...without)}`)} to ${twoPlaces(`${Math.max(...without)}`)}.`,
   ])
@@ -115,6 +115,19 @@ test('a result of only the men says so, and one study is not called pooled', asy
   assert.match(textOf(manuscript, 'reporting-bias-methods'), /No funnel plot was drawn/);
 });
 
+test('times that share participants get subtotals, and no total', async () => {
+  const twice = (drug: number) => trialWith({ '4 weeks': [drug + 5, 40], '8 weeks': [drug, 40] }, { outcome: LOWER });
+  const review = await reviewOf(daemon, [twice(30), twice(32)], TRIAL_QUESTIONS);
+  await confirm(review, { times: ['4 weeks', '8 weeks'], subgroupsWithin: 'time' });
+  const manuscript = await checked(review);
+  const result = textOf(manuscript, 'analysis-');
+  assert.match(result, /^The mean difference was estimated in 4 comparisons from 2 studies, and no overall total/);
+  assert.match(result, /−9\.00 VAS \(.*\) for “8 weeks”, in 2 studies with 400 participants\./);
+  assert.match(result, /the estimate for “8 weeks” ranged from −10\.00 to −8\.00\./);
+  assert.doesNotMatch(result, /test for differences/);
+  assert.match(textOf(manuscript, 'synthesis'), /neither added up nor tested for differences/);
+});
+
 /** Three records, of which one is included and described, one is excluded at full text, and one awaits screening. */
 async function scopingReview(text = 'Ghana'): Promise<Review> {
   const review = await Review.create(daemon);
@@ -152,7 +165,7 @@ test('a scoping review has fewer sections, and shows what is unfinished', async 
   assert.match(textOf(manuscript, 'selection'), /^Titles and abstracts were screened by one reviewer \(n = 2\)\.\n/);
   assert.match(
     textOf(manuscript, 'flow'),
-    /3 records were identified\. Of 2 records screened, 0 were excluded\. Of 2 reports assessed for eligibility, 1 was excluded .* included 1 study\. \[Records still await/,
+    /We identified 3 records\. Of 2 records screened, none was excluded\. Of 2 reports assessed for eligibility, 1 was excluded .* included 1 study\. \[Records still await/,
   );
   assert.match(textOf(manuscript, 'characteristics'), /\nStudy \| Country\nLee 2020 \[1\] \| Ghana\n/);
   assert.match(textOf(manuscript, 'excluded'), /\nMoss 2019 \[2\] \| Population$/);

@@ -8,10 +8,6 @@ static int64_t n_of(const struct evd_methods *methods, enum evd_flow_key key) {
     return (size_t)key < methods->flow->counts.count ? methods->flow->counts.items[key].n : 0;
 }
 
-static const char *were(int64_t n) {
-    return n == 1 ? "was" : "were";
-}
-
 static bool has_step(const struct evd_methods *methods, bool is_full_text) {
     for (size_t i = 0; i < methods->screening_count; i++)
         if (methods->screenings[i].is_full_text == is_full_text) return true;
@@ -22,18 +18,24 @@ static void add_identification(const struct evd_methods *methods, struct evd_bui
     int64_t searched = n_of(methods, EVD_FLOW_DATABASES) + n_of(methods, EVD_FLOW_REGISTERS),
             other = n_of(methods, EVD_FLOW_WEBSITES) + n_of(methods, EVD_FLOW_ORGANISATIONS) +
                     n_of(methods, EVD_FLOW_CITATIONS);
-    const struct evd_share removed[] = {
-        {"as duplicates", n_of(methods, EVD_FLOW_DUPLICATES) + n_of(methods, EVD_FLOW_OTHER_DUPLICATES)},
+    int64_t duplicates = n_of(methods, EVD_FLOW_DUPLICATES) + n_of(methods, EVD_FLOW_OTHER_DUPLICATES);
+    const struct evd_share unscreened[] = {
         {"with the help of automation", n_of(methods, EVD_FLOW_AUTOMATION)},
         {"for other reasons", n_of(methods, EVD_FLOW_REMOVED) + n_of(methods, EVD_FLOW_OTHER_REMOVED)}};
     if (searched + other == 0) return;
-    evd_builder_print(builder, "%s %s identified", evd_prose_count(builder, searched + other, "record", "records"),
-                      were(searched + other));
+    evd_builder_print(builder, "We identified %s", evd_prose_count(builder, searched + other, "record", "records"));
     if (other > 0 && searched > 0)
-        evd_builder_print(builder, ", %lld in databases and registers and %lld by other methods", (long long)searched,
+        evd_builder_print(builder, " (%lld in databases and registers, and %lld by other methods)", (long long)searched,
                           (long long)other);
+    if (duplicates > 0)
+        evd_builder_print(builder, ", and removed %s", evd_prose_count(builder, duplicates, "duplicate", "duplicates"));
     evd_builder_print(builder, ". ");
-    evd_prose_shares(builder, "Records were removed without screening", removed, COUNT(removed));
+    evd_prose_shares(builder, "Records were set aside unscreened", unscreened, COUNT(unscreened));
+}
+
+/* "none was", "1 was" or "2 were" */
+static const char *how_many_were(int64_t n, struct evd_builder *builder) {
+    return n == 0 ? "none was" : evd_prose_count(builder, n, "was", "were");
 }
 
 static void add_screening(const struct evd_methods *methods, struct evd_builder *builder) {
@@ -41,8 +43,8 @@ static void add_screening(const struct evd_methods *methods, struct evd_builder 
             screened = n_of(methods, EVD_FLOW_SCREENED) + n_of(methods, EVD_FLOW_OTHER_SCREENED_OUT) +
                        n_of(methods, EVD_FLOW_OTHER_SOUGHT);
     if (screened == 0 || (excluded == 0 && !has_step(methods, false))) return;
-    evd_builder_print(builder, "Of %s screened, %lld %s excluded. ",
-                      evd_prose_count(builder, screened, "record", "records"), (long long)excluded, were(excluded));
+    evd_builder_print(builder, "Of %s screened, %s excluded. ", evd_prose_count(builder, screened, "record", "records"),
+                      how_many_were(excluded, builder));
 }
 
 static void add_assessment(const struct evd_methods *methods, struct evd_builder *builder) {
@@ -54,13 +56,10 @@ static void add_assessment(const struct evd_methods *methods, struct evd_builder
         evd_builder_print(builder, "Of %s sought, %lld could not be retrieved. ",
                           evd_prose_count(builder, sought, "report", "reports"), (long long)missing);
     if (assessed == 0 || (excluded == 0 && !has_step(methods, true))) return;
-    evd_builder_print(builder, "Of %s assessed for eligibility, ",
-                      evd_prose_count(builder, assessed, "report", "reports"));
-    if (excluded == 0) {
-        evd_builder_print(builder, "none was excluded. ");
-        return;
-    }
-    evd_builder_print(builder, "%lld %s excluded (see “", (long long)excluded, were(excluded));
+    evd_builder_print(builder, "Of %s assessed for eligibility, %s excluded%s",
+                      evd_prose_count(builder, assessed, "report", "reports"), how_many_were(excluded, builder),
+                      excluded == 0 ? ". " : " (see “");
+    if (excluded == 0) return;
     evd_builder_refer(builder, "excluded");
     evd_builder_print(builder, "”). ");
 }
@@ -83,7 +82,7 @@ static void add_inclusion(const struct evd_methods *methods, struct evd_builder 
     evd_builder_print(builder, ". ");
     if (origins[0].n > 0) evd_prose_shares(builder, "They came", origins, COUNT(origins));
     if (pooled > 0)
-        evd_builder_print(builder, "Of these, %lld %s in a meta-analysis. ", (long long)pooled, were(pooled));
+        evd_builder_print(builder, "Of the included studies, %s in a meta-analysis. ", how_many_were(pooled, builder));
 }
 
 void evd_studies_write_flow(const struct evd_methods *methods, struct evd_builder *builder) {

@@ -74,7 +74,8 @@ static void add_outcomes(const struct evd_result_form *form, struct evd_builder 
 /* The parts of a result and the judgements of bias have sentences of their own. */
 static bool is_item(const struct evd_result_form *form, const struct evd_question *question) {
     const uint64_t descriptive = EVD_MEASURE_BIT(EVD_NONE_OF_measure) | EVD_MEASURES(ARM) | EVD_MEASURES(DESIGN);
-    if (evd_characteristic_is_about_bias(form, question)) return false;
+    if (question->kind.value == EVD_QUESTION_REFERENCE || evd_characteristic_is_about_bias(form, question))
+        return false;
     return evd_measure_is_in(evd_question_measure(question), descriptive) &&
            !(question->kind.value == EVD_QUESTION_UNIT && evd_question_within(form->definition, question) != NULL);
 }
