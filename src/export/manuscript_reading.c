@@ -121,6 +121,7 @@ static void pool_analyses(struct evd_manuscript_reading *reading) {
         if (size_bytes > EVD_MANUSCRIPT_BYTES) reading->outcome = too_long(reading->report);
         evd_arena_rewind(scratch, mark);
     }
+    evd_analyses_number(reading->analyses, arena);
 }
 
 /* Writing. */
@@ -141,7 +142,7 @@ static void write_open_findings(const struct evd_manuscript_reading *reading) {
         count += finding->accepted == NULL;
         if (count == 0 || (i + 1 < checks->findings.count && evd_text_equal(finding[1].kind, finding->kind))) continue;
         evd_builder_list_item(builder);
-        evd_builder_gap(builder, EVD_PLACE_CHECKS, EVD_TEXT_FMT ": %s. " EVD_TEXT_FMT, EVD_TEXT_ARG(finding->title),
+        evd_builder_gap(builder, EVD_PLACE_CHECKS, EVD_TEXT_FMT " (%s). " EVD_TEXT_FMT, EVD_TEXT_ARG(finding->title),
                         evd_prose_count(builder, count, "open finding", "open findings"),
                         EVD_TEXT_ARG(finding->effect));
         count = 0;

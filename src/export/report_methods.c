@@ -146,6 +146,7 @@ static void add_study(struct evd_call *call, struct evd_report_methods *draft, c
     if (!is_removed) add_to_forms(draft, screened.base.id, &facts, arena);
     if (evd_report_is_previous(report, screened.base.id)) return;
     report->methods.removed += is_removed;
+    report->methods.imported_records += screened.origin != NULL;
     report->methods.imported += evd_study_is_as_imported(study->screened) &&
                                 (study->flow.key == EVD_FLOW_INCLUDED || study->flow.key == EVD_FLOW_EXCLUDED);
     for (size_t i = 0; i < report->rules->count; i++) {

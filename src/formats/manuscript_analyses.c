@@ -11,14 +11,39 @@ static const struct evd_manuscript_reference egger_paper = {
                           "graphical test. BMJ. 1997;315(7109):629-34."),
     .doi = EVD_TEXT_INIT("10.1136/bmj.315.7109.629")};
 
+/* The "1.2" of "1.2 Pain". Empty for another title. */
+static struct evd_text number_in(struct evd_text title) {
+    size_t digits = strspn(title.bytes, "0123456789"), size_bytes = strspn(title.bytes, "0123456789.");
+    bool is_number = digits > 0 && size_bytes > digits + 1 && title.bytes[size_bytes] == ' ';
+    return (struct evd_text){title.bytes, is_number ? size_bytes : 0};
+}
+
+void evd_analyses_number(struct evd_written_analyses analyses, struct evd_arena *arena) {
+    bool are_numbered = true; /* only from 1.1 on, because a title may also begin with a dose */
+    for (size_t i = 0; i < analyses.count; i++) {
+        const struct evd_text number = analyses.items[i].number = number_in(analyses.items[i].title);
+        are_numbered &= number.size_bytes > 0 && (i > 0 || evd_text_equal(number, EVD_TEXT("1.1")));
+        for (size_t at = 0; at < i; at++)
+            are_numbered &= !evd_text_equal(analyses.items[at].number, number);
+    }
+    for (struct evd_written_analysis *each = analyses.items; each < analyses.items + analyses.count; each++) {
+        size_t skipped = are_numbered ? each->number.size_bytes + 1 : 0;
+        each->title = (struct evd_text){each->title.bytes + skipped, each->title.size_bytes - skipped};
+        each->number =
+            are_numbered ? evd_text_copy(arena, each->number) : evd_text_print(arena, "%td", each - analyses.items + 1);
+    }
+}
+
 /* Which analyses have the same text. */
 struct scope {
+    const struct evd_written_analysis *items;
     bool *has;
     size_t count, total;
 };
 
 static struct scope scope_new(struct evd_written_analyses analyses, struct evd_builder *builder) {
-    return (struct scope){.has = EVD_NEW_ARRAY(evd_builder_arena(builder), bool, analyses.count),
+    return (struct scope){.items = analyses.items,
+                          .has = EVD_NEW_ARRAY(evd_builder_arena(builder), bool, analyses.count),
                           .total = analyses.count};
 }
 
@@ -43,8 +68,12 @@ static const char *numbers_of(struct scope scope, struct evd_builder *builder) {
             length++;
         if (length == 0) continue;
         if (length == 2) length = 1;
-        evd_buffer_print(&out, "%s%zu", named == 0 ? "" : named + length == scope.count ? " and " : ", ", i + 1);
-        if (length > 1) evd_buffer_print(&out, "–%zu", i + length);
+        evd_buffer_print(&out, "%s%s",
+                         named == 0                      ? ""
+                         : named + length == scope.count ? " and "
+                                                         : ", ",
+                         scope.items[i].number.bytes);
+        if (length > 1) evd_buffer_print(&out, "–%s", scope.items[i + length - 1].number.bytes);
         named += length;
         i += length - 1;
     }
@@ -106,10 +135,10 @@ static void add_groupings(struct evd_written_analyses analyses, struct evd_build
     }
 }
 
-static void begin_row(const struct evd_written_analysis *analysis, size_t at, struct evd_builder *builder) {
+static void begin_row(const struct evd_written_analysis *analysis, struct evd_builder *builder) {
     evd_builder_row(builder)->analysis = analysis->id;
     evd_builder_cell(builder);
-    evd_builder_print(builder, "%zu. " EVD_TEXT_FMT, at + 1, EVD_TEXT_ARG(analysis->title));
+    evd_builder_print(builder, "%s: " EVD_TEXT_FMT, analysis->number.bytes, EVD_TEXT_ARG(analysis->title));
 }
 
 static void add_measures(struct evd_written_analyses analyses, struct evd_builder *builder) {
@@ -121,7 +150,7 @@ static void add_measures(struct evd_written_analyses analyses, struct evd_builde
         for (size_t at = 0; at < analyses.count; at++)
             scope_set(&scope, at, evd_text_equal(analyses.items[at].measure, analyses.items[i].measure));
         if (!starts_at(scope, i)) continue;
-        evd_builder_print(builder, "%s the " EVD_TEXT_FMT, measure_count++ == 0 ? "Results were expressed as" : ", or",
+        evd_builder_print(builder, "%s the " EVD_TEXT_FMT, measure_count++ == 0 ? "Results were expressed as" : " or",
                           EVD_TEXT_ARG(analyses.items[i].measure));
         add_scope(scope, builder);
     }
@@ -134,7 +163,7 @@ static void add_measures(struct evd_written_analyses analyses, struct evd_builde
     for (size_t i = 0; i < analyses.count; i++) {
         const struct evd_written_analysis *analysis = &analyses.items[i];
         const struct evd_text cells[] = {analysis->comparison, analysis->outcome, analysis->measure};
-        begin_row(analysis, i, builder);
+        begin_row(analysis, builder);
         for (size_t at = 0; at < sizeof cells / sizeof *cells; at++) {
             evd_builder_cell(builder);
             evd_builder_text(builder, cells[at].size_bytes > 0 ? cells[at] : EVD_TEXT("None"));
@@ -179,7 +208,7 @@ void evd_analyses_write_methods(struct evd_written_analyses analyses, struct evd
 
 /* Results. */
 
-static void add_plot(const struct evd_written_analysis *analysis, size_t at, enum evd_figure_kind kind,
+static void add_plot(const struct evd_written_analysis *analysis, enum evd_figure_kind kind,
                      struct evd_builder *builder) {
     const struct {
         const char *prefix, *name;
@@ -192,14 +221,14 @@ static void add_plot(const struct evd_written_analysis *analysis, size_t at, enu
         builder, evd_builder_id(builder, plots[kind].prefix, analysis->id), kind, plots[kind].pages);
     figure->analysis = analysis->id;
     figure->row_studies = kind == EVD_FIGURE_FOREST ? analysis->row_studies : analysis->total_row_studies;
-    evd_builder_print(builder, "%s of analysis %zu: " EVD_TEXT_FMT, plots[kind].name, at + 1,
+    evd_builder_print(builder, "%s of analysis %s: " EVD_TEXT_FMT, plots[kind].name, analysis->number.bytes,
                       EVD_TEXT_ARG(analysis->title));
 }
 
 static void add_analysis(const struct evd_written_analyses *analyses, size_t at, struct evd_builder *builder) {
     const struct evd_written_analysis *analysis = &analyses->items[at];
-    const struct evd_text title = evd_text_print(evd_builder_arena(builder), "Analysis %zu: " EVD_TEXT_FMT, at + 1,
-                                                 EVD_TEXT_ARG(analysis->title));
+    const struct evd_text title = evd_text_print(evd_builder_arena(builder), "Analysis %s: " EVD_TEXT_FMT,
+                                                 analysis->number.bytes, EVD_TEXT_ARG(analysis->title));
     const char *end = memchr(analysis->results.bytes, '\n', analysis->results.size_bytes);
     size_t first_bytes = end == NULL ? analysis->results.size_bytes : (size_t)(end - analysis->results.bytes);
     evd_builder_section(builder, 3, evd_builder_id(builder, "analysis", analysis->id), title)->analysis = analysis->id;
@@ -215,15 +244,30 @@ static void add_analysis(const struct evd_written_analyses *analyses, size_t at,
                            evd_prose_count(builder, analysis->open_findings, "open finding", "open findings"));
     evd_prose_lines(
         builder, (struct evd_text){analysis->results.bytes + first_bytes, analysis->results.size_bytes - first_bytes});
-    add_plot(analysis, at, EVD_FIGURE_FOREST, builder);
-    add_plot(analysis, at, EVD_FIGURE_BUBBLE, builder);
+    add_plot(analysis, EVD_FIGURE_FOREST, builder);
+    add_plot(analysis, EVD_FIGURE_BUBBLE, builder);
+}
+
+static void add_asymmetry(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    struct scope scope = scope_new(analyses, builder);
+    bool is_tested = false;
+    for (size_t i = 0; i < analyses.count; i++) {
+        scope_set(&scope, i, analyses.items[i].is_asymmetric);
+        is_tested |= analyses.items[i].is_tested;
+    }
+    if (scope.count > 0)
+        evd_builder_print(builder, "The test indicated asymmetry (p < 0.05) in %s %s. ",
+                          scope.count == 1 ? "analysis" : "analyses", numbers_of(scope, builder));
+    else if (is_tested)
+        evd_builder_print(builder, "No test indicated asymmetry (p < 0.05). ");
 }
 
 static void add_reporting_bias(struct evd_written_analyses analyses, struct evd_builder *builder) {
     evd_prose_section(builder, 2, "reporting-bias", "Reporting bias");
     evd_builder_refer(builder, "reporting-bias-table");
     evd_builder_print(builder, " shows how many of the included studies each analysis lacks, and the test for funnel "
-                               "plot asymmetry where there was one.");
+                               "plot asymmetry where there was one. ");
+    add_asymmetry(analyses, builder);
     evd_builder_table(builder, "reporting-bias-table");
     evd_builder_print(builder, "Missing results and small-study effects");
     evd_builder_headings(builder,
@@ -232,7 +276,7 @@ static void add_reporting_bias(struct evd_written_analyses analyses, struct evd_
     for (size_t i = 0; i < analyses.count; i++) {
         const struct evd_written_analysis *analysis = &analyses.items[i];
         const int64_t counts[] = {analysis->with_rows, analysis->without_outcome, analysis->left_out};
-        begin_row(analysis, i, builder);
+        begin_row(analysis, builder);
         for (size_t at = 0; at < sizeof counts / sizeof *counts; at++) {
             evd_builder_cell(builder);
             evd_builder_print(builder, "%lld", (long long)counts[at]);
@@ -247,7 +291,7 @@ static void add_reporting_bias(struct evd_written_analyses analyses, struct evd_
     evd_builder_table_note(builder);
     evd_builder_print(builder, "Studies that are known to make only other comparisons are not counted.");
     for (size_t i = 0; i < analyses.count; i++)
-        add_plot(&analyses.items[i], i, EVD_FIGURE_FUNNEL, builder);
+        add_plot(&analyses.items[i], EVD_FIGURE_FUNNEL, builder);
 }
 
 void evd_analyses_write_results(struct evd_written_analyses analyses, struct evd_builder *builder) {

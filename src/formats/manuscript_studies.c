@@ -87,6 +87,9 @@ static void add_overall(const struct evd_bias_figure *figure, struct evd_builder
             evd_text_print(evd_builder_arena(builder), "“%s”", evd_judgement_name(judgement)).bytes;
     for (size_t i = 0; i < figure->count; i++)
         shares[figure->rows[i].judgements[figure->form->count - 1]].n++;
+    *evd_builder_unit(builder) = figure->form->within == NULL
+                                     ? ((struct evd_counted_unit){.one = "study", .many = "studies"})
+                                     : ((struct evd_counted_unit){.one = "result", .many = "results"});
     evd_prose_shares(builder, "The overall judgements were", shares + 1, EVD_JUDGEMENTS - 1);
 }
 

@@ -17,8 +17,8 @@ static void write_question(const struct evd_meta_report *report, struct evd_buff
     evd_meta_add_if(evd_meta_times_differ(report, true), "The forest plot gives the time of each result.", out);
 }
 
-/* `count` names what is pooled. */
-static void write_model(const struct evd_meta_result *result, const char *count, struct evd_buffer *out) {
+/* A sentence that is shared between analyses has no count, and leaves the scale to a sentence of its own. */
+static void write_model(const struct evd_meta_result *result, bool is_shared, struct evd_buffer *out) {
     static const char *const scales[] = {
         [EVD_META_LINEAR] = "",
         [EVD_META_LOG] = " on the log scale",
@@ -29,10 +29,12 @@ static void write_model(const struct evd_meta_result *result, const char *count,
     const struct evd_meta_fit *fit = &result->overall;
     const struct evd_meta_survey survey = evd_meta_survey_of(result);
     const char *model = evd_meta_model_name(settings->model, settings->measure),
+               *count = is_shared ? "the results" : evd_meta_count(fit->row_count, fit->study_count, out->arena),
                *interval = survey.has_hartung_knapp ? "Hartung-Knapp" : "Wald",
-               *scale = settings->model == EVD_META_MANTEL_HAENSZEL
-                            ? ""
-                            : scales[evd_meta_measure_info(settings->measure)->scale];
+               *used_scale = settings->model == EVD_META_MANTEL_HAENSZEL
+                                 ? ""
+                                 : scales[evd_meta_measure_info(settings->measure)->scale];
+    const char *scale = is_shared ? "" : used_scale;
     if (fit->row_count < 2)
         evd_buffer_print(out, " %s study gave an estimate, so nothing was pooled.",
                          fit->row_count == 0 ? "No" : "Only one");
@@ -51,6 +53,8 @@ static void write_model(const struct evd_meta_result *result, const char *count,
     if (!(survey.has_total && !fit->shown.is_exact) && (survey.has_wald || survey.has_hartung_knapp))
         evd_buffer_print(out, " Within subgroups, we pooled%s in a %s, with 95%% %s confidence intervals.", scale,
                          model, interval);
+    if (is_shared && used_scale[0] != '\0' && (survey.has_wald || survey.has_hartung_knapp))
+        evd_buffer_print(out, " Estimates were pooled%s.", used_scale);
 }
 
 static const char *experiments_sentence(enum evd_meta_measure measure) {
@@ -123,7 +127,7 @@ static const char *correction_sentence(enum evd_meta_measure measure) {
     return "Where a study had a zero cell, 0.5 was added to each of its cells.";
 }
 
-static void write_not_estimable(const struct evd_meta_result *result, enum evd_meta_estimability reason,
+static void write_not_estimable(const struct evd_meta_result *result, enum evd_meta_estimability reason, bool is_shared,
                                 struct evd_buffer *out) {
     static const char *const clauses[] = {
         [EVD_META_NO_EVENTS] = "with no events in either arm",
@@ -139,18 +143,19 @@ static void write_not_estimable(const struct evd_meta_result *result, enum evd_m
         for (size_t other = 0; has_one_row_each && other < result->row_count; other++)
             has_one_row_each = other == i || !evd_uuid_equal(result->rows[other].study_id, result->rows[i].study_id);
     }
-    if (count == 0) return;
+    if (count > 0 && is_shared) evd_buffer_print(out, " We did not pool results %s.", clauses[reason]);
+    if (count == 0 || is_shared) return;
     const char *noun = count == 1 ? "comparison" : "comparisons";
     if (has_one_row_each) noun = count == 1 ? "study" : "studies";
     evd_buffer_print(out, " We did not pool %zu %s %s.", count, noun, clauses[reason]);
 }
 
-static void write_zero_cells(const struct evd_meta_report *report, const struct evd_meta_survey *survey,
+static void write_zero_cells(const struct evd_meta_report *report, const struct evd_meta_survey *survey, bool is_shared,
                              struct evd_buffer *out) {
     const struct evd_meta_result *result = report->result;
     bool is_corrected = evd_meta_has_mark(report, EVD_META_MARK_CORRECTED);
     for (enum evd_meta_estimability reason = EVD_META_NO_EVENTS; reason <= EVD_META_UNUSABLE; reason++)
-        write_not_estimable(result, reason, out);
+        write_not_estimable(result, reason, is_shared, out);
     evd_meta_add_if(is_corrected, correction_sentence(result->settings.measure), out);
     evd_meta_add_if(is_corrected && result->settings.model == EVD_META_MANTEL_HAENSZEL &&
                         (survey->has_total || survey->has_subtotal) && !survey->has_corrected_sums,
@@ -218,10 +223,10 @@ void evd_meta_write_topic(const struct evd_meta_report *report, enum evd_meta_to
     case EVD_META_RESTRICTION: write_restriction(report, out); break;
     case EVD_META_PREPARATION: write_preparation(report, out); break;
     case EVD_META_MODEL:
-        write_model(result, "the results", out);
+        write_model(result, true, out);
         evd_meta_add_exceptions(report, out);
         break;
-    case EVD_META_ZERO_CELLS: write_zero_cells(report, &survey, out); break;
+    case EVD_META_ZERO_CELLS: write_zero_cells(report, &survey, true, out); break;
     case EVD_META_HETEROGENEITY: write_heterogeneity(result, &survey, out); break;
     case EVD_META_SENSITIVITY: write_sensitivity(result, &survey, out); break;
     case EVD_META_SMALL_STUDIES:
@@ -239,19 +244,21 @@ void evd_meta_write_topic(const struct evd_meta_report *report, enum evd_meta_to
 }
 
 void evd_meta_write_methods(const struct evd_meta_report *report, struct evd_buffer *out) {
-    static const enum evd_meta_topic topics[] = {EVD_META_RESTRICTION,   EVD_META_PREPARATION, EVD_META_ZERO_CELLS,
-                                                 EVD_META_HETEROGENEITY, EVD_META_GROUPING,    EVD_META_SENSITIVITY,
-                                                 EVD_META_SMALL_STUDIES};
-    const struct evd_meta_fit *fit = &report->result->overall;
+    const struct evd_meta_survey survey = evd_meta_survey_of(report->result);
     write_question(report, out);
     if (report->excess_row_count > 0) {
         evd_meta_add(evd_meta_excess(report, out->arena), out);
         return;
     }
-    write_model(report->result, evd_meta_count(fit->row_count, fit->study_count, out->arena), out);
+    write_model(report->result, false, out);
     evd_meta_add_exceptions(report, out);
     evd_meta_add_participant_subgroups(report, out);
-    for (size_t i = 0; i < sizeof topics / sizeof *topics; i++)
-        evd_meta_write_topic(report, topics[i], out);
+    write_restriction(report, out);
+    write_preparation(report, out);
+    write_zero_cells(report, &survey, false, out);
+    write_heterogeneity(report->result, &survey, out);
+    evd_meta_write_topic(report, EVD_META_GROUPING, out);
+    write_sensitivity(report->result, &survey, out);
+    evd_meta_write_topic(report, EVD_META_SMALL_STUDIES, out);
     evd_meta_write_cautions(report, out);
 }

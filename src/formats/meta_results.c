@@ -38,9 +38,11 @@ static const char *evidence_of(const struct writing *writing, const struct evd_m
     bool may_count_twice = fit->row_count > fit->study_count && evd_meta_has_mark(report, EVD_META_MARK_SHARED);
     double people = fit->sums.intervention.n + (has_two_arms ? fit->sums.comparator.n : 0);
     if (fit->sums.intervention.n <= 0 || (has_two_arms && fit->sums.comparator.n <= 0) || counts_all_rows ||
-        may_count_twice || evd_meta_has_mark(report, EVD_META_MARK_CLUSTER) || fabs(people - round(people)) > 1e-6)
+        may_count_twice || evd_meta_has_mark(report, EVD_META_MARK_CLUSTER) || people > 1e15 ||
+        fabs(people - round(people)) > 1e-6)
         return count;
-    return EVD_META_PRINT(writing->out->arena, "%s with %.0f participants", count, people);
+    return EVD_META_PRINT(writing->out->arena, "%s with %s participants", count,
+                          evd_prose_number((size_t)llround(people), writing->out->arena));
 }
 
 static bool includes_no_difference(const struct writing *writing, const struct evd_meta_fit *fit) {
@@ -110,13 +112,15 @@ static void add_risks(const struct writing *writing, const struct evd_analysis_r
             if (evd_text_equal(view->rows.items[i].risk, evd_text_from(evd_judgement_name(each))))
                 kinds += counts[each]++ == 0 && each != EVD_JUDGEMENT_NONE;
     if (kinds == 0) return;
-    evd_buffer_print(writing->out, " The risk of bias of the results was ");
-    for (size_t each = EVD_JUDGEMENT_LOW, at = 0; each < EVD_JUDGEMENTS; each++)
-        if (counts[each] > 0)
-            evd_buffer_print(writing->out, "%s“%s” (n = %zu)", evd_prose_separator(at++, kinds),
-                             evd_judgement_name((enum evd_judgement)each), counts[each]);
+    evd_buffer_print(writing->out, " The risk of bias was ");
+    for (size_t each = EVD_JUDGEMENT_LOW, at = 0; each < EVD_JUDGEMENTS; each++) {
+        if (counts[each] == 0) continue;
+        evd_buffer_print(writing->out, "%s“%s” for %zu", evd_prose_separator(at, kinds),
+                         evd_judgement_name((enum evd_judgement)each), counts[each]);
+        if (at++ == 0) evd_buffer_print(writing->out, " result%s", counts[each] == 1 ? "" : "s");
+    }
     if (counts[EVD_JUDGEMENT_NONE] > 0)
-        evd_buffer_print(writing->out, ", and was not judged for the rest (n = %zu)", counts[EVD_JUDGEMENT_NONE]);
+        evd_buffer_print(writing->out, ", and was not judged for %zu", counts[EVD_JUDGEMENT_NONE]);
     evd_buffer_print(writing->out, ".");
 }
 
@@ -257,6 +261,8 @@ static void keep_plots(struct keeping keeping, const struct evd_meta_report *rep
     if (evd_meta_has_bubble(report)) written->bubble = keep_pages(keeping, evd_meta_bubble_pages(report, scratch));
     if (!result->has_funnel) return;
     written->funnel = keep_pages(keeping, evd_meta_funnel_pages(report, scratch));
+    written->is_tested = egger->df > 0;
+    written->is_asymmetric = egger->df > 0 && egger->p < 0.05;
     written->small_studies =
         egger->df == 0
             ? EVD_TEXT("Undefined")

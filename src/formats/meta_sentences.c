@@ -1,6 +1,7 @@
 #include "formats/meta_sentences.h"
 
 #include "evidenced/base/limits.h"
+#include "evidenced/domain/manuscript/prose.h"
 #include "formats/meta_text.h"
 
 #include <assert.h>
@@ -13,18 +14,11 @@ void evd_meta_add_if(bool condition, const char *sentence, struct evd_buffer *ou
     if (condition) evd_meta_add(sentence, out);
 }
 
-static const char *with_thousands(size_t number, struct evd_arena *arena) {
-    const char *groups = "";
-    for (; number >= 1000; number /= 1000)
-        groups = EVD_META_PRINT(arena, ",%03zu%s", number % 1000, groups);
-    return EVD_META_PRINT(arena, "%zu%s", number, groups);
-}
-
 const char *evd_meta_excess(const struct evd_meta_report *report, struct evd_arena *arena) {
     assert(report->excess_row_count > 0);
     return EVD_META_PRINT(arena, "The analysis has %s rows, more than the limit of %s, so nothing was pooled.",
-                          with_thousands(report->excess_row_count, arena),
-                          with_thousands(EVD_LIMIT_ANALYSIS_ROWS, arena));
+                          evd_prose_number(report->excess_row_count, arena),
+                          evd_prose_number(EVD_LIMIT_ANALYSIS_ROWS, arena));
 }
 
 static void add_exact_intervals(const struct evd_meta_result *result, const struct evd_meta_survey *survey,

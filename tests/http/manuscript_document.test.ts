@@ -67,10 +67,10 @@ test('an analysis is reported with the numbers of its result, and shared methods
   const result = textOf(manuscript, `analysis-${main}`);
   assert.ok(forestSvg.includes(estimate!));
   for (const sentence of [
-    `In 10 studies with 2000 participants, the pooled mean difference was ${estimate} VAS (95% CI ${lower} to ${upper};`,
+    `In 10 studies with 2,000 participants, the pooled mean difference was ${estimate} VAS (95% CI ${lower} to ${upper};`,
     'This favours Drug.',
     `I² was ${Math.round(Number(total!.i2))}%`,
-    'was “Low” (n = 9) and “High” (n = 1).',
+    'was “Low” for 9 results and “High” for 1.',
     `ranged from ${twoPlaces(`${Math.min(...without)}`)} to ${twoPlaces(`${Math.max(...without)}`)}.`,
   ])
     assert.ok(result.includes(sentence), `${sentence}\n${result}`);
@@ -88,7 +88,7 @@ test('an analysis is reported with the numbers of its result, and shared methods
     textOf(manuscript, 'reporting-bias-methods'),
     /a funnel plot, .* undefined \[\d+\] \(analyses 1 and 3\)\. The other analyses/,
   );
-  assert.match(textOf(manuscript, 'reporting-bias'), /\n2\. Sound \| 9 \| 0 \| 1 \| Not done\n/);
+  assert.match(textOf(manuscript, 'reporting-bias'), /\n2: Sound \| 9 \| 0 \| 1 \| Not done\n/);
 
   const forest = manuscript.sections.find(({ analysisId }) => analysisId === main)!.blocks.at(-1)!.figure!;
   assert.deepEqual(
@@ -160,9 +160,12 @@ test('a scoping review has fewer sections, and shows what is unfinished', async 
     idsOf(manuscript).filter((id) => /bias|analys|measures|certainty/.test(id)),
     [],
   );
-  assert.match(textOf(manuscript, 'open-findings'), /\[Undecided studies: 1 open finding\./);
+  assert.match(textOf(manuscript, 'open-findings'), /\[Undecided studies \(1 open finding\)\./);
   assert.match(textOf(manuscript, 'criteria'), /as follows\.\nGhana$/);
-  assert.match(textOf(manuscript, 'selection'), /^Titles and abstracts were screened by one reviewer \(n = 2\)\.\n/);
+  assert.match(
+    textOf(manuscript, 'selection'),
+    /^Titles and abstracts were screened by one reviewer \(2 records\)\.\n/,
+  );
   assert.match(
     textOf(manuscript, 'flow'),
     /We identified 3 records\. Of 2 records screened, none was excluded\. Of 2 reports assessed for eligibility, 1 was excluded .* included 1 study\. \[Records still await/,

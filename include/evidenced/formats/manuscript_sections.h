@@ -32,9 +32,11 @@ struct evd_written_analysis {
     struct evd_figure_pages forest, funnel, bubble; /* without pages if there is no such plot */
     struct evd_uuids row_studies, total_row_studies;
     int64_t with_rows, without_outcome, left_out; /* included studies, apart from those of other comparisons */
+    bool is_tested, is_asymmetric;                /* by Egger's test, at p < 0.05 */
     size_t size_bytes;
     /* The caller's: */
     int64_t open_findings;
+    struct evd_text number; /* see evd_analyses_number */
 };
 
 /** Copies all that it keeps to the arena. */
@@ -47,6 +49,9 @@ struct evd_written_analyses {
     size_t count;
     struct evd_grade_summary certainty;
 };
+
+/** Number them from 1. If each title begins with a number of its own, as in "1.2 Pain", that moves from the title. */
+void evd_analyses_number(struct evd_written_analyses analyses, struct evd_arena *arena);
 
 /** The methods of synthesis. With analyses, also the sections on effect measures and on reporting bias. */
 void evd_analyses_write_methods(struct evd_written_analyses analyses, struct evd_builder *builder);

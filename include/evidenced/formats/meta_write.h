@@ -96,11 +96,11 @@ void evd_meta_write_csv(const struct evd_meta_report *report, struct evd_buffer 
 /** A paragraph of plain text for the methods section, without a final newline. */
 void evd_meta_write_methods(const struct evd_meta_report *report, struct evd_buffer *out);
 
-/* The sentences of that paragraph by subject, for methods that describe several analyses at once. */
+/* The sentences of that paragraph by subject, without counts, for methods that describe several analyses at once. */
 enum evd_meta_topic {
     EVD_META_RESTRICTION,
     EVD_META_PREPARATION,
-    EVD_META_MODEL, /* without the number of studies */
+    EVD_META_MODEL,
     EVD_META_ZERO_CELLS,
     EVD_META_HETEROGENEITY,
     EVD_META_SENSITIVITY,

@@ -31,6 +31,7 @@ struct evd_builder {
     enum evd_block_kind pending; /* the kind of that paragraph */
     struct evd_buffer plain;     /* text that is not yet a run */
     struct evd_uuid_map sources; /* struct evd_manuscript_reference by study */
+    struct evd_counted_unit unit;
     size_t table_count, figure_count, size_bytes;
 };
 
@@ -381,6 +382,7 @@ struct evd_manuscript_section *evd_builder_section(struct evd_builder *builder, 
                                                    struct evd_text title) {
     assert(level >= 1 && level <= 3);
     end_block(builder);
+    builder->unit = (struct evd_counted_unit){0};
     builder->section = APPEND(builder->arena, builder->manuscript->sections);
     *builder->section = (struct evd_manuscript_section){
         .id = evd_text_copy(builder->arena, evd_text_from(id)), .level = level, .title = line_of(builder, title)};
@@ -406,6 +408,10 @@ void evd_builder_verbatim(struct evd_builder *builder, struct evd_text text) {
 void evd_builder_references(struct evd_builder *builder) {
     end_block(builder);
     add_block(builder, EVD_BLOCK_REFERENCES);
+}
+
+struct evd_counted_unit *evd_builder_unit(struct evd_builder *builder) {
+    return &builder->unit;
 }
 
 const char *evd_builder_id(struct evd_builder *builder, const char *prefix, evd_uuid of) {

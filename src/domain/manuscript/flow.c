@@ -88,7 +88,7 @@ static void add_inclusion(const struct evd_methods *methods, struct evd_builder 
 void evd_studies_write_flow(const struct evd_methods *methods, struct evd_builder *builder) {
     evd_builder_refer(builder, "flow-diagram");
     evd_builder_print(builder, " shows the selection of the studies. ");
-    if (methods->imported > 0)
+    if (methods->imported_records > 0)
         evd_builder_gap(builder, EVD_PLACE_FLOW,
                         "The diagram counts the imported reports, but not the records that were screened to find them. "
                         "Add those numbers. ");

@@ -98,6 +98,7 @@ void evd_methods_add_items(const struct evd_methods_form *form, struct evd_build
 void evd_methods_write_collection(const struct evd_methods *methods, struct evd_builder *builder) {
     const struct evd_text contact = methods->protocol->statements->author_contact;
     evd_prose_section(builder, 2, "collection", "Data collection process");
+    *evd_builder_unit(builder) = (struct evd_counted_unit){.one = "study", .many = "studies"};
     if (methods->form_count == 0)
         evd_builder_gap(builder, EVD_PLACE_FORMS, "No form is in use. Describe how data were collected, and which.");
     for (size_t i = 0; i < methods->form_count; i++) {

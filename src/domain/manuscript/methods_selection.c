@@ -24,10 +24,10 @@ static void add_agreement(const struct evd_methods_screening *screening, struct 
     if (table->items == 0) return;
     bool is_pair = table->pair_count == 1;
     double kappa = is_pair ? evd_cohen_kappa(table->pairs) : evd_fleiss_kappa(table);
-    evd_builder_print(builder, "Where reviewers %s (n = %lld), their agreement was %.1f%% ",
+    evd_builder_print(builder, "Where reviewers %s (%s), their agreement was %.1f%% ",
                       screening->rated_adopted + screening->rated_unknown > 0 ? "could be compared"
                                                                               : "voted independently",
-                      (long long)table->items, evd_round(100 * table->agreement / (double)table->items, 1));
+                      evd_prose_n(builder, table->items), evd_round(100 * table->agreement / (double)table->items, 1));
     if (isnan(kappa))
         evd_builder_print(builder, "(kappa is undefined, because all votes were the same). ");
     else
@@ -108,8 +108,8 @@ static void add_screening(const struct evd_methods *methods, const struct evd_me
 
 void evd_methods_add_screenings(const struct evd_methods *methods, struct evd_builder *builder) {
     evd_builder_paragraph(builder);
-    evd_prose_counted(builder, "The decisions to include or exclude the imported reports came with the file",
-                      methods->imported, "Those reports were not screened again. ");
+    evd_prose_counted(builder, "The decisions to include or exclude the imported records came with the file",
+                      methods->imported, "Those records were not screened again. ");
     if (methods->imported > 0)
         evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Describe how the imported studies were selected.");
     for (size_t i = 0; i < methods->screening_count; i++) {
@@ -137,6 +137,7 @@ void evd_methods_add_selection_gaps(const struct evd_methods *methods, struct ev
 
 void evd_methods_write_selection(const struct evd_methods *methods, struct evd_builder *builder) {
     evd_prose_section(builder, 2, "selection", "Selection process");
+    *evd_builder_unit(builder) = (struct evd_counted_unit){.one = "record", .many = "records"};
     evd_methods_add_screenings(methods, builder);
     evd_builder_paragraph(builder);
     evd_methods_add_selection_gaps(methods, builder);

@@ -45,6 +45,10 @@ static bool holds(struct sources sources, struct evd_text name) {
     return false;
 }
 
+static bool is_named(struct evd_text name) {
+    return !evd_text_equal(name, EVD_TEXT(EVD_FLOW_NO_LABEL));
+}
+
 /* Those with records come first. */
 static struct sources sources_of(const struct evd_methods *methods, struct evd_arena *arena) {
     static const enum evd_flow_key keys[] = {EVD_FLOW_DATABASES, EVD_FLOW_REGISTERS, EVD_FLOW_WEBSITES,
@@ -55,8 +59,9 @@ static struct sources sources_of(const struct evd_methods *methods, struct evd_a
         const struct evd_flow_count *count = &methods->flow->counts.items[keys[i]];
         const struct evd_flow_part unnamed = {.label = EVD_TEXT(EVD_FLOW_NO_LABEL), .n = count->n};
         for (size_t at = 0; at < count->parts.count || (at == 0 && count->n > 0); at++) {
-            const struct source source = source_of(protocol, count->parts.count > 0 ? count->parts.items[at] : unnamed);
-            EVD_LIST_PUT(arena, sources, NULL, &source);
+            struct source source = source_of(protocol, count->parts.count > 0 ? count->parts.items[at] : unnamed);
+            if (keys[i] == EVD_FLOW_DATABASES && !is_named(source.name)) source.n -= methods->imported_records;
+            if (source.n > 0) EVD_LIST_PUT(arena, sources, NULL, &source);
         }
     }
     for (size_t i = 0; i < protocol->searches.count; i++) {
@@ -68,10 +73,6 @@ static struct sources sources_of(const struct evd_methods *methods, struct evd_a
         EVD_LIST_PUT(arena, sources, NULL, &source);
     }
     return sources;
-}
-
-static bool is_named(struct evd_text name) {
-    return !evd_text_equal(name, EVD_TEXT(EVD_FLOW_NO_LABEL));
 }
 
 static void add_name(struct evd_text name, struct evd_builder *builder) {

@@ -2,6 +2,7 @@
 
 #include "evidenced/base/clock.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 const char *evd_prose_separator(size_t at, size_t count) {
@@ -9,8 +10,24 @@ const char *evd_prose_separator(size_t at, size_t count) {
     return at + 1 == count ? " and " : ", ";
 }
 
+const char *evd_prose_number(size_t number, struct evd_arena *arena) {
+    const char *groups = "";
+    for (; number >= 1000; number /= 1000)
+        groups = evd_text_print(arena, ",%03zu%s", number % 1000, groups).bytes;
+    return evd_text_print(arena, "%zu%s", number, groups).bytes;
+}
+
 const char *evd_prose_count(struct evd_builder *builder, int64_t n, const char *one, const char *many) {
-    return evd_text_print(evd_builder_arena(builder), "%lld %s", (long long)n, n == 1 ? one : many).bytes;
+    struct evd_arena *arena = evd_builder_arena(builder);
+    return evd_text_print(arena, "%s%s %s", n < 0 ? "−" : "", evd_prose_number((size_t)llabs(n), arena),
+                          n == 1 ? one : many)
+        .bytes;
+}
+
+const char *evd_prose_n(struct evd_builder *builder, int64_t n) {
+    const struct evd_counted_unit *unit = evd_builder_unit(builder);
+    return unit->one != NULL ? evd_prose_count(builder, n, unit->one, unit->many)
+                             : evd_text_print(evd_builder_arena(builder), "n = %lld", (long long)n).bytes;
 }
 
 struct evd_text evd_prose_date(struct evd_text iso, struct evd_arena *arena) {
@@ -39,13 +56,13 @@ void evd_prose_shares(struct evd_builder *builder, const char *start, const stru
     evd_builder_print(builder, "%s ", start);
     for (size_t i = 0, at = 0; i < count; i++)
         if (shares[i].n > 0)
-            evd_builder_print(builder, "%s%s (n = %lld)", evd_prose_separator(at++, used), shares[i].words,
-                              (long long)shares[i].n);
+            evd_builder_print(builder, "%s%s (%s)", evd_prose_separator(at++, used), shares[i].words,
+                              evd_prose_n(builder, shares[i].n));
     evd_builder_print(builder, ". ");
 }
 
 void evd_prose_counted(struct evd_builder *builder, const char *what, int64_t n, const char *rest) {
-    if (n > 0) evd_builder_print(builder, "%s (n = %lld). %s", what, (long long)n, rest);
+    if (n > 0) evd_builder_print(builder, "%s (%s). %s", what, evd_prose_n(builder, n), rest);
 }
 
 void evd_prose_counted_gap(struct evd_builder *builder, enum evd_gap_place place, const char *what, int64_t n,

@@ -4,6 +4,8 @@
 #include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/domain/results/characteristics.h"
 
+#include <stdlib.h>
+
 /* With more, the answers of a study are lines of one cell. A table with more than a few needs a landscape page. */
 enum { MOST_COLUMNS = 7, MOST_PORTRAIT_COLUMNS = 3 };
 
@@ -42,12 +44,33 @@ bool evd_described_form_init(struct evd_described_form *described, const struct 
     return true;
 }
 
+static int compare_names(const void *a, const void *b) {
+    return evd_text_compare(*(const struct evd_text *)a, *(const struct evd_text *)b);
+}
+
+/* Sorted, because the order of a study's arms or outcomes is that of their random ids. */
+static struct evd_text names_of(const struct evd_elements *elements, const struct evd_dataset_question *unit,
+                                struct evd_arena *scratch) {
+    struct evd_text *names = EVD_NEW_ARRAY(scratch, struct evd_text, elements->count);
+    struct evd_buffer out;
+    size_t count = 0;
+    for (size_t i = 0; i < elements->count; i++)
+        if (elements->items[i].question == unit) names[count++] = elements->items[i].name;
+    qsort(names, count, sizeof *names, compare_names);
+    evd_buffer_init(&out, scratch, 64);
+    for (size_t i = 0; i < count; i++)
+        evd_buffer_print(&out, "%s" EVD_TEXT_FMT, i > 0 ? "; " : "", EVD_TEXT_ARG(names[i]));
+    return evd_buffer_text(&out);
+}
+
 static struct evd_text answer_of(const struct evd_result_form *form, const struct evd_result_study *study,
                                  const struct evd_result_column *column, struct evd_arena *scratch) {
     const struct evd_question *question = evd_definition_question(form->definition, column->question->id),
                               *arms = evd_characteristic_arms(form, column);
     if (question == NULL || evd_characteristic_is_about_bias(form, question)) return EVD_TEXT("");
-    if (evd_characteristic_is_of_study(form, column)) return evd_characteristic_cell(study, column, scratch).text;
+    if (evd_characteristic_is_of_study(form, column))
+        return column->question->kind == EVD_QUESTION_UNIT ? names_of(&study->elements, column->question, scratch)
+                                                           : evd_characteristic_cell(study, column, scratch).text;
     if (arms == NULL || column->question->measure == EVD_MEASURE_CONTROL) return EVD_TEXT("");
     return evd_characteristic_arms_cell(study, arms, column, scratch);
 }

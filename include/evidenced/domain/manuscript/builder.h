@@ -45,6 +45,13 @@ void evd_builder_references(struct evd_builder *builder);
 /** "PREFIX-UUID", in the arena. */
 const char *evd_builder_id(struct evd_builder *builder, const char *prefix, evd_uuid of);
 
+/* What the numbers of a section count, for evd_prose_n. Each section begins without one. */
+struct evd_counted_unit {
+    const char *one, *many;
+};
+
+struct evd_counted_unit *evd_builder_unit(struct evd_builder *builder);
+
 /* Runs. */
 
 void evd_builder_print(struct evd_builder *builder, const char *format, ...) EVD_PRINTF(2);

@@ -7,6 +7,12 @@
 /** What precedes item `at` of "a, b and c". */
 const char *evd_prose_separator(size_t at, size_t count);
 
+/** "12,345" */
+const char *evd_prose_number(size_t number, struct evd_arena *arena);
+
+/** "3 records" in a section that has a unit, and otherwise "n = 3". */
+const char *evd_prose_n(struct evd_builder *builder, int64_t n);
+
 /** "1 study" or "2 studies" */
 const char *evd_prose_count(struct evd_builder *builder, int64_t n, const char *one, const char *many);
 

@@ -197,11 +197,11 @@ START_TEST(one_reviewer_is_never_called_two) {
     review.steps[0].team = review.steps[1].team = review.form.team = alone;
     expect("two reviewers", false);
     expect("reviewers took part", false);
-    expect("Titles and abstracts were screened by one reviewer (n = 10).\n", true);
-    expect("Full texts were assessed by one reviewer (n = 10).\n", true);
-    adds("was filled in for each study by one reviewer (n = 10).\n");
+    expect("Titles and abstracts were screened by one reviewer (10 records).\n", true);
+    expect("Full texts were assessed by one reviewer (10 records).\n", true);
+    adds("was filled in for each study by one reviewer (10 studies).\n");
     review.steps[1].team.studies[2] = 1;
-    adds("assessed by two reviewers (n = 10) and by three or more reviewers (n = 1).");
+    adds("assessed by two reviewers (10 records) and by three or more reviewers (1 record).");
     review.steps[1].team = (struct evd_methods_team){0};
     adds("Full texts were assessed [no decision is final yet].");
     review.methods.screening_count = 0;
@@ -215,22 +215,22 @@ START_TEST(independence_is_claimed_only_where_it_is_recorded) {
     start();
     rate("ii");
     rate("ee");
-    adds("Where reviewers voted independently (n = 2), their agreement was 100.0% (Cohen's kappa = 1.00).");
+    adds("Where reviewers voted independently (2 records), their agreement was 100.0% (Cohen's kappa = 1.00).");
     rate("ii");
     rate("ee");
     review.steps[0].rated_unknown = 1;
-    expect("They voted independently on some of these records (n = 1).", true);
+    expect("They voted independently on some of these records (1 record).", true);
     expect("[It is not recorded whether a reviewer had seen a colleague's vote (n = 1).", true);
-    adds("Where reviewers could be compared (n = 2)");
+    adds("Where reviewers could be compared (2 records)");
     review.steps[0].informed = 3;
-    adds("a reviewer could see a colleague's vote before voting (n = 3). The agreement leaves those votes out.");
+    adds("a reviewer could see a colleague's vote before voting (3 records). The agreement leaves those votes out.");
     review.steps[0].hidden = 1;
     adds("[Blinding hides your colleagues' votes on some undecided records (n = 1).");
     review.form.by_class[EVD_EXPOSURE_INDEPENDENT] = 10;
-    adds("The reviewers worked independently (n = 10).");
+    adds("The reviewers worked independently (10 studies).");
     review.form.by_class[EVD_EXPOSURE_INFORMED] = 10;
     ck_assert_ptr_null(strstr(text_now(), "independently"));
-    adds("A reviewer had access to a colleague's answers before finishing (n = 10).");
+    adds("A reviewer had access to a colleague's answers before finishing (10 studies).");
     review.form.by_class[EVD_EXPOSURE_UNKNOWN] = 2;
     adds("[It is not recorded whether a reviewer had seen a colleague's answers (n = 2).");
     end();
@@ -241,11 +241,11 @@ START_TEST(each_way_of_settling_has_its_words) {
     start();
     review.steps[0].by_adjudicator = 1;
     review.steps[0].by_consensus = 2;
-    adds(
-        "settled by a person who had not voted (n = 1) and by a consensus that one of the reviewers recorded (n = 2).");
+    adds("settled by a person who had not voted (1 record) and by a consensus that one of the reviewers recorded (2 "
+         "records).");
     review.steps[0].by_majority = 1;
     review.steps[0].by_changed_vote = 2;
-    adds("settled by majority vote (n = 1) and by a reviewer changing their vote (n = 2).");
+    adds("settled by majority vote (1 record) and by a reviewer changing their vote (2 records).");
     review.steps[0].other_doubts = 1;
     adds("A further decision settled other doubts");
     review.steps[0].overruled = 1;
@@ -257,12 +257,12 @@ START_TEST(each_way_of_settling_has_its_words) {
     review.steps[0].undecided = 1;
     adds("[The agreement includes records without a final decision (n = 1).");
     review.steps[0].removed = 1;
-    adds("The exclusions also count records that were removed before a decision (n = 1).");
+    adds("The exclusions also count records that were removed before a decision (1 record).");
     review.form.approved = 7;
     review.form.by_reconciler = 3;
-    adds("approved without changes (n = 7) and settled by a person who had not filled in the form (n = 3).");
+    adds("approved without changes (7 studies) and settled by a person who had not filled in the form (3 studies).");
     review.form.by_consensus = 1;
-    adds("The answers were settled by a consensus that one of the reviewers recorded (n = 1).");
+    adds("The answers were settled by a consensus that one of the reviewers recorded (1 study).");
     review.form.unfinished = 1;
     adds("[Some studies have no final answers yet (n = 1).");
     review.form.in_doubt = 1;
@@ -296,7 +296,8 @@ static void import_review(void) {
     review.methods.origin = &review.origin;
     review.methods.imported = review.form.imported = 10;
     review.steps[0].team = review.steps[1].team = review.form.team = (struct evd_methods_team){0};
-    *count_of(EVD_FLOW_DATABASES) = (struct evd_flow_count){0};
+    review.methods.imported_records = 10;
+    review.embase.label = EVD_TEXT(EVD_FLOW_NO_LABEL);
     review.protocol.searches.count = 0;
 }
 
@@ -309,8 +310,8 @@ START_TEST(imported_data_are_called_imported) {
     expect("reviewer", false);
     expect("Studies were imported on 1 January 1970 from a spreadsheet.", true);
     expect("It held included studies (n = 8) and excluded studies (n = 2).", true);
-    expect("came with the file (n = 10). Those reports were not screened again.", true);
-    adds("were imported for 10 studies. Imported data were used without a second extraction (n = 10).");
+    expect("came with the file (10 records). Those records were not screened again.", true);
+    adds("were imported for 10 studies. Imported data were used without a second extraction (10 studies).");
     import_review();
     review.origin.kind.value = EVD_ORIGIN_REVMAN_5;
     review.origin.title = EVD_TEXT("Honey");
@@ -318,8 +319,8 @@ START_TEST(imported_data_are_called_imported) {
     expect("It gives February 2018 as the date of its search.", true);
     adds("from a RevMan file of the review “Honey”.");
     review.form.imported_and_extracted = 2;
-    expect("was filled in for each other study by two reviewers (n = 10).", true);
-    adds("Imported data were compared with a new extraction (n = 2).");
+    expect("was filled in for each other study by two reviewers (10 studies).", true);
+    adds("Imported data were compared with a new extraction (2 studies).");
     end();
 }
 END_TEST
