@@ -33,6 +33,8 @@ $(CONSOLE)/index.html: $(CONSOLE)/reference.js $(CONSOLE_SRCS) web/tsconfig.json
 	@$(ESBUILD) --minify --target=$(BROWSERS) --outdir=$(@D) console=web/src/app/main.tsx console=web/src/app/style.css
 	@$(ESBUILD) --minify --target=$(BROWSERS) --outdir=$(@D) --loader:.bcmap=binary --loader:.pfb=binary \
 	    web/src/components/viewer/pdf.ts web/src/components/viewer/pdf-data.ts
+	@$(ESBUILD) --minify --target=$(BROWSERS) --outdir=$(@D) word=web/src/components/manuscript/word/word.ts \
+	    tiff=web/src/components/exports/tiff.ts
 	@cp $(PDFJS)/legacy/build/pdf.worker.min.mjs $(@D)/pdf-worker.js
 	@cp $(PDFJS)/wasm/*_nowasm_fallback.js $(@D)
 	@cd node_modules && tail -n +1 $$($(NPM) ls --omit=dev --omit=optional --all --parseable | sed -n '/esbuild/d; /@napi-rs/d; s|.*/node_modules/||p' | \

@@ -3,6 +3,7 @@ import type { Schemas } from '@evidenced/client';
 import type { ComponentType } from 'preact';
 import { DefinitionsPage } from '../pages/forms/definitions';
 import { DuplicatesPage } from '../pages/duplicates/duplicates';
+import { ManuscriptPage } from '../pages/manuscript/manuscript-page';
 import { ExportsPage } from '../pages/exports/exports';
 import { AnalysesPage } from '../pages/analyses/analyses-page';
 import { AnalysisEditorPage } from '../pages/analyses/editor/editor-page';
@@ -116,6 +117,7 @@ export const MENU: { group?: string; roles?: Schemas['Role'][]; routes: PageRout
       { path: 'links', page: LinkSuggestionsPage, parent: 'prisma', tab: 'Reports of one study', roles: ADMIN },
       { path: 'steps', page: PrismaStepsPage, parent: 'prisma', tab: 'Steps done elsewhere', roles: ADMIN },
       { path: 'exports', page: ExportsPage, label: 'Exports' },
+      { path: 'manuscript', page: ManuscriptPage, label: 'Manuscript' },
     ],
   },
   {

@@ -101,8 +101,10 @@ export function Download({ name, load, kind, children }: DownloadProps) {
     const file = await load();
     const caveats = fileCaveats.get(file) ?? {};
     setCaveats(caveats);
+    // A figure of several pages comes as an archive.
+    const typed = file.type === 'application/zip' ? name.replace(/\.\w+$/, '.zip') : name;
     // A CSV file has no place to say so itself.
-    const download = caveats.withheld ? name.replace(/(\.\w+)?$/, ' (incomplete)$1') : name;
+    const download = caveats.withheld ? typed.replace(/(\.\w+)?$/, ' (incomplete)$1') : typed;
     const href = URL.createObjectURL(file);
     Object.assign(document.createElement('a'), { href, download }).click();
     setTimeout(() => URL.revokeObjectURL(href), 60_000);

@@ -1,20 +1,47 @@
-/** About 300 dpi at the size that the SVG states. */
-const SCALE = 3.125;
-/** What every browser's canvas can hold. */
-const MOST_PIXELS = 16_000_000;
-const LONGEST_SIDE = 16_000;
+import { DPI, draw, MM_PER_INCH } from './raster';
 
-/** Draws a figure on white. */
-export async function pngOf(svg: Blob): Promise<Blob> {
-  const image = new Image();
-  image.src = `data:image/svg+xml,${encodeURIComponent(await svg.text())}`;
-  await image.decode();
-  const { width, height } = image;
-  const scale = Math.min(SCALE, Math.sqrt(MOST_PIXELS / (width * height)), LONGEST_SIDE / Math.max(width, height));
-  const canvas = new OffscreenCanvas(Math.round(width * scale), Math.round(height * scale));
-  const context = canvas.getContext('2d')!;
-  context.fillStyle = 'white';
-  context.fillRect(0, 0, canvas.width, canvas.height);
-  context.drawImage(image, 0, 0, canvas.width, canvas.height);
-  return canvas.convertToBlob({ type: 'image/png' });
+const SIGNATURE_BYTES = 8;
+/** A chunk's length, type and checksum. */
+const CHUNK_FRAME_BYTES = 12;
+
+function crc32(bytes: Uint8Array): number {
+  let crc = ~0;
+  for (const byte of bytes) {
+    crc ^= byte;
+    for (let bit = 0; bit < 8; bit++) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0);
+  }
+  return ~crc >>> 0;
+}
+
+function resolutionChunk(): Uint8Array<ArrayBuffer> {
+  const perMetre = Math.ceil((DPI * 1000) / MM_PER_INCH);
+  const chunk = new Uint8Array(CHUNK_FRAME_BYTES + 9);
+  const view = new DataView(chunk.buffer);
+  view.setUint32(0, 9);
+  chunk.set(new TextEncoder().encode('pHYs'), 4);
+  view.setUint32(8, perMetre);
+  view.setUint32(12, perMetre);
+  view.setUint8(16, 1); // the unit is the metre
+  view.setUint32(17, crc32(chunk.subarray(4, 17)));
+  return chunk;
+}
+
+/** A canvas states no resolution, or that of a screen. */
+function withResolution(png: ArrayBuffer): Blob {
+  const parts: BlobPart[] = [png.slice(0, SIGNATURE_BYTES)];
+  for (let at = SIGNATURE_BYTES; at < png.byteLength; ) {
+    const chunk = new Uint8Array(png, at, CHUNK_FRAME_BYTES + new DataView(png).getUint32(at));
+    const type = String.fromCharCode(...chunk.subarray(4, 8));
+    if (type !== 'pHYs') parts.push(chunk);
+    if (type === 'IHDR') parts.push(resolutionChunk());
+    at += chunk.length;
+  }
+  return new Blob(parts, { type: 'image/png' });
+}
+
+export async function pngOf(svg: string): Promise<Blob> {
+  const { canvas } = await draw(svg);
+  const png = await canvas.convertToBlob({ type: 'image/png' });
+  canvas.width = 0; // Safari limits the memory of all canvases, and frees it late
+  return withResolution(await png.arrayBuffer());
 }

@@ -16,7 +16,6 @@ import {
   type FormScope,
 } from '../../components/exports/downloads';
 import { FlowScope, useAsOf } from '../../components/prisma/flow-scope';
-import { MethodsDraft } from './methods-draft';
 import { WithheldNote } from './withheld-note';
 import { Fold } from './fold';
 import { PaperCard } from './paper-card';
@@ -90,7 +89,6 @@ export function ExportsPage() {
         <WithheldNote />
         <Fold title="For the manuscript" about="lists of studies, and the methods">
           <Downloads rows={MANUSCRIPT_DOWNLOADS} scope={{ api: scope.api, previous }} />
-          <MethodsDraft key={`${previous} ${asOf}`} api={scope.api} previous={previous} />
         </Fold>
         <Loaded from={forms}>
           {(items) =>

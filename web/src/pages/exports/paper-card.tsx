@@ -3,20 +3,21 @@ import { ChecksNote } from '../../components/checks/checks-note';
 import { useProject } from '../../api/context';
 import { Download } from '../../ui/controls';
 import { Card, Note } from '../../ui/layout';
-import { withPngs } from './with-pngs';
+import { completeArchive } from './complete-archive';
 
 export function PaperCard({ previous, day }: { previous?: string; day?: string }) {
-  const { api } = useProject();
+  const { api, link } = useProject();
   const [progress, setProgress] = useState('');
   function load() {
     setProgress('Preparing the files…');
-    return api.file('/exports/paper.zip', {}, { previous, asOf: day }).then(withPngs);
+    return api.file('/exports/paper.zip', {}, { previous, asOf: day }).then(completeArchive);
   }
   return (
     <Card title="Everything for the paper">
       <p>
-        The PRISMA diagram, the included and excluded studies, a draft of the methods, and each form’s tables and
-        figures. Tables are Excel workbooks, with copies for R. Figures are PNG and SVG.
+        The <a href={link('manuscript')}>manuscript</a> in Word and Markdown, the PRISMA diagram, the included and
+        excluded studies, and each form’s tables and figures. Tables are Excel workbooks, with copies for R. Figures are
+        PNG and SVG.
       </p>
       {day ? (
         <Note>The downloads have the votes and answers of that day. Titles and names are today’s.</Note>

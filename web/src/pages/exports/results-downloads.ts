@@ -2,6 +2,7 @@
 import { hasEffects, hasJudgements } from '../../rules/measures';
 import type { Question } from '../../rules/tree';
 import type { DownloadFile, DownloadRow, FormScope } from '../../components/exports/downloads';
+import { figureFile, IMAGE_TYPES } from '../../components/exports/figure-files';
 
 export const FIGURES = [
   { name: 'risk-of-bias-traffic-light.svg', label: 'Traffic lights' },
@@ -56,6 +57,18 @@ const JUDGEMENTS: DownloadRow<FormScope> = {
     ...FIGURES.map(({ name, label }) => file(name, label)),
   ],
 };
+const JOURNAL_FIGURES: DownloadRow<FormScope> = {
+  title: 'Figures for a journal',
+  about: 'The same two figures at print resolution. One of several pages comes as a ZIP.',
+  files: FIGURES.flatMap(({ name, label }) =>
+    IMAGE_TYPES.map((type) => ({
+      name: name.replace(/svg$/, type),
+      label: `${label} (${type.toUpperCase()})`,
+      load: async ({ api, form }) =>
+        figureFile(await api.file(`/forms/{form}/exports/${name}`, { form }, { journal: true }), type),
+    })),
+  ),
+};
 const LEFT_OUT: DownloadRow<FormScope> = {
   title: 'Left out',
   about: 'Each study or result that these files leave out, and why.',
@@ -69,6 +82,6 @@ export const resultDownloads = (questions: Question[]): DownloadRow<FormScope>[]
         CHARACTERISTICS,
         RESULTS,
         ...(hasEffects(questions) ? [EFFECTS] : []),
-        ...(hasJudgements(questions) ? [JUDGEMENTS] : []),
+        ...(hasJudgements(questions) ? [JUDGEMENTS, JOURNAL_FIGURES] : []),
         LEFT_OUT,
       ];

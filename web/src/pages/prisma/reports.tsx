@@ -1,7 +1,7 @@
 // The PRISMA diagram.
 import { useProject } from '../../api/context';
 import { ChecksNote } from '../../components/checks/checks-note';
-import { pngOf } from '../../components/exports/png';
+import { figureFile, IMAGE_TYPES } from '../../components/exports/figure-files';
 import { Button, Download, Field, Form, textOf } from '../../ui/controls';
 import { dateTime } from '../../rules/format';
 import { useQueryState } from '../../ui/location';
@@ -35,9 +35,14 @@ export function PrismaPage() {
       lead="The flow of records through the review, counted from your imports and decisions."
       actions={
         <div class="row">
-          <Download name="prisma.png" load={() => svg().then(pngOf)}>
-            Download PNG
-          </Download>
+          {IMAGE_TYPES.map((type) => (
+            <Download
+              name={`prisma.${type}`}
+              load={async () => figureFile(await api.file('/prisma.svg', {}, { ...query, journal: true }), type)}
+            >
+              Download {type.toUpperCase()}
+            </Download>
+          ))}
           <Download name="prisma.svg" load={svg}>
             Download SVG
           </Download>

@@ -1,6 +1,6 @@
 import { useProject } from '../../../api/context';
 import { savedName } from '../../../components/exports/downloads';
-import { pngOf } from '../../../components/exports/png';
+import { figureFile, IMAGE_TYPES } from '../../../components/exports/figure-files';
 import { Download } from '../../../ui/controls';
 import { Card } from '../../../ui/layout';
 import type { Result } from './use-result';
@@ -13,17 +13,20 @@ export function PaperCard({ result }: { result: Result }) {
       {title} ({type.toUpperCase()})
     </Download>
   );
-  const figure = (title: string, load: () => Promise<Blob>) => [
-    download(title, 'svg', load),
-    download(title, 'png', () => load().then(pngOf)),
-  ];
+  function figure(title: string, name: 'forest' | 'funnel' | 'bubble') {
+    const load = (journal?: boolean) => api.file(`/analyses/{analysis}/exports/${name}.svg`, ids, { journal });
+    return [
+      download(title, 'svg', () => load()),
+      ...IMAGE_TYPES.map((type) => download(title, type, async () => figureFile(await load(true), type))),
+    ];
+  }
   return (
     <Card title="For your paper">
       <p>{result.methods}</p>
       <div class="row tight">
-        {figure('Forest plot', () => api.file('/analyses/{analysis}/exports/forest.svg', ids))}
-        {result.funnelSvg && figure('Funnel plot', () => api.file('/analyses/{analysis}/exports/funnel.svg', ids))}
-        {result.bubbleSvg && figure('Bubble plot', () => api.file('/analyses/{analysis}/exports/bubble.svg', ids))}
+        {figure('Forest plot', 'forest')}
+        {result.funnelSvg && figure('Funnel plot', 'funnel')}
+        {result.bubbleSvg && figure('Bubble plot', 'bubble')}
         {download('Numbers', 'csv', () => api.file('/analyses/{analysis}/exports/rows.csv', ids, { bom: true }))}
         {download('Methods', 'txt', () => api.file('/analyses/{analysis}/exports/methods.txt', ids, { bom: true }))}
         {download('metafor script', 'R', () => api.file('/analyses/{analysis}/exports/metafor.R', ids))}

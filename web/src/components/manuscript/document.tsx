@@ -1,0 +1,76 @@
+// A manuscript as HTML. It needs no query or router. Its styles are in manuscript.css.
+import { createElement } from 'preact';
+import { ManuscriptFigure } from './figure';
+import { anchorOf } from './jump-link';
+import { doiUrl, printable, shownText, type Block, type Manuscript, type Reference } from './model';
+import { GapLinkContext, Runs, type GapLink } from './runs';
+import { ManuscriptTable } from './table';
+
+const References = ({ references }: { references: Reference[] }) => (
+  <ol>
+    {references.map(({ number, text, doi }) => (
+      <li id={anchorOf('reference', number)} value={number} tabIndex={-1}>
+        {shownText(text)}{' '}
+        {doi && (
+          <a href={doiUrl(printable(doi))} rel="noreferrer" target="_blank">
+            doi:{doi}
+          </a>
+        )}
+      </li>
+    ))}
+  </ol>
+);
+
+/** Consecutive list items are one group. Every other block is a group of its own. */
+function grouped(blocks: Block[]): Block[][] {
+  const groups: Block[][] = [];
+  for (const [at, block] of blocks.entries()) {
+    if (block.kind === 'listItem' && blocks[at - 1]?.kind === 'listItem') groups.at(-1)!.push(block);
+    else groups.push([block]);
+  }
+  return groups;
+}
+
+function Group({ blocks, references }: { blocks: Block[]; references: Reference[] }) {
+  const { kind, runs, text, table, figure } = blocks[0]!;
+  if (table) return <ManuscriptTable table={table} />;
+  if (figure) return <ManuscriptFigure figure={figure} />;
+  if (kind === 'references') return <References references={references} />;
+  if (kind === 'verbatim') return <pre>{printable(text ?? '')}</pre>;
+  if (kind === 'listItem')
+    return (
+      <ul>
+        {blocks.map((item) => (
+          <li>
+            <Runs runs={item.runs} />
+          </li>
+        ))}
+      </ul>
+    );
+  return (
+    <p>
+      <Runs runs={runs} />
+    </p>
+  );
+}
+
+type Props = { document: Manuscript; gapLink?: GapLink };
+
+/** Its title is a second-level heading. */
+export function ManuscriptDocument({ document: { title, sections, references }, gapLink }: Props) {
+  return (
+    <GapLinkContext.Provider value={gapLink}>
+      <article class="manuscript">
+        <h2>{shownText(title)}</h2>
+        {sections.map(({ id, level, title, blocks }) => (
+          <div key={id}>
+            {createElement(`h${level + 2}`, { id: anchorOf('section', id), tabIndex: -1 }, shownText(title))}
+            {grouped(blocks).map((group) => (
+              <Group blocks={group} references={references} />
+            ))}
+          </div>
+        ))}
+      </article>
+    </GapLinkContext.Provider>
+  );
+}

@@ -1,0 +1,23 @@
+// A manuscript as files.
+import { bytesOf, zipOf, type ArchiveFiles } from '../exports/archive';
+import { loadBundle } from '../exports/bundle';
+import { imageOf, type ImageType } from '../exports/figure-files';
+import { pngOf } from '../exports/png';
+import { figuresOf, type Manuscript } from './model';
+
+/** `drawn` has the PNG files that exist already, by the name of their SVG file. */
+export async function wordFile(manuscript: Manuscript, drawn = new Map<string, Uint8Array>()): Promise<Blob> {
+  const { writeWord } = await loadBundle<typeof import('./word/word')>('word.js', 'The writer of Word files');
+  const images = new Map(drawn);
+  for (const { file, svg } of figuresOf(manuscript).flatMap(({ pages }) => pages))
+    if (!images.has(file)) images.set(file, await bytesOf(await pngOf(svg)));
+  return writeWord(manuscript, images);
+}
+
+/** A file for each page of each figure, named by the figure's number. */
+export async function figuresArchive(manuscript: Manuscript, type: ImageType): Promise<Blob> {
+  const files: ArchiveFiles = {};
+  for (const { file, svg } of figuresOf(manuscript).flatMap(({ pages }) => pages))
+    files[file.replace(/svg$/, type)] = await bytesOf(await imageOf(svg, type));
+  return zipOf(files);
+}

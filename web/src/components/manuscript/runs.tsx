@@ -1,0 +1,42 @@
+import { createContext } from 'preact';
+import { useContext } from 'preact/hooks';
+import { anchorOf, JumpLink } from './jump-link';
+import { shownText, type Run } from './model';
+
+/** The address of the page that fills a gap, if it has one. */
+export type GapLink = (gap: Run) => string | undefined;
+
+export const GapLinkContext = createContext<GapLink | undefined>(undefined);
+
+function Piece({ run }: { run: Run }) {
+  const gapLink = useContext(GapLinkContext);
+  const text = shownText(run.text);
+  switch (run.kind) {
+    case 'emphasis':
+      return <em>{text}</em>;
+    case 'strong':
+      return <strong>{text}</strong>;
+    case 'footnoteMark':
+      return <sup>{text}</sup>;
+    case 'lineBreak':
+      return <br />;
+    case 'citation':
+      return <JumpLink to={anchorOf('reference', run.reference!)}>{text}</JumpLink>;
+    case 'crossReference':
+      return <JumpLink to={anchorOf('item', run.target!)}>{text}</JumpLink>;
+    case 'gap': {
+      const href = gapLink?.(run);
+      return <mark>{href ? <a href={href}>{text}</a> : text}</mark>;
+    }
+    default:
+      return <>{text}</>;
+  }
+}
+
+export const Runs = ({ runs = [] }: { runs?: Run[] }) => (
+  <>
+    {runs.map((run) => (
+      <Piece run={run} />
+    ))}
+  </>
+);

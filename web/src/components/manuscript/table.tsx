@@ -1,0 +1,49 @@
+import { anchorOf } from './jump-link';
+import { isSubheading, type Table } from './model';
+import { Runs } from './runs';
+
+export function ManuscriptTable({ table }: { table: Table }) {
+  const id = anchorOf('item', table.id);
+  return (
+    <figure id={id} tabIndex={-1}>
+      <figcaption id={`${id}-caption`}>
+        <strong>{table.label}.</strong> <Runs runs={table.caption} />
+      </figcaption>
+      <div class="manuscript-scroll" tabIndex={0} role="group" aria-label={table.label}>
+        <table aria-labelledby={`${id}-caption`}>
+          <thead>
+            {table.head.map(({ cells }) => (
+              <tr>
+                {cells.map(({ runs, span }) =>
+                  runs.length === 0 ? (
+                    <td colSpan={span} />
+                  ) : (
+                    <th scope="col" colSpan={span}>
+                      <Runs runs={runs} />
+                    </th>
+                  ),
+                )}
+              </tr>
+            ))}
+          </thead>
+          <tbody>
+            {table.rows.map((row) => (
+              <tr class={isSubheading(row, table) ? 'subheading' : undefined}>
+                {row.cells.map(({ runs, span }) => (
+                  <td colSpan={span}>
+                    <Runs runs={runs} />
+                  </td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+      {table.footnotes.map(({ mark, runs }) => (
+        <p class="footnote">
+          {mark && <sup>{mark}</sup>} <Runs runs={runs} />
+        </p>
+      ))}
+    </figure>
+  );
+}

@@ -1,0 +1,17 @@
+import { gapsOf, type Manuscript } from '../../components/manuscript/model';
+import { count } from '../../rules/format';
+import { Note } from '../../ui/layout';
+
+export function GapNote({ manuscript }: { manuscript: Manuscript }) {
+  const gaps = manuscript.sections.flatMap(gapsOf);
+  const own = gaps.filter(({ place }) => place === 'authors').length;
+  const open = gaps.length - own;
+  const sentences = [
+    open > 0
+      ? `${count(open, 'highlighted gap')} can be filled here. Each links to its page.`
+      : 'The records leave no gap to fill here.',
+    own > 0 &&
+      `${count(own, open > 0 ? 'more is' : 'highlighted part is', open > 0 ? 'more are' : 'highlighted parts are')} yours to write in the file.`,
+  ];
+  return <Note tone={open > 0 ? 'warn' : 'good'}>{sentences.filter(Boolean).join(' ')}</Note>;
+}
