@@ -1,0 +1,73 @@
+// The Manuscript page and its files, for a long review with names in many scripts.
+import assert from 'node:assert/strict';
+import { strFromU8, unzipSync } from 'fflate';
+import UTIF from 'utif2';
+import { analysedReview, type Trial } from './analyses.js';
+import { audit, click, MARKUP, sees, visit } from './browser.js';
+import { story } from './stories.js';
+import { lacks, pandoc, paragraphsOf, pngResolution, savedFile } from './word_file.js';
+
+const NAMES = ['王小明', 'Παπαδόπουλος', 'Иванова', 'الحسيني', 'כהן', 'शर्मा', 'Nguyễn', '김민준', 'Smith'];
+const STUDIES = Number(process.env['MANUSCRIPT_STUDIES'] ?? 36);
+
+function trials(): Record<string, Trial> {
+  const entries = Array.from({ length: STUDIES }, (_, at): [string, Trial] => [
+    at === 0 ? MARKUP : `${NAMES[at % NAMES.length]}, ${String.fromCharCode(65 + (at % 26))}`,
+    { arms: { Ibuprofen: 27 + ((at * 7) % 13), Placebo: 40 }, n: 20 + ((at * 11) % 90) },
+  ]);
+  return Object.fromEntries(entries);
+}
+
+story('the manuscript leads to its gaps, and downloads with its figures', async () => {
+  const { page, add } = await analysedReview();
+  const scripts: string[] = [];
+  page.on('request', (request) => scripts.push(...(/\w+\.js$/.exec(request.url()) ?? [])));
+  await add(trials());
+  await visit(page, 'Analyses');
+  await click(page, 'Create the forest plot');
+  const plot = await savedFile(page, 'Forest plot (PNG)');
+  assert.match(plot.name, /Forest plot\.zip$/);
+  const first = pngResolution(unzipSync(plot.bytes)['page-1.png']!);
+  assert.deepEqual([first.dpi, first.widthMm, first.heightMm <= 220], [450, 190, true]);
+
+  await visit(page, 'Manuscript');
+  const outline = page.getByRole('group').filter({ hasText: /^Outline/ });
+  await outline.getByRole('link', { name: 'References' }).press('Enter');
+  await page.locator('h3:focus', { hasText: 'References' }).waitFor();
+  assert.match(page.url(), /\/manuscript$/);
+  await audit(page, 'manuscript');
+  await page.locator('.manuscript mark a[href*="/protocol"]').first().press('Enter');
+  await page.getByRole('heading', { name: 'Protocol', level: 1 }).waitFor();
+  await page.goBack();
+  await sees(page, 'Download Word');
+
+  assert.deepEqual(scripts, []);
+  const word = await savedFile(page, 'Download Word');
+  assert.deepEqual(scripts, ['word.js']);
+  assert.equal(word.name, 'Ibuprofen for knee pain - Manuscript.docx');
+  const paragraphs = paragraphsOf(word.bytes);
+  const text = paragraphs.map((paragraph) => paragraph.text).join('\n');
+  for (const name of [...NAMES, MARKUP]) assert.ok(text.includes(name), name);
+  assert.match(text, /^Figure \d \(continued\)$/m);
+
+  const markdown = unzipSync((await savedFile(page, 'Download Markdown')).bytes);
+  const linked = strFromU8(markdown['manuscript.md']!).match(/figures\/[\w-]+\.svg/g)!;
+  assert.deepEqual(Object.keys(markdown).sort(), [...linked, 'manuscript.md'].sort());
+  if (!lacks('pandoc')) {
+    assert.ok(pandoc('docx', 'plain', word.bytes).includes(MARKUP));
+    assert.ok(pandoc('markdown', 'plain', markdown['manuscript.md']!).includes(MARKUP));
+  }
+
+  const tiffs = Object.values(unzipSync((await savedFile(page, 'Figures (TIFF)')).bytes));
+  assert.equal(tiffs.length, linked.length);
+  const tiff = tiffs[0]!.slice().buffer;
+  const image = UTIF.decode(tiff)[0]!;
+  UTIF.decodeImage(tiff, image);
+  assert.deepEqual([image['t282'], image['t283'], image['t296']], [[[450, 1]], [[450, 1]], [2]]);
+  assert.ok(image.data.includes(0) && image.data[0] === 255, 'black on white');
+
+  await visit(page, 'Exports');
+  const everything = unzipSync((await savedFile(page, 'Download everything')).bytes);
+  assert.deepEqual(paragraphsOf(everything['manuscript/manuscript.docx']!), paragraphs);
+  assert.equal(pngResolution(everything['prisma.png']!).dpi, 450);
+});
