@@ -88,7 +88,7 @@ test('a gap is highlighted, and citations and cross-references point to bookmark
   const xml = partOf(await wordOf(paragraph(...runs), FIGURE));
   assert.match(xml, /<w:highlight w:val="yellow"\/><\/w:rPr><w:t[^>]*>\[Add the date.\]/);
   assert.match(xml, /w:anchor="(\w+)".*<w:bookmarkStart [^>]*w:name="\1"/);
-  assert.match(xml, /w:instr="REF (\w+) .*<w:bookmarkStart [^>]*w:name="\1"/);
+  assert.match(xml, /<w:instrText>REF (\w+) .*<w:bookmarkStart [^>]*w:name="\1"/);
 });
 
 test('each page of a figure is 190 mm wide, and has a description and a caption', async () => {

@@ -1,6 +1,6 @@
 // Runs, captions and the bookmarks that they point to.
-import { Bookmark, InternalHyperlink, Paragraph, SimpleField, Tab, TextRun } from 'docx';
-import type { IRunOptions, ParagraphChild } from 'docx';
+import { Bookmark, BuilderElement, InternalHyperlink, Paragraph, StringContainer, Tab, TextRun } from 'docx';
+import type { IRunOptions, ParagraphChild, XmlComponent } from 'docx';
 import { directedPieces, type Figure, type Run, type Table } from '../model';
 
 /** The bookmarks of tables and figures, by their ids, which are too long for Word. */
@@ -25,6 +25,15 @@ export function textRuns(whole: string, options: IRunOptions = {}): TextRun[] {
     );
 }
 
+/** In the long form, because pandoc drops the text of the library's simple fields. */
+function field(instruction: string, text: string): TextRun[] {
+  const mark = (type: string) =>
+    new BuilderElement({ name: 'w:fldChar', attributes: { type: { key: 'w:fldCharType', value: type } } });
+  const runOf = (child: XmlComponent) => new TextRun({}).addChildElement(child) as TextRun;
+  const start = [mark('begin'), new StringContainer('w:instrText', instruction), mark('separate')];
+  return [...start.map(runOf), ...textRuns(text), runOf(mark('end'))];
+}
+
 function childrenOf({ kind, text, reference, target }: Run, bookmarks: Bookmarks): ParagraphChild[] {
   const bookmark = bookmarks.get(target ?? '');
   switch (kind) {
@@ -39,7 +48,7 @@ function childrenOf({ kind, text, reference, target }: Run, bookmarks: Bookmarks
     case 'citation':
       return [new InternalHyperlink({ anchor: referenceBookmark(reference!), children: textRuns(text) })];
     case 'crossReference':
-      return bookmark ? [new SimpleField(`REF ${bookmark} \\h \\* MERGEFORMAT`, text)] : textRuns(text);
+      return bookmark ? field(`REF ${bookmark} \\h \\* MERGEFORMAT`, text) : textRuns(text);
     default:
       return textRuns(text);
   }
@@ -51,9 +60,7 @@ export const runsOf = (runs: Run[] | undefined, bookmarks: Bookmarks): Paragraph
 /** Its number is a field, so Word counts on when the authors add a table or a figure. */
 export function captionOf({ id, label, caption }: Table | Figure, bookmarks: Bookmarks, keepNext: boolean): Paragraph {
   const [, name, number] = /^(\w+) (\d+)$/.exec(label) ?? [];
-  const children = name
-    ? [new TextRun(`${name} `), new SimpleField(`SEQ ${name} \\* ARABIC`, number)]
-    : textRuns(label);
+  const children = name ? [new TextRun(`${name} `), ...field(`SEQ ${name} \\* ARABIC`, number!)] : textRuns(label);
   return new Paragraph({
     style: 'Caption',
     keepNext,
