@@ -13,7 +13,7 @@ enum {
     MAX_AXIS_LENGTH = 420,
     NARROW_MIN_LABEL_WIDTH = 110,
     NARROW_USUAL_LABEL_WIDTH = 130,
-    NARROW_MAX_ARM_NAME_WIDTH = 104,
+    NARROW_ARM_NAME_WIDTH = 104,
     NARROW_MIN_AXIS_LENGTH = 140,
     WEIGHT_WIDTH = 60,
     PREDICTION_MIN_ROWS = 3
@@ -95,8 +95,20 @@ static struct evd_forest_line total_line(const struct evd_meta_result *result, c
     return line;
 }
 
+/* The width in which no word of a paragraph is broken. */
+static int longest_word_width(const char *text) {
+    int most = 0;
+    while (*text != '\0') {
+        size_t size_bytes = strcspn(text, " ");
+        size_bytes += text[size_bytes] == ' ';
+        most = (int)fmax(most, evd_svg_text_width((struct evd_text){text, size_bytes}));
+        text += size_bytes;
+    }
+    return most * 10 / 9 + 2;
+}
+
 struct widths {
-    int label, effect, arms[2][FOREST_ARM_COLUMNS];
+    int label, label_word, effect, arms[2][FOREST_ARM_COLUMNS];
 };
 
 static void widen(int *width, const char *text) {
@@ -105,6 +117,7 @@ static void widen(int *width, const char *text) {
 
 static void measure_line(struct widths *widths, const struct evd_forest_line *line) {
     widths->label = (int)fmax(widths->label, evd_plot_paragraph_width(line->label));
+    widths->label_word = (int)fmax(widths->label_word, longest_word_width(line->label));
     widen(&widths->effect, line->effect);
     widen(&widths->effect, line->prediction);
     for (int side = 0; side < 2; side++)
@@ -123,7 +136,9 @@ static int place_arm(struct evd_forest_layout *layout, int side, int widths[FORE
         arm->width += widths[column];
     }
     if (arm->width == 0) return left;
-    int name_width = layout->columns.is_narrow ? NARROW_MAX_ARM_NAME_WIDTH : MAX_ARM_NAME_WIDTH;
+    int name_width = MAX_ARM_NAME_WIDTH;
+    if (layout->columns.is_narrow)
+        name_width = (int)fmin(fmax(longest_word_width(arm->name), NARROW_ARM_NAME_WIDTH), name_width);
     arm->left = left;
     arm->width = (int)fmax(arm->width, fmin(evd_plot_paragraph_width(arm->name), name_width));
     for (int column = FOREST_ARM_COLUMNS - 1, end = left + arm->width; column >= 0; column--) {
@@ -156,7 +171,8 @@ static void place_columns(struct evd_forest_layout *layout, struct widths *width
         /* The labels give what the axis needs, and if they are long, half of what it would like. */
         double wanted = fmax(NARROW_MIN_AXIS_LENGTH - room,
                              fmin((MIN_AXIS_LENGTH - room) / 2.0, layout->label_width - NARROW_USUAL_LABEL_WIDTH));
-        int given = (int)fmin(wanted, layout->label_width - NARROW_MIN_LABEL_WIDTH);
+        double least = fmin(fmax(widths->label_word, NARROW_MIN_LABEL_WIDTH), MIN_LABEL_WIDTH);
+        int given = (int)fmin(wanted, layout->label_width - least);
         x = place_label_and_arms(layout, widths, layout->label_width - given);
         room += given;
     }

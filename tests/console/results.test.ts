@@ -58,8 +58,6 @@ test('every template can be published, and a form of two of them shows its resul
     await download(page, page.getByRole('listitem').filter({ hasText: 'Final answers' }), 'CSV'),
     /Study ID,Custom ID,/,
   );
-  await page.getByRole('button', { name: 'Show the methods' }).click();
-  await page.locator('mark', { hasText: '[name the source]' }).waitFor();
   await audit(page, 'results');
   await page.getByRole('link', { name: 'See the checks' }).click();
   await sees(

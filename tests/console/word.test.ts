@@ -122,24 +122,25 @@ test('columns that fit no page continue in another table, with the first column 
 
 const everything = () =>
   wordOf(
-    paragraph(text('See '), { kind: 'crossReference', text: 'Table 1', target: 'studies' }, text(' now.')),
+    paragraph(text('See '), { kind: 'crossReference', text: 'Figure 1', target: 'forest' }, text(' now.')),
+    FIGURE,
     table(
       ['Study', 'Size'],
       Array.from({ length: 136 }, (_, at) => [`Li ${at}`, '30']),
+      { wide: true },
     ),
-    FIGURE,
   );
 
 test('pandoc finds the headings, the table and the references', { skip: lacks('pandoc') }, async () => {
   const html = pandoc('docx', 'html', await everything());
   assert.match(html, /<h1[^>]*>Results<\/h1>/);
-  assert.match(html.replace(/<[^>]*>/g, ''), /See Table 1 now\./);
+  assert.match(html.replace(/<[^>]*>/g, ''), /See Figure 1 now\./);
   assert.match(html, /<th[^>]*>Size<\/th>/);
   assert.match(html, /<ol[^>]*>.*Li X\. A trial\./s);
 });
 
 test(
-  'LibreOffice repeats the heading row on each page',
+  'LibreOffice resolves references and repeats the heading row',
   { skip: lacks('soffice') || lacks('pdftotext') },
   async (t) => {
     const directory = mkdtempSync(join(tmpdir(), 'evidenced-word-'));
@@ -151,9 +152,9 @@ test(
       { cwd: directory },
     );
     execFileSync('pdftotext', ['-layout', 'a.pdf'], { cwd: directory });
-    const pages = readFileSync(join(directory, 'a.txt'), 'utf8')
-      .split('\f')
-      .filter((page) => /Li \d/.test(page));
+    const printed = readFileSync(join(directory, 'a.txt'), 'utf8');
+    assert.match(printed, /See Figure 1 now/);
+    const pages = printed.split('\f').filter((page) => /Li \d/.test(page));
     assert.ok(pages.length > 1);
     for (const page of pages) assert.match(page, /Study +Size/);
   },

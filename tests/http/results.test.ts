@@ -148,6 +148,10 @@ test('measures added to a form in use give every table and figure, with text kep
     />=cmd\|&lt;i&gt; 1999<.*<title>Low<.*<title>High<.*>Zorn 2001<.*D1: Blinding &lt;b&gt; &amp; co/s,
   );
   assert.match(
+    await exported(review, 'risk-of-bias-traffic-light.svg?journal=true'),
+    /^<svg [^>]*data-page="1" data-pages="1">.*Overall: High \(2\).*>Zorn 2001</s,
+  );
+  assert.match(
     await exported(review, 'risk-of-bias-summary.svg'),
     /<title>Low: 2<.*<title>High: 2<.*studies, unweighted \(n = 2\)/s,
   );

@@ -170,6 +170,7 @@ START_TEST(means_and_one_judgement_fit_beside_the_plot) {
     const struct evd_meta_report report = analyse((struct evd_meta_settings){.measure = EVD_META_MD}, 12, 1, 21.5);
     const struct evd_figure_pages pages = evd_meta_forest_pages(&report, &arena);
     HAS(read_page(pages, 0), "|bias|Study|Mean|SD|Total|Mean|SD|Total|[95% CI]|Weight|");
+    HAS(read_page(pages, 0), "|Παπαδόπουλος |");
     ck_assert_uint_eq(pages.count, 1);
 }
 END_TEST

@@ -2,8 +2,8 @@
 import { createElement } from 'preact';
 import { ManuscriptFigure } from './figure';
 import { anchorOf } from './jump-link';
-import { doiUrl, printable, shownText, type Block, type Manuscript, type Reference } from './model';
-import { GapLinkContext, Runs, type GapLink } from './runs';
+import { doiUrl, printable, shownText, type Block, type Manuscript, type Reference, type Run } from './model';
+import { GapLinkContext, Runs } from './runs';
 import { ManuscriptTable } from './table';
 
 const References = ({ references }: { references: Reference[] }) => (
@@ -54,23 +54,25 @@ function Group({ blocks, references }: { blocks: Block[]; references: Reference[
   );
 }
 
-type Props = { document: Manuscript; gapLink?: GapLink };
+type Props = {
+  document: Manuscript;
+  /** The address of the page that fills a gap, if it has one. */
+  gapLink?: (gap: Run, sectionId: string) => string | undefined;
+};
 
 /** Its title is a second-level heading. */
 export function ManuscriptDocument({ document: { title, sections, references }, gapLink }: Props) {
   return (
-    <GapLinkContext.Provider value={gapLink}>
-      <article class="manuscript">
-        <h2>{shownText(title)}</h2>
-        {sections.map(({ id, level, title, blocks }) => (
-          <div key={id}>
-            {createElement(`h${level + 2}`, { id: anchorOf('section', id), tabIndex: -1 }, shownText(title))}
-            {grouped(blocks).map((group) => (
-              <Group blocks={group} references={references} />
-            ))}
-          </div>
-        ))}
-      </article>
-    </GapLinkContext.Provider>
+    <article class="manuscript">
+      <h2>{shownText(title)}</h2>
+      {sections.map(({ id, level, title, blocks }) => (
+        <GapLinkContext.Provider key={id} value={(gap) => gapLink?.(gap, id)}>
+          {createElement(`h${level + 2}`, { id: anchorOf('section', id), tabIndex: -1 }, shownText(title))}
+          {grouped(blocks).map((group) => (
+            <Group blocks={group} references={references} />
+          ))}
+        </GapLinkContext.Provider>
+      ))}
+    </article>
   );
 }

@@ -3,10 +3,7 @@ import { useContext } from 'preact/hooks';
 import { anchorOf, JumpLink } from './jump-link';
 import { shownText, type Run } from './model';
 
-/** The address of the page that fills a gap, if it has one. */
-export type GapLink = (gap: Run) => string | undefined;
-
-export const GapLinkContext = createContext<GapLink | undefined>(undefined);
+export const GapLinkContext = createContext<(gap: Run) => string | undefined>(() => undefined);
 
 function Piece({ run }: { run: Run }) {
   const gapLink = useContext(GapLinkContext);
@@ -25,7 +22,7 @@ function Piece({ run }: { run: Run }) {
     case 'crossReference':
       return <JumpLink to={anchorOf('item', run.target!)}>{text}</JumpLink>;
     case 'gap': {
-      const href = gapLink?.(run);
+      const href = gapLink(run);
       return <mark>{href ? <a href={href}>{text}</a> : text}</mark>;
     }
     default:

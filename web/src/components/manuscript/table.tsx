@@ -10,7 +10,7 @@ export function ManuscriptTable({ table }: { table: Table }) {
         <strong>{table.label}.</strong> <Runs runs={table.caption} />
       </figcaption>
       <div class="manuscript-scroll" tabIndex={0} role="group" aria-label={table.label}>
-        <table aria-labelledby={`${id}-caption`}>
+        <table class={table.wide ? 'is-wide' : undefined} aria-labelledby={`${id}-caption`}>
           <thead>
             {table.head.map(({ cells }) => (
               <tr>

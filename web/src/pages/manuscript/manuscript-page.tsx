@@ -30,7 +30,7 @@ function Draft({ scope }: { scope: Scope }) {
           <div class="manuscript-columns">
             <Outline document={manuscript} />
             <div class="card">
-              <ManuscriptDocument document={manuscript} gapLink={(gap) => gapLink(project, gap)} />
+              <ManuscriptDocument document={manuscript} gapLink={(gap, section) => gapLink(project, gap, section)} />
             </div>
           </div>
         </>

@@ -41,7 +41,7 @@ export const STYLES: IStylesOptions = {
     listParagraph: { paragraph: { spacing: { after: 80, line: 276 } } },
   },
   paragraphStyles: [
-    { id: 'Normal', name: 'Normal', quickFormat: true, paragraph: { widowControl: true } },
+    { id: 'Normal', name: 'Normal', quickFormat: true },
     ...[
       { id: 'BodyText', name: 'Body Text', paragraph: { spacing: { after: 140, line: 300 } } },
       {

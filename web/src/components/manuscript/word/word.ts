@@ -77,12 +77,15 @@ function footer(): Footer {
 function sectionsOf({ title, sections }: Manuscript, context: Context): ISectionOptions[] {
   const titleParagraph = new Paragraph({ heading: HeadingLevel.TITLE, children: textRuns(title) });
   const stretches = [{ isLandscape: false, children: [titleParagraph] as FileChild[] }];
-  for (const { heading, block, isLandscape } of itemsOf(sections)) {
+  const items = itemsOf(sections);
+  for (const [at, { heading, block, isLandscape }] of items.entries()) {
     if (isLandscape !== stretches.at(-1)!.isLandscape) stretches.push({ isLandscape, children: [] });
     const { children } = stretches.at(-1)!;
     if (heading)
       children.push(new Paragraph({ heading: HEADINGS[heading.level - 1], children: textRuns(heading.title) }));
     if (block) children.push(...blockOf(block, isLandscape, context));
+    // LibreOffice loses the number of a caption that also ends its page layout.
+    if (block?.figure && items[at + 1]?.isLandscape) children.push(new Paragraph({}));
   }
   return stretches.map(({ isLandscape, children }) => ({
     properties: { page: pageOf(isLandscape) },
