@@ -8,6 +8,7 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/result_cache.h"
 #include "evidenced/workflow/analysis_plan.h"
+#include "evidenced/workflow/grade_set.h"
 #include "export/analysis_report.h"
 #include "export/results.h"
 
@@ -34,6 +35,7 @@ struct file {
     struct evd_outcome outcome;
     struct evd_text content;
     const struct evd_analysis_plan *plan;
+    const struct evd_grade_set *grade;
 };
 
 /* NULL after a refusal. */
@@ -182,7 +184,8 @@ static void definitions_read(struct evd_call *call, const struct evd_export_stre
     struct file *file = EVD_CALL_STATE(call, file);
     (void)stream;
     file->plan = evd_analysis_plan_read(call, call->cut.stamp);
-    if (file->plan == NULL) file->outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT);
+    file->grade = evd_grade_set_read(call, call->cut.stamp);
+    if (file->plan == NULL || file->grade == NULL) file->outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT);
 }
 
 static int64_t add_rows(struct evd_sheet_writer *writer, const char *kind, const struct evd_type *type,
@@ -196,7 +199,8 @@ static int64_t add_rows(struct evd_sheet_writer *writer, const char *kind, const
 }
 
 static bool definitions_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
-    const struct evd_analysis_plan *plan = ((const struct file *)call->state)->plan;
+    const struct file *file = call->state;
+    const struct evd_analysis_plan *plan = file->plan;
     const struct evd_arm_sorting *sorting = plan->sorting;
     const struct evd_outcome_sorting *names = evd_outcome_sorting_of(plan);
     struct evd_sheet_writer writer = evd_export_page_start(stream, out, "kind,json");
@@ -210,6 +214,8 @@ static bool definitions_write(struct evd_call *call, struct evd_export_stream *s
                       names->outcomes.count, out->arena);
     *rows += add_rows(&writer, "time_assignment", &evd_type_name_assignment, names->times.items, names->times.count,
                       out->arena);
+    *rows += add_rows(&writer, "grade_table", &evd_type_grade_table, file->grade->tables.items,
+                      file->grade->tables.count, out->arena);
     return false;
 }
 

@@ -4,6 +4,7 @@
 #include "evidenced/formats/grade_summary.h"
 #include "evidenced/records/json.h"
 #include "evidenced/workflow/grade_set.h"
+#include "evidenced/workflow/protocol.h"
 #include "export/analyses.h"
 
 #include <assert.h>
@@ -15,11 +16,12 @@ static struct evd_grade_sources sources_of(const struct evd_report *report) {
     return (struct evd_grade_sources){.plan = report->analyses->plan, .data = &report->analyses->data};
 }
 
-static struct evd_outcome summarise(struct evd_call *call, const struct evd_report *report, bool is_for_rating,
+static struct evd_outcome summarise(struct evd_call *call, const struct evd_report *report,
+                                    const struct evd_protocol_statements *protocol,
                                     struct evd_grade_summary *ret_summary) {
     struct evd_grade_sources sources = sources_of(report);
     sources.set = evd_grade_set_read(call, report->request.stamp);
-    sources.is_for_rating = is_for_rating;
+    sources.protocol = protocol;
     if (sources.set == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     *ret_summary = evd_grade_summary_of(sources, evd_call_arena(call));
     return evd_ok();
@@ -27,7 +29,7 @@ static struct evd_outcome summarise(struct evd_call *call, const struct evd_repo
 
 struct evd_outcome evd_report_grade(struct evd_call *call, const struct evd_report *report,
                                     struct evd_grade_summary *ret_summary) {
-    return summarise(call, report, false, ret_summary);
+    return summarise(call, report, NULL, ret_summary);
 }
 
 static struct evd_outcome visit_analysed(struct evd_call *call, const struct evd_report *report) {
@@ -68,10 +70,13 @@ struct summarised {
 static void summary_read(struct evd_call *call, const struct evd_export_stream *stream) {
     struct summarised *state = EVD_CALL_STATE(call, summarised);
     struct evd_report *report = NULL;
+    struct evd_protocol protocol = {0};
     (void)stream;
     state->outcome = evd_export_report_read(call, PARTS, &report);
     if (state->outcome.code == EVD_OK) state->outcome = visit_analysed(call, report);
-    if (state->outcome.code == EVD_OK) state->outcome = summarise(call, report, true, &state->view);
+    if (state->outcome.code == EVD_OK)
+        state->outcome = evd_protocol_read(call, report->request.stamp, EVD_PROTOCOL_STATEMENTS, &protocol);
+    if (state->outcome.code == EVD_OK) state->outcome = summarise(call, report, protocol.statements, &state->view);
 }
 
 static struct evd_outcome summary_refuse(struct evd_call *call, struct evd_export_stream *stream) {

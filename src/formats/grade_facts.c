@@ -9,6 +9,7 @@ enum { MOST_FACTS = 20, MOST_NAMES = 12 };
 struct facts {
     const struct evd_grade_format *format;
     const struct evd_evidence *evidence;
+    const struct evd_protocol_statements *protocol;
     struct evd_arena *arena;
     struct evd_meta_result alone; /* the row's studies as an analysis of their own, for their weights */
     struct evd_grade_facts *domain;
@@ -125,6 +126,22 @@ static void add_inconsistency(struct facts *facts) {
             evd_meta_test("Q", between, facts->arena));
 }
 
+static void add_question(struct facts *facts) {
+    const struct {
+        const char *name;
+        struct evd_text text;
+    } parts[] = {{"question", facts->protocol->question},
+                 {"population", facts->protocol->population},
+                 {"intervention", facts->protocol->intervention},
+                 {"comparator", facts->protocol->comparator}};
+    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
+        const struct evd_text text = evd_text_from(evd_meta_name(evd_text_trim(parts[i].text), "", facts->arena));
+        if (text.size_bytes > 0)
+            ADD(facts, "The protocol's %s: %s", parts[i].name, evd_grade_sentence(text, facts->arena).bytes);
+    }
+    if (facts->domain->facts.count == 0) ADD(facts, "The protocol does not state the review's question yet.");
+}
+
 static void add_indirectness(struct facts *facts) {
     const struct evd_pooling *pooling = facts->evidence->pooling;
     const struct evd_text subgroup = facts->evidence->row->subgroup;
@@ -141,6 +158,7 @@ static void add_indirectness(struct facts *facts) {
             names_add(&results, source->result, facts->arena);
         }
     }
+    add_question(facts);
     add_names(facts, "Intervention arms", &treated);
     add_names(facts, "Comparator arms", &controls);
     add_names(facts, "Times", &times);
@@ -225,7 +243,8 @@ static void add_publication_bias(struct facts *facts) {
     add_names(facts, "Included studies that the analysis lacks for another reason", &unused);
 }
 
-void evd_grade_show_facts(struct evd_grade_row_view *row, const struct evd_grade_format *format) {
+void evd_grade_show_facts(struct evd_grade_row_view *row, const struct evd_grade_format *format,
+                          const struct evd_protocol_statements *protocol) {
     static const struct {
         int domain;
         void (*add)(struct facts *facts);
@@ -236,6 +255,7 @@ void evd_grade_show_facts(struct evd_grade_row_view *row, const struct evd_grade
                    {EVD_GRADE_PUBLICATION_BIAS, add_publication_bias}};
     struct facts facts = {.format = format,
                           .evidence = format->evidence,
+                          .protocol = protocol,
                           .arena = format->arena,
                           .alone = analyse(format->evidence, false, format->arena)};
     row->domains.count = sizeof domains / sizeof *domains;

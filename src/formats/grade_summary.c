@@ -146,7 +146,7 @@ static void show_evidence(const struct run *run, struct evd_grade_cells *cells, 
                                : evd_meta_value_text(&format.meta, evidence->fit->shown.estimate);
     for (int certainty = EVD_CERTAINTY_HIGH; certainty >= EVD_CERTAINTY_VERY_LOW; certainty--)
         suggest(row, certainty, evd_evidence_statement(evidence, certainty, estimate, run->arena));
-    if (run->sources.is_for_rating) evd_grade_show_facts(row, &format);
+    if (run->sources.protocol != NULL) evd_grade_show_facts(row, &format, run->sources.protocol);
 }
 
 static void show_narrative(struct evd_grade_cells *cells, const struct evd_grade_row *stored) {
@@ -250,7 +250,7 @@ static void show_row(struct run *run, const struct evd_grade_table *table, struc
     show_rating(&cells);
     for (int column = 0; column < EVD_GRADE_COLUMNS; column++)
         if (row->cells.items[column].lines.count == 0) evd_grade_line(&cells, (enum evd_grade_column)column, "–");
-    if (!run->sources.is_for_rating) row->suggestions.count = 0;
+    if (run->sources.protocol == NULL) row->suggestions.count = 0;
 }
 
 /* Tables. */
@@ -353,6 +353,6 @@ struct evd_grade_summary evd_grade_summary_of(struct evd_grade_sources sources, 
         count_ratings(&summary, &summary.tables.items[i]);
     }
     evd_grade_show_methods(&summary, arena);
-    if (sources.is_for_rating) add_proposals(&run, &summary);
+    if (sources.protocol != NULL) add_proposals(&run, &summary);
     return summary;
 }

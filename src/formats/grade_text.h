@@ -62,7 +62,8 @@ void evd_grade_footnote(struct evd_grade_cells *cells, enum evd_grade_column col
 void evd_grade_show_effects(struct evd_grade_cells *cells, const struct evd_grade_format *format);
 
 /** Sets the row's `domains`. */
-void evd_grade_show_facts(struct evd_grade_row_view *row, const struct evd_grade_format *format);
+void evd_grade_show_facts(struct evd_grade_row_view *row, const struct evd_grade_format *format,
+                          const struct evd_protocol_statements *protocol);
 
 /** Sets the summary's `methods` from its tables. */
 void evd_grade_show_methods(struct evd_grade_summary *summary, struct evd_arena *arena);

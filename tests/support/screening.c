@@ -6,6 +6,7 @@
 #include "imports.h"
 #include "publishing.h"
 
+#include "evidenced/domain/grade/evidence.h"
 #include "evidenced/domain/screening/ranking.h"
 
 #define SOME_ID    "'11111111-1111-4111-8111-111111111111'"
@@ -97,6 +98,40 @@ static void set_up(struct run *run) {
 
 #define ANALYSIS "'definition':{'name':'A','formId':%s,'outcomes':['O'],'times':[''],'measure':'proportion'}"
 
+#define GRADE_TABLE                                                                                                    \
+    "'definition':{'rows':[{'id':'n','outcome':'O','narrative':'N','studyCount':%d},{'id':'a','outcome':'A','"         \
+    "analysisId':%s}]}"
+#define NO_STEPS                                                                                                       \
+    "'judgement':{'design':'randomised','steps':[{'domain':'riskOfBias','levels':0},{'domain':'inconsistency','"       \
+    "levels':0},"                                                                                                      \
+    "{'domain':'indirectness','levels':0},{'domain':'imprecision','levels':0},{'domain':'publicationBias','levels':0}" \
+    "]}"
+
+static evd_uuid narrative_result(int study_count) {
+    struct evd_arena arena;
+    evd_arena_init(&arena, EVD_MIB);
+    const struct evd_grade_row row = {.narrative = EVD_TEXT("N"), .study_count = study_count};
+    evd_uuid id = evd_narrative_digest(&row, &arena);
+    evd_arena_done(&arena);
+    return id;
+}
+
+/* A narrative's result needs no studies. Changing it outdates the rating, so that its author can confirm it. */
+static void run_grade(struct run *run) {
+    step(run, &evd_command_create_grade_table, 0, 8, json_of("{" GRADE_TABLE "}", 1, quote(run->ids.analysis).text));
+    run->ids.table = imports_id(&run->last, "id");
+    step(run, &evd_command_rate_certainty, 0, 11,
+         json_of("{'rowId':'n','baseVersion':0,'resultId':%s," NO_STEPS "}", quote(narrative_result(1)).text));
+    step(run, &evd_command_update_grade_table, 0, 9,
+         json_of("{'baseVersion':1," GRADE_TABLE "}", 2, quote(run->ids.analysis).text));
+    step(run, &evd_command_confirm_rating, 0, 11,
+         json_of("{'rowId':'n','baseVersion':2,'resultId':%s}", quote(narrative_result(2)).text));
+    step(run, &evd_command_list_grade_tables, 0, 3, NULL);
+    step(run, &evd_command_withdraw_rating, 0, 7, json_of("{'rowId':'n','baseVersion':4}"));
+    step(run, &evd_command_delete_grade_table, 0, 7, json_of("{'baseVersion':2}"));
+    run->ids.table = evd_uuid_nil();
+}
+
 static void run_analyses(struct run *run) {
     step(run, &evd_command_sort_arms, 0, 6, json_of("{'sorting':{'version':0,'interventions':[],'arms':[]}}"));
     step(run, &evd_command_sort_outcomes, 0, 7, json_of("{'outcomeSorting':{'version':0,'outcomes':[],'times':[]}}"));
@@ -104,6 +139,7 @@ static void run_analyses(struct run *run) {
     run->ids.analysis = imports_id(&run->last, "id");
     step(run, &evd_command_update_analysis, 0, 8, json_of("{'baseVersion':1," ANALYSIS "}", quote(run->ids.form).text));
     step(run, &evd_command_list_analyses, 0, 3, NULL);
+    run_grade(run);
     step(run, &evd_command_delete_analysis, 0, 7, json_of("{'baseVersion':2}"));
     run->ids.analysis = evd_uuid_nil();
 }
