@@ -1,19 +1,6 @@
 /* Stored analyses. export.c downloads their files. */
 #include "definition.h"
-#include "file.h"
-
-#include "evidenced/base/limits.h"
-
-static enum evd_ctl_exit get(struct evd_ctl *ctl, enum evd_ctl_path path, const char *id,
-                             enum evd_ctl_exit (*show)(struct evd_ctl *, json_t *)) {
-    const struct evd_ctl_call call = evd_ctl_call_of(ctl, path, id, NULL);
-    struct evd_ctl_answer response;
-    enum evd_ctl_exit status = evd_ctl_ask(ctl, &call, &response);
-    if (status != EVD_CTL_DONE) return status;
-    if (!evd_ctl_print_json(ctl, &response)) status = show(ctl, response.json);
-    evd_ctl_answer_done(&response);
-    return status;
-}
+#include "json_file.h"
 
 static enum evd_ctl_exit show_list(struct evd_ctl *ctl, json_t *view) {
     static const struct evd_ctl_column columns[] = {
@@ -23,7 +10,7 @@ static enum evd_ctl_exit show_list(struct evd_ctl *ctl, json_t *view) {
 }
 
 static enum evd_ctl_exit list(struct evd_ctl *ctl) {
-    return get(ctl, EVD_CTL_PATH_ANALYSES, NULL, show_list);
+    return evd_ctl_get(ctl, EVD_CTL_PATH_ANALYSES, NULL, show_list);
 }
 
 const struct evd_ctl_verb evd_ctl_verb_analysis_list = {
@@ -59,7 +46,7 @@ static enum evd_ctl_exit show_proposals(struct evd_ctl *ctl, json_t *view) {
 }
 
 static enum evd_ctl_exit list_proposals(struct evd_ctl *ctl) {
-    return get(ctl, EVD_CTL_PATH_ANALYSIS_PROPOSALS, NULL, show_proposals);
+    return evd_ctl_get(ctl, EVD_CTL_PATH_ANALYSIS_PROPOSALS, NULL, show_proposals);
 }
 
 const struct evd_ctl_verb evd_ctl_verb_analysis_proposals = {
@@ -68,26 +55,18 @@ const struct evd_ctl_verb evd_ctl_verb_analysis_proposals = {
     .run = list_proposals,
 };
 
-/* Takes the request. */
-static enum evd_ctl_exit print_file(struct evd_ctl *ctl, json_t *request) {
-    int failed = json_dumpf(request, stdout, JSON_INDENT(2));
-    json_decref(request);
-    evd_ctl_print_line("");
-    return failed != 0 ? EVD_CTL_FAIL(ctl, "The file could not be written.") : EVD_CTL_DONE;
-}
-
 static enum evd_ctl_exit show_draft(struct evd_ctl *ctl, json_t *view) {
     const json_t *proposals = json_object_get(view, "proposals");
     uint64_t number;
     if (!evd_text_to_u64(evd_text_from(ctl->operands[0]), &number) || number < 1 || number > json_array_size(proposals))
         return evd_ctl_misuse(ctl, "N must be a number that analysis proposals lists.");
-    return print_file(ctl, json_pack("{sOsO}", "definition",
-                                     json_object_get(json_array_get(proposals, number - 1), "definition"), "sorting",
-                                     json_object_get(view, "sorting")));
+    return evd_ctl_print_file(ctl, json_pack("{sOsO}", "definition",
+                                             json_object_get(json_array_get(proposals, number - 1), "definition"),
+                                             "sorting", json_object_get(view, "sorting")));
 }
 
 static enum evd_ctl_exit draft(struct evd_ctl *ctl) {
-    return get(ctl, EVD_CTL_PATH_ANALYSIS_PROPOSALS, NULL, show_draft);
+    return evd_ctl_get(ctl, EVD_CTL_PATH_ANALYSIS_PROPOSALS, NULL, show_draft);
 }
 
 const struct evd_ctl_verb evd_ctl_verb_analysis_draft = {
@@ -97,16 +76,8 @@ const struct evd_ctl_verb evd_ctl_verb_analysis_draft = {
     .run = draft,
 };
 
-static enum evd_ctl_exit send_file(struct evd_ctl *ctl, enum evd_ctl_path path, const char *id, const char *file) {
-    struct evd_text text;
-    enum evd_ctl_exit status = evd_ctl_file_read_json(ctl, file, EVD_LIMIT_COMMAND_BODY_BYTES, &text);
-    return status == EVD_CTL_DONE
-               ? evd_ctl_post(ctl, path, id, json_loadb(text.bytes, text.size_bytes, JSON_DECODE_ANY, NULL))
-               : status;
-}
-
 static enum evd_ctl_exit create(struct evd_ctl *ctl) {
-    return send_file(ctl, EVD_CTL_PATH_CREATE_ANALYSIS, NULL, ctl->operands[0]);
+    return evd_ctl_post_file(ctl, EVD_CTL_PATH_CREATE_ANALYSIS, NULL, ctl->operands[0]);
 }
 
 const struct evd_ctl_verb evd_ctl_verb_analysis_create = {
@@ -119,7 +90,7 @@ const struct evd_ctl_verb evd_ctl_verb_analysis_create = {
 static enum evd_ctl_exit update(struct evd_ctl *ctl) {
     evd_uuid id;
     if (!evd_uuid_parse(evd_text_from(ctl->operands[0]), &id)) return evd_ctl_misuse(ctl, "ANALYSIS must be an id.");
-    return send_file(ctl, EVD_CTL_PATH_UPDATE_ANALYSIS, evd_ctl_operand_id(ctl), ctl->operands[1]);
+    return evd_ctl_post_file(ctl, EVD_CTL_PATH_UPDATE_ANALYSIS, evd_ctl_operand_id(ctl), ctl->operands[1]);
 }
 
 const struct evd_ctl_verb evd_ctl_verb_analysis_update = {
@@ -160,11 +131,11 @@ static void add_waiting_names(const json_t *view, const char *list) {
 static enum evd_ctl_exit show_names(struct evd_ctl *ctl, json_t *view) {
     add_waiting_names(view, "outcomes");
     add_waiting_names(view, "times");
-    return print_file(ctl, json_pack("{sO}", "outcomeSorting", json_object_get(view, "outcomeSorting")));
+    return evd_ctl_print_file(ctl, json_pack("{sO}", "outcomeSorting", json_object_get(view, "outcomeSorting")));
 }
 
 static enum evd_ctl_exit names(struct evd_ctl *ctl) {
-    return get(ctl, EVD_CTL_PATH_ANALYSIS_PROPOSALS, NULL, show_names);
+    return evd_ctl_get(ctl, EVD_CTL_PATH_ANALYSIS_PROPOSALS, NULL, show_names);
 }
 
 const struct evd_ctl_verb evd_ctl_verb_analysis_names = {
@@ -177,7 +148,7 @@ const struct evd_ctl_verb evd_ctl_verb_analysis_names = {
 };
 
 static enum evd_ctl_exit sort(struct evd_ctl *ctl) {
-    return send_file(ctl, EVD_CTL_PATH_SORT_OUTCOMES, NULL, ctl->operands[0]);
+    return evd_ctl_post_file(ctl, EVD_CTL_PATH_SORT_OUTCOMES, NULL, ctl->operands[0]);
 }
 
 const struct evd_ctl_verb evd_ctl_verb_analysis_sort = {
@@ -238,7 +209,7 @@ static enum evd_ctl_exit show_result(struct evd_ctl *ctl, json_t *view) {
 }
 
 static enum evd_ctl_exit show(struct evd_ctl *ctl) {
-    return get(ctl, EVD_CTL_PATH_ANALYSIS_RESULT, evd_ctl_operand_id(ctl), show_result);
+    return evd_ctl_get(ctl, EVD_CTL_PATH_ANALYSIS_RESULT, evd_ctl_operand_id(ctl), show_result);
 }
 
 const struct evd_ctl_verb evd_ctl_verb_analysis_show = {
