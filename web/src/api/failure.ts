@@ -49,3 +49,9 @@ export function nullIfMissing(error: unknown): null {
   if (problemOf(error, 'NotFound')) return null;
   throw error;
 }
+
+/** The usual message asks for a reload. This is for a page that has already read the new version. */
+export function explainStale(error: unknown): never {
+  if (!problemOf(error, 'StaleBase')) throw error;
+  throw new Error('Not saved, because somebody made another change first. Check it, and try again.', { cause: error });
+}

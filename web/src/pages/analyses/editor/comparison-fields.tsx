@@ -1,6 +1,6 @@
 import { armsText, type Sorting } from '../sorting/sorting';
 import { comparesArms, groupingChange, measureChange, measureOf, MEASURES, SETTINGS } from '../definition';
-import { Select } from '../select';
+import { Select } from '../../../ui/select';
 import { optionsOf, type FieldsProps } from './fields';
 
 export function ComparisonFields({ definition, survey, sorting, onChange }: FieldsProps & { sorting: Sorting }) {

@@ -8,7 +8,7 @@ import { withSortedNames } from '../sorting/names';
 import { SuggestedArms } from '../sorting/suggested-arms';
 import { applicable, combined, SETTINGS, withPlainAxis, type Analysis, type Definition } from '../definition';
 import { NoData } from '../proposals/no-data';
-import { explainStale } from '../stale';
+import { explainStale } from '../../../api/failure';
 import { ChangedNote } from './changed-note';
 import { ComparisonFields } from './comparison-fields';
 import { MoreFields } from './more-fields';

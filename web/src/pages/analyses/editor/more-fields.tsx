@@ -11,7 +11,7 @@ import {
   MODELS,
   SETTINGS,
 } from '../definition';
-import { Select } from '../select';
+import { Select } from '../../../ui/select';
 import type { Sorting } from '../sorting/sorting';
 import { optionsOf, type FieldsProps } from './fields';
 import { NameChoices } from './name-choices';

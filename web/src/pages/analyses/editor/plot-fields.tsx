@@ -1,5 +1,5 @@
 import { axisProblem, SETTINGS } from '../definition';
-import { Select } from '../select';
+import { Select } from '../../../ui/select';
 import type { FieldsProps } from './fields';
 import { TextField } from './text-field';
 

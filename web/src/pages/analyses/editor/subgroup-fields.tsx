@@ -1,5 +1,5 @@
 import { comparesArms, groupingChange, groupingOf, hasUnit, isGrouped, SETTINGS, BY_BIAS, WITHIN } from '../definition';
-import { Select } from '../select';
+import { Select } from '../../../ui/select';
 import { formOf, type FieldsProps } from './fields';
 
 function groupings(props: FieldsProps): [string, string][] {

@@ -12,7 +12,7 @@ import {
   SETTINGS,
   unitChange,
 } from '../definition';
-import { Select } from '../select';
+import { Select } from '../../../ui/select';
 import { factorLabel, unitText } from '../wording';
 import { chosenOutcomes, type FieldsProps } from './fields';
 

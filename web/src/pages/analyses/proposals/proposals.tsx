@@ -5,7 +5,7 @@ import { Card, Empty, ErrorNote, Loaded } from '../../../ui/layout';
 import { NewOutcomes } from '../sorting/new-outcomes';
 import { SuggestedArms } from '../sorting/suggested-arms';
 import type { Definition } from '../definition';
-import { explainStale } from '../stale';
+import { explainStale } from '../../../api/failure';
 import { NoData } from './no-data';
 import { ProposalRow } from './proposal-row';
 

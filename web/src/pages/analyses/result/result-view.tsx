@@ -5,7 +5,7 @@ import { useNavigate } from '../../../ui/hooks';
 import { Card, Loaded } from '../../../ui/layout';
 import type { Sorting } from '../sorting/sorting';
 import type { Analysis } from '../definition';
-import { explainStale } from '../stale';
+import { explainStale } from '../../../api/failure';
 import { StudyLists } from '../studies/study-lists';
 import { comparisonText } from '../wording';
 import { Figures } from './figures';

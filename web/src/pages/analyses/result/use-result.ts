@@ -2,7 +2,7 @@
 import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../../api/context';
 import type { Definition } from '../definition';
-import { explainStale } from '../stale';
+import { explainStale } from '../../../api/failure';
 
 export type Result = Schemas['AnalysisResult'];
 export type Row = Schemas['AnalysisRow'];

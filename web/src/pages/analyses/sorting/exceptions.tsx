@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import { compareNames } from '../../../rules/tree';
 import { Button } from '../../../ui/controls';
 import { Card } from '../../../ui/layout';
-import { Select } from '../select';
+import { Select } from '../../../ui/select';
 import { armText } from '../wording';
 import { MoveForm } from './move-form';
 import { NOT_ANALYSED, type Arm, type Sorting, type Step } from './sorting';

@@ -7,7 +7,7 @@ import { ErrorNote, Note } from '../../../ui/layout';
 import { useQueryState } from '../../../ui/location';
 import { useUnsent } from '../../../ui/unsent';
 import type { Analysis } from '../definition';
-import { explainStale } from '../stale';
+import { explainStale } from '../../../api/failure';
 import { Exceptions } from './exceptions';
 import { MoveForm } from './move-form';
 import { NameGroups } from './name-groups';

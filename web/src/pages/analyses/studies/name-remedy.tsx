@@ -3,7 +3,7 @@ import { useGet } from '../../../api/query';
 import { Button, Field, Form, textOf } from '../../../ui/controls';
 import type { StudyProps } from '../result/use-result';
 import { applyNameSteps, type NameList } from '../sorting/names';
-import { explainStale } from '../stale';
+import { explainStale } from '../../../api/failure';
 
 /** Sorts one outcome for all studies, or one time for this study. */
 export function NameRemedy({ result, study, list, name }: StudyProps & { list: NameList; name: string }) {

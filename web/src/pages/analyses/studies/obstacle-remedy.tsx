@@ -5,7 +5,7 @@ import { MoveForm } from '../sorting/move-form';
 import { applyStep, type Sorting } from '../sorting/sorting';
 import { directionChange, scaleChange } from '../definition';
 import { useUpdate, type StudyProps } from '../result/use-result';
-import { explainStale } from '../stale';
+import { explainStale } from '../../../api/failure';
 import { armText, factorLabel, timeText, unitText } from '../wording';
 import { NameRemedy } from './name-remedy';
 

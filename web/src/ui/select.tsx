@@ -1,4 +1,4 @@
-import { Field } from '../../ui/controls';
+import { Field } from './controls';
 
 type Props<T> = {
   label: string;
