@@ -145,6 +145,8 @@ tags:
     description: How far a stage is, what needs a person, and hints that something changed.
   - name: Projects
     description: Projects, members and roles.
+  - name: Protocol
+    description: What the review set out to do, how it searched, and what changed on the way. See docs/api/protocol.md.
   - name: Reconciliation
     description: Tasks, the blinded comparison, gold and queries.
   - name: Reports
@@ -30563,6 +30565,476 @@ paths:
         - StoreUnavailable
         - StoreCorrupt
         - OutOfMemory
+  /v1/projects/{project}/protocol:
+    get:
+      operationId: getProtocol
+      tags:
+        - Protocol
+      summary: Get the protocol, the searches and the amendments
+      description: |-
+        Every member gets the statements. The two lists are empty for a member who may not export. The criteria, outcomes and
+        analyses are read from their profiles, forms and ListAnalyses.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - name: statementsOnly
+          in: query
+          description: Leave the two lists empty. The read is then always short.
+          schema:
+            type: boolean
+            default: false
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Protocol"
+              example:
+                version: 2
+                statements:
+                  question: Does exercise reduce pain in adults with knee osteoarthritis?
+                  population: Adults with knee osteoarthritis
+                  intervention: Supervised exercise
+                  comparator: Usual care
+                  notRegistered: true
+                  funding: No funding.
+                searches:
+                  - id: 7c1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                    version: 1
+                    origin: import
+                    source: MEDLINE
+                    sourceType: database
+                    details:
+                      platform: Ovid
+                      searchedOn: 2025-03-01
+                      strategy: |-
+                        1 exp Exercise/
+                        2 knee.tw.
+                        3 1 and 2
+                    importIds:
+                      - 7c1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                    recordedAt: 2025-03-02T09:30:00.000Z
+                amendments:
+                  - id: 8d1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                    kind: criteria
+                    subjectId: 3d2c1b0a-9f8e-8d7c-8b6a-594837261504
+                    at: 2025-04-01T10:00:00.000Z
+                    stamp: "117203451199488002"
+                    summary: The criteria of “Full text” were changed.
+                    before: Adults over 40
+                    after: Adults
+                    reasonVersion: 0
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetProtocol
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+    post:
+      operationId: setProtocol
+      tags:
+        - Protocol
+      summary: Replace the protocol's statements
+      description: |-
+        A member that is left out or blank is cleared. Exports as of an earlier time keep the earlier statements.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SetProtocolRequest"
+            example:
+              baseVersion: 0
+              statements:
+                question: Does exercise reduce pain in adults with knee osteoarthritis?
+                population: Adults with knee osteoarthritis
+                intervention: Supervised exercise
+                comparator: Usual care
+                notRegistered: true
+                funding: No funding.
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: The content is not valid.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: SetProtocol
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/protocol/searches:
+    post:
+      operationId: describeSearch
+      tags:
+        - Protocol
+      summary: Say when and how a search was run
+      description: |-
+        Replaces the details of an import, an external step or a stated search. The receipt has the search's id and version.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DescribeSearchRequest"
+            example:
+              searchId: 7c1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+              baseVersion: 0
+              details:
+                platform: Ovid
+                searchedOn: 2025-03-01
+                strategy: |-
+                  1 exp Exercise/
+                  2 knee.tw.
+                  3 1 and 2
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: The content is not valid.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: DescribeSearch
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/protocol/reasons:
+    post:
+      operationId: explainAmendment
+      tags:
+        - Protocol
+      summary: Give the reason for an amendment
+      description: |-
+        Replaces the reason. The amendment itself comes from the history, and cannot be edited or removed.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ExplainAmendmentRequest"
+            example:
+              amendmentId: 8d1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+              baseVersion: 0
+              reason: No trial set a lower age limit.
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `StaleBase`: The base version has changed.
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/StaleBase"
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    StaleBase: "#/components/schemas/StaleBase"
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExplainAmendment
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
   /v1/projects/{project}/checks/accept:
     post:
       operationId: acceptFinding
@@ -42010,6 +42482,70 @@ components:
           outcome: AlreadyDecided
           retryable: false
           commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    Amendment:
+      type: object
+      description: A change after the work on its subject began.
+      required:
+        - id
+        - kind
+        - subjectId
+        - at
+        - stamp
+        - summary
+        - reasonVersion
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: The `amendmentId` for ExplainAmendment.
+        kind:
+          $ref: "#/components/schemas/AmendmentKind"
+          description: What was changed.
+        subjectId:
+          type: string
+          format: uuid
+          description: The project, profile, form or analysis.
+        at:
+          type: string
+          format: date-time
+          description: When it was changed.
+        stamp:
+          type: string
+          pattern: ^[0-9]{1,20}$
+          description: The stamp of the change.
+        summary:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: What changed, in whole sentences.
+        before:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The lines that were removed or replaced, cut at 2,000 bytes.
+        after:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The lines that were added, likewise.
+        reason:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Why, if somebody has said so.
+        reasonVersion:
+          type: integer
+          format: int64
+          minimum: 0
+          description: 0 until a reason is first given.
+    AmendmentKind:
+      type: string
+      description: What was changed.
+      enum:
+        - question
+        - criteria
+        - outcomes
+        - analysis
     AnalysedForm:
       type: object
       description: What the included studies of one form report.
@@ -46677,6 +47213,37 @@ components:
           minimum: 1
           description: The table's version that you saw.
       additionalProperties: false
+    DescribeSearchRequest:
+      type: object
+      description: The details of one search.
+      required:
+        - baseVersion
+      properties:
+        searchId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: An import, an external step that names a source, or a listed search. Without it, a search is stated.
+        baseVersion:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The search's `version` that was edited, or 0.
+        source:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: Only for a stated search, which needs it.
+        sourceType:
+          $ref: "#/components/schemas/SourceTypeOrNull"
+          description: Likewise. The default is `database`, and `update` is not allowed.
+        details:
+          $ref: "#/components/schemas/SearchDetailsInputOrNull"
+          description: Leave it out to clear the details, or to remove a stated search.
+      additionalProperties: false
     DisabledRequest:
       type: object
       description: A change to a person's access to the server.
@@ -48193,6 +48760,30 @@ components:
           items:
             $ref: "#/components/schemas/QuestionOptionInput"
           description: Offered once this reason is chosen.
+      additionalProperties: false
+    ExplainAmendmentRequest:
+      type: object
+      description: The reason for one amendment.
+      required:
+        - amendmentId
+        - baseVersion
+      properties:
+        amendmentId:
+          type: string
+          format: uuid
+          description: From GetProtocol.
+        baseVersion:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The amendment's `reasonVersion` that was edited.
+        reason:
+          type:
+            - string
+            - "null"
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Leave it out to remove the reason.
       additionalProperties: false
     ExportAnswer:
       type: object
@@ -55305,6 +55896,10 @@ components:
           type: boolean
           description: The caller may not see all that waits. In screening, `done` then counts a reviewer's own votes, and for
             others the studies with a vote.
+        asImported:
+          type: boolean
+          description: The review was imported from a file, and has had no new study and no vote since. The step was taken
+            elsewhere, so it is `optional`.
         done:
           type: integer
           format: int64
@@ -56792,6 +57387,248 @@ components:
         origin:
           $ref: "#/components/schemas/ProjectOrigin"
           description: Only of a project that was imported from a file.
+    Protocol:
+      type: object
+      description: A review's protocol.
+      required:
+        - version
+        - statements
+        - searches
+        - amendments
+      properties:
+        version:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Of the statements. 0 until they are first saved.
+        statements:
+          $ref: "#/components/schemas/ProtocolStatements"
+          description: What the authors state.
+        searches:
+          type: array
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/ProtocolSearch"
+          description: Oldest first.
+        amendments:
+          type: array
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/Amendment"
+          description: Oldest first.
+        unlistedSearches:
+          type: integer
+          format: int64
+          minimum: 0
+          description: How many older searches are left out, beyond the limit of 1,000.
+        unlistedAmendments:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Likewise for amendments.
+    ProtocolSearch:
+      type: object
+      description: One search of one source.
+      required:
+        - id
+        - version
+        - origin
+        - sourceType
+        - details
+        - importIds
+        - recordedAt
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: The `searchId` for DescribeSearch.
+        version:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Of its details. 0 until they are first given.
+        origin:
+          $ref: "#/components/schemas/SearchOrigin"
+          description: What records it.
+        source:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The name of the database, register or other source.
+        sourceType:
+          $ref: "#/components/schemas/SourceType"
+          description: Its type.
+        details:
+          $ref: "#/components/schemas/SearchDetails"
+          description: What is known of how it was run.
+        importIds:
+          type: array
+          maxItems: 100000
+          items:
+            type: string
+            format: uuid
+          description: The imports of its files.
+        recordedAt:
+          type: string
+          format: date-time
+          description: When it was first imported or entered.
+    ProtocolStatements:
+      type: object
+      description: What only the authors can state.
+      properties:
+        question:
+          type: string
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: The review's question or objective.
+        population:
+          type: string
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: Whom it is about.
+        intervention:
+          type: string
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: The intervention or exposure.
+        comparator:
+          type: string
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: What that is compared with.
+        registry:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Where the review is registered.
+        registrationNumber:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its number there.
+        notRegistered:
+          type: boolean
+          description: The review was not registered. Excludes `registry` and `registrationNumber`.
+        protocolLocation:
+          type: string
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: Where the protocol can be read, as a citation or an address.
+        noProtocol:
+          type: boolean
+          description: No protocol was prepared. Excludes `protocolLocation`.
+        authorContact:
+          type: string
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: Whether and how the studies' authors were asked for data.
+        funding:
+          type: string
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: Who supported the review, and their role in it.
+        interests:
+          type: string
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: The authors' competing interests.
+        dataAvailability:
+          type: string
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: Which forms, data and code are public, and where.
+    ProtocolStatementsInput:
+      type: object
+      description: What only the authors can state.
+      properties:
+        question:
+          type:
+            - string
+            - "null"
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: The review's question or objective.
+        population:
+          type:
+            - string
+            - "null"
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: Whom it is about.
+        intervention:
+          type:
+            - string
+            - "null"
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: The intervention or exposure.
+        comparator:
+          type:
+            - string
+            - "null"
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: What that is compared with.
+        registry:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: Where the review is registered.
+        registrationNumber:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its number there.
+        notRegistered:
+          type:
+            - boolean
+            - "null"
+          description: The review was not registered. Excludes `registry` and `registrationNumber`.
+        protocolLocation:
+          type:
+            - string
+            - "null"
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: Where the protocol can be read, as a citation or an address.
+        noProtocol:
+          type:
+            - boolean
+            - "null"
+          description: No protocol was prepared. Excludes `protocolLocation`.
+        authorContact:
+          type:
+            - string
+            - "null"
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: Whether and how the studies' authors were asked for data.
+        funding:
+          type:
+            - string
+            - "null"
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: Who supported the review, and their role in it.
+        interests:
+          type:
+            - string
+            - "null"
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: The authors' competing interests.
+        dataAvailability:
+          type:
+            - string
+            - "null"
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: Which forms, data and code are public, and where.
+      additionalProperties: false
     PublicationInProgress:
       type: object
       description: A publication is running. A new version of this form is being published.
@@ -59416,6 +60253,53 @@ components:
         hidden:
           type: boolean
           description: Strict blinding hides a colleague's vote from the caller, who could ask to see it.
+    SearchDetails:
+      type: object
+      description: How a search was run.
+      properties:
+        platform:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The interface that was used, such as Ovid.
+        searchedOn:
+          type: string
+          maxLength: 10
+          x-max-bytes: 10
+          description: The date of the search, as `2026-03-01`. It cannot be in the future.
+        strategy:
+          type: string
+          maxLength: 100000
+          x-max-bytes: 100000
+          description: The strategy as it was run, with its filters and limits.
+    SearchDetailsInputOrNull:
+      type:
+        - object
+        - "null"
+      description: How a search was run.
+      properties:
+        platform:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: The interface that was used, such as Ovid.
+        searchedOn:
+          type:
+            - string
+            - "null"
+          maxLength: 10
+          x-max-bytes: 10
+          description: The date of the search, as `2026-03-01`. It cannot be in the future.
+        strategy:
+          type:
+            - string
+            - "null"
+          maxLength: 100000
+          x-max-bytes: 100000
+          description: The strategy as it was run, with its filters and limits.
+      additionalProperties: false
     SearchHit:
       type: object
       description: A study that matches.
@@ -59475,6 +60359,13 @@ components:
         retracted:
           type: boolean
           description: Its record says that it was retracted.
+    SearchOrigin:
+      type: string
+      description: What records the search. `stated` is one that has neither an import nor an external step.
+      enum:
+        - import
+        - externalStep
+        - stated
     SearchPage:
       type: object
       description: One page of search results.
@@ -59972,6 +60863,22 @@ components:
             - "null"
           format: uuid
           description: A new random UUID. Repeating the session's latest change with it succeeds and changes nothing.
+      additionalProperties: false
+    SetProtocolRequest:
+      type: object
+      description: New statements.
+      required:
+        - baseVersion
+        - statements
+      properties:
+        baseVersion:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The protocol's `version` that was edited.
+        statements:
+          $ref: "#/components/schemas/ProtocolStatementsInput"
+          description: All of them.
       additionalProperties: false
     SetupRequest:
       type: object
@@ -60955,6 +61862,9 @@ components:
             - settings
             - metadata
             - highlights
+            - protocol
+            - search
+            - reason
             - analysis
             - sorting
             - table

@@ -60,6 +60,7 @@ extern const struct evd_verify_part evd_verify_statistics, evd_verify_reports, e
 extern const struct evd_verify_part evd_verify_inbox, evd_verify_intents, evd_verify_timers, evd_verify_rankings;
 
 extern const struct evd_verify_part evd_verify_files, evd_verify_file_contents;
+extern const struct evd_verify_part evd_verify_protocol;
 extern const struct evd_verify_part evd_verify_tags, evd_verify_analyses, evd_verify_grade;
 
 /* The page of a part; in the attempt's state. */

@@ -26,7 +26,7 @@ static struct reply save_answers(unsigned who, unsigned id, const char *base, un
 
 /* Every command. */
 
-static const struct evd_command *pinned[300];
+static const struct evd_command *pinned[512];
 static size_t pinned_count;
 
 static void mark_pinned(const struct evd_command *command) {
@@ -202,7 +202,8 @@ static void pin_forms_and_stages(void) {
     pin_view(&evd_command_get_form, ids, person(1), "get membership 1\nget form 1\nget formDraft 1\n");
     pin_view(&evd_command_list_forms, ids, person(1), "get membership 1\nscan form 1\n");
     pin_view(&evd_command_get_overview, ids, house.admin,
-             "get membership 1\nget analysisHead 1\nscan stage 1\nget settingsVersion 1\nget stagePool 1\nget form 1\n"
+             "get project 1\nget membership 1\nget analysisHead 1\nscan stage 1\nget settingsVersion 1\nget stagePool "
+             "1\nget form 1\n"
              "get stageTotals 1\nscan pendingProgress 0\nscan changeRequest 0\nscan study 0\n"
              "scan operation 0\nscan operation 0\nscan operation 0\nscan operation 0\nscan duplicatePair 0\n");
     pin_view(&evd_command_get_form_version, ids, person(1), "get membership 1\nget formVersion 1\n");
@@ -575,6 +576,28 @@ static void pin_drafts(void) {
     pin_leases(&typist);
 }
 
+static void pin_protocol(void) {
+    const struct evd_ids ids = {.project = house.project};
+    char version[EVD_UUID_TEXT_BYTES + 1];
+    (void)id_in(pin(&evd_command_set_protocol, ids, house.admin, "{\"baseVersion\":0,\"statements\":{}}",
+                    "get membership 1\nget commandLedger 1\nget protocolHead 1\n"
+                    "insert commandLedger 1\ninsert protocolEntry 1\ninsert protocolHead 1\n"),
+                "id");
+    (void)id_in(pin(&evd_command_describe_search, ids, house.admin, "{\"baseVersion\":0,\"source\":\"Embase\"}",
+                    "get membership 1\nget commandLedger 1\nget protocolEntry 1\nget protocolHead 1\n"
+                    "insert commandLedger 1\ninsert protocolEntry 1\nreplace protocolHead 1\n"),
+                "id");
+    evd_uuid_format(evd_form_version_id(house.project, house.form, 1), version);
+    char *body = json_of("{'amendmentId':'%s','baseVersion':0,'reason':'Why'}", version);
+    (void)id_in(pin(&evd_command_explain_amendment, ids, house.admin, body,
+                    "get membership 1\nget commandLedger 1\nget formVersion 1\nget profileVersion 1\n"
+                    "get analysisPlan 1\nget protocolEntry 1\nget protocolHead 1\n"
+                    "insert commandLedger 1\ninsert protocolEntry 1\nreplace protocolHead 1\n"),
+                "id");
+    free(body);
+    pin_view(&evd_command_get_protocol, ids, person(1), "get membership 1\nget protocolHead 1\nget protocolEntry 1\n");
+}
+
 /* The first piece of each: what is behind it is in test_export.c and test_verify.c. */
 static void pin_exports(void) {
     size_t count;
@@ -713,6 +736,7 @@ START_TEST(the_store_calls_of_every_command_are_these) {
     pin_fix_and_upgrade();
     pin_exposures();
     pin_exports();
+    pin_protocol();
     pin_drafts();
     bulk_run_all(&house, mark_pinned);
     publishing_run_all(&house, screening_run_all(&house, mark_pinned), mark_pinned);

@@ -17,6 +17,7 @@
 #include "../support/store_fixture.h"
 #include "../support/typist.h"
 #include "evidenced/domain/grade/evidence.h"
+#include "evidenced/records/keys.h"
 #include "runtime/private.h"
 
 enum { EACH_TIMES = 3, COMMANDS_MOST = 512 };
@@ -359,6 +360,20 @@ static void grade(struct evd_ids ids) {
     ask_for(&evd_command_delete_grade_table, ids, house.admin, 931006, "{\"baseVersion\":2}");
 }
 
+static void write_protocol(struct evd_ids ids) {
+    char version[EVD_UUID_TEXT_BYTES + 1];
+    ask_for(&evd_command_set_protocol, ids, house.admin, 932001,
+            "{\"baseVersion\":0,\"statements\":{\"question\":\"A\"}}");
+    ask_for(&evd_command_set_protocol, ids, house.admin, 932002,
+            "{\"baseVersion\":1,\"statements\":{\"question\":\"B\"}}");
+    ask_for(&evd_command_describe_search, ids, house.admin, 932003, "{\"baseVersion\":0,\"source\":\"Embase\"}");
+    evd_uuid_format(evd_form_version_id(ids.project, ids.form, 1), version);
+    char *body = json_of("{'amendmentId':'%s','baseVersion':0,'reason':'Why'}", version);
+    ask_for(&evd_command_explain_amendment, ids, house.admin, 932004, body);
+    free(body);
+    view(&evd_command_get_protocol, ids, house.admin);
+}
+
 static void analyse(void) {
     char form[EVD_UUID_TEXT_BYTES + 1];
     struct evd_ids ids = {.project = create(&evd_command_create_project, evd_uuid_nil(), 930001, "{\"name\":\"A\"}")};
@@ -377,6 +392,7 @@ static void analyse(void) {
     body = json_of("{'definition':{'name':'A','formId':'%s','outcomes':['E'],'times':[''],'measure':'rate'}}", form);
     ids.analysis = create(&evd_command_create_analysis, ids.project, 930006, body);
     free(body);
+    write_protocol(ids);
     ask_for(&evd_command_add_studies, ids, house.admin, 930005, "{\"studies\":[{\"title\":\"First\"}]}");
     evd_test_clock_advance(&house.clock, 600000); /* an old cut needs no watermark */
     view(&evd_command_export_effects, ids, house.admin);

@@ -104,6 +104,8 @@ const rights: [Role[], string[]][] = [
     'exportAnalysisForest', 'exportAnalysisFunnel', 'exportAnalysisBubble', 'exportAnalysisRows', 'exportAnalysisMethods', 'exportAnalysisMetafor',
   ]],
   [['admin', 'reconciler'], ['listGradeTables', 'createGradeTable', 'updateGradeTable', 'deleteGradeTable', 'rateCertainty', 'confirmRating', 'withdrawRating', 'getSummaryOfFindings']],
+  [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getProtocol']],
+  [['admin'], ['setProtocol', 'describeSearch', 'explainAmendment']],
   [['admin'], ['setHighlights']],
   [['admin'], ['acceptFinding', 'reopenFinding']],
   [['admin', 'reconciler'], ['getChecks', 'exportCodebookXlsx', 'exportEffectsXlsx', 'exportLeftOutXlsx', 'exportBiasTableXlsx']],

@@ -70,6 +70,13 @@ static void no_analysis_plan(void) {
     BEHIND_INSERT(damaged.house, analysis_head, &head);
 }
 
+static void no_protocol_entry(void) {
+    struct evd_protocol_subject subject = {.id = damaged.house->project, .seq = 1};
+    struct evd_protocol_head head = {.base = {.id = damaged.house->project, .project_id = damaged.house->project},
+                                     .subjects = {&subject, 1}};
+    BEHIND_INSERT(damaged.house, protocol_head, &head);
+}
+
 static void no_settings(void) {
     behind_lose(damaged.house, EVD_IN_SETTINGS_VERSION,
                 evd_settings_version_id(damaged.house->project, damaged.house->stage, 1));
@@ -390,6 +397,7 @@ const struct damage damages[] = {
     {"no settings", no_settings, "binding", "settingsVersion"},
     {"no set of grade tables", no_grade_set, "report", "gradeHead"},
     {"no plan of analyses", no_analysis_plan, "report", "analysisHead"},
+    {"no entry of the protocol", no_protocol_entry, "report", "protocolHead"},
     {"no identity", no_identity, "identity", "studyIdentity"},
     {"identity of another", identity_of_another, "identity", "studyIdentity"},
     {"identity left behind", identity_left_behind, "identity", "studyIdentity"},

@@ -127,6 +127,37 @@ static void read_records(struct evd_call *call, struct evd_overview_facts *facts
     read_pairs(call, facts);
 }
 
+/* An imported review. */
+
+/* The index has each author's votes in order, so the last of each shows whether any was cast here. */
+static bool has_own_votes(struct evd_call *call, evd_uuid profile) {
+    const struct evd_value equal = {.kind = EVD_VALUE_UUID, .uuid = profile};
+    struct evd_value after[] = {{.kind = EVD_VALUE_UUID}, {.kind = EVD_VALUE_TIME}};
+    struct evd_scan scan = {
+        .index = EVD_INDEX_decisions_of_author, .equal = &equal, .equal_count = 1, .descending = true, .limit = 1};
+    for (;; scan.after = after) {
+        const struct evd_decision *const *votes;
+        size_t count;
+        evd_reader_scan(call, &scan, &votes, &count);
+        if (count == 0) return false;
+        if (evd_uuid_is_nil(votes[0]->adopted_by)) return true;
+        after[0].uuid = votes[0]->author;
+    }
+}
+
+static bool is_as_imported(struct evd_call *call, const struct evd_overview_facts *facts) {
+    const struct evd_scan scan = {.index = EVD_INDEX_all_studies, .descending = true, .limit = 1};
+    const struct evd_study *const *newest;
+    size_t count;
+    evd_reader_scan(call, &scan, &newest, &count);
+    if (count == 0 || newest[0]->origin == NULL) return false;
+    for (size_t i = 0; i < facts->stage_count; i++) {
+        const struct evd_profile *profile = facts->stages[i].rules->profile;
+        if (profile != NULL && has_own_votes(call, profile->base.id)) return false;
+    }
+    return true;
+}
+
 /* The whole. */
 
 static bool needs_findings(const struct evd_overview *view) {
@@ -139,8 +170,11 @@ static void overview_read(struct evd_call *call) {
     struct overview *state = EVD_CALL_STATE(call, overview);
     struct evd_overview_facts facts = {0};
     const struct evd_analysis_head *head;
+    const struct evd_project *project;
     EVD_WANT(call, ANALYSIS_HEAD, call->ids.project, &head);
+    EVD_WANT(call, PROJECT, call->ids.project, &project);
     read_stages(call, &facts);
+    facts.is_as_imported = project != NULL && project->origin != NULL && is_as_imported(call, &facts);
     facts.viewer = call->membership;
     facts.has_studies = facts.has_studies || has_studies(call);
     if (evd_authority_has(call->membership, EVD_CAN_ADMINISTER)) read_records(call, &facts);

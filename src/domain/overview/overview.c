@@ -26,6 +26,9 @@ static struct evd_overview_step *add_step(struct builder *builder, enum evd_over
     assert(builder->view.steps.count < PROJECT_STEPS + STEPS_OF_STAGE * builder->facts->stage_count);
     struct evd_overview_step *step = &builder->view.steps.items[builder->view.steps.count++];
     step->kind = evd_name_of(kind);
+    bool selects_studies = kind == EVD_OVERVIEW_IMPORT || kind == EVD_OVERVIEW_DUPLICATES ||
+                           kind == EVD_OVERVIEW_SCREENING || kind == EVD_OVERVIEW_FULL_TEXTS;
+    step->is_as_imported = selects_studies && builder->facts->is_as_imported;
     return step;
 }
 
@@ -33,6 +36,8 @@ static struct evd_overview_step *add_step(struct builder *builder, enum evd_over
 static void add_work(const struct builder *builder, struct evd_overview_step *step, enum evd_waiting_kind kind,
                      int64_t count, int64_t own) {
     if (count <= 0) return;
+    /* The file's awaiting and ongoing studies are undecided, but its authors left them so. */
+    if (step->is_as_imported && (kind == EVD_WAITING_VOTES || kind == EVD_WAITING_FULL_TEXTS)) return;
     if (builder->facts->viewer->archived) own = 0;
     const struct evd_waiting_work work = {.kind = evd_name_of(kind), .for_you = own, .for_others = count - own};
     EVD_LIST_PUT(builder->arena, step->waiting, NULL, &work);
@@ -51,6 +56,8 @@ static enum evd_overview_state state_of(const struct evd_overview_step *step, en
 }
 
 static void finish(struct builder *builder, struct evd_overview_step *step, enum evd_overview_state when_idle) {
+    step->is_as_imported &= step->waiting.count == 0;
+    if (step->is_as_imported) when_idle = EVD_OVERVIEW_OPTIONAL;
     step->state = evd_name_of(state_of(step, builder->facts->has_studies ? when_idle : EVD_OVERVIEW_LATER));
     builder->view.is_complete &= !step->is_partial;
 }

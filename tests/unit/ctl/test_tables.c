@@ -193,7 +193,8 @@ static const struct {
     const char *offered;
 } completions[] = {
     {"evidencectl _",
-     "project blinding member invitation whoami sign-in-link person import search duplicates study retrieval files "
+     "project blinding member invitation whoami sign-in-link person protocol import search duplicates study retrieval "
+     "files "
      "profile highlights conflict form policy definition stage change claim batch session history draft task query "
      "prisma overview checks agreement analysis export bulk-update adoption operation fence backup restore recovery "
      "verify integrity audit store indexes lock homes key token"},

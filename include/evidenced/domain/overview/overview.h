@@ -32,6 +32,7 @@ struct evd_overview_facts {
     const struct evd_overview_stage *stages;
     size_t stage_count;
     bool has_studies;
+    bool is_as_imported; /* the review came from a file, and has had no new study and no vote since */
     /* Only for administrators. */
     int64_t running_imports, running_searches;
     int64_t unsearched; /* studies */

@@ -8,9 +8,11 @@ static const struct row {
     /* Initials of the states of import, duplicates, full texts, extraction, comparison, checks and analyses. */
     const char *states;
     bool is_unchecked, is_uncounted, is_open, is_completed, is_archived, is_importing, has_more_pairs, has_finding;
+    bool is_as_imported;
     enum evd_checklist_kind finding;
 } rows[] = {
     {.states = "ddddddd"},
+    {.states = "ooodddd", .is_as_imported = true},
     {.states = "dddduuu", .is_unchecked = true},
     {.states = "dduuull", .is_uncounted = true},
     {.states = "dudddll", .has_more_pairs = true},
@@ -51,6 +53,7 @@ static struct evd_overview overview_of(const struct row *row, struct evd_arena *
         .stages = &counted,
         .stage_count = 1,
         .has_studies = true,
+        .is_as_imported = row->is_as_imported,
         .running_imports = row->is_importing,
         .has_more_pairs = row->has_more_pairs,
         .analyses = 1,

@@ -1,0 +1,111 @@
+tags:
+  Protocol: What the review set out to do, how it searched, and what changed on the way. See docs/api/protocol.md.
+
+enums:
+  amendment_kind: What was changed.
+  search_origin: What records the search. `stated` is one that has neither an import nor an external step.
+
+operations:
+  GetProtocol:
+    tag: Protocol
+    summary: Get the protocol, the searches and the amendments
+    description: |
+      Every member gets the statements. The two lists are empty for a member who may not export. The criteria, outcomes and
+      analyses are read from their profiles, forms and ListAnalyses.
+    query: {statementsOnly: "Leave the two lists empty. The read is then always short."}
+    response:
+      version: 2
+      statements: &statements {question: "Does exercise reduce pain in adults with knee osteoarthritis?", population: Adults with knee osteoarthritis, intervention: Supervised exercise, comparator: Usual care, notRegistered: true, funding: No funding.}
+      searches:
+        - {id: &search 7c1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f, version: 1, origin: import, source: MEDLINE, sourceType: database, details: &details {platform: Ovid, searchedOn: "2025-03-01", strategy: "1 exp Exercise/\n2 knee.tw.\n3 1 and 2"}, importIds: [*search], recordedAt: "2025-03-02T09:30:00.000Z"}
+      amendments:
+        - {id: &amendment 8d1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f, kind: criteria, subjectId: 3d2c1b0a-9f8e-8d7c-8b6a-594837261504, at: "2025-04-01T10:00:00.000Z", stamp: "117203451199488002", summary: The criteria of “Full text” were changed., before: Adults over 40, after: Adults, reasonVersion: 0}
+  SetProtocol:
+    tag: Protocol
+    summary: Replace the protocol's statements
+    description: A member that is left out or blank is cleared. Exports as of an earlier time keep the earlier statements.
+    request: {baseVersion: 0, statements: *statements}
+    response: &stored {commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d, stamp: "117203451199488002", id: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f, version: 1}
+  DescribeSearch:
+    tag: Protocol
+    summary: Say when and how a search was run
+    description: Replaces the details of an import, an external step or a stated search. The receipt has the search's id and version.
+    request: {searchId: *search, baseVersion: 0, details: *details}
+    response: *stored
+  ExplainAmendment:
+    tag: Protocol
+    summary: Give the reason for an amendment
+    description: Replaces the reason. The amendment itself comes from the history, and cannot be edited or removed.
+    request: {amendmentId: *amendment, baseVersion: 0, reason: No trial set a lower age limit.}
+    response: *stored
+
+types:
+  protocol:
+    description: A review's protocol.
+    members:
+      version: Of the statements. 0 until they are first saved.
+      statements: What the authors state.
+      searches: Oldest first.
+      amendments: Oldest first.
+      unlistedSearches: How many older searches are left out, beyond the limit of 1,000.
+      unlistedAmendments: Likewise for amendments.
+  protocol_statements:
+    description: What only the authors can state.
+    members:
+      question: The review's question or objective.
+      population: Whom it is about.
+      intervention: The intervention or exposure.
+      comparator: What that is compared with.
+      registry: Where the review is registered.
+      registrationNumber: Its number there.
+      notRegistered: The review was not registered. Excludes `registry` and `registrationNumber`.
+      protocolLocation: Where the protocol can be read, as a citation or an address.
+      noProtocol: No protocol was prepared. Excludes `protocolLocation`.
+      authorContact: Whether and how the studies' authors were asked for data.
+      funding: Who supported the review, and their role in it.
+      interests: The authors' competing interests.
+      dataAvailability: Which forms, data and code are public, and where.
+  search_details:
+    description: How a search was run.
+    members:
+      platform: The interface that was used, such as Ovid.
+      searchedOn: The date of the search, as `2026-03-01`. It cannot be in the future.
+      strategy: The strategy as it was run, with its filters and limits.
+  protocol_search:
+    description: One search of one source.
+    members:
+      id: The `searchId` for DescribeSearch.
+      version: Of its details. 0 until they are first given.
+      origin: What records it.
+      source: The name of the database, register or other source.
+      sourceType: Its type.
+      details: What is known of how it was run.
+      importIds: The imports of its files.
+      recordedAt: When it was first imported or entered.
+  amendment:
+    description: A change after the work on its subject began.
+    members:
+      id: The `amendmentId` for ExplainAmendment.
+      kind: What was changed.
+      subjectId: The project, profile, form or analysis.
+      at: When it was changed.
+      stamp: The stamp of the change.
+      summary: What changed, in whole sentences.
+      before: The lines that were removed or replaced, cut at 2,000 bytes.
+      after: The lines that were added, likewise.
+      reason: Why, if somebody has said so.
+      reasonVersion: 0 until a reason is first given.
+  set_protocol_request:
+    description: New statements.
+    members: {baseVersion: The protocol's `version` that was edited., statements: All of them.}
+  describe_search_request:
+    description: The details of one search.
+    members:
+      searchId: An import, an external step that names a source, or a listed search. Without it, a search is stated.
+      baseVersion: The search's `version` that was edited, or 0.
+      source: Only for a stated search, which needs it.
+      sourceType: Likewise. The default is `database`, and `update` is not allowed.
+      details: Leave it out to clear the details, or to remove a stated search.
+  explain_amendment_request:
+    description: The reason for one amendment.
+    members: {amendmentId: From GetProtocol., baseVersion: The amendment's `reasonVersion` that was edited., reason: Leave it out to remove the reason.}

@@ -1,0 +1,120 @@
+#include "../../../support/test.h"
+
+#include "evidenced/base/arena.h"
+#include "evidenced/domain/protocol/amendment.h"
+
+static struct evd_arena *arena(void) {
+    static struct evd_arena shared;
+    if (shared.cap_bytes == 0) evd_arena_init(&shared, 1 << 22);
+    return &shared;
+}
+
+static const char *string(struct evd_text text) {
+    return text.size_bytes == 0 ? "" : evd_text_copy(arena(), text).bytes;
+}
+
+static struct evd_amendment population_change(const char *was, const char *is, unsigned *stated) {
+    struct evd_protocol_statements before = {.population = evd_text_from(was), .funding = EVD_TEXT("None")};
+    struct evd_protocol_statements after = {.population = evd_text_from(is)};
+    return evd_question_change(&(struct evd_protocol_entry){.statements = &before},
+                               &(struct evd_protocol_entry){.statements = &after}, stated, arena())
+        .amendment;
+}
+
+START_TEST(stating_the_question_is_no_change_but_clearing_and_restating_it_is) {
+    unsigned stated = 0;
+    ck_assert_str_eq(string(population_change("", "Adults", &stated).summary), "");
+    ck_assert_str_eq(string(population_change("Adults", "Adults ", &stated).summary), "");
+    ck_assert_str_eq(string(population_change("Adults", "", &stated).before), "Population: Adults");
+    const struct evd_amendment restated = population_change("", "Children", &stated);
+    ck_assert_str_eq(string(restated.summary), "The review's population was changed.");
+    ck_assert_str_eq(string(restated.after), "Population: Children");
+}
+END_TEST
+
+static struct evd_amendment criteria_change(const char *was, const char *is, size_t added_reasons) {
+    struct evd_exclusion_reason reason = {.label = EVD_TEXT("Animals")};
+    struct evd_profile_definition before = {.criteria = evd_text_from(was)};
+    struct evd_profile_definition after = {.criteria = evd_text_from(is), .reasons = {&reason, added_reasons}};
+    return evd_criteria_change(&(struct evd_profile_version){.definition = &before},
+                               &(struct evd_profile_version){.definition = &after}, EVD_TEXT("Full text"), arena())
+        .amendment;
+}
+
+START_TEST(criteria_are_compared_by_line) {
+    ck_assert_str_eq(string(criteria_change("Adults\nTrials", " Trials\r\n\nAdults\n", 0).summary), "");
+    const struct evd_amendment change = criteria_change("Adults\nTrials", "Adults\nCohorts", 1);
+    ck_assert_str_eq(string(change.summary), "The criteria and reasons for exclusion of “Full text” were changed.");
+    ck_assert_str_eq(string(change.before), "Trials");
+    ck_assert_str_eq(string(change.after), "Cohorts\nReason for exclusion: Animals");
+}
+END_TEST
+
+START_TEST(a_long_change_is_cut_between_characters) {
+    char *text = evd_arena_alloc(arena(), 3001);
+    for (size_t i = 0; i < 3000; i++)
+        text[i] = "語"[i % 3];
+    const struct evd_text after = criteria_change("", text, 0).after;
+    ck_assert_uint_eq(after.size_bytes, 1998 + strlen("…"));
+    ck_assert(evd_text_is_utf8(after));
+}
+END_TEST
+
+static const char *outcomes_change(size_t was, size_t is, enum evd_measure measure) {
+    struct evd_question_option options[] = {{.label = EVD_TEXT("Pain")}, {.label = EVD_TEXT("Death")}};
+    struct evd_question before = {.measures = evd_name_of(measure), .options = {options, was}};
+    struct evd_question after = {.measures = evd_name_of(measure), .options = {options, is}};
+    return string(evd_outcomes_change(&(struct evd_form_version){.questions = {&before, 1}},
+                                      &(struct evd_form_version){.questions = {&after, 1}}, EVD_TEXT("Data"), arena())
+                      .amendment.summary);
+}
+
+START_TEST(only_the_listed_outcomes_of_a_form_count) {
+    ck_assert_str_eq(outcomes_change(1, 2, EVD_MEASURE_LISTED_OUTCOME), "Outcomes were added to the form “Data”.");
+    ck_assert_str_eq(outcomes_change(2, 1, EVD_MEASURE_LISTED_OUTCOME), "Outcomes were removed from the form “Data”.");
+    ck_assert_str_eq(outcomes_change(1, 2, EVD_NONE_OF_measure), "");
+}
+END_TEST
+
+/* NULL: the plan has no analysis. */
+static struct evd_protocol_change analysis_change(struct evd_analysis_definition *was,
+                                                  struct evd_analysis_definition *is) {
+    struct evd_analysis before = {.id = {{1}}, .version = 1, .definition = was};
+    struct evd_analysis after = {.id = {{1}}, .version = 2, .definition = is};
+    return evd_analyses_change(&(struct evd_analysis_plan){.analyses = {&before, was != NULL}},
+                               &(struct evd_analysis_plan){.base.stamp = 20, .analyses = {&after, is != NULL}},
+                               arena());
+}
+
+START_TEST(an_analysis_changes_with_its_method_and_not_with_its_name_or_layout) {
+    struct evd_analysis_definition was = {.name = EVD_TEXT("Pain"), .measure = evd_name_of(EVD_EFFECT_MD)}, is = was;
+    is.name = EVD_TEXT("Ache");
+    is.axis_to = EVD_TEXT("5");
+    is.model = evd_name_of(EVD_POOLING_REML);
+    ck_assert_str_eq(string(analysis_change(&was, &is).amendment.summary), "");
+    is.model = evd_name_of(EVD_POOLING_INVERSE_VARIANCE);
+    is.measure = evd_name_of(EVD_EFFECT_SMD);
+    const struct evd_amendment change = analysis_change(&was, &is).amendment;
+    ck_assert_str_eq(string(change.summary),
+                     "The analysis “Ache” was changed in its effect measure and statistical model.");
+    ck_assert_str_eq(string(change.before), "Measure: MD\nModel: random effects (REML)");
+}
+END_TEST
+
+START_TEST(a_change_amends_once_work_has_begun_and_an_addition_only_a_plan) {
+    struct evd_analysis_definition definition = {.name = EVD_TEXT("Pain")};
+    const struct evd_protocol_change removed = analysis_change(&definition, NULL);
+    const struct evd_protocol_change added = analysis_change(NULL, &definition);
+    ck_assert(evd_change_is_amendment(&removed, 10, 15));
+    ck_assert(!evd_change_is_amendment(&removed, 30, 15));
+    ck_assert(!evd_change_is_amendment(&removed, EVD_WORK_NOT_BEGUN, 15));
+    ck_assert(evd_change_is_amendment(&added, 10, 5));
+    ck_assert(!evd_change_is_amendment(&added, 10, 15));
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: amendments", stating_the_question_is_no_change_but_clearing_and_restating_it_is,
+              criteria_are_compared_by_line, a_long_change_is_cut_between_characters,
+              only_the_listed_outcomes_of_a_form_count,
+              an_analysis_changes_with_its_method_and_not_with_its_name_or_layout,
+              a_change_amends_once_work_has_begun_and_an_addition_only_a_plan)
