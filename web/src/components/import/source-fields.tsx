@@ -1,15 +1,12 @@
 // Where records come from, as the PRISMA flow counts them.
 import type { Schemas } from '@evidenced/client';
+import { SOURCE_TYPES } from '../../rules/protocol';
 import { Field } from '../../ui/controls';
 
 type Source = { source?: string | null; sourceType?: Schemas['SourceType'] };
 
 const TYPES: Record<Schemas['SourceType'], string> = {
-  database: 'Database',
-  register: 'Register',
-  website: 'Website',
-  organisation: 'Organisation',
-  citationSearch: 'Citation search',
+  ...SOURCE_TYPES,
   update: 'Only fills in details (“update”); not counted in PRISMA',
 };
 

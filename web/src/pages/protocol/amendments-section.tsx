@@ -1,0 +1,50 @@
+import type { Schemas } from '@evidenced/client';
+import { useProject } from '../../api/context';
+import { TextEditor } from '../../components/protocol/text-editor';
+import { TextList } from '../../components/protocol/text-list';
+import { count, dateTime } from '../../rules/format';
+import { REASON_FIELDS, type TextField, type Values } from '../../rules/protocol';
+import { Section } from './section';
+
+const CHANGE_FIELDS: TextField[] = [
+  { kind: 'text', name: 'before', label: 'Before' },
+  { kind: 'text', name: 'after', label: 'After' },
+];
+
+export function AmendmentsSection({ protocol }: { protocol: Schemas['Protocol'] }) {
+  const { api } = useProject();
+  const { amendments, unlistedAmendments } = protocol;
+  const explain = (amendmentId: string, baseVersion: number, values: Values) =>
+    api.post('/protocol/reasons', {}, { amendmentId, baseVersion, ...values });
+  return (
+    <Section id="amendments" title="Amendments">
+      <p class="muted">
+        {amendments.length === 0 && 'None so far. '}A change to the question, criteria, outcomes or analyses is listed
+        here if the work on them had begun.
+      </p>
+      {unlistedAmendments && <p class="muted">Not shown: {count(unlistedAmendments, 'older amendment')}.</p>}
+      {amendments.length > 0 && (
+        <ul class="list">
+          {amendments.map(({ id, at, summary, before, after, reason, reasonVersion }) => (
+            <li key={id} class="stack">
+              <div>
+                <h3>{summary}</h3>
+                <small>{dateTime(at)}</small>
+              </div>
+              <TextList fields={CHANGE_FIELDS} values={{ before, after }} />
+              <TextEditor
+                name={`reason ${id}`}
+                fields={REASON_FIELDS}
+                stored={{ reason }}
+                editLabel={reason ? 'Edit the reason' : 'Add a reason'}
+                onSave={(values) => explain(id, reasonVersion, values)}
+              >
+                <TextList fields={REASON_FIELDS} values={{ reason }} />
+              </TextEditor>
+            </li>
+          ))}
+        </ul>
+      )}
+    </Section>
+  );
+}
