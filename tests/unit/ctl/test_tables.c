@@ -108,6 +108,7 @@ static bool is_served(const struct evd_ctl_path_row *row) {
     for (size_t i = 0; i < count; i++) {
         const char *method = commands[i]->method == EVD_COMMAND_POST ? "POST" : "GET";
         if (commands[i]->method == EVD_COMMAND_DELETE) method = "DELETE";
+        if (commands[i]->method == EVD_COMMAND_PUT) method = "PUT";
         if (strcmp(commands[i]->path, row->path) == 0 && strcmp(method, row->method) == 0) return true;
     }
     return false;
@@ -193,7 +194,8 @@ static const struct {
     const char *offered;
 } completions[] = {
     {"evidencectl _",
-     "project blinding member invitation whoami sign-in-link person protocol import search duplicates study retrieval "
+     "project blinding member invitation whoami sign-in-link person protocol import retractions search duplicates "
+     "study retrieval "
      "files "
      "profile highlights conflict form policy definition stage change claim batch session history draft task query "
      "prisma overview checks agreement analysis export bulk-update adoption operation fence backup restore recovery "
