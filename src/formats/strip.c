@@ -138,7 +138,7 @@ static struct evd_text write_page(const struct evd_figure *figure, struct page p
     evd_svg_begin_with(EVD_META_PRINT(arena, " data-page=\"%zu\" data-pages=\"%zu\"", number, count),
                        figure->width - 2 * EVD_STRIP_TRIM, *ret_height, figure->title, figure->description, &out);
     evd_buffer_print(&out, "<g transform=\"translate(%d 0)\">\n", -EVD_STRIP_TRIM);
-    evd_buffer_add_text(&out, evd_buffer_text(&page.markup));
+    evd_svg_add_with_marks(evd_buffer_text(&page.markup), &out);
     evd_buffer_add_text(&out, EVD_TEXT("</g></svg>\n"));
     return evd_buffer_text(&out);
 }

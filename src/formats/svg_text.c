@@ -35,20 +35,41 @@ static size_t line_end(struct evd_text text, size_t start, int *room) {
     return text.size_bytes;
 }
 
+static bool is_right_to_left(int32_t code) {
+    int direction = utf8proc_get_property(code)->bidi_class;
+    return direction == UTF8PROC_BIDI_CLASS_R || direction == UTF8PROC_BIDI_CLASS_AL;
+}
+
+void evd_svg_add_with_marks(struct evd_text markup, struct evd_buffer *out) {
+    bool follows_name = false;
+    size_t start = 0;
+    for (size_t at = 0; at < markup.size_bytes;) {
+        struct evd_character next = evd_character_at(markup, at);
+        if (follows_name && next.code >= '0' && next.code <= '9') {
+            evd_buffer_add(out, markup.bytes + start, at - start);
+            evd_buffer_add_text(out, EVD_TEXT("&#x200E;"));
+            start = at;
+        }
+        if (next.code != ' ' && utf8proc_category(next.code) != UTF8PROC_CATEGORY_MN)
+            follows_name = is_right_to_left(next.code);
+        at += next.size_bytes;
+    }
+    evd_buffer_add(out, markup.bytes + start, markup.size_bytes - start);
+}
+
 void evd_svg_escape(struct evd_text text, struct evd_buffer *out) {
     text = evd_printable_line(text, out->arena);
-    bool is_right_to_left = false;
+    bool needs_mark = false;
     for (size_t at = 0; at < text.size_bytes;) {
         struct evd_character next = evd_character_at(text, at);
-        int direction = utf8proc_get_property(next.code)->bidi_class;
-        is_right_to_left |= direction == UTF8PROC_BIDI_CLASS_R || direction == UTF8PROC_BIDI_CLASS_AL;
+        needs_mark |= is_right_to_left(next.code);
         if (next.code == '<' || next.code == '>' || next.code == '&')
             evd_buffer_print(out, "&%s;", next.code == '<' ? "lt" : next.code == '>' ? "gt" : "amp");
         else
             evd_buffer_add(out, text.bytes + at, next.size_bytes);
         at += next.size_bytes;
     }
-    if (is_right_to_left) evd_buffer_add_text(out, EVD_TEXT("&#x200E;"));
+    if (needs_mark) evd_buffer_add_text(out, EVD_TEXT("&#x200E;"));
 }
 
 void evd_svg_paragraph(struct evd_svg_block *block, int indent, struct evd_text text, const char *suffix) {

@@ -20,6 +20,10 @@ int evd_svg_text_width(struct evd_text text);
 /** Append `text` as the content of an element. */
 void evd_svg_escape(struct evd_text text, struct evd_buffer *out);
 
+/** Append finished markup, with a mark before each number after right-to-left letters, which keeps it on their right.
+ */
+void evd_svg_add_with_marks(struct evd_text markup, struct evd_buffer *out);
+
 /** Open the svg element, with its title, any description, and a white background. */
 void evd_svg_begin(int width, int height, struct evd_text title, struct evd_text description, struct evd_buffer *out);
 

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { strFromU8, unzipSync } from 'fflate';
 import UTIF from 'utif2';
+import { body, Screening } from '../http/support/screening.js';
 import { analysedReview, type Trial } from './analyses.js';
 import { audit, click, MARKUP, sees, visit } from './browser.js';
 import { story } from './stories.js';
@@ -19,10 +20,13 @@ function trials(): Record<string, Trial> {
 }
 
 story('the manuscript leads to its gaps, and downloads with its figures', async () => {
-  const { page, add } = await analysedReview();
+  const { review, page, add } = await analysedReview();
   const scripts: string[] = [];
   page.on('request', (request) => scripts.push(...(/\w+\.js$/.exec(request.url()) ?? [])));
   await add(trials());
+  const screening = await Screening.add(review, { agreement: { mode: 'single' } });
+  const reviewer = await review.member('reviewer');
+  for (const study of review.studies) await body(screening.decide(reviewer, study, 'include'));
   await visit(page, 'Analyses');
   await click(page, 'Create the forest plot');
   const plot = await savedFile(page, 'Forest plot (PNG)');
@@ -47,7 +51,12 @@ story('the manuscript leads to its gaps, and downloads with its figures', async 
   assert.equal(word.name, 'Ibuprofen for knee pain - Manuscript.docx');
   const paragraphs = paragraphsOf(word.bytes);
   const text = paragraphs.map((paragraph) => paragraph.text).join('\n');
-  for (const name of [...NAMES, MARKUP]) assert.ok(text.includes(name), name);
+  const references = paragraphs.filter(({ style }) => style === 'Bibliography');
+  for (const name of [...NAMES, MARKUP])
+    assert.ok(
+      references.some((reference) => reference.text.includes(name)),
+      name,
+    );
   assert.match(text, /^Figure \d \(continued\)$/m);
 
   const markdown = unzipSync((await savedFile(page, 'Download Markdown')).bytes);

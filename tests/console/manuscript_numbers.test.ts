@@ -51,6 +51,16 @@ function numbersIn(json: Json): number[] {
 const tallies = (values: unknown[]): number[] =>
   values.map((value) => values.filter((other) => other === value).length);
 
+/** With the sums that a sentence gives, and the funnel plot's own description, which has Egger's intercept. */
+function analysisNumbers(analysis: Schemas['AnalysisResult']): number[] {
+  const arms = analysis.rows.flatMap(({ intervention, comparator }) => [intervention, comparator]);
+  return [
+    ...numbersIn([analysis as unknown as Json, /<desc>(.*)<\/desc>/.exec(analysis.funnelSvg ?? '')?.[1] ?? '']),
+    arms.reduce((participants, arm) => participants + Number(arm?.n ?? 0), 0),
+    ...tallies(analysis.rows.map(({ riskOfBias }) => riskOfBias)),
+  ];
+}
+
 /** Numbers that name or order something, and report nothing. */
 const LABELS = [
   /\b(Table|Figure) S?\d+/g,
@@ -116,7 +126,7 @@ async function readResults(get: (path: string) => Promise<string>, asOf: string)
   const counts = numbersIn(flow.counts);
   return (heading: string): number[] => {
     const analysis = analyses.find(({ title }) => heading.endsWith(`: ${title}`));
-    if (analysis) return numbersIn(analysis as unknown as Json);
+    if (analysis) return analysisNumbers(analysis);
     if (heading === 'Study selection') return counts;
     if (heading === 'Certainty of the evidence') return numbersIn(findings.tables as unknown as Json);
     if (heading === 'Risk of bias in the studies')
@@ -126,9 +136,9 @@ async function readResults(get: (path: string) => Promise<string>, asOf: string)
         ...analyses.map(({ rows }) => rows.length),
         ...records,
       ];
-    if (heading === 'Reporting bias') return numbersIn(analyses as unknown as Json);
+    if (heading === 'Reporting bias') return analyses.flatMap(analysisNumbers);
     if (heading === 'PRISMA 2020 checklist') return Array.from({ length: 27 }, (_, at) => at + 1);
-    return [...counts, ...records];
+    return [...counts, ...records, ...analyses.map(({ rows }) => rows.length)];
   };
 }
 

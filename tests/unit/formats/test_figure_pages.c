@@ -247,6 +247,14 @@ START_TEST(each_page_of_traffic_lights_has_its_headings_and_key) {
 }
 END_TEST
 
+START_TEST(the_year_stays_right_of_a_right_to_left_name) {
+    struct evd_bias_figure figure = judge(2);
+    figure.rows = &(struct evd_bias_row){.name = EVD_TEXT("כהן 2020a"), .judgements = judgements, .is_complete = true};
+    figure.count = 1;
+    HAS(read_all(evd_bias_traffic_light_pages(&figure, &arena)), "כהן \u200E2020a");
+}
+END_TEST
+
 START_TEST(many_domains_are_split_and_stay_legible) {
     const struct evd_bias_figure figure = judge(DOMAINS);
     expect_each_study(read_all(evd_bias_traffic_light_pages(&figure, &arena)), 2);
@@ -294,4 +302,5 @@ EVD_TEST_MAIN("formats: figures for journals", a_long_forest_plot_repeats_its_he
               means_and_one_judgement_fit_beside_the_plot, columns_that_do_not_fit_follow_as_tables,
               long_notes_continue_on_the_next_page, a_new_study_is_marked_and_the_mark_is_explained,
               funnel_and_bubble_plots_fit_one_page, each_page_of_traffic_lights_has_its_headings_and_key,
-              many_domains_are_split_and_stay_legible, the_flow_diagram_fits_a_page_with_any_columns_and_reasons)
+              many_domains_are_split_and_stay_legible, the_year_stays_right_of_a_right_to_left_name,
+              the_flow_diagram_fits_a_page_with_any_columns_and_reasons)

@@ -26,7 +26,7 @@ function figureOf(figure: Figure, { bookmarks, images }: Context): Paragraph[] {
       altText: { name: file.replace(/\.svg$/, ''), title: figure.label, description: altText(figure, at) },
     });
     const caption = at === 0 ? captionOf(figure, bookmarks, false) : continuedCaption(figure.label, false);
-    return [new Paragraph({ style: 'Figure', children: [image] }), caption];
+    return [new Paragraph({ style: 'Figure', pageBreakBefore: at > 0, children: [image] }), caption];
   });
 }
 
