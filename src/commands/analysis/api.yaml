@@ -226,6 +226,7 @@ types:
       order: The order of the rows in each subgroup. By default `label`.
       axisFrom: The left end of the forest plot's axis, as a decimal. A ratio is given as a ratio.
       axisTo: Its right end.
+      subgroupHeading: "With `subgroupsWithin: participants`: what the subgroups are formed by, in the plot and the methods."
   analysis:
     description: A stored analysis.
     members: {id: Its id., version: Rises with each update., definition: What it pools., actorId: Who stored this version., at: When it was stored.}

@@ -96,6 +96,8 @@ static void plan_settlement(struct evd_call *call, const struct evd_workflow *wo
     settlement->pairs = evd_pairs_read(call, settlement->studies.duplicate, settlement->studies.primary);
     settlement->action = DISMISS;
     if (has_state(settlement->pairs, EVD_PAIR_REJECTED)) return;
+    /* The imported review lists them as two studies, even if one paper reports both. */
+    if (settlement->studies.duplicate->origin != NULL && settlement->studies.primary->origin != NULL) return;
     if (workflow != NULL && !was_reopened(settlement->pairs))
         settlement->transition = try_merge(call, workflow, settlement->studies, settlement->identities);
     if (settlement->transition != NULL)

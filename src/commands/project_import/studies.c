@@ -45,6 +45,7 @@ static void studies_read(struct evd_call *call, struct evd_import_slice *slice) 
                                               .study = id,
                                               .source = slice->source->file_name,
                                               .added_at = call->now_ms,
+                                              .came_with_project = true,
                                               .record = EVD_CHANGE(call, study_row, &row)};
             if (i == 0) keep_characteristics(citation, project->review, study, arena);
             evd_identities_want(&reads->identities, citation->record);
@@ -89,7 +90,8 @@ static void studies_write(struct evd_call *call, const struct evd_import_slice *
             const struct evd_study_origin origin = {.label = evd_text_cut(study->label, EVD_LIMIT_NAME_BYTES),
                                                     .status = evd_origin_status_of(study),
                                                     .reason = evd_text_cut(study->reason, EVD_LIMIT_REASON_BYTES),
-                                                    .has_answers = i == 0 && project->answer_counts[at] > 0};
+                                                    .has_answers = i == 0 && project->answer_counts[at] > 0,
+                                                    .has_analyses = project->review->analysis_count > 0};
             struct evd_study *record = evd_study_of_citation(call, &citations[i]);
             record->origin = EVD_CHANGE(call, study_origin, &origin);
             link_reports(call, record, citations, i, count);

@@ -278,6 +278,9 @@ static struct evd_text subgroup_heading(const struct run *run) {
         [EVD_WITHIN_PARTICIPANTS] = "Participants", [EVD_WITHIN_OUTCOME] = "Outcome"};
     if (run->rules.definition->subgroups_by_bias) return EVD_TEXT("Overall risk of bias");
     if (run->rules.question != EVD_NO_QUESTION) return run->form->moderators[run->rules.question].label;
+    if (run->rules.definition->subgroups_within.value == EVD_WITHIN_PARTICIPANTS &&
+        run->rules.definition->subgroup_heading.size_bytes > 0)
+        return run->rules.definition->subgroup_heading;
     return evd_text_from(within[run->rules.definition->subgroups_within.value]);
 }
 

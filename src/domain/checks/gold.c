@@ -179,7 +179,9 @@ static void note_doubt(const struct evd_form_checks *results, const struct evd_r
     note(results, study, observed);
 }
 
+/* The analyses of an imported review keep similar outcomes apart on purpose. */
 static void add_to_groups(struct evd_form_checks *results, const struct evd_result_study *study) {
+    if (study->study != NULL && study->study->origin != NULL && study->study->origin->has_analyses) return;
     for (size_t i = 0; i < study->effects.effect_count; i++) {
         const struct evd_result *result = study->effects.effects[i].treatment;
         const struct evd_result_subject subject =

@@ -22,6 +22,11 @@ void evd_unsearched_add(struct evd_unsearched *unsearched, const struct evd_oper
 
 void evd_unsearched_add_citation(struct evd_unsearched *unsearched, const struct evd_citation *citation) {
     if (!evd_uuid_is_nil(citation->import) || !evd_uuid_equal(citation->base.id, citation->study)) return;
+    if (citation->came_with_project) { /* that file lists each study once, but later records may repeat them */
+        unsearched->import_count += !unsearched->has_origin;
+        unsearched->has_origin = true;
+        return;
+    }
     unsearched->import_count +=
         citation->added_at != unsearched->batch_at; /* exact up to 2, which is all that matters */
     unsearched->batch_at = citation->added_at;

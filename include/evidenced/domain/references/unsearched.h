@@ -9,6 +9,7 @@ struct evd_unsearched {
     int64_t import_count; /* that added studies and were not undone, searched or not */
     int64_t study_count;  /* added by the imports that ended after `searched_at` */
     int64_t batch_at;     /* when the last counted batch of studies was added */
+    bool has_origin;      /* the file that the project was imported from is counted */
     evd_uuid digest;      /* of those imports */
 };
 

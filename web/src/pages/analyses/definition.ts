@@ -75,6 +75,7 @@ export const SETTINGS: Record<keyof Definition, string> = {
   moderators: 'Meta-regression',
   subgroupsWithin: 'Subgroups',
   subgroups: 'Subgroups',
+  subgroupHeading: 'Subgroups',
   onlyListedSubgroups: 'Leave out the other subgroups',
   totals: 'Totals',
   sharedControl: 'A control that rows share',
@@ -139,6 +140,7 @@ export function groupingChange({ totals }: Definition, grouping?: string): Parti
     subgroupsByBias: grouping === BY_BIAS || undefined,
     subgroupQuestionId: within || grouping === BY_BIAS ? undefined : grouping,
     subgroups: undefined,
+    subgroupHeading: undefined,
     onlyListedSubgroups: undefined,
     totals: totals === 'none' ? totals : undefined,
   };

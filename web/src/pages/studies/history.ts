@@ -63,6 +63,7 @@ function causeOf(cause: Schemas['DecisionView'] | null): string {
   if (!cause) return 'the votes were counted again';
   if (cause.withdrawn && cause.inputs?.length) return 'the decision on the conflict was undone';
   if (cause.withdrawn) return cause.actorId ? 'vote withdrawn by an administrator' : 'vote withdrawn';
+  if (cause.overruleReason && cause.adoptedBy) return 'imported with the project';
   if (cause.overruleReason) return `overruled to ${cause.decision}`;
   return cause.inputs?.length ? `conflict resolved to ${cause.decision}` : voteText(cause);
 }
@@ -74,7 +75,7 @@ async function readVotes(api: ProjectApi, study: string, stage: Stage): Promise<
     at,
     text: `${stage.name}: ${causeOf(cause)}. Result: ${RESULTS[outcome.finalResult].toLowerCase()}`,
     actor: cause?.authorId,
-    note: cause?.overruleReason ?? cause?.notes,
+    note: cause?.adoptedBy ? cause.notes : (cause?.overruleReason ?? cause?.notes),
   }));
 }
 

@@ -1,0 +1,196 @@
+// A review that starts from a file, and goes on from there.
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+import { Caller, newKey } from './support/caller.js';
+import { Daemon } from './support/daemon.js';
+import { pdf, upload } from './support/full_texts.js';
+import { ctl, dataOf } from './support/integrity.js';
+import { Review } from './support/review.js';
+import { body } from './support/screening.js';
+import { stop, verified } from './support/upgrade.js';
+
+const ZINC = readFileSync('tests/fixtures/revman/zinc.rm5');
+const SHEET = `Study,Arm,Outcome,Events,n,Setting
+Lund 2020,Walking,Death,5,100,Ward
+Lund 2020,Rest,Death,10,100,Ward
+Berg 2019,Walking,Death,10,200,Home
+Berg 2019,Rest,Death,20,200,Home
+`;
+const ANSWERS = [
+  { id: 'control', value: 'Rest' },
+  { id: 'direction', value: 'lower' },
+];
+
+let daemon: Daemon;
+before(async () => (daemon = await Daemon.start()));
+after(() => daemon.done());
+
+const creator = () => new Caller(daemon, 'evidenced:create-project');
+const file = (text: string | Uint8Array, key?: string) => ({
+  text,
+  key,
+  headers: { 'Content-Type': 'application/octet-stream' },
+});
+const answering = (answers: unknown) => `?answers=${encodeURIComponent(JSON.stringify(answers))}`;
+const projectsOf = async (caller: Caller) => (await body(caller.get('/v1/projects'))).items;
+
+/** The imported project, with its studies by their titles. */
+async function importZinc() {
+  const admin = creator();
+  const { id, report } = await body(admin.ask('POST', '/v1/project-imports?fileName=zinc.rm5', file(ZINC)));
+  const review = Review.of(daemon, admin, id);
+  const get = (path: string) => body(admin.get(review.path + path));
+  const stages: any[] = (await get('/stages')).items;
+  const studies: any[] = (await get('/studies')).items;
+  const stage = (name: string) => stages.find((one) => one.name === name);
+  const study = (title: string): string => studies.find((one) => one.title === title).id;
+  return { admin, review, report, get, stage, study };
+}
+
+test('a preview asks what the sheet does not say, and nothing is imported until that is answered', async () => {
+  const ada = creator();
+  const open = await body(ada.ask('POST', '/v1/project-imports/preview', file(SHEET)));
+  assert.equal(open.ready, false);
+  assert.ok(open.questions.some((question: any) => question.topic === 'control' && question.open));
+  assert.match((await ada.refused('Malformed', 'POST', '/v1/project-imports', file(SHEET))).detail, /control/);
+
+  const answered = await body(ada.ask('POST', `/v1/project-imports/preview${answering(ANSWERS)}`, file(SHEET)));
+  assert.equal(answered.ready, true);
+  assert.equal(answered.analyses[0].totals[0].computed.estimate, '0.5');
+  assert.deepEqual(await projectsOf(ada), []);
+});
+
+test('a sheet becomes a project whose plot has the total of the preview', async () => {
+  const ada = creator();
+  const path = `/v1/project-imports${answering(ANSWERS)}&fileName=walking.csv`;
+  const { id, report } = await body(ada.ask('POST', path, file(SHEET)));
+  const project = await body(ada.get(`/v1/projects/${id}`));
+  assert.deepEqual([project.name, project.origin.kind, project.origin.included], ['walking', 'sheet', 2]);
+  const result = await body(ada.get(`/v1/projects/${id}/analyses/${report.analyses[0].analysisId}/result`));
+  assert.equal(result.pooled.estimate, '0.5');
+  assert.match(result.forestSvg, /Berg 2019[^]*Lund 2020/);
+  await verified(Review.of(daemon, ada, id));
+});
+
+test('an unreadable file, malformed answers and a caller without the right are refused', async () => {
+  for (const path of ['/v1/project-imports', '/v1/project-imports/preview']) {
+    await creator().refused('Malformed', 'POST', path, file(ZINC.subarray(0, 900)));
+    const problem = await creator().refused('Malformed', 'POST', path + answering({ control: 'Rest' }), file(SHEET));
+    assert.equal(problem['parameter'], 'answers');
+    assert.equal((await new Caller(daemon).refused('Refused', 'POST', path, file(ZINC)))['reason'], 'permission');
+  }
+});
+
+test('a RevMan file keeps its totals, exclusions and linked reports, and Checks demands no screening', async () => {
+  const { admin, review, report, get, study } = await importZinc();
+  assert.equal(report.totalsDiffering, 0);
+  const { forestSvg } = await get(`/analyses/${report.analyses[0].analysisId}/result`);
+  assert.match(forestSvg, />Møller 2019</);
+  const { origin } = await get('');
+  assert.deepEqual([origin.kind, origin.fileName, origin.doi], ['revman5', 'zinc.rm5', '10.5555/zinc.pub2']);
+  assert.equal((await get(`/studies/${study('Zinc in rhinovirus colds')}/reports`)).items.length, 2);
+  assert.match((await admin.get(`${review.path}/exports/excluded-studies.csv`)).text, /Diaz 2015.*Not randomised/);
+  const counts = new Map((await get('/prisma')).counts.map(({ key, n }: any) => [key, n]));
+  assert.deepEqual(
+    ['total_studies', 'total_reports', 'records_screened'].map((key) => counts.get(key)),
+    [3, 4, 0],
+  );
+  assert.doesNotMatch(JSON.stringify(await get('/checks')), /"(undecided|flowWarning|flowMismatch|noGold|splitAnalysis|duplicatesNotSearched)"/);
+  await verified(review);
+});
+
+test('the team attaches a paper, adds a quote, and has a second reviewer verify the study', async () => {
+  const { admin, review, get, stage, study } = await importZinc();
+  const lund = study('Zinc in rhinovirus colds');
+  const { id: stageId, formId } = stage('Data extraction');
+  const form = `/studies/${lund}/forms/${formId}`;
+  const paper = await body(upload(review, admin, lund, pdf(2000)));
+  const session = await get(`${form}/session`);
+  const events = session.answers.find((answer: any) => answer.question === 'events');
+  const quotes = [{ sha256: paper.sha256, page: 1, text: `${events.value} had a cold` }];
+  const quoted = { question: 'events', path: events.path, value: events.value, baseRevision: events.revision, quotes };
+  const base = { stage: stageId, formVersion: 1, draft: null };
+  await body(
+    admin.post(`${review.path}${form}/session/complete`, { ...base, baseVersion: session.versionId, answers: [quoted] }),
+  );
+  await body(admin.finish(`${review.path}/forms/${formId}/tasks/approve`, { body: {} }));
+  assert.match(JSON.stringify(await get(`${form}/gold`)), /had a cold/);
+
+  const ben = await review.member('reviewer');
+  const { generation } = await body(admin.post(`${review.path}${form}/task/start`, { generation: 0 }));
+  await body(admin.post(`${review.path}${form}/task/request-review`, { generation, reviewerId: ben.id }));
+  const answers = session.answers.map(({ question, path, value }: any) => ({ question, path, value, baseRevision: null }));
+  await body(ben.post(`${review.path}${form}/session/complete`, { ...base, baseVersion: null, answers }));
+  await body(admin.finish(`${review.path}/forms/${formId}/tasks/approve`, { body: {} }));
+  assert.match(JSON.stringify(await get(`${form}/gold`)), /"unanimous"/);
+  await verified(review);
+});
+
+test('a new search matches the imported studies, only the rest is screened, and a decision can be overruled', async () => {
+  const { admin, review, get, stage, study } = await importZinc();
+  const search = 'Title,DOI\nZinc in rhinovirus colds,10.5555/lund\nZinc lozenges in children,10.5555/new\n';
+  const headers = { 'Content-Type': 'text/csv' };
+  const imported = await body(admin.finish(`${review.path}/imports`, { text: search, headers }));
+  assert.deepEqual([imported.counts.added, imported.counts.matched], [1, 1]);
+  const screening = `${review.path}/stages/${stage('Title and abstract').id}`;
+  for (const reviewer of [admin, await review.member('reviewer')]) {
+    const { study: studyId } = await body(reviewer.post(`${screening}/next`, { pageId: newKey() }));
+    assert.equal((await get(`/studies/${studyId}`)).title, 'Zinc lozenges in children');
+    const vote = { decision: 'include', profileVersion: 1, baseDecision: null };
+    await body(reviewer.post(`${screening}/studies/${studyId}/decision`, vote));
+  }
+
+  const { id, profileId } = stage('Full text');
+  const ito = study('Ito 2017');
+  const { adjudication } = await get(`/studies/${ito}/profiles/${profileId}`);
+  const overrule = { decision: 'exclude', reason: 'design', profileVersion: 1, inputs: [], overruleReason: 'Not random' };
+  await body(
+    admin.post(`${review.path}/stages/${id}/studies/${ito}/adjudication`, { ...overrule, baseDecision: adjudication.id }),
+  );
+  assert.doesNotMatch((await admin.get(`${review.path}/exports/included-studies.csv`)).text, /Ito 2017/);
+  await verified(review);
+});
+
+test('killed after any commit, the import shows no project, and its retry makes one', async () => {
+  const ada = creator();
+  const send = (key: string) => ada.ask('POST', '/v1/project-imports', file(ZINC, key));
+  const key = newKey();
+  // Each start commits one step: the stages, the studies, the decisions and answers, the final answers.
+  for (let step = 0; step < 4; step++) {
+    await stop(daemon);
+    await daemon.restart({ EVIDENCED_CRASH_AT: 'commit-known:1' });
+    assert.deepEqual(await projectsOf(ada), []);
+    await assert.rejects(send(key));
+    assert.equal(await daemon.ended(), 'SIGKILL');
+    await daemon.restart();
+  }
+  await ada.refused('CommandDigestMismatch', 'POST', '/v1/project-imports?name=Other', file(ZINC, key));
+  const { id } = await body(send(key));
+  assert.equal((await body(send(key))).id, id);
+  assert.equal((await projectsOf(ada)).length, 1);
+  assert.equal((await verified(Review.of(daemon, ada, id)))['studies'], 7);
+});
+
+test('evidencectl lists the open questions, and prints the id last', async () => {
+  const path = `${dataOf(daemon)}/walking.csv`;
+  const run = (words: string[], status: number) => ctl([...words, '--control', daemon.control], status);
+  writeFileSync(path, SHEET);
+  assert.match(run(['project', 'import', path], 3), /--answer 'control[^=]*=Rest'/);
+  const answered = ['project', 'import', path, '--answer', 'control=Rest', '--answer', 'direction=lower'];
+  assert.match(run([...answered, '--dry-run'], 0), /Death +2 +RR +0\.5 /);
+  assert.doesNotMatch(run(['project', 'list'], 0), /Walking again/);
+  const id = run([...answered, '--name', 'Walking again'], 0).trim().split('\n').at(-1)!;
+  assert.match(run(['project', 'show', '--project', id], 0), /Walking again/);
+});
+
+test('every template is a valid form, and so is every kind of review', async () => {
+  const review = await Review.create(daemon);
+  const { items, reviewKinds } = await body(review.admin.get('/v1/form-templates'));
+  const questionsOf = (section: any) =>
+    section.templateId ? items.find(({ id }: any) => id === section.templateId).questions : section.questions;
+  const forms = [...items.map(questionsOf), ...reviewKinds.map(({ sections }: any) => sections.flatMap(questionsOf))];
+  assert.equal(forms.length, 8);
+  for (const questions of forms)
+    await body(review.admin.post(`${review.path}/forms`, { name: 'Form', capacity: { target: 1 }, questions }));
+});
