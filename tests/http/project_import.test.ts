@@ -5,6 +5,7 @@ import { after, before, test } from 'node:test';
 import { Caller, newKey } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { pdf, upload } from './support/full_texts.js';
+import { reconcile } from './support/gold.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
@@ -73,6 +74,16 @@ test('a sheet becomes a project whose plot has the total of the preview', async 
   await verified(Review.of(daemon, ada, id));
 });
 
+test('a sheet of judgements names the results that it assesses', async () => {
+  const ada = creator();
+  const sheet = 'Study,Outcome,D1,D2,Overall\nLund 2020,Pain,Low,High,High\nLund 2020,Falls,Low,Low,Low\n';
+  const { id, report } = await body(ada.ask('POST', '/v1/project-imports', file(sheet)));
+  assert.deepEqual(report.notTaken, []);
+  const [form] = (await body(ada.get(`/v1/projects/${id}/forms`))).items;
+  const { text } = await ada.get(`/v1/projects/${id}/forms/${form.id}/exports/risk-of-bias.csv`);
+  assert.match(text, /\(Falls\),Low,Low,Low[^]*\(Pain\),Low,High,High/);
+});
+
 test('an unreadable file, malformed answers and a caller without the right are refused', async () => {
   for (const path of ['/v1/project-imports', '/v1/project-imports/preview']) {
     await creator().refused('Malformed', 'POST', path, file(ZINC.subarray(0, 900)));
@@ -86,7 +97,7 @@ test('a RevMan file keeps its totals, exclusions and linked reports, and Checks 
   const { admin, review, report, get, study } = await importZinc();
   assert.equal(report.totalsDiffering, 0);
   const { forestSvg } = await get(`/analyses/${report.analyses[0].analysisId}/result`);
-  assert.match(forestSvg, />Møller 2019</);
+  assert.match(forestSvg, />Møller 2019 ¶</);
   const { origin } = await get('');
   assert.deepEqual([origin.kind, origin.fileName, origin.doi], ['revman5', 'zinc.rm5', '10.5555/zinc.pub2']);
   assert.equal((await get(`/studies/${study('Zinc in rhinovirus colds')}/reports`)).items.length, 2);
@@ -96,7 +107,10 @@ test('a RevMan file keeps its totals, exclusions and linked reports, and Checks 
     ['total_studies', 'total_reports', 'records_screened'].map((key) => counts.get(key)),
     [3, 4, 0],
   );
-  assert.doesNotMatch(JSON.stringify(await get('/checks')), /"(undecided|flowWarning|flowMismatch|noGold|splitAnalysis|duplicatesNotSearched)"/);
+  assert.doesNotMatch(
+    JSON.stringify(await get('/checks')),
+    /"(undecided|flowWarning|flowMismatch|noGold|splitAnalysis|duplicatesNotSearched)"/,
+  );
   await verified(review);
 });
 
@@ -112,18 +126,27 @@ test('the team attaches a paper, adds a quote, and has a second reviewer verify 
   const quoted = { question: 'events', path: events.path, value: events.value, baseRevision: events.revision, quotes };
   const base = { stage: stageId, formVersion: 1, draft: null };
   await body(
-    admin.post(`${review.path}${form}/session/complete`, { ...base, baseVersion: session.versionId, answers: [quoted] }),
+    admin.post(`${review.path}${form}/session/complete`, {
+      ...base,
+      baseVersion: session.versionId,
+      answers: [quoted],
+    }),
   );
   await body(admin.finish(`${review.path}/forms/${formId}/tasks/approve`, { body: {} }));
   assert.match(JSON.stringify(await get(`${form}/gold`)), /had a cold/);
 
   const ben = await review.member('reviewer');
-  const { generation } = await body(admin.post(`${review.path}${form}/task/start`, { generation: 0 }));
+  const { generation } = (await body(admin.post(`${review.path}${form}/task/start`, {}))).task;
   await body(admin.post(`${review.path}${form}/task/request-review`, { generation, reviewerId: ben.id }));
-  const answers = session.answers.map(({ question, path, value }: any) => ({ question, path, value, baseRevision: null }));
+  const answers = session.answers.map(({ question, path, value }: any) => ({
+    question,
+    path,
+    value,
+    baseRevision: null,
+  }));
   await body(ben.post(`${review.path}${form}/session/complete`, { ...base, baseVersion: null, answers }));
-  await body(admin.finish(`${review.path}/forms/${formId}/tasks/approve`, { body: {} }));
-  assert.match(JSON.stringify(await get(`${form}/gold`)), /"unanimous"/);
+  const gold = await reconcile(admin, review.path + form, { answers: [] });
+  assert.deepEqual(new Set(gold.answers.map(({ origin }) => origin)), new Set(['unanimous']));
   await verified(review);
 });
 
@@ -144,9 +167,18 @@ test('a new search matches the imported studies, only the rest is screened, and 
   const { id, profileId } = stage('Full text');
   const ito = study('Ito 2017');
   const { adjudication } = await get(`/studies/${ito}/profiles/${profileId}`);
-  const overrule = { decision: 'exclude', reason: 'design', profileVersion: 1, inputs: [], overruleReason: 'Not random' };
+  const overrule = {
+    decision: 'exclude',
+    reason: 'design',
+    profileVersion: 1,
+    inputs: [],
+    overruleReason: 'Not random',
+  };
   await body(
-    admin.post(`${review.path}/stages/${id}/studies/${ito}/adjudication`, { ...overrule, baseDecision: adjudication.id }),
+    admin.post(`${review.path}/stages/${id}/studies/${ito}/adjudication`, {
+      ...overrule,
+      baseDecision: adjudication.id,
+    }),
   );
   assert.doesNotMatch((await admin.get(`${review.path}/exports/included-studies.csv`)).text, /Ito 2017/);
   await verified(review);
@@ -180,7 +212,10 @@ test('evidencectl lists the open questions, and prints the id last', async () =>
   const answered = ['project', 'import', path, '--answer', 'control=Rest', '--answer', 'direction=lower'];
   assert.match(run([...answered, '--dry-run'], 0), /Death +2 +RR +0\.5 /);
   assert.doesNotMatch(run(['project', 'list'], 0), /Walking again/);
-  const id = run([...answered, '--name', 'Walking again'], 0).trim().split('\n').at(-1)!;
+  const id = run([...answered, '--name', 'Walking again'], 0)
+    .trim()
+    .split('\n')
+    .at(-1)!;
   assert.match(run(['project', 'show', '--project', id], 0), /Walking again/);
 });
 

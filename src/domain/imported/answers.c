@@ -353,22 +353,23 @@ static bool judge(struct entry *entry, const struct evd_imported_judgement *judg
            (support == NULL || !has_text(reasons) || put_text(entry, place, support, reasons, EVD_TEXT("")));
 }
 
-/* Where the form judges each outcome, a judgement holds for all of the study's outcomes that it names. */
+/* Where the form judges each result, a judgement holds for all of the study's outcomes that it names. */
 static bool judge_outcomes(struct entry *entry, const struct evd_imported_judgement *judgement, const size_t *reported,
                            size_t reported_count) {
-    const struct evd_imported_outcome *outcomes = entry->mapping->review->outcomes;
-    const struct evd_imported_outcome *named =
-        judgement->outcome == EVD_IMPORTED_NONE ? NULL : &outcomes[judgement->outcome];
+    const struct evd_imported_outcome *outcomes = entry->mapping->review->outcomes, other = {.name = judgement->result};
+    const struct evd_imported_outcome *named = has_text(judgement->result) ? &other : NULL;
     const struct evd_question *within =
         evd_question_within(entry->mapping->definition, entry->mapping->domains[judgement->domain]);
-    if (within == NULL || evd_question_measure(within) != EVD_MEASURE_OUTCOME) return judge(entry, judgement, named);
+    if (judgement->outcome != EVD_IMPORTED_NONE) named = &outcomes[judgement->outcome];
+    if (within == NULL) return judge(entry, judgement, named);
     bool is_reported = false, is_taken = true;
     for (size_t i = 0; i < reported_count; i++) {
         if (named != NULL && !evd_text_equal_ignoring_case(named->name, outcomes[reported[i]].name)) continue;
         is_reported = true;
         is_taken &= judge(entry, judgement, &outcomes[reported[i]]);
     }
-    return is_reported ? is_taken : named != NULL && judge(entry, judgement, named);
+    if (is_reported) return is_taken;
+    return (named != NULL || evd_question_measure(within) != EVD_MEASURE_OUTCOME) && judge(entry, judgement, named);
 }
 
 static void add_judgements(struct entry *entry) {

@@ -149,19 +149,23 @@ static struct evd_question judgement_question(unsigned scale, struct evd_arena *
 static void add_bias(struct draft *draft, struct evd_text outcomes) {
     const struct evd_imported_review *review = draft->review;
     bool *is_used = EVD_NEW_ARRAY(draft->arena, bool, review->bias_domain_count), is_by_outcome = false;
-    bool has_overall = false;
+    bool has_overall = false, has_own_results = false;
     unsigned used = 0;
     for (size_t at = 0; at < review->study_count; at++) {
         const struct evd_imported_study *study = &review->studies[at];
         for (size_t i = 0; study->status == EVD_IMPORTED_INCLUDED && i < study->judgement_count; i++) {
             is_used[study->judgements[i].domain] = true;
             is_by_outcome |= study->judgements[i].outcome != EVD_IMPORTED_NONE;
+            has_own_results |= study->judgements[i].result.size_bytes > 0;
             used |= 1U << evd_judgement_of(&(struct evd_question_option){.label = study->judgements[i].judgement});
         }
     }
     struct evd_question question = judgement_question(scale_of(used), draft->arena);
-    if (is_by_outcome) question.unit = outcomes;
+    const struct evd_question assessed = {
+        .id = EVD_TEXT("assessed"), .label = EVD_TEXT("Results assessed"), .kind = evd_name_of(EVD_QUESTION_UNIT)};
     draft->section = EVD_TEXT("Risk of bias");
+    if (is_by_outcome) question.unit = outcomes;
+    if (has_own_results) question.unit = add(draft, assessed)->id;
     for (size_t i = 0; i < review->bias_domain_count; i++) {
         const bool is_overall = review->bias_domains[i].is_overall;
         if (!is_used[i] || (is_overall && has_overall)) continue;
@@ -180,7 +184,7 @@ static void add_bias(struct draft *draft, struct evd_text outcomes) {
 
 struct evd_form_version evd_imported_form(const struct evd_imported_review *review, const struct evd_question *tables,
                                           size_t table_count, struct evd_arena *arena) {
-    const size_t most = review->characteristic_count + table_count + 2 * review->bias_domain_count;
+    const size_t most = review->characteristic_count + table_count + 1 + 2 * review->bias_domain_count;
     struct draft draft = {
         .review = review, .arena = arena, .questions = EVD_NEW_ARRAY(arena, struct evd_question, most)};
     assert(most <= EVD_LIMIT_QUESTIONS); /* the readers keep to EVD_IMPORTED_QUESTIONS */
