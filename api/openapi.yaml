@@ -42911,6 +42911,11 @@ components:
           maxLength: 40
           x-max-bytes: 40
           description: Its right end.
+        subgroupHeading:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: "With `subgroupsWithin: participants`: what the subgroups are formed by, in the plot and the methods."
     AnalysisDefinitionInput:
       type: object
       description: What one meta-analysis pools, and how.
@@ -43133,6 +43138,13 @@ components:
           maxLength: 40
           x-max-bytes: 40
           description: Its right end.
+        subgroupHeading:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: "With `subgroupsWithin: participants`: what the subgroups are formed by, in the plot and the methods."
       additionalProperties: false
     AnalysisExclusion:
       type: object

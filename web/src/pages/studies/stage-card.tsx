@@ -12,9 +12,10 @@ export function StageCard({ stage, study }: { stage: Stage; study: Study }) {
   const { link, hasRole } = useProject();
   const screening = screeningIn(study, stage);
   const result = screening?.outcome?.finalResult;
+  const isImported = screening?.outcome?.adjudicationId !== undefined && screening.outcome.inputs.length === 0;
   const isSettled =
+    !isImported &&
     screening?.outcome?.adjudicationId !== undefined &&
-    screening.outcome.inputs.length > 0 &&
     !['Included', 'Excluded'].includes(screening.outcome.candidateResult);
   const form = study.forms.find(({ formId }) => formId === stage.formId);
   const hidden = [screening?.hidden && 'votes', form?.hidden && 'answers'].filter(Boolean).join(' and ');
@@ -26,7 +27,7 @@ export function StageCard({ stage, study }: { stage: Stage; study: Study }) {
       {stage.profileId && (isOpen || screening) && (
         <p class="row">
           <span>
-            {screening?.adjudication?.adoptedBy && 'Imported with the project. '}
+            {isImported && 'Imported with the project. '}
             {count(screening?.voteCount ?? 0, 'vote')}. {screening?.own && `Yours: ${choiceOf(screening.own)}.`}
           </span>
           {linkTo('screen', screening?.own ? 'Change' : 'Vote', hasRole('reviewer'))}
