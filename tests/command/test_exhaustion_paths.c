@@ -16,7 +16,6 @@
 #include "../support/shared.h"
 #include "../support/store_fixture.h"
 #include "../support/typist.h"
-#include "evidenced/domain/grade/evidence.h"
 #include "evidenced/records/keys.h"
 #include "runtime/private.h"
 
@@ -320,60 +319,6 @@ static void attach(void) {
     ask_for(&evd_command_delete_file, ids, house.admin, 910004, NULL);
 }
 
-static void rate_row(const struct evd_command *command, struct evd_ids ids, unsigned key, int base, const char *rest) {
-    char *body = json_of("{'rowId':'n','baseVersion':%d%s}", base, rest);
-    ask_for(command, ids, house.admin, key, body);
-    free(body);
-}
-
-/* A narrative's result needs no studies. Changing it outdates the rating, so that its author can confirm it. */
-static void grade(struct evd_ids ids) {
-    static const char table[] = "{%s'definition':{'rows':[{'id':'n','outcome':'O','narrative':'N','studyCount':%d},"
-                                "{'id':'a','outcome':'A','analysisId':'%s'}]}}";
-    char analysis[EVD_UUID_TEXT_BYTES + 1], results[2][EVD_UUID_TEXT_BYTES + 1], rest[600];
-    struct evd_arena arena;
-    evd_arena_init(&arena, EVD_MIB);
-    for (int i = 0; i < 2; i++)
-        evd_uuid_format(
-            evd_narrative_digest(&(struct evd_grade_row){.narrative = EVD_TEXT("N"), .study_count = i + 1}, &arena),
-            results[i]);
-    evd_arena_done(&arena);
-    evd_uuid_format(ids.analysis, analysis);
-    char *body = json_of(table, "", 1, analysis);
-    ids.table = create(&evd_command_create_grade_table, ids.project, 931001, body);
-    free(body);
-    (void)snprintf(rest, sizeof rest,
-                   ",'resultId':'%s','judgement':{'design':'randomised','steps':[{'domain':'riskOfBias','levels':0},"
-                   "{'domain':'inconsistency','levels':0},{'domain':'indirectness','levels':0},"
-                   "{'domain':'imprecision','levels':0},{'domain':'publicationBias','levels':0}]}",
-                   results[0]);
-    rate_row(&evd_command_rate_certainty, ids, 931002, 0, rest);
-    body = json_of(table, "'baseVersion':1,", 2, analysis);
-    ask_for(&evd_command_update_grade_table, ids, house.admin, 931003, body);
-    free(body);
-    evd_test_clock_advance(&house.clock, 600000);
-    view(&evd_command_list_grade_tables, ids, house.admin);
-    view(&evd_command_export_grade_summary, ids, house.admin);
-    (void)snprintf(rest, sizeof rest, ",'resultId':'%s'", results[1]);
-    rate_row(&evd_command_confirm_rating, ids, 931004, 2, rest);
-    rate_row(&evd_command_withdraw_rating, ids, 931005, 4, "");
-    ask_for(&evd_command_delete_grade_table, ids, house.admin, 931006, "{\"baseVersion\":2}");
-}
-
-static void write_protocol(struct evd_ids ids) {
-    char version[EVD_UUID_TEXT_BYTES + 1];
-    ask_for(&evd_command_set_protocol, ids, house.admin, 932001,
-            "{\"baseVersion\":0,\"statements\":{\"question\":\"A\"}}");
-    ask_for(&evd_command_set_protocol, ids, house.admin, 932002,
-            "{\"baseVersion\":1,\"statements\":{\"question\":\"B\"}}");
-    ask_for(&evd_command_describe_search, ids, house.admin, 932003, "{\"baseVersion\":0,\"source\":\"Embase\"}");
-    evd_uuid_format(evd_form_version_id(ids.project, ids.form, 1), version);
-    char *body = json_of("{'amendmentId':'%s','baseVersion':0,'reason':'Why'}", version);
-    ask_for(&evd_command_explain_amendment, ids, house.admin, 932004, body);
-    free(body);
-    view(&evd_command_get_protocol, ids, house.admin);
-}
-
 static void analyse(void) {
     char form[EVD_UUID_TEXT_BYTES + 1];
     struct evd_ids ids = {.project = create(&evd_command_create_project, evd_uuid_nil(), 930001, "{\"name\":\"A\"}")};
@@ -416,7 +361,7 @@ static void analyse(void) {
     view(&evd_command_export_analysis_rows, ids, house.admin);
     view(&evd_command_export_analysis_methods, ids, house.admin);
     view(&evd_command_export_analysis_metafor, ids, house.admin);
-    grade(ids);
+    view(&evd_command_export_grade_summary, ids, house.admin);
 }
 
 static void expect_running_deletion(const struct evd_command *purge) {

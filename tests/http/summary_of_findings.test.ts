@@ -169,3 +169,21 @@ test('a review without analyses rates a narrative, and has at most 50 tables', a
   for (let count = 1; count < 50; count++) await body(create());
   assert.equal(await refusal(create()), 'SizeLimitExceeded');
 });
+
+test('evidencectl stores, shows, changes and deletes a table', async () => {
+  const review = await gradedReview(daemon);
+  const [token, file] = [`${dataOf(daemon)}/token`, `${dataOf(daemon)}/table.json`];
+  writeFileSync(token, review.admin.token, { mode: 0o600 });
+  const run = (...words: string[]) =>
+    ctl(['grade', ...words, '--token-file', token, '--server', daemon.api, '--project', review.project]);
+  assert.match(run('show'), /Proposal 1: Drug compared with placebo/);
+  const { definition } = JSON.parse(run('draft', '1'));
+  writeFileSync(file, JSON.stringify({ definition }));
+  const id = run('create', file).trim();
+  writeFileSync(file, JSON.stringify({ baseVersion: 1, definition: { ...definition, title: 'Main comparison' } }));
+  run('update', id, file);
+  assert.match(run('show'), /Main comparison.*Difference \(95% CI\): 105 fewer per 1,000.*\[b\] The median/s);
+  assert.match(run('list'), new RegExp(`${id} +2 +Main comparison`));
+  run('delete', id, '--base-version', '2');
+  assert.deepEqual((await summaryOf(review)).tables, []);
+});

@@ -10,6 +10,8 @@ import { AnalysisEditorPage } from '../pages/analyses/editor/editor-page';
 import { ProposalsPage } from '../pages/analyses/proposals/proposals-page';
 import { ArmSortingPage, OutcomeSortingPage, TimeSortingPage } from '../pages/analyses/sorting/sorting-page';
 import { SourcesPage } from '../pages/analyses/sources/sources-page';
+import { FindingsPage } from '../pages/findings/findings-page';
+import { ProtocolPage } from '../pages/protocol/protocol-page';
 import { ChecksPage } from '../pages/checks/checks-page';
 import { PrismaPage } from '../pages/prisma/reports';
 import { StagesPage } from '../pages/stages/stages';
@@ -86,6 +88,7 @@ export const MENU: { group?: string; roles?: Schemas['Role'][]; routes: PageRout
   {
     group: 'Review',
     routes: [
+      { path: 'protocol', page: ProtocolPage, label: 'Protocol' },
       { path: 'import', page: ImportPage, label: 'Import', tab: 'Search results', roles: ADMIN },
       { path: 'move-in', page: MoveInPage, parent: 'import', tab: 'Move in', roles: ADMIN },
       { path: 'move-in/:stage', page: MoveInStagePage, parent: 'import', roles: ADMIN },
@@ -117,6 +120,7 @@ export const MENU: { group?: string; roles?: Schemas['Role'][]; routes: PageRout
       { path: 'links', page: LinkSuggestionsPage, parent: 'prisma', tab: 'Reports of one study', roles: ADMIN },
       { path: 'steps', page: PrismaStepsPage, parent: 'prisma', tab: 'Steps done elsewhere', roles: ADMIN },
       { path: 'exports', page: ExportsPage, label: 'Exports' },
+      { path: 'findings', page: FindingsPage, label: 'Findings' },
       { path: 'manuscript', page: ManuscriptPage, label: 'Manuscript' },
     ],
   },

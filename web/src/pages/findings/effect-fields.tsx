@@ -1,0 +1,67 @@
+import type { Schemas } from '@evidenced/client';
+import { useGet } from '../../api/query';
+import { Choice } from '../../ui/controls';
+import { Select } from '../../ui/select';
+import { RiskFields } from './risk-fields';
+import { effectKindOf, hasEvents, hasMeans, hasRisks, hasScale, type StoredRow } from './row-settings';
+import { ScaleFields } from './scale-fields';
+import { TextField } from './text-field';
+
+type Props = { analysis: Schemas['Analysis']; row: StoredRow; onChange: (change: Partial<StoredRow>) => void };
+
+const IMPORTANT = 'A smaller effect is worded as “little or no difference”.';
+
+/** The settings of a row that has an analysis. */
+export function EffectFields({ analysis: { id, definition }, row, onChange }: Props) {
+  const kind = effectKindOf(definition);
+  const subgroups = useGet('/analyses/{analysis}/result', { analysis: id }).value?.subgroups ?? [];
+  const unit = hasScale(kind)
+    ? (row.scale?.unit ?? (kind === 'standardised' && 'standard deviations'))
+    : definition.unit;
+  return (
+    <>
+      {(subgroups.length > 0 || row.subgroup) && (
+        <Select
+          label="Subgroup"
+          none="All studies"
+          options={subgroups.map(({ name }) => [name, name])}
+          value={row.subgroup ?? undefined}
+          onChange={(subgroup) => onChange({ subgroup })}
+        />
+      )}
+      {hasEvents(kind) && (
+        <Choice checked={!!row.eventFree} onChange={() => onChange({ eventFree: !row.eventFree })}>
+          Count the people without the event, such as survivors. Name the outcome accordingly.
+        </Choice>
+      )}
+      {hasRisks(kind) && (
+        <>
+          <RiskFields kind={kind} risks={row.risks ?? []} onChange={(risks) => onChange({ risks })} />
+          <TextField
+            label={`Smallest important effect, per 1,000 ${kind === 'rate' ? 'person-years' : 'people'}`}
+            hint={IMPORTANT}
+            kind="decimal"
+            value={row.importantPer1000}
+            onChange={(importantPer1000) => onChange({ importantPer1000 })}
+          />
+        </>
+      )}
+      {hasScale(kind) && (
+        <ScaleFields
+          isStandardised={kind === 'standardised'}
+          scale={row.scale}
+          onChange={(scale) => onChange({ scale })}
+        />
+      )}
+      {hasMeans(kind) && (kind !== 'ratioOfMeans' || row.scale) && (
+        <TextField
+          label={`Smallest important effect${unit ? `, in ${unit}` : ''}`}
+          hint={IMPORTANT}
+          kind="decimal"
+          value={row.importantDifference}
+          onChange={(importantDifference) => onChange({ importantDifference })}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,57 @@
+import type { Schemas } from '@evidenced/client';
+import { useState } from 'preact/hooks';
+import { useProject } from '../../api/context';
+import { useRead } from '../../api/query';
+import { Button } from '../../ui/controls';
+import { Card, Empty, Loaded, Page } from '../../ui/layout';
+import { ProgressNote } from './progress-note';
+import { RowDialog } from './row-dialog';
+import { TableCard } from './table-card';
+
+export function FindingsPage() {
+  const { api, link, archived } = useProject();
+  const [isStarting, setStarting] = useState(false);
+  // As a download, which has no time limit: it pools every analysis.
+  const summary = useRead<Schemas['GradeSummary']>(['summary-of-findings'], async () =>
+    JSON.parse(await (await api.file('/summary-of-findings', {})).text()),
+  );
+  return (
+    <Page
+      title="Summary of findings"
+      lead="The main outcomes with their absolute effects. You rate the certainty of each with GRADE."
+      actions={!archived && <Button onClick={() => setStarting(true)}>New table</Button>}
+    >
+      <Loaded from={summary}>
+        {(value) => (
+          <>
+            {value.tables.length > 0 && <ProgressNote summary={value} />}
+            {value.tables.map((table) => (
+              <TableCard key={table.id} table={table} />
+            ))}
+            {!archived &&
+              value.proposals.map(({ title, definition }) => (
+                <Card key={`${definition.interventionId} ${definition.comparatorId}`} title={`Proposed: ${title}`}>
+                  <p>{definition.rows.map(({ outcome }) => outcome).join('; ')}</p>
+                  <div>
+                    <Button
+                      kind={value.tables.length === 0 ? 'primary' : undefined}
+                      onClick={() => api.post('/grade-tables', {}, { definition })}
+                    >
+                      Make this table
+                    </Button>
+                  </div>
+                </Card>
+              ))}
+            {value.tables.length === 0 && (archived || value.proposals.length === 0) && (
+              <Empty>
+                There is no table. One is proposed for each comparison that your <a href={link('analyses')}>analyses</a>{' '}
+                pool. For results in words, choose New table.
+              </Empty>
+            )}
+          </>
+        )}
+      </Loaded>
+      {isStarting && <RowDialog onClose={() => setStarting(false)} />}
+    </Page>
+  );
+}

@@ -1,0 +1,24 @@
+import type { Schemas } from '@evidenced/client';
+import { useProject } from '../../api/context';
+import { count } from '../../rules/format';
+import { Note } from '../../ui/layout';
+
+export function ProgressNote({ summary: { unratedCount, outdatedCount } }: { summary: Schemas['GradeSummary'] }) {
+  const { link } = useProject();
+  if (unratedCount + outdatedCount === 0)
+    return (
+      <Note tone="good">
+        <span class="grow">Nothing is left to rate.</span>
+        <a class="button primary" href={link('manuscript')}>
+          Go to the manuscript
+        </a>
+      </Note>
+    );
+  return (
+    <Note tone={outdatedCount > 0 ? 'warn' : 'info'}>
+      {outdatedCount > 0 &&
+        `${count(outdatedCount, 'rating is', 'ratings are')} outdated, because the result has changed. Review to confirm or change. `}
+      {unratedCount > 0 && `${count(unratedCount, 'outcome is', 'outcomes are')} not rated yet.`}
+    </Note>
+  );
+}

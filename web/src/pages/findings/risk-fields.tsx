@@ -1,0 +1,66 @@
+import type { Schemas } from '@evidenced/client';
+import { Button } from '../../ui/controls';
+import type { EffectKind } from './row-settings';
+import { TextField } from './text-field';
+
+type Risk = Schemas['AssumedRisk'];
+type Props = { kind: EffectKind; risks: Risk[]; onChange: (risks: Risk[]) => void };
+
+const MOST_RISKS = 3;
+const DEFAULTS: Partial<Record<EffectKind, string>> = {
+  risk: 'Without a stated risk, the table assumes the median of the control arms.',
+  hazard: 'For an absolute effect, state the risk of the event with the comparator, and the follow-up that it is for.',
+  rate: 'For an absolute effect, state the rate with the comparator.',
+};
+
+export function RiskFields({ kind, risks, onChange }: Props) {
+  const noun = kind === 'rate' ? 'rate' : 'risk';
+  const change = (risk: Risk, next: Risk) =>
+    onChange(risks.map((each) => (each === risk ? { ...risk, ...next } : each)));
+  return (
+    <>
+      <small>{DEFAULTS[kind]}</small>
+      {risks.map((risk, at) => (
+        <fieldset key={at} class="stack">
+          <legend>
+            Assumed {noun} {at + 1}
+          </legend>
+          {(risks.length > 1 || risk.label) && (
+            <TextField
+              label="Name"
+              hint="Such as “Low risk”"
+              required={risks.length > 1}
+              value={risk.label}
+              onChange={(label) => change(risk, { label })}
+            />
+          )}
+          <TextField
+            label={kind === 'rate' ? 'Events per 1,000 person-years' : 'People with the event, per 1,000'}
+            hint={kind === 'risk' ? 'Leave it empty for the median of the control arms.' : undefined}
+            kind="decimal"
+            required={kind !== 'risk'}
+            value={risk.per1000}
+            onChange={(per1000) => change(risk, { per1000 })}
+          />
+          <TextField
+            label="Source"
+            maxLength={130}
+            required={!!risk.per1000}
+            value={risk.source}
+            onChange={(source) => change(risk, { source })}
+          />
+          <div>
+            <Button kind="quiet" onClick={() => onChange(risks.filter((each) => each !== risk))}>
+              Remove this {noun}
+            </Button>
+          </div>
+        </fieldset>
+      ))}
+      {risks.length < MOST_RISKS && (
+        <div>
+          <Button onClick={() => onChange([...risks, {}])}>State a {noun}</Button>
+        </div>
+      )}
+    </>
+  );
+}

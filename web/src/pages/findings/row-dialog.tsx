@@ -1,0 +1,145 @@
+import type { Schemas } from '@evidenced/client';
+import { useState } from 'preact/hooks';
+import { useProject } from '../../api/context';
+import { explainStale } from '../../api/failure';
+import { useGet } from '../../api/query';
+import { Button, Field, Form } from '../../ui/controls';
+import { Dialog } from '../../ui/dialog';
+import { Loaded } from '../../ui/layout';
+import { Select } from '../../ui/select';
+import { EffectFields } from './effect-fields';
+import { effectKindOf, rowToSend, withRow, type StoredRow } from './row-settings';
+import { TextField } from './text-field';
+
+type Props = {
+  /** Without one, the row begins a new table. */
+  table?: Schemas['GradeTableView'];
+  rowId?: string;
+  onClose: () => void;
+};
+
+const countOf = (text?: string) => (text && /^\d+$/.test(text) ? Number(text) : undefined);
+
+/** The daemon omits a count of 0. */
+function firstDraft(stored?: StoredRow): StoredRow {
+  if (!stored) return { id: Math.random().toString(36).slice(2), outcome: '' };
+  return stored.analysisId ? stored : { studyCount: 0, ...stored };
+}
+
+export function RowDialog({ table: latest, rowId, onClose }: Props) {
+  const { api } = useProject();
+  const list = useGet('/analyses', {});
+  // After a refusal the row is applied to the latest table, so that a colleague's other changes stay.
+  const [opened, setOpened] = useState(latest);
+  const table = opened ?? latest;
+  const rows = table?.definition.rows ?? [];
+  const stored = rows.find(({ id }) => id === rowId);
+  const [row, setRow] = useState(() => firstDraft(stored));
+  const [index, setIndex] = useState(stored ? rows.indexOf(stored) : rows.length);
+  const change = (next: Partial<StoredRow>) => setRow({ ...row, ...next });
+  const analyses = (list.value?.items ?? []).filter(
+    ({ definition: { interventionId, comparatorId } }) =>
+      !table || (interventionId === table.definition.interventionId && comparatorId === table.definition.comparatorId),
+  );
+  const analysis = analyses.find(({ id }) => id === row.analysisId);
+
+  async function store(next: StoredRow[]) {
+    if (table) {
+      const request = { baseVersion: table.version, definition: { ...table.definition, rows: next } };
+      await api.post('/grade-tables/{table}', { table: table.id }, request).catch((error: unknown) => {
+        setOpened(undefined);
+        explainStale(error);
+      });
+    } else {
+      const { interventionId, comparatorId } = analysis?.definition ?? {};
+      await api.post('/grade-tables', {}, { definition: { interventionId, comparatorId, rows: next } });
+    }
+    onClose();
+  }
+
+  function chooseAnalysis(analysisId?: string) {
+    const name = analyses.find(({ id }) => id === analysisId)?.definition.name;
+    change({ analysisId, subgroup: undefined, outcome: row.outcome || (name ?? '') });
+  }
+
+  const save = () => store(withRow(rows, rowToSend(row, analysis && effectKindOf(analysis.definition)), index));
+  return (
+    <Dialog title={stored ? `Outcome: ${stored.outcome}` : 'Add an outcome'} onClose={onClose}>
+      <Loaded from={list}>
+        {() => (
+          <Form submit="Save the outcome" onSubmit={save}>
+            <Select
+              label="Analysis"
+              none="None: describe the result in words"
+              options={analyses.map(({ id, definition }) => [id, definition.name])}
+              value={row.analysisId ?? undefined}
+              onChange={chooseAnalysis}
+            />
+            <TextField
+              label="Outcome"
+              hint="As it reads in a sentence: the treatment reduces…"
+              required
+              maxLength={130}
+              value={row.outcome}
+              onChange={(outcome = '') => change({ outcome })}
+            />
+            <TextField
+              label="Follow-up"
+              hint="Such as “12 months”"
+              value={row.followUp}
+              onChange={(followUp) => change({ followUp })}
+            />
+            {analysis && <EffectFields analysis={analysis} row={row} onChange={change} />}
+            {!row.analysisId && (
+              <>
+                <Field label="What the studies found">
+                  <textarea
+                    rows={3}
+                    required
+                    maxLength={600}
+                    value={row.narrative ?? ''}
+                    onInput={(event) => change({ narrative: event.currentTarget.value })}
+                  />
+                </Field>
+                <TextField
+                  label="Studies"
+                  hint="0 if no study reported it. There is then nothing to rate."
+                  kind="count"
+                  required
+                  value={row.studyCount}
+                  onChange={(text) => change({ studyCount: countOf(text) })}
+                />
+                <TextField
+                  label="Participants"
+                  kind="count"
+                  value={row.participants}
+                  onChange={(text) => change({ participants: countOf(text) })}
+                />
+              </>
+            )}
+            {rows.length > (stored ? 1 : 0) && (
+              <Select
+                label="Position in the table"
+                options={withRow(rows, row, 0).map((_, at) => [`${at}`, `${at + 1}`])}
+                value={`${index}`}
+                onChange={(at) => setIndex(Number(at))}
+              />
+            )}
+          </Form>
+        )}
+      </Loaded>
+      <div class="row">
+        <Button onClick={onClose}>Cancel</Button>
+        {stored && rows.length > 1 && (
+          <Button
+            kind="quiet"
+            confirm="Remove this outcome and its rating from the table?"
+            onClick={() => store(rows.filter(({ id }) => id !== rowId))}
+          >
+            Remove the outcome
+          </Button>
+        )}
+      </div>
+    </Dialog>
+  );
+}
