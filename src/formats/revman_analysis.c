@@ -429,6 +429,22 @@ static void note_differences(const struct conversion *conversion, const struct e
                         given->level_percent);
 }
 
+/* Analyses are not grouped here, so the group's title joins the name, unless the arms say the same. */
+static struct evd_text title_of(const struct conversion *conversion, struct evd_text name) {
+    struct evd_revman_builder *builder = conversion->builder;
+    const struct evd_text number = conversion->given->number, group = conversion->given->comparison;
+    const bool names_arms = (contains(group, " versus ") || contains(group, " vs")) &&
+                            !contains(group, "sensitivity") && !contains(group, "subgroup");
+    const bool fits = number.size_bytes + name.size_bytes + group.size_bytes <= EVD_REVMAN_NAME_BYTES;
+    if (group.size_bytes > 0 && !names_arms && fits)
+        return evd_text_print(builder->arena, EVD_TEXT_FMT " " EVD_TEXT_FMT " (" EVD_TEXT_FMT ")", EVD_TEXT_ARG(number),
+                              EVD_TEXT_ARG(name), EVD_TEXT_ARG(group));
+    if (group.size_bytes > 0)
+        evd_revman_omit(builder, EVD_TEXT("Titles of comparisons"),
+                        "Each analysis keeps its number and names its two interventions instead.");
+    return evd_text_print(builder->arena, EVD_TEXT_FMT " " EVD_TEXT_FMT, EVD_TEXT_ARG(number), EVD_TEXT_ARG(name));
+}
+
 static void convert(struct conversion conversion, const char *suffix) {
     struct evd_revman_builder *builder = conversion.builder;
     const struct evd_revman_analysis *given = conversion.given;
@@ -451,8 +467,7 @@ static void convert(struct conversion conversion, const char *suffix) {
     evd_buffer_add(&builder->outcomes, &outcome, sizeof outcome);
     note_differences(&conversion, &outcome);
     analysis->definition = definition_of(&conversion, &outcome);
-    analysis->definition.name =
-        evd_text_print(builder->arena, EVD_TEXT_FMT " " EVD_TEXT_FMT, EVD_TEXT_ARG(given->number), EVD_TEXT_ARG(name));
+    analysis->definition.name = title_of(&conversion, name);
     if (conversion.has_total) analysis->published = total_of(&conversion, given->published);
     list_subgroups(&conversion);
     for (size_t i = 0; i < conversion.row_count; i++)

@@ -94,6 +94,7 @@ test('so does a data package, whose total may have other rows than its subgroups
   const { report, stored } = await imported(file);
   assert.deepEqual(differences(stored, totalsOfPackage(file), 1e-4), []);
   assert.deepEqual([report.totalsCompared, report.totalsDiffering], [5, 0]);
+  assert.equal(report.analyses.at(-1)?.name, '2.1 Time to recovery (Other data)');
 });
 
 test('a total that does not follow from its rows is named', async () => {

@@ -158,6 +158,7 @@ END_TEST
 START_TEST(what_is_not_taken_is_listed) {
     expect(fixture("", "zinc.rm5"), OMISSIONS,
            "The text of the review: This part of the file is not imported.\n"
+           "Titles of comparisons: Each analysis keeps its number and names its two interventions instead.\n"
            "Analysis 1.1: The subgroup “Infants” has no data.\n"
            "Analysis 1.3: The file has 99 % intervals. The plot shows 95 % intervals, and so does the comparison.\n"
            "Analysis 1.4: The row of Ito 2017 is left out. An arm has no mean or no SD.\n"
@@ -207,7 +208,8 @@ START_TEST(a_package_gives_its_studies_and_analyses) {
            "2.1 Time to recovery: HR inverseVariance higher all = 0.796 (0.629 to 1.007)\n"
            "  Lund 2020, Experimental v Control 0.740818220681718 0.15 98: Adjusted\n"
            "  Ito 2017, Experimental v Control 0.90483741803596 0.2\n"
-           "ID: CRS: The studies' numbers in Cochrane's register are not imported.\n");
+           "ID: CRS: The studies' numbers in Cochrane's register are not imported.\n"
+           "Titles of comparisons: Each analysis keeps its number and names its two interventions instead.\n");
 }
 END_TEST
 
