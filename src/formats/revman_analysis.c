@@ -1,5 +1,6 @@
 /* One RevMan analysis becomes an outcome, its studies' results, and the definition that pools them as RevMan did. */
 #include "evidenced/domain/analysis/meta.h"
+#include "evidenced/domain/analysis/plan.h"
 #include "formats/revman.h"
 
 #include <assert.h>
@@ -340,8 +341,6 @@ static void list_subgroups(struct conversion *conversion) {
     for (size_t i = 0; i < conversion->row_count; i++)
         is_used[slot_of(conversion, &conversion->rows[i])] |= is_taken(conversion, &conversion->rows[i]);
     analysis->subgroups = EVD_NEW_ARRAY(builder->arena, struct evd_imported_subgroup, count + 1);
-    /* An analysis gives this name a meaning of its own. */
-    (void)evd_revman_distinct(builder, "subgroup", analysis->outcome, EVD_TEXT("All participants"), EVD_TEXT(""));
     for (size_t i = 0; i <= count; i++) {
         struct evd_imported_subgroup subgroup = i < count ? given[i] : ((struct evd_imported_subgroup){0});
         if (subgroup.name.size_bytes == 0) subgroup.name = EVD_TEXT("Unnamed subgroup");
@@ -349,8 +348,10 @@ static void list_subgroups(struct conversion *conversion) {
             evd_revman_omit(builder, conversion->where, "The subgroup “" EVD_TEXT_FMT "” has no data.",
                             EVD_TEXT_ARG(subgroup.name));
         if (!is_used[i]) continue;
-        subgroup.name =
-            evd_revman_distinct(builder, "subgroup", analysis->outcome, subgroup.name, EVD_TEXT("subgroup"));
+        /* Under such a name, a row would give way to the study's other subgroups. */
+        if (evd_subgroup_means_everybody(subgroup.name))
+            subgroup.name = evd_text_print(builder->arena, EVD_TEXT_FMT " (subgroup)", EVD_TEXT_ARG(subgroup.name));
+        subgroup.name = evd_revman_distinct(builder, "subgroup", analysis->outcome, subgroup.name, EVD_TEXT(""));
         subgroup.published.is_given &= conversion->given->has_subtotals;
         subgroup.published = total_of(conversion, subgroup.published);
         conversion->subgroups[i] = analysis->subgroup_count;

@@ -194,6 +194,10 @@ struct evd_subgroup evd_subgroup_of_arm(const struct evd_analysis_rules *rules, 
     return subgroup;
 }
 
+bool evd_subgroup_means_everybody(struct evd_text name) {
+    return evd_word_is_among(name, "all|all participants|all patients|everybody|overall|total|");
+}
+
 struct evd_term evd_study_result_participants(const struct evd_study_result *result, struct evd_arena *arena) {
     const struct evd_text experiment = result->arm == NULL ? EVD_TEXT("") : result->arm->experiment.name;
     struct evd_text name = result->subgroup.name;
@@ -201,8 +205,7 @@ struct evd_term evd_study_result_participants(const struct evd_study_result *res
         size_t skipped = experiment.size_bytes + (name.size_bytes > experiment.size_bytes);
         name = evd_text_trim((struct evd_text){name.bytes + skipped, name.size_bytes - skipped});
     }
-    bool is_everybody = evd_word_is_among(name, "all|all participants|all patients|everybody|overall|total|");
-    return evd_term_of(is_everybody ? EVD_TEXT("") : name, arena);
+    return evd_term_of(evd_subgroup_means_everybody(name) ? EVD_TEXT("") : name, arena);
 }
 
 struct evd_subgroup evd_subgroup_of_result(const struct evd_analysis_rules *rules, evd_uuid study,

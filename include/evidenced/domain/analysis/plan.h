@@ -37,6 +37,9 @@ struct evd_term {
 struct evd_term evd_term_of(struct evd_text name, struct evd_arena *scratch);
 struct evd_term evd_term_of_time(struct evd_text name, struct evd_arena *scratch);
 
+/** Is a result under this name of a subgroup, such as "Overall", the one for all participants? */
+bool evd_subgroup_means_everybody(struct evd_text name);
+
 static inline bool evd_terms_equal(struct evd_term a, struct evd_term b) {
     return evd_uuid_equal(a.key, b.key);
 }
