@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { Caller } from '../http/support/caller.js';
 import { pooled } from './analyses.js';
-import { attach, audit, card, click, MARKUP, picture, reloadDuring, sees } from './browser.js';
+import { attach, audit, card, click, MARKUP, picture, question, reloadDuring, sees } from './browser.js';
 import { daemon, open, story } from './stories.js';
 
 const ZINC = 'tests/fixtures/revman/zinc.rm5';
@@ -29,6 +29,44 @@ async function drop(page: Page, name: string, text: string) {
   );
   await page.getByRole('heading', { name: 'Start from your data' }).dispatchEvent('drop', { dataTransfer });
 }
+
+const DEATHS = `Study,Arm,Outcome,Events,n,Country
+Lund 2020,Walking,Death,5,100,Norway
+Lund 2020,Usual care,Death,10,100,Norway
+Berg 2019,Walking,Death,10,100,Sweden
+Berg 2019,Usual care,Death,20,100,Sweden
+`;
+
+story('a sheet leads to its plot in five clicks, and a double click makes one project', async () => {
+  const { page, projects } = await startPage();
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), click(page, 'Choose a file')]);
+  await chooser.setFiles({ name: 'Walking.csv', mimeType: 'text/csv', buffer: Buffer.from(DEATHS) });
+  const create = page.getByRole('button', { name: 'Create project' });
+  await sees(page, 'Answer 2 more questions above.');
+  assert.ok(await create.isDisabled());
+  await page.getByRole('radio', { name: 'Usual care' }).check();
+  await page.getByRole('radio', { name: /lower/i }).check();
+  // Both risk ratios are 0.5, and their logarithms have the variances 0.28 and 0.13.
+  await sees(card(page, 'Analyses'), '0.5 (0.279 to 0.897)');
+  await audit(page, 'start-sheet');
+  await picture(page, 'start', 1140);
+  await create.dblclick();
+  await pooled(page, '0.50 (95% CI 0.28 to 0.90), 2 studies');
+  assert.deepEqual(await projects(), ['Walking']);
+});
+
+story('a column’s meaning is corrected with the keyboard', async () => {
+  const { page } = await startPage();
+  await attach(page, 'pain.csv', 'Study,n.e,mean.e,sd.e,n.c,mean.c,sd.c\nLund 2020,25,30,2,25,38,2\n');
+  await card(page, 'Questions about the file').getByRole('textbox').fill('Back pain');
+  await question(page, 'Back pain: is lower or higher better?').getByLabel('Lower is better').press('Space');
+  await sees(card(page, 'Analyses'), '−8 (−9.11 to −6.89)');
+  await page.getByLabel('Meaning of sd.e').pressSequentially('SE of the i');
+  await page.getByLabel('Meaning of sd.c').pressSequentially('SE of the c');
+  await sees(card(page, 'Analyses'), '−8 (−13.5 to −2.46)');
+  await page.getByLabel('Title of the review').press('Enter');
+  await pooled(page, '−8.0');
+});
 
 story('a RevMan file shows what differs and what is not taken, and a reload makes no second project', async () => {
   const { page, projects } = await startPage();

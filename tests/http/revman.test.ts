@@ -120,7 +120,7 @@ for (const [name, totalsOf, overallCount, count] of [
       [[...published.keys()].filter((key) => !key.includes(' ')).length, published.size],
       [overallCount, count],
     );
-    assert.deepEqual(differences(stored, published, 1e-3), []);
+    assert.deepEqual(differences(stored, published, 1e-5), []);
     assert.deepEqual([report.totalsCompared, report.totalsDiffering], [count, 0]);
   });
 }

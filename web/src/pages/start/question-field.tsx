@@ -1,4 +1,5 @@
 import { Choice, Field } from '../../ui/controls';
+import { Note } from '../../ui/layout';
 import { AnswerSelect } from './answer-select';
 import type { OnAnswer, Question } from './report';
 
@@ -8,6 +9,8 @@ type Props = { question: Question; answer?: string; onAnswer: OnAnswer };
 
 export function QuestionField({ question, answer, onAnswer }: Props) {
   const { id, text, options } = question;
+  // No answer closes this one: only corrected columns do.
+  if (id.split(':')[0] === 'columns') return <Note tone="warn">{text}</Note>;
   if (options.length === 0)
     return (
       <Field label={text}>

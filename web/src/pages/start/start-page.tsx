@@ -38,8 +38,10 @@ export function StartPage(user: User) {
   async function choose(given: File) {
     setChosen(undefined);
     const file = await snapshotOf(given);
-    if (resumes(client, file)) await creation.run(() => create(file, interruptedImport(client)!));
-    else setChosen({ file, number: (chosen?.number ?? 0) + 1 });
+    const isResumed = resumes(client, file);
+    if (!isResumed) setChosen({ file, number: (chosen?.number ?? 0) + 1 });
+    // Either way, the failure of an earlier file is no longer shown.
+    await creation.run(() => isResumed && create(file, interruptedImport(client)!));
   }
 
   async function confirm(file: File, answers: Answers, form: FormData) {
@@ -92,7 +94,11 @@ export function StartPage(user: User) {
           <progress aria-label="Creating the project" />
         </div>
       )}
-      <ErrorNote error={creation.error} />
+      {Boolean(creation.error) && (
+        <div class="card toolbar">
+          <ErrorNote error={creation.error} />
+        </div>
+      )}
     </Page>
   );
 }

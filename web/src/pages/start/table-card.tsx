@@ -1,5 +1,5 @@
 import { count } from '../../rules/format';
-import { Card, Table } from '../../ui/layout';
+import { Card } from '../../ui/layout';
 import { AnswerSelect } from './answer-select';
 import type { Answers, OnAnswer, Report } from './report';
 
@@ -17,16 +17,18 @@ export function TableCard({ table, report, answers, onAnswer }: Props) {
   return (
     <Card title={report.tables.length > 1 ? `How the sheet “${table.name}” was read` : 'How the table was read'}>
       <p>
-        {table.layout}; {count(table.rowCount, 'row')}.
+        {table.layout}; {count(table.rowCount, 'row')}. If the meaning of a column is wrong, choose another.
       </p>
-      <Table
-        columns={['Column', 'First values', 'Meaning']}
-        rows={table.columns.map((column) => [
-          <strong>{column.heading}</strong>,
-          <span class="muted">{column.examples.join(' · ')}</span>,
-          meaningOf(column),
-        ])}
-      />
+      <ul class="list">
+        {table.columns.map((column) => (
+          <li class="row">
+            <div class="grow">
+              <strong>{column.heading}</strong> <small>{column.examples.join(' · ')}</small>
+            </div>
+            <div class="grow">{meaningOf(column)}</div>
+          </li>
+        ))}
+      </ul>
     </Card>
   );
 }
