@@ -11,6 +11,7 @@
 #include "export/analyses.h"
 #include "export/analysis_report.h"
 #include "export/grade.h"
+#include "export/report_parts.h"
 
 #include <assert.h>
 
@@ -26,8 +27,13 @@ struct evd_manuscript_reading {
     struct evd_outcome outcome; /* the first failure */
 };
 
-static struct evd_outcome too_long(const struct evd_report *report) {
-    return evd_size_exceeded(report->totals, EVD_MANUSCRIPT_BYTES, "bytes of text and figures in a manuscript");
+/* A refusal outlasts the report and the reader's scopes. */
+static struct evd_outcome too_long(const struct evd_call *call) {
+    return evd_size_exceeded(call->arena, EVD_MANUSCRIPT_BYTES, "bytes of text and figures in a manuscript");
+}
+
+static struct evd_outcome too_many_reports(const struct evd_call *call) {
+    return evd_size_exceeded(call->arena, EVD_MANUSCRIPT_REPORTS, "included reports in a manuscript");
 }
 
 struct evd_manuscript_reading *evd_manuscript_begin(struct evd_call *call, struct evd_report *report) {
@@ -39,11 +45,11 @@ struct evd_manuscript_reading *evd_manuscript_begin(struct evd_call *call, struc
                                         .report = report,
                                         .builder = evd_builder_new(arena),
                                         .forms = EVD_NEW_ARRAY(arena, struct evd_described_form, report->form_count)};
-    if (report->included.studies.count > EVD_MANUSCRIPT_REPORTS)
-        reading->outcome = evd_size_exceeded(arena, EVD_MANUSCRIPT_REPORTS, "included reports in a manuscript");
+    if (report->included.studies.count > EVD_MANUSCRIPT_REPORTS) reading->outcome = too_many_reports(call);
     for (size_t i = 0; i < report->form_count && reading->outcome.code == EVD_OK; i++)
         if (!evd_described_form_init(&reading->forms[i], &report->forms[i].results, arena))
-            reading->outcome = evd_size_exceeded(arena, EVD_LIMIT_EXPORT_COLUMNS, "questions and options in an export");
+            reading->outcome =
+                evd_size_exceeded(call->arena, EVD_LIMIT_EXPORT_COLUMNS, "questions and options in an export");
     return reading;
 }
 
@@ -57,7 +63,7 @@ void evd_manuscript_add_study(void *self, const struct evd_result_form *form, co
         reading->report->methods.forms[i].has_judgements = described->judged_count > 0;
         size_bytes += described->size_bytes;
     }
-    if (size_bytes > EVD_MANUSCRIPT_BYTES) reading->outcome = too_long(reading->report);
+    if (size_bytes > EVD_MANUSCRIPT_BYTES) reading->outcome = too_long(reading->call);
 }
 
 /* Reading. */
@@ -79,16 +85,36 @@ static struct evd_cited_studies read_references(struct evd_manuscript_reading *r
             cited.untitled += batch.studies[i].title.size_bytes == 0;
             size_bytes += reference.text.size_bytes;
         }
-        reading->outcome = size_bytes > EVD_MANUSCRIPT_BYTES ? too_long(reading->report) : batch.outcome;
+        reading->outcome = size_bytes > EVD_MANUSCRIPT_BYTES ? too_long(reading->call) : batch.outcome;
         evd_reader_scope_end(reading->call, &scope);
     }
     return cited;
+}
+
+/* A form may hold studies that the flow does not include, as in a project without screening. */
+static void read_other_references(struct evd_manuscript_reading *reading) {
+    struct evd_arena *arena = reading->report->totals;
+    struct evd_report_list others = {0};
+    struct evd_uuid_map listed;
+    evd_uuid_map_init(&listed, arena, EVD_MANUSCRIPT_REPORTS);
+    for (size_t i = 0; i < reading->report->form_count; i++)
+        for (struct evd_described_study *study = reading->forms[i].studies; study != NULL; study = study->next) {
+            evd_uuid id = study->labelled->id;
+            if (evd_uuid_map_get(&reading->included.by_id, id) != NULL || evd_uuid_map_get(&listed, id) != NULL)
+                continue;
+            evd_uuid_map_put(&listed, id, study);
+            evd_study_labels_add(&others.studies, *study->labelled, arena);
+        }
+    if (reading->included.count + others.studies.count > EVD_MANUSCRIPT_REPORTS)
+        reading->outcome = too_many_reports(reading->call);
+    reading->included.untitled += read_references(reading, &others).untitled;
 }
 
 static void read_lists(struct evd_manuscript_reading *reading) {
     const struct evd_report_list *excluded = &reading->report->excluded;
     struct evd_exclusions *exclusions = &reading->exclusions;
     reading->included = read_references(reading, &reading->report->included);
+    read_other_references(reading);
     exclusions->studies = read_references(reading, excluded);
     exclusions->reasons = &excluded->reasons;
     exclusions->unlisted = (int64_t)(excluded->studies.count - exclusions->studies.count);
@@ -108,7 +134,7 @@ static void pool_analyses(struct evd_manuscript_reading *reading) {
     const struct evd_report_analyses *stored = reading->report->analyses;
     struct evd_arena *arena = reading->report->totals, *scratch = evd_call_arena(reading->call);
     size_t size_bytes = 0;
-    reading->outcome = evd_review_data_refuse(&stored->data, arena);
+    reading->outcome = evd_review_data_refuse(&stored->data, reading->call->arena);
     reading->analyses.items = EVD_NEW_ARRAY(arena, struct evd_written_analysis, stored->count);
     for (size_t i = 0; i < stored->count && reading->outcome.code == EVD_OK; i++) {
         struct evd_arena_mark mark = evd_arena_mark(scratch);
@@ -118,7 +144,7 @@ static void pool_analyses(struct evd_manuscript_reading *reading) {
         *written = evd_written_analysis_of(&meta, &pooling->view, arena, scratch);
         written->open_findings = count_open_findings(reading->checks, written->id);
         size_bytes += written->size_bytes;
-        if (size_bytes > EVD_MANUSCRIPT_BYTES) reading->outcome = too_long(reading->report);
+        if (size_bytes > EVD_MANUSCRIPT_BYTES) reading->outcome = too_long(reading->call);
         evd_arena_rewind(scratch, mark);
     }
     evd_analyses_number(reading->analyses, arena);
@@ -221,7 +247,7 @@ struct evd_outcome evd_manuscript_finish(struct evd_manuscript_reading *reading,
     write_results(reading);
     write_rest(reading);
     struct evd_manuscript *manuscript = evd_builder_document(reading->builder);
-    if (evd_builder_size_bytes(reading->builder) > EVD_MANUSCRIPT_BYTES) return too_long(reading->report);
+    if (evd_builder_size_bytes(reading->builder) > EVD_MANUSCRIPT_BYTES) return too_long(reading->call);
     describe(reading, manuscript);
     *ret_manuscript = manuscript;
     return evd_ok();

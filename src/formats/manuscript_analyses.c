@@ -256,10 +256,10 @@ static void add_asymmetry(struct evd_written_analyses analyses, struct evd_build
         is_tested |= analyses.items[i].is_tested;
     }
     if (scope.count > 0)
-        evd_builder_print(builder, "The test indicated asymmetry (p < 0.05) in %s %s. ",
+        evd_builder_print(builder, "The test indicated asymmetry at the 5%% level in %s %s. ",
                           scope.count == 1 ? "analysis" : "analyses", numbers_of(scope, builder));
     else if (is_tested)
-        evd_builder_print(builder, "No test indicated asymmetry (p < 0.05). ");
+        evd_builder_print(builder, "No test indicated asymmetry at the 5%% level. ");
 }
 
 static void add_reporting_bias(struct evd_written_analyses analyses, struct evd_builder *builder) {

@@ -30,6 +30,12 @@ const pain = (drug: number, risk = 'Low') =>
 const idsOf = ({ sections }: Manuscript) => sections.map(({ id }) => id);
 const twoPlaces = (decimal: string) => Number(decimal).toFixed(2).replace('-', '−');
 
+function exported(review: Review, ...words: string[]): string {
+  const token = `${dataOf(daemon)}/token`;
+  writeFileSync(token, review.admin.token, { mode: 0o600 });
+  return ctl(['export', ...words, '--token-file', token, '--server', daemon.api, '--project', review.project]);
+}
+
 /** Also checks what every manuscript must keep to. */
 async function checked(review: Review, query = ''): Promise<Manuscript> {
   const manuscript = await manuscriptOf(review, query);
@@ -111,6 +117,7 @@ test('a result of only the men says so, and one study is not called pooled', asy
   assert.match(textOf(manuscript, 'analysis-'), sentence);
   assert.match((await pooled(review, id)).methods, sentence);
   assert.match(textOf(manuscript, 'analysis-'), /^In 1 study .*, the mean difference was .* includes no difference/);
+  assert.match(textOf(manuscript, 'characteristics'), /\nS0 n\.d\. \[1\] \|/, 'cited, although nobody screened it');
   assert.match(textOf(manuscript, 'synthesis'), /Only one study gave an estimate, so nothing was pooled\./);
   assert.match(textOf(manuscript, 'reporting-bias-methods'), /No funnel plot was drawn/);
 });
@@ -181,22 +188,40 @@ test('a scoping review has fewer sections, and shows what is unfinished', async 
   assert.deepEqual(itemsWith(manuscript, 'missing'), [4, 7, 13, 25, 26, 27]);
   assert.deepEqual(itemsWith(manuscript, 'notApplicable'), [11, 12, 14, 15, 18, 19, 20, 21, 22]);
 
-  const token = `${dataOf(daemon)}/token`;
-  writeFileSync(token, review.admin.token, { mode: 0o600 });
-  const exported = (...options: string[]) =>
-    ctl([
-      'export',
-      'manuscript',
-      ...options,
-      '--token-file',
-      token,
-      '--server',
-      daemon.api,
-      '--project',
-      review.project,
-    ]);
-  assert.deepEqual(JSON.parse(exported('--json')), manuscript);
-  assert.equal(exported(), (await review.admin.get(`${review.path}/exports/manuscript.md`)).text);
+  assert.deepEqual(JSON.parse(exported(review, 'manuscript', '--json')), manuscript);
+  assert.equal(exported(review, 'manuscript'), (await review.admin.get(`${review.path}/exports/manuscript.md`)).text);
+});
+
+test('a rating is reported with its result, and is a gap once that has changed', async () => {
+  const review = await reviewOf(daemon, [pain(30), pain(31)], TRIAL_QUESTIONS);
+  await confirm(review);
+  assert.match(textOf(await checked(review), 'certainty-methods'), /^\[Rate the certainty/);
+  const { definition } = (await read(review, '/summary-of-findings')).proposals[0];
+  const { id } = await body(review.admin.post(`${review.path}/grade-tables`, { definition }));
+  const [row] = (await read(review, '/summary-of-findings')).tables[0].rows;
+  const domains = ['riskOfBias', 'inconsistency', 'indirectness', 'imprecision', 'publicationBias'];
+  const judgement = { design: 'randomised', steps: domains.map((domain) => ({ domain, levels: 0 })) };
+  const rating = { rowId: row.id, baseVersion: 0, resultId: row.result.id, judgement };
+  await body(review.admin.post(`${review.path}/grade-tables/${id}/rate`, rating));
+  const rated = await checked(review);
+  assert.match(textOf(rated, 'analysis-'), /The certainty of the evidence was high\./);
+  assert.ok([15, 22].every((item) => itemsWith(rated, 'filled').includes(item)));
+
+  await add(review, [pain(50)]);
+  const outdated = await checked(review);
+  assert.match(textOf(outdated, 'analysis-'), /\[The rating of its certainty is outdated\.\]/);
+  assert.ok(!itemsWith(outdated, 'filled').includes(22));
+});
+
+test('a review with too many studies is refused, and its archive says what it lacks', async () => {
+  const review = await Review.create(daemon);
+  await review.addForm({ target: 1 }, [{ id: 'country', label: 'Country', kind: 'text' }]);
+  await importCsv(review, `title\n${Array.from({ length: 5001 }, (_, at) => `Study ${at}\n`).join('')}`);
+  const { detail } = await review.admin.refused('SizeLimitExceeded', 'GET', `${review.path}/exports/manuscript.md`);
+  assert.match(detail, /5,?000 included reports in a manuscript/);
+  const zip = `${dataOf(daemon)}/paper.zip`;
+  exported(review, 'paper', '-o', zip);
+  assert.match(execFileSync('unzip', ['-p', zip, 'README.txt'], { encoding: 'utf8' }), /The manuscript is left out\./);
 });
 
 test('a project without any work has only gaps to fill', async () => {

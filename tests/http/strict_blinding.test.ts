@@ -9,6 +9,7 @@ import { parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
 import { choose, reconcile, start, taskPath } from './support/gold.js';
 import { settled } from './support/publishing.js';
+import { manuscriptOf, textOf } from './support/manuscript.js';
 import { ranked } from './support/ranking.js';
 import { Review } from './support/review.js';
 import { Screening, body } from './support/screening.js';
@@ -121,7 +122,8 @@ test('a request is listed and audited once, and needs a role that could see the 
 });
 
 test('a blinded lead sees how much each person has done, and the verdicts on settled studies', async () => {
-  const { screening, ada, ben, first, second, ask, vote, methods } = await pair({ order: 'priority' });
+  const { review, screening, ada, ben, first, second, ask, vote, methods } = await pair({ order: 'priority' });
+  const selection = async () => textOf(await manuscriptOf(review, '', ada), 'selection');
   const bens = async () => {
     const { reviewers } = await body(ada.get(`${screening.path}/progress`));
     const row = reviewers.find((row: Schemas['ReviewerProgress']) => row.reviewerId === ben.id);
@@ -137,8 +139,10 @@ test('a blinded lead sees how much each person has done, and the verdicts on set
   const close = { baseVersion: ranking.settingsVersion, recallTarget: '0.95', force: true };
   assert.equal(await reasonOf(ada.post(`${screening.path}/ranking/close`, close)), 'blinded');
   assert.match(await methods(), /Blinding hides your colleagues' votes on some undecided records \(n = 1\)/);
+  assert.match(await selection(), /Blinding hides/);
   await ask(ada, { stage: screening.stage });
   assert.doesNotMatch(await methods(), /Blinding hides/);
+  assert.doesNotMatch(await selection(), /Blinding hides/);
   assert.deepEqual(await bens(), [2, 1, 1, undefined]);
   assert.equal((await ranked(screening)).hidden, undefined);
 });

@@ -15,7 +15,9 @@ void evd_methods_add_team(const char *start, const struct evd_methods_team *team
                                        {"by two reviewers", team->studies[1]},
                                        {"by three or more reviewers", team->studies[2]}};
     evd_prose_shares(builder, start, shares, COUNT(shares));
-    if (team->reviewers.count > 1)
+    /* That one pair did all the work goes without saying. methods.txt, which has no unit, has always said it. */
+    bool is_obvious = team->reviewers.count == 2 && team->studies[0] == 0 && evd_builder_unit(builder)->one != NULL;
+    if (team->reviewers.count > 1 && !is_obvious)
         evd_builder_print(builder, "In all, %zu reviewers took part. ", team->reviewers.count);
 }
 

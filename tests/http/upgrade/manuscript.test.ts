@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { Extraction } from '../support/extraction.js';
 import { expectFlow, importCsv } from '../support/flow.js';
 import { approve } from '../support/gold.js';
+import { manuscriptOf, textOf } from '../support/manuscript.js';
 import { cells, exported } from '../support/results.js';
 import { body } from '../support/screening.js';
 import { since, testUpgrade, upgrade, verified } from '../support/upgrade.js';
@@ -34,6 +35,10 @@ testUpgrade(
       await file(`methods.txt?previous=${report.id}`),
       /carried over from the earlier version of the review \(n = 2\)/,
     );
+    const manuscript = await manuscriptOf(review);
+    assert.match(textOf(manuscript, 'flow'), /3 reports assessed for eligibility, 1 was excluded.*included 2 studies/);
+    assert.match(textOf(manuscript, 'characteristics'), /\n0 n\.d\. \[1\] \| 100 \|/);
+    assert.match(textOf(manuscript, 'registration'), /^\[Give the registration/);
     const checks = () => body(review.admin.get(`${review.path}/checks`)),
       { findings } = await checks();
     assert.deepEqual(

@@ -196,10 +196,11 @@ START_TEST(one_reviewer_is_never_called_two) {
     start();
     review.steps[0].team = review.steps[1].team = review.form.team = alone;
     expect("two reviewers", false);
-    expect("reviewers took part", false);
     expect("Titles and abstracts were screened by one reviewer (10 records).\n", true);
     expect("Full texts were assessed by one reviewer (10 records).\n", true);
     adds("was filled in for each study by one reviewer (10 studies).\n");
+    review.steps[1].team.studies[0] = 1;
+    adds("In all, 2 reviewers took part.");
     review.steps[1].team.studies[2] = 1;
     adds("assessed by two reviewers (10 records) and by three or more reviewers (1 record).");
     review.steps[1].team = (struct evd_methods_team){0};
