@@ -319,6 +319,20 @@ static void attach(void) {
     ask_for(&evd_command_delete_file, ids, house.admin, 910004, NULL);
 }
 
+static void write_protocol(struct evd_ids ids) {
+    char version[EVD_UUID_TEXT_BYTES + 1];
+    ask_for(&evd_command_set_protocol, ids, house.admin, 932001,
+            "{\"baseVersion\":0,\"statements\":{\"question\":\"A\"}}");
+    ask_for(&evd_command_set_protocol, ids, house.admin, 932002,
+            "{\"baseVersion\":1,\"statements\":{\"question\":\"B\"}}");
+    ask_for(&evd_command_describe_search, ids, house.admin, 932003, "{\"baseVersion\":0,\"source\":\"Embase\"}");
+    evd_uuid_format(evd_form_version_id(ids.project, ids.form, 1), version);
+    char *body = json_of("{'amendmentId':'%s','baseVersion':0,'reason':'Why'}", version);
+    ask_for(&evd_command_explain_amendment, ids, house.admin, 932004, body);
+    free(body);
+    view(&evd_command_get_protocol, ids, house.admin);
+}
+
 static void analyse(void) {
     char form[EVD_UUID_TEXT_BYTES + 1];
     struct evd_ids ids = {.project = create(&evd_command_create_project, evd_uuid_nil(), 930001, "{\"name\":\"A\"}")};
