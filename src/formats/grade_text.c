@@ -41,12 +41,16 @@ struct evd_grade_phrase evd_grade_pooled(const struct evd_grade_format *format, 
         range(evd_meta_value_text(meta, shown.lower), evd_meta_value_text(meta, shown.upper), format->arena)};
 }
 
-/* A risk is counted per so many people. A mean has the decimals of its analysis, or two on a stated scale. */
+/* Those of the analysis. On a stated scale two, or as many as its interval needs. */
+static int decimals_of_means(const struct evd_grade_format *format) {
+    const struct evd_meta_shown *difference = &format->evidence->effects[0].absolute.difference;
+    double width = difference->upper - difference->lower;
+    if (format->meta.measure == EVD_META_MD || !(width > 0)) return format->meta.decimals;
+    return (int)fmax(2, 1 - floor(log10(width)));
+}
+
 static const char *amount(const struct evd_grade_format *format, int per, double number) {
-    if (per == 0) {
-        int decimals = format->meta.measure == EVD_META_MD ? format->meta.decimals : 2;
-        return evd_meta_fixed(number, decimals, format->arena);
-    }
+    if (per == 0) return evd_meta_fixed(number, decimals_of_means(format), format->arena);
     return number > 1e-12 && evd_round(number * per, 0) == 0 ? "under 1" : evd_grade_count(number * per, format->arena);
 }
 

@@ -3,8 +3,10 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { pooled } from './support/analyses.js';
+import { archive } from './support/archive.js';
 import type { Caller, Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
+import { deleteProject, dump, load } from './support/dump.js';
 import { deaths, gradedReview, judgement, seen, summaryOf, type Row } from './support/grade.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { add } from './support/outcome-form.js';
@@ -44,6 +46,13 @@ const findings = async (review: Review): Promise<Schemas['ReviewFinding'][]> =>
     ['outdatedRating', 'rowWithoutResult'].includes(kind),
   );
 
+/** The manuscript's two sections on certainty, as plain text. */
+async function certaintyText(review: Review): Promise<string> {
+  const { sections }: Schemas['Manuscript'] = await body(review.admin.get(`${review.path}/exports/manuscript.json`));
+  const texts = JSON.stringify(sections.filter(({ id }) => id.startsWith('certainty'))).matchAll(/"text":"(.*?)"/g);
+  return [...texts].map(([, text]) => text).join('');
+}
+
 test('a proposed table is rated and confirmed, and a new trial outdates its rating until somebody confirms it', async () => {
   const review = await gradedReview(daemon);
   const second = await review.member('reconciler');
@@ -80,11 +89,18 @@ test('a proposed table is rated and confirmed, and a new trial outdates its rati
   assert.match((await summaryOf(review)).methods.join(' '), /and a second author confirmed it/);
   assert.deepEqual(await findings(review), []);
 
+  assert.match(
+    await certaintyText(review),
+    /We used GRADE.*certainty was moderate\. Drug probably reduces.*\[Rate the certainty for pain.*105 fewer per 1,000.*not blinded\./,
+  );
+
   const earlier = await row();
   await add(review, [deaths(50, 30)]);
   const outdated = await row();
   assert.deepEqual([outdated.certaintyText, outdated.statement], ['Moderate (outdated)', undefined]);
   assert.doesNotMatch((await summaryOf(review)).methods.join(' '), /GRADE/);
+  assert.match(await certaintyText(review), /\[The rating for death at 12 weeks is outdated.*Moderate \(outdated\)/);
+  assert.doesNotMatch(await certaintyText(review), /probably reduces|not blinded/);
   assert.equal(await refusal(rate(earlier)), 'StaleBase result');
   assert.equal(await refusal(confirm(second, earlier)), 'StaleBase result');
   const [finding] = await findings(review);
@@ -102,6 +118,13 @@ test('a proposed table is rated and confirmed, and a new trial outdates its rati
   assert.match(statement!, /^Drug probably makes no clear difference/);
   assert.deepEqual(await findings(review), []);
   await verified(review);
+
+  const kept = await table();
+  assert.ok((await archive(review)).cells('analyses.csv', 'kind').includes('grade_table'));
+  const dumped = dump(review);
+  deleteProject(review);
+  load(daemon, dumped, 0, '--keep-members');
+  assert.deepEqual(await table(), kept);
 });
 
 test('a row outlives its analysis, and keeps its rating through edits that change no result', async () => {

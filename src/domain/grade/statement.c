@@ -27,10 +27,12 @@ struct verb {
     const char *stem, *object; /* "make", " little or no difference to" */
 };
 
-/* The sign of an SMD, of a change or on a turned scale says nothing about the outcome's name. Only benefit does. */
+/* On such scales a higher score need not mean more of the outcome, as with pain on the SF-36. Only benefit is known. */
 static bool needs_direction(const struct evd_evidence *evidence) {
     if (evd_meta_measure_info(evidence->measure)->kind != EVD_META_MEANS) return false;
-    bool is_needed = evidence->measure == EVD_META_SMD;
+    int better = evidence->pooling->better, defined = evidence->pooling->view.analysis->definition->better.value;
+    bool is_needed =
+        evidence->measure == EVD_META_SMD || better == EVD_BENEFIT_HIGHER || (defined != 0 && defined != better);
     for (size_t i = 0; i < evidence->row_count; i++)
         is_needed |= evidence->rows[i].row->data.is_change || evidence->rows[i].row->data.is_reversed;
     return is_needed;

@@ -21,6 +21,9 @@ bool evd_grade_set_is_whole(const struct evd_grade_set *set) {
     for (size_t i = 0; i < set->tables.count; i++) {
         const struct evd_grade_table *table = &set->tables.items[i];
         if (table->definition == NULL) return false;
+        for (size_t at = 0; at < table->definition->rows.count; at++)
+            if (table->definition->rows.items[at].study_count < 0 || table->definition->rows.items[at].participants < 0)
+                return false;
         for (size_t at = 0; at < table->ratings.count; at++)
             if (!is_whole_rating(&table->ratings.items[at])) return false;
     }

@@ -131,7 +131,9 @@ END_TEST
 static const char *methods_of(const char *letters, struct evd_grade_effect *effect, struct evd_grade_row stored) {
     enum { MOST = 4 };
     struct evd_grade_row definitions[MOST] = {stored};
-    struct evd_grade_row_view rows[MOST] = {{.effects = {effect, effect != NULL}}};
+    struct evd_grade_row_view rows[MOST] = {
+        {.effects = {effect, effect != NULL},
+         .measure = evd_text_from(evd_meta_measure_info(stored.scale == NULL ? EVD_META_MD : EVD_META_SMD)->name)}};
     struct evd_grade_judgement judgements[MOST] = {0};
     struct evd_grade_rating ratings[MOST] = {0};
     struct evd_grade_table_view table = {.rows = {rows, strlen(letters)},
@@ -178,8 +180,12 @@ START_TEST(each_sentence_of_the_methods_needs_a_current_rating_that_makes_it_tru
 }
 END_TEST
 
-START_TEST(the_methods_say_which_risk_was_assumed) {
+START_TEST(the_methods_say_what_was_assumed) {
     struct evd_grade_effect effect = {.per = 1000, .comparator = TEXT("300")};
+    struct evd_grade_effect of_means = {.per = 0};
+    ck_assert_str_eq(methods_of("-", &of_means, (struct evd_grade_row){0}), "");
+    ck_assert_ptr_nonnull(
+        strstr(methods_of("-", &of_means, (struct evd_grade_row){.scale = &scale}), "on a familiar scale"));
     ck_assert_str_eq(methods_of("-", NULL, (struct evd_grade_row){0}), "");
     ck_assert_str_eq(methods_of("-", &effect, (struct evd_grade_row){0}),
                      "For absolute effects, we applied the pooled effect to the median risk of the control arms. ");
@@ -191,5 +197,4 @@ END_TEST
 
 EVD_TEST_MAIN("formats: the summary of findings", each_measure_has_its_absolute_effect_or_says_why_not,
               a_median_risk_of_zero_gives_no_absolute_effect,
-              each_sentence_of_the_methods_needs_a_current_rating_that_makes_it_true,
-              the_methods_say_which_risk_was_assumed)
+              each_sentence_of_the_methods_needs_a_current_rating_that_makes_it_true, the_methods_say_what_was_assumed)

@@ -35,6 +35,8 @@ static inline struct evd_pooling *pooling_of(enum evd_meta_measure measure, cons
         rows[i].data = data[i];
         rows[i].study_id.bytes[0] = (uint8_t)(continues ? i : i + 1);
     }
+    pooling->view.analysis = EVD_NEW(arena, struct evd_analysis);
+    pooling->view.analysis->definition = EVD_NEW(arena, struct evd_analysis_definition);
     pooling->view.intervention = EVD_TEXT("Exercise");
     pooling->view.rows.items = EVD_NEW_ARRAY(arena, struct evd_analysis_row, count);
     pooling->view.rows.count = count;

@@ -137,6 +137,7 @@ START_TEST(the_sentence_is_true_to_direction_size_and_certainty) {
          "",
          "Exercise may make no clear difference to pain: the confidence interval includes effects in both directions."},
         {EVD_META_HR, HIGH, 0, false, {0.7, 0.6, 0.8}, "500", "Exercise reduces the hazard for pain."},
+        {EVD_META_MD, HIGH, EVD_BENEFIT_HIGHER, false, {6, 4, 8}, "", "Exercise improves pain."},
         {EVD_META_MD, HIGH, 0, false, {-6, -8, -4}, "5", "Exercise reduces pain."},
         {EVD_META_MD,
          MODERATE,

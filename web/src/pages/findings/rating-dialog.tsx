@@ -65,7 +65,7 @@ export function RatingDialog({ table, row: latest, onClose }: Props) {
     <Dialog title={`Certainty: ${row.outcome}`} onClose={onClose}>
       <p>{row.result?.text ?? row.problem ?? 'There are no studies to rate.'}</p>
       {row.change && <Note tone="warn">This rating is outdated. {row.change}</Note>}
-      {!opened && row.rating && <p>The stored rating is: {row.certaintyText}.</p>}
+      {unsent && row.rating && <p>The saved rating is {row.certaintyText}. Saving yours replaces it.</p>}
       {row.result && (
         <Form
           submit={row.state === 'outdated' && !unsent ? 'Confirm it for this result' : 'Save the rating'}
