@@ -2,7 +2,7 @@
 import type { Schemas } from '@evidenced/client';
 import { ROW_NAME } from '../../web/src/rules/outcome-table';
 import { methodsOf, PRINTED, standardError } from './papers';
-import { ARMS, MISREAD, TIME, type Arm, type Trial } from './studies';
+import { ARMS, MISREAD, reportsExacerbations, TIME, type Arm, type Trial } from './studies';
 import type { Paper } from './typesetter';
 
 export const OUTCOMES = [
@@ -65,6 +65,7 @@ export function answersOf(trial: Trial, paper: Paper, hasNumbers: boolean): Sche
   );
   const armIds = ARMS.map((name, at) => addInstance([], 'arm', name, [['control', at === 1]])[0]!.element!);
   for (const { id, label, outcome } of OUTCOMES) {
+    if (id === 'exacerbations' && !reportsExacerbations(trial)) continue;
     const reported = addInstance([], 'outcome', label, [['listed', id], ['format', outcome.type], ...bias(trial)]);
     const time = addInstance(reported, 'time', TIME);
     if (!hasNumbers) continue;
@@ -73,7 +74,6 @@ export function answersOf(trial: Trial, paper: Paper, hasNumbers: boolean): Sche
     );
   }
   if (!hasNumbers)
-    answers[0]!.notes =
-      'Only the two tables below are left. Click a cell, select its numbers in the PDF, and press Enter.';
+    answers[0]!.notes = 'Only the table below is left. Click a cell, select its numbers in the PDF, and press Enter.';
   return answers;
 }

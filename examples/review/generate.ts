@@ -16,7 +16,7 @@ import {
   type Reference,
 } from './studies';
 import type { Paper } from './typesetter';
-import { commands } from './work';
+import { commands, FINDINGS, type Command } from './work';
 
 const PROJECT = newReview({
   name: 'Self-management for adults with asthma (fictional example)',
@@ -46,14 +46,25 @@ function writeSearch(name: string, studies: Reference[]): void {
   writeTsv(name, [[...fields, 'journal', 'pdfRelativePath'], ...rows]);
 }
 
+/** A dash stands for an empty cell, which the shell would skip. */
+const writeCommands = (name: string, list: Command[]): void =>
+  writeTsv(
+    name,
+    list.map(({ member, path, body, finds }) => [
+      member,
+      path,
+      body ? JSON.stringify(body) : '-',
+      finds?.name ?? '-',
+      finds?.before ?? '',
+    ]),
+  );
+
 mkdirSync(`${process.argv[2]}/papers`, { recursive: true });
 process.chdir(process.argv[2]!);
 for (const [study, { bytes }] of papers) writeFileSync(`papers/${fileName(study)}`, bytes);
 // The searches overlap, as real ones do.
 writeSearch('search-1.tsv', [...TRIALS.slice(0, 9), ...EXCLUDED_REPORTS, ...EXCLUDED_ABSTRACTS.slice(0, 8), DISPUTED]);
 writeSearch('search-2.tsv', [...TRIALS.slice(4), ...EXCLUDED_ABSTRACTS.slice(6), ...UNSCREENED, LIKELY_DUPLICATE]);
-writeTsv(
-  'commands.tsv',
-  commands(papers).map(({ member, path, body }) => [member, path, JSON.stringify(body)]),
-);
+writeCommands('commands.tsv', commands(papers));
+writeCommands('findings.tsv', FINDINGS);
 writeFileSync('project.json', JSON.stringify(PROJECT));

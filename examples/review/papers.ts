@@ -3,6 +3,7 @@ import {
   ARMS,
   JOURNAL,
   MISREAD,
+  reportsExacerbations,
   TIME,
   type Arm,
   type Flaw,
@@ -58,7 +59,8 @@ function section(page: Typesetter, heading: string, text: string): void {
   page.paragraph(text);
 }
 
-function table(page: Typesetter, { arms }: Trial): void {
+function table(page: Typesetter, trial: Trial): void {
+  const { arms } = trial;
   const columns = [PAGE.margin, 250, 355];
   const rule = () => page.rule(PAGE.margin, (page.y += 6), PAGE.width - PAGE.margin, page.y);
   function row(...cells: string[]): void {
@@ -71,7 +73,7 @@ function table(page: Typesetter, { arms }: Trial): void {
   row('', ...arms.map(PRINTED.size));
   rule();
   row('Asthma control (ACQ), mean (SD)', ...arms.map(PRINTED.meanSd));
-  row('Exacerbations, n/N', ...arms.map(PRINTED.events));
+  if (reportsExacerbations(trial)) row('Exacerbations, n/N', ...arms.map(PRINTED.events));
   rule();
 }
 
@@ -103,7 +105,8 @@ export async function trialPaper(trial: Trial): Promise<Paper> {
     page,
     'Results',
     `The mean score on the Asthma Control Questionnaire (ACQ; lower is better) was ${treated} with self-management ` +
-      `and ${control} with usual care. Table 1 also counts the participants who had an exacerbation.`,
+      `and ${control} with usual care.` +
+      (reportsExacerbations(trial) ? ' Table 1 also counts the participants who had an exacerbation.' : ''),
   );
   table(page, trial);
   figure(page, trial);

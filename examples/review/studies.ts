@@ -81,7 +81,7 @@ export const TRIALS: Trial[] = RESULTS.map(([programme, treated, control, flaw],
     at,
     `${programme} for adults with asthma: a randomised trial`,
     `We randomised adults with asthma, from ${pick(SETTINGS, at)}, to ${programme.toLowerCase()} or usual care. ` +
-      `After ${TIME}, we compared asthma control and exacerbations in ${treated[0] + control[0]} participants.`,
+      `After ${TIME}, we compared the outcomes of ${treated[0] + control[0]} participants.`,
   ),
   programme,
   setting: pick(SETTINGS, at),
@@ -93,6 +93,8 @@ export const TRIALS: Trial[] = RESULTS.map(([programme, treated, control, flaw],
 export const MISREAD = TRIALS[4]!;
 /** The visitor has yet to extract its numbers. */
 export const UNFINISHED = TRIALS[11]!;
+/** So the visitor's work does not outdate the rating of that outcome. */
+export const reportsExacerbations = (trial: Trial): boolean => trial !== UNFINISHED;
 
 const ineligible = (
   first: number,

@@ -1,6 +1,8 @@
-// The commands of Ada and Ben so far. evidenced-local replaces each <<name>> with the id of that study, stage or form.
+// The commands of Ada and Ben so far. evidenced-local replaces each <<name>> with the id of that study, stage or form,
+// or with one that it found in an earlier response.
 import type { Schemas } from '@evidenced/client';
 import { answersOf, OUTCOMES } from './answers';
+import { AMENDED, JUDGEMENT, SEARCHES, STATEMENTS } from './protocol';
 import {
   ARMS,
   DISPUTED,
@@ -19,8 +21,8 @@ import {
 import type { Paper } from './typesetter';
 
 type Member = 'ada' | 'ben';
-/** A POST below the project's path. */
-export type Command = { member: Member; path: string; body: object };
+/** A request below the project's path: a POST if it has a body. `finds` names the last id that precedes a pattern. */
+export type Command = { member: Member; path: string; body?: object; finds?: { name: string; before: string } };
 type Vote = Omit<Schemas['DecideRequest'], 'profileVersion'>;
 
 const BOTH: Member[] = ['ada', 'ben'];
@@ -62,7 +64,7 @@ const SORTING: Schemas['ArmSortingInput'] = {
   arms: INTERVENTIONS.map((interventionId, at) => ({ interventionId, arm: ARMS[at]! })),
 };
 
-const ANALYSES = OUTCOMES.map(({ label, outcome }, at): Command => {
+const ANALYSES = OUTCOMES.map(({ id, label, outcome }, at): Command => {
   const body: Schemas['CreateAnalysisRequest'] = {
     sorting: at === 0 ? SORTING : undefined,
     definition: {
@@ -78,10 +80,59 @@ const ANALYSES = OUTCOMES.map(({ label, outcome }, at): Command => {
       better: outcome.direction,
     },
   };
-  return { member: 'ada', path: 'analyses', body };
+  return { member: 'ada', path: 'analyses', body, finds: { name: id, before: '' } };
 });
 
+const post = (path: string, body: object): Command => ({ member: 'ada', path, body });
+const find = (path: string, name: string, before: string): Command => ({
+  member: 'ada',
+  path,
+  finds: { name, before },
+});
+
+const PROTOCOL = [
+  post('protocol', { baseVersion: 0, statements: STATEMENTS }),
+  ...Object.entries(SEARCHES).flatMap(([source, details]) => [
+    find('protocol', source, `[^{}]*"source":"${source}"`),
+    post('protocol/searches', { searchId: `<<${source}>>`, baseVersion: 0, details }),
+  ]),
+];
+
+const AMENDMENT = [
+  post('protocol', { baseVersion: 1, statements: AMENDED.statements }),
+  find('protocol', 'amendment', ',"kind":"question"'),
+  post('protocol/reasons', { amendmentId: '<<amendment>>', baseVersion: 0, reason: AMENDED.reason }),
+];
+
+const TABLE: Schemas['GradeDefinitionInput'] = {
+  interventionId: INTERVENTIONS[0],
+  comparatorId: INTERVENTIONS[1],
+  rows: OUTCOMES.map(({ id, label, outcome }) => ({
+    id,
+    outcome: label,
+    followUp: TIME,
+    analysisId: `<<${id}>>`,
+    ...(outcome.type === 'events' ? { importantPer1000: '30' } : { importantDifference: '0.5' }),
+  })),
+};
+
+/** For when the answers are final. The rated row is the last, and so is its result in the response. */
+export const FINDINGS: Command[] = [
+  { ...post('grade-tables', { definition: TABLE }), finds: { name: 'table', before: '' } },
+  find('summary-of-findings', 'result', ',"text"'),
+  post('grade-tables/<<table>>/rate', {
+    rowId: 'exacerbations',
+    baseVersion: 0,
+    resultId: '<<result>>',
+    judgement: JUDGEMENT,
+  }),
+];
+
 export const commands = (papers: Map<Reference, Paper>): Command[] => [
+  // Otherwise the methods could not say that Ada, an administrator, worked independently.
+  post('blinding', { blinding: 'strict' }),
+  ...PROTOCOL,
+  ...ANALYSES,
   ...[...TRIALS, ...EXCLUDED_REPORTS].flatMap((study) => votes(BOTH, ABSTRACTS, study, INCLUDE)),
   ...[...EXCLUDED_ABSTRACTS, LIKELY_DUPLICATE].flatMap((study) => votes(BOTH, ABSTRACTS, study, exclude(study))),
   ...[...UNSCREENED, DISPUTED].flatMap((study) => votes(['ben'], ABSTRACTS, study, exclude(study))),
@@ -89,5 +140,5 @@ export const commands = (papers: Map<Reference, Paper>): Command[] => [
   ...EXCLUDED_REPORTS.flatMap((study) => votes(BOTH, FULL_TEXTS, study, exclude(study, papers.get(study)))),
   ...TRIALS.flatMap((trial) => votes(BOTH, FULL_TEXTS, trial, INCLUDE)),
   ...TRIALS.flatMap((trial) => BOTH.map((member) => extraction(member, trial, papers.get(trial)!))),
-  ...ANALYSES,
+  ...AMENDMENT,
 ];

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
+import { itemsWith } from '../http/support/manuscript.js';
 import {
   audit,
   boxOf,
@@ -46,6 +47,9 @@ async function withExample(page: Page, directory: string, use: (commands: string
     await exited;
   }
 }
+
+const run = (commands: string) =>
+  JSON.parse(execFileSync('sh', ['-c', commands], { encoding: 'utf8', env: { ...process.env, no_proxy: '*' } }));
 
 /** Takes the overview's first open step, which must have this button. */
 async function follow(page: Page, button: string) {
@@ -89,13 +93,12 @@ async function screen(page: Page) {
 
 async function extract(page: Page) {
   await follow(page, 'Finish your form');
-  for (const [row, mean, n, events] of [
-    [TREATED, '1.24 (0.86)', '(n = 68)', '12/68'],
-    [CONTROL, '1.58 (0.93)', '(n = 70)', '20/70'],
+  for (const [row, mean, n] of [
+    [TREATED, '1.24 (0.86)', '(n = 68)'],
+    [CONTROL, '1.58 (0.93)', '(n = 70)'],
   ]) {
     await fill(page, `Asthma control, ${row}: Mean`, mean!);
     await fill(page, `Asthma control, ${row}: n`, n!);
-    await fill(page, `Exacerbations, ${row}: Events`, events!);
   }
   await click(page, 'Complete');
   await sees(page, 'Nothing to review');
@@ -121,17 +124,36 @@ async function correct(page: Page) {
   await sees(page, 'The checks found nothing to settle');
 }
 
-test('the example shows a passage after four clicks, and its overview leads to clean checks', { skip }, async (t) => {
+/** Rates the outcome that is left, and downloads the Word file with two more clicks. */
+async function publish(page: Page, commands: string) {
+  await visit(page, 'Overview');
+  await sees(card(page, 'Findings'), '1 of 2 outcomes rated');
+  await click(page, 'Rate the certainty');
+  await page.getByRole('button', { name: /^Rate Asthma control/ }).click();
+  await page.getByRole('combobox', { name: 'Study design' }).selectOption('randomised');
+  for (const domain of ['Risk of bias', 'Inconsistency', 'Indirectness', 'Imprecision', 'Publication bias'])
+    await question(page, domain).getByRole('radio').first().check();
+  await click(page, 'Save the rating');
+  await click(page, 'Go to the manuscript');
+  await Promise.all([page.waitForEvent('download'), click(page, 'Download Word')]);
+  const manuscript = run(commands.replace('studies?limit=2', 'exports/manuscript.json'));
+  // Of PRISMA's 27 items, the other four are the authors' to write.
+  assert.deepEqual([itemsWith(manuscript, 'filled').length, itemsWith(manuscript, 'authors').length], [23, 4]);
+  await visit(page, 'Protocol');
+  await sees(card(page, 'Amendments'), 'a leaflet is part of usual care');
+  await audit(page, 'example-protocol');
+  await visit(page, 'Overview');
+  await sees(card(page, 'Findings'), 'Done');
+  await audit(page, 'example-finished');
+}
+
+test('the example shows a passage after four clicks, and its overview leads to a Word file', { skip }, async (t) => {
   const directory = mkdtempSync(join(tmpdir(), 'evidenced local ')),
     browser = await launch(),
     page = await newProfile(browser);
   t.after(() => browser.close().then(() => rmSync(directory, { recursive: true })));
   await withExample(page, directory, async (commands) => {
-    assert.equal(
-      JSON.parse(execFileSync('sh', ['-c', commands], { encoding: 'utf8', env: { ...process.env, no_proxy: '*' } }))
-        .items.length,
-      2,
-    );
+    assert.equal(run(commands).items.length, 2);
     await sees(page, '5 findings to settle');
     await audit(page, 'example');
     await click(page, 'See the forest plot');
@@ -146,13 +168,14 @@ test('the example shows a passage after four clicks, and its overview leads to c
     await extract(page);
     await correct(page);
   });
-  await withExample(page, directory, async () => {
+  await withExample(page, directory, async (commands) => {
     await sees(page, 'Nothing is waiting, and the checks are clean.');
     await click(page, 'See the forest plot');
     // metafor's results for the papers' tables.
     await sees(page, '−0.30 (95% CI −0.38 to −0.22), 12 studies');
     await page.getByRole('link', { name: 'Exacerbations at 6 months' }).click();
-    await sees(page, '0.70 (95% CI 0.60 to 0.81), 12 studies');
+    await sees(page, '0.70 (95% CI 0.60 to 0.82), 11 studies');
+    await publish(page, commands);
   });
   assert.deepEqual(faults, []);
 });
