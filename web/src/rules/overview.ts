@@ -1,6 +1,6 @@
 // The overview's steps in a reviewer's words, and the one button of each.
 import type { Schemas } from '@evidenced/client';
-import { count } from './format';
+import { count, dateTime } from './format';
 
 export type Step = Schemas['OverviewStep'];
 type Kind = Schemas['WaitingKind'];
@@ -166,3 +166,58 @@ export function openAround(stage: Schemas['StageView'], stages: Schemas['StageVi
     (kind === 'screening' && [...chain].some(({ id }) => id === stageId));
   return steps.filter((step) => matters(step) && (step.waiting.length > 0 || step.partial));
 }
+
+/** A row of the overview for work that nobody has to do, or that was done elsewhere. */
+export type PlainStep = { title: string; progress?: string; text: string; isDone?: boolean; action?: Action };
+
+export function protocolStep({ question }: Schemas['ProtocolStatements'], mayEdit: boolean): PlainStep {
+  return {
+    title: 'Protocol',
+    text: question ? 'The question is stated' : 'Optional: the question and the registration',
+    isDone: Boolean(question),
+    action: { label: question || !mayEdit ? 'See the protocol' : 'Write the protocol', path: 'protocol' },
+  };
+}
+
+/** Stands for all steps that are `asImported`. */
+export function importedStep(origin: Schemas['ProjectOrigin'], mayImport: boolean): PlainStep {
+  const { fileName, importedAt, included, excluded, awaiting, ongoing } = origin;
+  const others = Object.entries({ excluded, 'awaiting assessment': awaiting, ongoing }).filter(([, n]) => n > 0);
+  return {
+    title: 'Imported review',
+    progress: [
+      `${studies(included)} included`,
+      ...others.map(([status, n]) => `${n.toLocaleString('en')} ${status}`),
+    ].join(', '),
+    text: `From ${fileName || 'a file'}, ${dateTime(importedAt)}. Nothing was screened here.`,
+    isDone: true,
+    action: mayImport ? { label: 'Import a new search', path: 'import' } : undefined,
+  };
+}
+
+/** Only the checks know whether a rating is outdated, so it is done only while they are clean. */
+export function findingsStep(tables: Schemas['GradeTable'][], areChecksClean: boolean): PlainStep {
+  const rows = tables.flatMap(({ definition, ratings }) =>
+    definition.rows.map(({ id }) => ratings.some(({ rowId }) => rowId === id)),
+  );
+  const rated = rows.filter(Boolean).length;
+  const isRated = rated > 0 && rated === rows.length;
+  const isDone = isRated && areChecksClean;
+  return {
+    title: 'Findings',
+    progress: rows.length > 0 ? `${rated} of ${count(rows.length, 'outcome')} rated` : '',
+    text: isDone
+      ? 'Done'
+      : isRated
+        ? 'Earlier steps may change this'
+        : 'Optional: the certainty of the evidence (GRADE)',
+    isDone,
+    action: { label: rated < rows.length ? 'Rate the certainty' : 'See the findings', path: 'findings' },
+  };
+}
+
+export const MANUSCRIPT_STEP: PlainStep = {
+  title: 'Manuscript',
+  text: 'Optional: the methods and results, as a Word file',
+  action: { label: 'See the manuscript', path: 'manuscript' },
+};

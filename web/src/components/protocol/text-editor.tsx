@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useProject } from '../../api/context';
-import { problemOf } from '../../api/project-api';
+import { explainStale } from '../../api/project-api';
 import {
   edited,
   isContested,
@@ -29,13 +29,6 @@ type Props = {
   children?: ComponentChildren;
   actions?: ComponentChildren;
 };
-
-function explainStale(error: unknown): never {
-  if (!problemOf(error, 'StaleBase')) throw error;
-  throw new Error('Not saved, because somebody else saved first. Your text is kept. Check it, and save again.', {
-    cause: error,
-  });
-}
 
 /** Texts that an administrator can edit. What was typed stays until it is saved or cancelled. */
 export function TextEditor({ name, fields, stored, editLabel, onSave, children, actions }: Props) {

@@ -6,7 +6,7 @@ import { useLoad } from '../../ui/hooks';
 
 /** Corrects the source of a finished import. */
 export function ImportSource({ operation }: { operation: string }) {
-  const { api } = useProject();
+  const { api, link } = useProject();
   const read = useLoad(() => api.get('/imports/{operation}/source', { operation }));
   const save = (data: FormData, baseVersion: number) =>
     api.post('/imports/{operation}/source', { operation }, { ...sourceOf(data), baseVersion }).then(read.reload);
@@ -18,6 +18,10 @@ export function ImportSource({ operation }: { operation: string }) {
           <Form submit="Save the source" onSubmit={(data) => save(data, version)}>
             <SourceFields source={source} sourceType={sourceType} />
           </Form>
+          <p>
+            The date and strategy of its search are <a href={`${link('protocol')}?section=searches`}>in the protocol</a>
+            .
+          </p>
         </details>
       )}
     </Loaded>

@@ -17,6 +17,7 @@ import { useAction } from '../../ui/hooks';
 import { Badge, Card, ErrorNote, Note, Page, PagedList, Table, Totals } from '../../ui/layout';
 import { useUnsent } from '../../ui/unsent';
 import { MissingFiles, type ExpectedFile } from './missing-files';
+import { SearchFields, useSearchDetails } from './search-fields';
 import { UploadResult } from './upload-result';
 
 export type UploadProps = {
@@ -28,7 +29,8 @@ export type UploadProps = {
   Report: FunctionComponent<{ operation: OperationView }>;
   /** Called after a file was applied or undone. */
   onChanged?: () => void;
-  onApplied?: (operations: OperationView[]) => void;
+  /** `files` is parallel to `operations`. */
+  onApplied?: (operations: OperationView[], files: File[]) => unknown;
   /** Several files are sent one after another, and one that fails does not stop the others. */
   fileCount?: number;
   undoQuestion?: string;
@@ -113,15 +115,18 @@ export function Upload({
     const files = ready.map(expectedFileOf);
     const earlier = (expected ?? []).filter(({ name }) => !files.some((file) => file.name === name));
     if (kind === 'import') setExpected([...earlier, ...files]);
-    const applied: OperationView[] = [];
+    const applied: Required<Pick<Entry, 'operation' | 'file'>>[] = [];
     for (const entry of ready) {
       const operation = await sendEntry(entry, entries.indexOf(entry), checked!);
-      if (operation) applied.push(operation);
+      if (operation) applied.push({ operation, file: entry.file! });
     }
     if (applied.length === ready.length) setExpected(earlier.length > 0 ? earlier : undefined);
     if (applied.length === 0) return;
     onChanged?.();
-    onApplied?.(applied);
+    await onApplied?.(
+      applied.map(({ operation }) => operation),
+      applied.map(({ file }) => file),
+    );
   }
 
   async function undo(id: string) {
@@ -288,7 +293,13 @@ export function ImportPage() {
     forget();
   }
   const duplicates = useDuplicateSearch({ linksToPairs: true });
+  const searches = useSearchDetails(names.length > 1);
+  function onApplied(imports: OperationView[], files: File[]) {
+    duplicates.watch(imports.flatMap((each) => each.duplicateSearchId ?? []));
+    return searches.send(imports, files);
+  }
   const send: UploadProps['send'] = (file, data, options) => {
+    searches.check(file.name);
     const { source = file.name, sourceType } = sourceOf(data, data.getAll('file').indexOf(file));
     return api.client.operations
       .importFile(api.project, file, { ...options, ...readingOptions(data), source, sourceType, findDuplicates: true })
@@ -310,7 +321,7 @@ export function ImportPage() {
         Report={ImportReport}
         beforeHistory={duplicates.status}
         fileCount={names.length || 1}
-        onApplied={(imports) => duplicates.watch(imports.flatMap((each) => each.duplicateSearchId ?? []))}
+        onApplied={onApplied}
       >
         <Field
           label="File"
@@ -323,11 +334,13 @@ export function ImportPage() {
             <fieldset key={name}>
               <legend>{name}</legend>
               <SourceFields />
+              <SearchFields file={name} details={searches} />
             </fieldset>
           ))
         ) : (
           <>
             <SourceFields />
+            <SearchFields details={searches} />
             <ReadingOptions reading={reading} />
           </>
         )}

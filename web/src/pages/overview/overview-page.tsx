@@ -1,30 +1,50 @@
 import { useProject } from '../../api/context';
 import { PartnerNote } from '../../components/members/partner-note';
 import { useOverview } from '../../components/overview/use-overview';
-import { stepTitle, type Step } from '../../rules/overview';
+import { findingsStep, importedStep, MANUSCRIPT_STEP, protocolStep, stepTitle, type Step } from '../../rules/overview';
 import { Loaded, Note, Page } from '../../ui/layout';
 import { BlindingNote } from './blinding-note';
 import { InvitePartner } from './invite-partner';
 import { OwnForms } from './own-forms';
+import { PlainRow } from './plain-row';
 import { StepRow } from './step-row';
 import { TeamNotes } from './team-notes';
 import { useHasEffects } from './use-has-effects';
 import { useOwnForms, type OwnForm } from './use-own-forms';
+import { usePlainStepFacts, type PlainStepFacts } from './use-plain-step-facts';
 
-function Steps({ steps, ownForms }: { steps: Step[]; ownForms: OwnForm[] }) {
+type Props = { steps: Step[]; ownForms: OwnForm[]; facts: PlainStepFacts };
+
+function Steps({ steps, ownForms, facts: { statements, origin, tables } }: Props) {
   const { archived, link, hasRole } = useProject();
   const unused = steps.find(({ kind, total }) => kind === 'analyses' && total === 0);
-  const shown = useHasEffects(Boolean(unused)) === false ? steps.filter((step) => step !== unused) : steps;
+  const poolsNothing = useHasEffects(Boolean(unused)) === false && Boolean(unused);
+  const shown = steps.filter((step) => !(origin && step.asImported) && !(poolsNothing && step === unused));
+  const mayExport = hasRole('admin', 'reconciler');
+  const mayEdit = hasRole('admin') && !archived;
   const isFinished = ownForms.length === 0 && steps.some(({ kind, state }) => kind === 'checks' && state === 'done');
+  const rows = [
+    ...(mayEdit || statements.question ? [protocolStep(statements, mayEdit)] : []),
+    ...(origin && steps.some(({ asImported }) => asImported) ? [importedStep(origin, mayEdit)] : []),
+    ...shown,
+    ...(mayExport && (!poolsNothing || tables.length > 0) ? [findingsStep(tables, isFinished)] : []),
+    ...(mayExport ? [MANUSCRIPT_STEP] : []),
+  ];
   return (
     <>
-      {steps.length > 0 && (
+      {rows.length > 0 && (
         <ol class="card steps">
-          {shown.map((step, at) => (
-            <li key={`${step.kind} ${step.stageId}`}>
-              <StepRow step={step} number={at + 1} title={stepTitle(step, steps)} ownForms={ownForms} />
-            </li>
-          ))}
+          {rows.map((step, at) =>
+            'kind' in step ? (
+              <li key={`${step.kind} ${step.stageId}`}>
+                <StepRow step={step} number={at + 1} title={stepTitle(step, steps)} ownForms={ownForms} />
+              </li>
+            ) : (
+              <li key={step.title}>
+                <PlainRow step={step} number={at + 1} />
+              </li>
+            ),
+          )}
         </ol>
       )}
       {isFinished && (
@@ -44,6 +64,7 @@ export function OverviewPage() {
   const { stages, archived, link, hasRole } = useProject();
   const overview = useOverview();
   const ownForms = useOwnForms();
+  const plain = usePlainStepFacts();
   return (
     <Page title="Overview">
       {hasRole('admin') && !archived && <InvitePartner />}
@@ -55,7 +76,13 @@ export function OverviewPage() {
         </Note>
       )}
       <Loaded from={overview}>
-        {({ steps }) => <Loaded from={ownForms}>{(forms) => <Steps steps={steps} ownForms={forms} />}</Loaded>}
+        {({ steps }) => (
+          <Loaded from={ownForms}>
+            {(forms) => (
+              <Loaded from={plain}>{(facts) => <Steps steps={steps} ownForms={forms} facts={facts} />}</Loaded>
+            )}
+          </Loaded>
+        )}
       </Loaded>
     </Page>
   );

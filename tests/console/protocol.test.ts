@@ -1,0 +1,102 @@
+// The Protocol page, and the questions that an import asks for it.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import type { Page } from 'playwright-core';
+import { Caller } from '../http/support/caller.js';
+import { republishProfile } from '../http/support/publishing.js';
+import { Review } from '../http/support/review.js';
+import { body, Screening } from '../http/support/screening.js';
+import { attach, audit, card, click, MARKUP, sees, textbox, visit } from './browser.js';
+import { daemon, open, story } from './stories.js';
+
+const protocolOf = (review: Review) => body(review.admin.get(`${review.path}/protocol`));
+const save = (page: Page, title: string) => click(card(page, title), 'Save');
+
+story('typed text survives a reload and a colleague’s save, and overwrites nothing unseen', async () => {
+  const review = await Review.ready(daemon, 1);
+  const page = await open(review.admin, `/projects/${review.project}`);
+  await click(page, 'Write the protocol');
+  await click(page, 'Add the question');
+  await textbox(page, 'Review question').fill(`Does ${MARKUP} work?`);
+  await textbox(page, 'Population').fill('Adults');
+  await page.reload();
+  assert.equal(await textbox(page, 'Population').inputValue(), 'Adults');
+
+  const statements = { population: 'Children', funding: 'None' };
+  await body(review.admin.post(`${review.path}/protocol`, { baseVersion: 0, statements }));
+  await save(page, 'Question');
+  await sees(page, 'somebody made another change first');
+  await sees(page, 'Meanwhile, this was saved: Children');
+  await save(page, 'Question');
+  await sees(page, 'First choose which “Population” to keep.');
+  await audit(page, 'protocol-contested');
+  await click(page, 'Keep mine');
+  await save(page, 'Question');
+  await sees(page, 'Edit the question');
+  assert.deepEqual((await protocolOf(review)).statements, {
+    question: `Does ${MARKUP} work?`,
+    population: 'Adults',
+    funding: 'None',
+  });
+
+  await click(page, 'Add the registration');
+  await page.getByLabel('Registration number').fill('X1');
+  await page.getByLabel('The review is not registered').check();
+  await save(page, 'Registration');
+  await sees(page, 'but not both');
+  assert.equal(await page.getByLabel('Registration number').inputValue(), 'X1');
+
+  const reviewer = await open(await review.member('reviewer'), `/projects/${review.project}/protocol`);
+  await sees(reviewer, `Does ${MARKUP} work?`);
+  assert.equal(await reviewer.locator('main').getByRole('button').count(), 0);
+});
+
+story('an import asks how the search was run, and an amendment gets its reason', async () => {
+  const review = await Review.ready(daemon, 1);
+  const agreement = { mode: 'dual' } as const;
+  const screening = await Screening.add(review, { agreement, criteria: 'Adults' });
+  await body(screening.decide(await review.member('reviewer'), review.studies[0]!, 'include'));
+  await republishProfile(review, screening.profile, { agreement, criteria: 'Adults\nIn English' });
+  const page = await open(review.admin, `/projects/${review.project}/import`);
+  await page.getByLabel('Search strategy').fill('1 zinc.ti.\n2 cold*.ti.');
+  await page.reload();
+  await attach(page, 'embase.csv', 'title\nZinc for colds\n');
+  await page.getByLabel('Source name').fill('Embase');
+  await page.getByLabel('Date of the search').fill('2020-03-01');
+  await click(page, 'Check the file');
+  await audit(page, 'import-search');
+  const described = page.waitForResponse(/protocol\/searches/);
+  await click(page, 'Import 1 record');
+  await described;
+
+  await visit(page, 'Protocol');
+  await sees(card(page, 'Searches'), '1 March 2020');
+  await sees(card(page, 'Searches'), '2 cold*.ti.');
+  await click(page, 'Add a search that has no file');
+  await page.getByLabel('Source name').fill('ISRCTN');
+  await save(page, 'Searches');
+  await sees(page, 'no file was imported');
+  await sees(card(page, 'Amendments'), 'In English');
+  await click(page, 'Add a reason');
+  await textbox(page, 'Reason').fill('No translator');
+  await save(page, 'Amendments');
+  await sees(page, 'Edit the reason');
+  await audit(page, 'protocol');
+  assert.equal((await protocolOf(review)).amendments[0].reason, 'No translator');
+});
+
+story('the overview of an imported review asks for no screening until an update begins', async () => {
+  const admin = new Caller(daemon, 'evidenced:create-project');
+  const file = { text: readFileSync('tests/fixtures/revman/zinc.rm5'), headers: { 'Content-Type': 'application/xml' } };
+  const { id } = await body(admin.ask('POST', '/v1/project-imports?fileName=zinc.rm5', file));
+  const page = await open(admin, `/projects/${id}`);
+  await sees(card(page, 'Imported review'), 'From zinc.rm5');
+  await sees(card(page, 'Imported review'), /awaiting assessment|ongoing/);
+  assert.doesNotMatch(await page.locator('.steps').innerText(), /to screen|to find|Title and abstract/);
+  await audit(page, 'overview-imported');
+
+  const path = `/v1/projects/${id}`;
+  await body(admin.post(`${path}/studies/batch`, { studies: [{ title: 'A new trial' }] }));
+  await page.reload();
+  await sees(card(page, 'Title and abstract'), '1 study to screen');
+});
