@@ -169,6 +169,8 @@ tags:
     description: Tables of outcomes with absolute effects and GRADE ratings. See docs/api/summary-of-findings.md.
   - name: Tags
     description: Members' private or shared labels on studies. See docs/api/studies.md.
+  - name: Versions
+    description: The review as it was submitted or published, its updates, and what has changed since.
   - name: Outcomes
     description: |-
       ### AlreadyDecided
@@ -29118,7 +29120,8 @@ paths:
             format: uuid
         - name: previous
           in: query
-          description: A frozen report that is the previous version of the review. The flow then counts only the later searches.
+          description: The previous version of the review, after which only later searches are counted. The default is the version
+            that the project updates. The nil UUID means none.
           schema:
             type: string
             format: uuid
@@ -29246,7 +29249,8 @@ paths:
             format: uuid
         - name: previous
           in: query
-          description: A frozen report that is the previous version of the review. The flow then counts only the later searches.
+          description: The previous version of the review, after which only later searches are counted. The default is the version
+            that the project updates. The nil UUID means none.
           schema:
             type: string
             format: uuid
@@ -29353,7 +29357,7 @@ paths:
       summary: Get the PRISMA flow as a table
       description: |-
         The columns and row keys of the PRISMA2020 R package, followed by any non-zero counts that its template lacks.
-        A meta-analysis number that was not entered is `NA` if the other was, or if the project has an analysis. Otherwise it is 0.
+        A number that was neither counted nor entered is `NA`.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -29372,7 +29376,8 @@ paths:
             format: uuid
         - name: previous
           in: query
-          description: A frozen report that is the previous version of the review. The flow then counts only the later searches.
+          description: The previous version of the review, after which only later searches are counted. The default is the version
+            that the project updates. The nil UUID means none.
           schema:
             type: string
             format: uuid
@@ -29488,7 +29493,8 @@ paths:
             format: uuid
         - name: previous
           in: query
-          description: A frozen report that is the previous version of the review. The flow then counts only the later searches.
+          description: The previous version of the review, after which only later searches are counted. The default is the version
+            that the project updates. The nil UUID means none.
           schema:
             type: string
             format: uuid
@@ -29547,6 +29553,8 @@ paths:
               - total_reports
               - total_studies_ma
               - total_reports_ma
+              - dropped_studies
+              - dropped_reports
         - name: part
           in: query
           description: Only the source or reason with this label.
@@ -29649,7 +29657,8 @@ paths:
             format: uuid
         - name: previous
           in: query
-          description: A frozen report that is the previous version of the review. The flow then counts only the later searches.
+          description: The previous version of the review, after which only later searches are counted. The default is the version
+            that the project updates. The nil UUID means none.
           schema:
             type: string
             format: uuid
@@ -30560,6 +30569,1413 @@ paths:
         - Refused
         - SizeLimitExceeded
         - FormVersionNotRenderable
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/versions:
+    post:
+      operationId: saveVersion
+      tags:
+        - Versions
+      summary: Save a version of the review
+      description: |-
+        Stores the flow, the included studies, each analysis with its rows and result, the summary of findings and the manuscript.
+        It includes every command acknowledged before this request, and never changes. It is also a frozen PRISMA report.
+
+        This is a long read. A version holds at most 64 MiB.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - name: screening
+          in: query
+          description: The profile that screens titles and abstracts. The default is the one whose stages require no other.
+          schema:
+            type: string
+            format: uuid
+        - name: eligibility
+          in: query
+          description: The profile that assesses full texts. The default follows the stages' `requiresInclude`.
+          schema:
+            type: string
+            format: uuid
+        - name: previous
+          in: query
+          description: The previous version of the review, after which only later searches are counted. The default is the version
+            that the project updates. The nil UUID means none.
+          schema:
+            type: string
+            format: uuid
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SaveVersionRequest"
+            example:
+              name: First submission
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                id: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: The content is not valid.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: SaveVersion
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+    get:
+      operationId: listVersions
+      tags:
+        - Versions
+      summary: List the versions
+      description: |-
+        Newest first. Every frozen PRISMA report is one.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ReviewVersionPage"
+              example:
+                items:
+                  - id: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                    name: First submission
+                    savedAt: 2026-03-01T09:30:00.120Z
+                    savedBy: 0d9c8b7a-6f5e-4d4c-8b3a-2f1e0d9c8b7a
+                    asOf: 2026-03-01T09:30:00.000Z
+                    recomputed: false
+                    complete: true
+                    studyCount: 12
+                    reportCount: 13
+                    softwareVersion: 0.6.0
+                    digest: e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855
+                    bytes: 412003
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListVersions
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/versions/{version}:
+    get:
+      operationId: getVersion
+      tags:
+        - Versions
+      summary: Get a version
+      description: |-
+        Its name, time and size, without its content.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Version"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ReviewVersion"
+              example:
+                id: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                name: First submission
+                savedAt: 2026-03-01T09:30:00.120Z
+                savedBy: 0d9c8b7a-6f5e-4d4c-8b3a-2f1e0d9c8b7a
+                asOf: 2026-03-01T09:30:00.000Z
+                recomputed: false
+                complete: true
+                studyCount: 12
+                reportCount: 13
+                softwareVersion: 0.6.0
+                digest: e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855
+                bytes: 412003
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetVersion
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/update:
+    get:
+      operationId: getUpdate
+      tags:
+        - Versions
+      summary: Get the version that the project updates
+      description: |-
+        It is the default of every `previous` parameter.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ReviewUpdate"
+              example:
+                version:
+                  id: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                  name: First submission
+                  savedAt: 2026-03-01T09:30:00.120Z
+                  savedBy: 0d9c8b7a-6f5e-4d4c-8b3a-2f1e0d9c8b7a
+                  asOf: 2026-03-01T09:30:00.000Z
+                  recomputed: false
+                  complete: true
+                  studyCount: 12
+                  reportCount: 13
+                  softwareVersion: 0.6.0
+                  digest: e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855
+                  bytes: 412003
+                startedAt: 2027-03-01T09:30:00.000Z
+                startedBy: 0d9c8b7a-6f5e-4d4c-8b3a-2f1e0d9c8b7a
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetUpdate
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+    post:
+      operationId: startUpdate
+      tags:
+        - Versions
+      summary: Start an update
+      description: |-
+        Makes the version the previous one of the flow, the checks and the exports, and reopens every completed stage. It replaces
+        any update that is under way. `Fenced` while a stage is being completed.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/StartUpdateRequest"
+            example:
+              versionId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/UpdateReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                versionId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                reopenedStageIds: []
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `Fenced`: A definition is changing.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/Fenced"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    Fenced: "#/components/schemas/Fenced"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: StartUpdate
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/update/stop:
+    post:
+      operationId: stopUpdate
+      tags:
+        - Versions
+      summary: Stop treating the review as an update
+      description: |-
+        The flow counts all searches together again. Stages stay as they are. A finished update needs no stop: save it as a version.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/UpdateReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                versionId: null
+                reopenedStageIds: []
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Locked`: The study is being updated in bulk.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `CommandDigestMismatch`: The Idempotency-Key was used before.
+            - `ValidationFailed`: The content is not valid.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Locked"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/CommandDigestMismatch"
+                  - $ref: "#/components/schemas/ValidationFailed"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Locked: "#/components/schemas/Locked"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                    ValidationFailed: "#/components/schemas/ValidationFailed"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: StopUpdate
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/update/sources:
+    get:
+      operationId: listSearchedSources
+      tags:
+        - Versions
+      summary: List when each source was last searched
+      description: |-
+        One item for each source of the protocol's searches.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SearchedSources"
+              example:
+                items:
+                  - source: MEDLINE
+                    sourceType: database
+                    lastSearchedOn: 2026-01-15
+                    lastRecordedAt: 2026-01-16T09:30:00.000Z
+                    searchedForUpdate: false
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListSearchedSources
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/versions/{version}/content:
+    get:
+      operationId: getVersionContent
+      tags:
+        - Versions
+      summary: Get all that a version holds
+      description: |-
+        The bytes that were saved, whose SHA-256 is the version's `digest`. For a report that was only frozen, the analyses and the
+        summary of findings are computed from the data of its time, and there is no manuscript.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Version"
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/VersionContent"
+              example:
+                name: First submission
+                asOf: 2026-03-01T09:30:00.000Z
+                softwareVersion: 0.6.0
+                recomputed: true
+                flow:
+                  complete: true
+                  profiles: []
+                  counts: []
+                  studiesDigest: e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855
+                studies:
+                  - id: 8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5
+                    label: Aronson 1948
+                analyses: []
+                findings: []
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetVersionContent
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/versions/{version}/manuscript.md:
+    get:
+      operationId: exportVersionManuscript
+      tags:
+        - Versions
+      summary: Get a version's manuscript as Markdown
+      description: |-
+        The text that was saved. Its figures are in the version's content. A report that was only frozen has none, and gives 404.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Version"
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            text/markdown:
+              schema:
+                type: string
+              example: "# Methods"
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportVersionManuscript
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/versions/{version}/changes:
+    get:
+      operationId: getChanges
+      tags:
+        - Versions
+      summary: List the changes since a version
+      description: |-
+        The studies, numbers, amendments and ratings that differ, and for each analysis the steps from its old result to its new one.
+        This is a long read of both times.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Version"
+        - name: to
+          in: query
+          description: A later version to compare with. The default is the review as it is now.
+          schema:
+            type: string
+            format: uuid
+        - name: screening
+          in: query
+          description: The profile that screens titles and abstracts. The default is the one whose stages require no other.
+          schema:
+            type: string
+            format: uuid
+        - name: eligibility
+          in: query
+          description: The profile that assesses full texts. The default follows the stages' `requiresInclude`.
+          schema:
+            type: string
+            format: uuid
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ReviewChanges"
+              example:
+                from:
+                  id: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                  name: First submission
+                  savedAt: 2026-03-01T09:30:00.120Z
+                  savedBy: 0d9c8b7a-6f5e-4d4c-8b3a-2f1e0d9c8b7a
+                  asOf: 2026-03-01T09:30:00.000Z
+                  recomputed: false
+                  complete: true
+                  studyCount: 12
+                  reportCount: 13
+                  softwareVersion: 0.6.0
+                  digest: e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855
+                  bytes: 412003
+                to: null
+                studiesBefore: 12
+                studiesAfter: 11
+                added: []
+                dropped:
+                  - id: 8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5
+                    label: Aronson 1948
+                    reason: Not randomised
+                merged: []
+                retracted: []
+                corrections: []
+                amendments: []
+                ratings: []
+                analyses: []
+                notes: []
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetChanges
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/versions/{version}/analyses/{analysis}/steps.svg:
+    get:
+      operationId: exportChangeSteps
+      tags:
+        - Versions
+      summary: Draw an analysis's steps since a version
+      description: |-
+        A self-contained SVG with one line for each result. Each step is a `<g data-step="KIND">`.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Version"
+        - $ref: "#/components/parameters/Analysis"
+        - name: to
+          in: query
+          description: A later version to compare with. The default is the review as it is now.
+          schema:
+            type: string
+            format: uuid
+        - name: screening
+          in: query
+          description: The profile that screens titles and abstracts. The default is the one whose stages require no other.
+          schema:
+            type: string
+            format: uuid
+        - name: eligibility
+          in: query
+          description: The profile that assesses full texts. The default follows the stages' `requiresInclude`.
+          schema:
+            type: string
+            format: uuid
+        - name: journal
+          in: query
+          description: |-
+            Lay the figure out for a journal: without its title, in pages of at most 875 by 1,013 pixels, whose text has 8 points
+            at 190 mm. Several pages are nested `svg` elements below each other, each with `data-page` and complete in itself.
+          schema:
+            type: boolean
+            default: false
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is `image/svg+xml`.
+            image/svg+xml:
+              schema:
+                type: string
+              example: <svg xmlns="http://www.w3.org/2000/svg"></svg>
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportChangeSteps
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/exports/dropped-studies.csv:
+    get:
+      operationId: exportDroppedCsv
+      tags:
+        - Versions
+      summary: Export the reports that are no longer included
+      description: |-
+        Those of the previous version, with the columns of `excluded-studies.csv`. It has no rows unless the review is an update.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Spreadsheet"
+        - name: bom
+          in: query
+          description: Start the file with a byte order mark, which Excel needs to recognise UTF-8.
+          schema:
+            type: boolean
+            default: false
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
+          schema:
+            type: string
+        - name: screening
+          in: query
+          description: The profile that screens titles and abstracts. The default is the one whose stages require no other.
+          schema:
+            type: string
+            format: uuid
+        - name: eligibility
+          in: query
+          description: The profile that assesses full texts. The default follows the stages' `requiresInclude`.
+          schema:
+            type: string
+            format: uuid
+        - name: previous
+          in: query
+          description: The previous version of the review, after which only later searches are counted. The default is the version
+            that the project updates. The nil UUID means none.
+          schema:
+            type: string
+            format: uuid
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
+          content:
+            text/csv:
+              schema:
+                type: string
+              example: Study,Reason for exclusion,Reports,Authors,Year,Title,Journal,Volume,Issue,Pages,DOI,PMID
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportDroppedCsv
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/exports/dropped-studies.xlsx:
+    get:
+      operationId: exportDroppedXlsx
+      tags:
+        - Versions
+      summary: Export the reports that are no longer included, as a workbook
+      description: |-
+        The table of `dropped-studies.csv`.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
+          schema:
+            type: string
+        - name: screening
+          in: query
+          description: The profile that screens titles and abstracts. The default is the one whose stages require no other.
+          schema:
+            type: string
+            format: uuid
+        - name: eligibility
+          in: query
+          description: The profile that assesses full texts. The default follows the stages' `requiresInclude`.
+          schema:
+            type: string
+            format: uuid
+        - name: previous
+          in: query
+          description: The previous version of the review, after which only later searches are counted. The default is the version
+            that the project updates. The nil UUID means none.
+          schema:
+            type: string
+            format: uuid
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
+          content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is
+                  `application/vnd.openxmlformats-officedocument.spreadsheetml.sheet`.
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
+              schema:
+                type: string
+                format: binary
+              example: PK
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportDroppedXlsx
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
         - Malformed
         - NotFound
         - StoreUnavailable
@@ -38756,7 +40172,8 @@ paths:
             format: uuid
         - name: previous
           in: query
-          description: A frozen report that is the previous version of the review. The flow then counts only the later searches.
+          description: The previous version of the review, after which only later searches are counted. The default is the version
+            that the project updates. The nil UUID means none.
           schema:
             type: string
             format: uuid
@@ -38876,7 +40293,8 @@ paths:
             format: uuid
         - name: previous
           in: query
-          description: A frozen report that is the previous version of the review. The flow then counts only the later searches.
+          description: The previous version of the review, after which only later searches are counted. The default is the version
+            that the project updates. The nil UUID means none.
           schema:
             type: string
             format: uuid
@@ -39010,7 +40428,8 @@ paths:
             format: uuid
         - name: previous
           in: query
-          description: A frozen report that is the previous version of the review. The flow then counts only the later searches.
+          description: The previous version of the review, after which only later searches are counted. The default is the version
+            that the project updates. The nil UUID means none.
           schema:
             type: string
             format: uuid
@@ -39557,7 +40976,8 @@ paths:
             format: uuid
         - name: previous
           in: query
-          description: A frozen report that is the previous version of the review. The flow then counts only the later searches.
+          description: The previous version of the review, after which only later searches are counted. The default is the version
+            that the project updates. The nil UUID means none.
           schema:
             type: string
             format: uuid
@@ -39925,7 +41345,8 @@ paths:
             format: uuid
         - name: previous
           in: query
-          description: A frozen report that is the previous version of the review. The flow then counts only the later searches.
+          description: The previous version of the review, after which only later searches are counted. The default is the version
+            that the project updates. The nil UUID means none.
           schema:
             type: string
             format: uuid
@@ -40164,7 +41585,8 @@ paths:
             format: uuid
         - name: previous
           in: query
-          description: A frozen report that is the previous version of the review. The flow then counts only the later searches.
+          description: The previous version of the review, after which only later searches are counted. The default is the version
+            that the project updates. The nil UUID means none.
           schema:
             type: string
             format: uuid
@@ -40307,7 +41729,8 @@ paths:
             format: uuid
         - name: previous
           in: query
-          description: A frozen report that is the previous version of the review. The flow then counts only the later searches.
+          description: The previous version of the review, after which only later searches are counted. The default is the version
+            that the project updates. The nil UUID means none.
           schema:
             type: string
             format: uuid
@@ -42663,6 +44086,60 @@ components:
           maxLength: 40
           x-max-bytes: 40
           description: The person-time.
+    AnalysisChange:
+      type: object
+      description: How an analysis changed.
+      required:
+        - analysisId
+        - name
+        - status
+        - steps
+      properties:
+        analysisId:
+          type: string
+          format: uuid
+          description: The analysis.
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its later name.
+        status:
+          $ref: "#/components/schemas/AnalysisChangeStatus"
+          description: What became of it.
+        before:
+          $ref: "#/components/schemas/PooledTotals"
+          description: The earlier result. Absent if it was added.
+        after:
+          $ref: "#/components/schemas/PooledTotals"
+          description: The later result. Absent if it was deleted.
+        steps:
+          type: array
+          maxItems: 5
+          items:
+            $ref: "#/components/schemas/ChangeStep"
+          description: Only those that change a row or a total. The last one's result is `after`.
+        shift:
+          $ref: "#/components/schemas/IntervalShift"
+          description: Of the total's interval, or without a total of the first subtotal's that has one.
+        warning:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The shift as a sentence.
+        stepsSvg:
+          type: string
+          maxLength: 67108864
+          x-max-bytes: 67108864
+          description: The picture of the steps, if there are any.
+    AnalysisChangeStatus:
+      type: string
+      description: What became of an analysis.
+      enum:
+        - unchanged
+        - changed
+        - added
+        - deleted
     AnalysisChoice:
       type: object
       description: Which of a study's results count.
@@ -43656,6 +45133,9 @@ components:
           format: int64
           minimum: 0
           description: Its place in the forest plot, from 0 at the top.
+        new:
+          type: boolean
+          description: Only in an update. The record was added, or the row's study was included, after the previous version.
     AnalysisScale:
       type: object
       description: How results in one unit or scale join the analysis.
@@ -45492,6 +46972,74 @@ components:
         - open
         - approved
         - rejected
+    ChangeStep:
+      type: object
+      description: One step from an old result to a new one.
+      required:
+        - kind
+        - title
+        - totals
+        - studies
+      properties:
+        kind:
+          $ref: "#/components/schemas/ChangeStepKind"
+          description: What it changes.
+        title:
+          type: string
+          maxLength: 200
+          x-max-bytes: 200
+          description: The same in words.
+        totals:
+          $ref: "#/components/schemas/PooledTotals"
+          description: The result after it.
+        studies:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/ChangedStudy"
+          description: Those whose rows it changes.
+    ChangeStepKind:
+      type: string
+      description: What a step changes. Steps come in this order.
+      enum:
+        - software
+        - dropped
+        - corrected
+        - added
+        - definition
+    ChangedStudy:
+      type: object
+      description: A study in a list of changes.
+      required:
+        - id
+        - label
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: Its main report.
+        label:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its name in tables and plots.
+        title:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Its title.
+        reason:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Why it left or has no row, or what became of it.
+        successorId:
+          type: string
+          format: uuid
+          description: The study that it was merged into or linked to.
+        retracted:
+          type: boolean
+          description: It is marked as retracted at the later time.
     Chart:
       type: object
       description: The marks in a figure, from which its numbers can be computed again.
@@ -50416,7 +51964,8 @@ components:
           maxItems: 500
           items:
             $ref: "#/components/schemas/FlowCount"
-          description: Every count, including those that are zero.
+          description: Every count, including those that are zero. Only a flow with a previous version has `dropped_studies` and
+            `dropped_reports`.
         studiesDigest:
           type: string
           maxLength: 64
@@ -50463,7 +52012,7 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: The number. For `total_studies_ma` and `total_reports_ma`, 0 means that none was entered.
+          description: The number.
         unlisted:
           type: integer
           format: int64
@@ -52665,6 +54214,13 @@ components:
           items:
             $ref: "#/components/schemas/DiscontinuityView"
           description: The latest 500 restores, newest first.
+    IntervalShift:
+      type: string
+      description: The confidence interval now includes the value that means no effect, no longer does, or lies on its other side.
+      enum:
+        - nowHoldsNoEffect
+        - noLongerHoldsNoEffect
+        - reversed
     Intervention:
       type: object
       description: What an analysis compares.
@@ -55048,6 +56604,49 @@ components:
           $ref: "#/components/schemas/RecordedConsensus"
           description: With `workloadChanged`. A colleague recorded or reopened a consensus on the caller's vote or extraction, in
             the stage `subjectId`.
+    NumberCorrection:
+      type: object
+      description: An extracted number that differs.
+      required:
+        - studyId
+        - studyLabel
+        - formId
+        - result
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: Its study.
+        studyLabel:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The study's name.
+        formId:
+          type: string
+          format: uuid
+          description: The form that asks for it.
+        result:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The outcome, time and subgroup.
+        arm:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The arm.
+        before:
+          $ref: "#/components/schemas/AnalysisNumber"
+          description: The earlier number with its quotes. Absent if it was added.
+        after:
+          $ref: "#/components/schemas/AnalysisNumber"
+          description: The later number with its quotes. Absent if it was removed.
+        reason:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The accepted query on it with its reply, or else the reason for withdrawing the study's final answers.
     OpenBatchReceipt:
       type: object
       description: What was opened.
@@ -56592,6 +58191,44 @@ components:
         - untouched
         - inProgress
         - ready
+    PooledTotals:
+      type: object
+      description: An analysis's total and subtotals.
+      required:
+        - measureName
+        - studyCount
+        - subgroups
+        - text
+      properties:
+        measureName:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: Such as "Risk ratio".
+        noEffect:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The value that means no effect. Absent for a proportion or a rate.
+        studyCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The studies that have rows.
+        pooled:
+          $ref: "#/components/schemas/AnalysisFit"
+          description: The total. Absent if there is none.
+        subgroups:
+          type: array
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/AnalysisSubgroup"
+          description: The subtotals.
+        text:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The total in words and numbers, or without one the subtotals.
     PoolingConventions:
       type: string
       description: Those of R's metafor, or those of RevMan 5 for zero cells, Hedges' g and totals of participants.
@@ -58597,6 +60234,44 @@ components:
           $ref: "#/components/schemas/GradeJudgementInput"
           description: What you judged.
       additionalProperties: false
+    RatingChange:
+      type: object
+      description: A row of the summary of findings whose certainty differs.
+      required:
+        - tableId
+        - rowId
+        - comparison
+        - outcome
+      properties:
+        tableId:
+          type: string
+          format: uuid
+          description: Its table.
+        rowId:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The row.
+        comparison:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The table's title.
+        outcome:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The row's outcome.
+        before:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The earlier certainty in words. Absent if the row is new.
+        after:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The later one. Absent if the row was removed.
     ReasonRequest:
       type: object
       description: Why it is done.
@@ -59675,6 +61350,96 @@ components:
           outcome: RetryableConflict
           retryable: true
           commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    ReviewChanges:
+      type: object
+      description: The changes between a version and a later time.
+      required:
+        - from
+        - to
+        - studiesBefore
+        - studiesAfter
+        - added
+        - dropped
+        - merged
+        - retracted
+        - corrections
+        - amendments
+        - ratings
+        - analyses
+        - notes
+      properties:
+        from:
+          $ref: "#/components/schemas/ReviewVersion"
+          description: The earlier version.
+        to:
+          $ref: "#/components/schemas/ReviewVersionOrNull"
+          description: The later version. Null for now.
+        studiesBefore:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The studies that were included.
+        studiesAfter:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Those, less `dropped`, plus `added`.
+        added:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/ChangedStudy"
+          description: Newly included studies.
+        dropped:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/ChangedStudy"
+          description: Studies that are no longer included, or that turned out to be another included study.
+        merged:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/ChangedStudy"
+          description: Studies that are still included under another record.
+        retracted:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/ChangedStudy"
+          description: Studies of either time that were marked as retracted since. A mark excludes nothing.
+        corrections:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/NumberCorrection"
+          description: Numbers of analysed outcomes that differ in the studies that stayed.
+        amendments:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/Amendment"
+          description: The protocol's amendments in between.
+        ratings:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/RatingChange"
+          description: Changes of certainty.
+        analyses:
+          type: array
+          maxItems: 400
+          items:
+            $ref: "#/components/schemas/AnalysisChange"
+          description: Those of the later time in their order, then the deleted ones.
+        notes:
+          type: array
+          maxItems: 4
+          items:
+            type: string
+            maxLength: 2000
+            x-max-bytes: 2000
+          description: Sentences to show with the results.
     ReviewChecks:
       type: object
       description: The checks before publishing.
@@ -59792,6 +61557,185 @@ components:
           items:
             $ref: "#/components/schemas/TemplateSection"
           description: The parts of its form.
+    ReviewUpdate:
+      type: object
+      description: The update that is under way.
+      required:
+        - version
+      properties:
+        version:
+          $ref: "#/components/schemas/ReviewVersionOrNull"
+          description: The version that it updates. Null if there is no update.
+        startedAt:
+          type: string
+          format: date-time
+          description: When it was started.
+        startedBy:
+          type: string
+          format: uuid
+          description: Who started it.
+    ReviewVersion:
+      type: object
+      description: A version of the review.
+      required:
+        - id
+        - name
+        - savedAt
+        - savedBy
+        - asOf
+        - recomputed
+        - complete
+        - studyCount
+        - reportCount
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: Its id, which is also that of its frozen PRISMA report.
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its name.
+        savedAt:
+          type: string
+          format: date-time
+          description: When it was saved.
+        savedBy:
+          type: string
+          format: uuid
+          description: Who saved it.
+        asOf:
+          type: string
+          format: date-time
+          description: The time that it shows.
+        recomputed:
+          type: boolean
+          description: Only its flow was stored, so its results are computed from the data of its time.
+        complete:
+          type: boolean
+          description: Whether its flow was complete.
+        studyCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Its included studies.
+        reportCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Their reports.
+        previousId:
+          type: string
+          format: uuid
+          description: The version that it updated.
+        softwareVersion:
+          type: string
+          maxLength: 80
+          x-max-bytes: 80
+          description: The release that saved it.
+        digest:
+          type: string
+          maxLength: 64
+          x-max-bytes: 64
+          description: SHA-256 of its content.
+        bytes:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The size of its content.
+    ReviewVersionOrNull:
+      type:
+        - object
+        - "null"
+      description: A version of the review.
+      required:
+        - id
+        - name
+        - savedAt
+        - savedBy
+        - asOf
+        - recomputed
+        - complete
+        - studyCount
+        - reportCount
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: Its id, which is also that of its frozen PRISMA report.
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its name.
+        savedAt:
+          type: string
+          format: date-time
+          description: When it was saved.
+        savedBy:
+          type: string
+          format: uuid
+          description: Who saved it.
+        asOf:
+          type: string
+          format: date-time
+          description: The time that it shows.
+        recomputed:
+          type: boolean
+          description: Only its flow was stored, so its results are computed from the data of its time.
+        complete:
+          type: boolean
+          description: Whether its flow was complete.
+        studyCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Its included studies.
+        reportCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Their reports.
+        previousId:
+          type: string
+          format: uuid
+          description: The version that it updated.
+        softwareVersion:
+          type: string
+          maxLength: 80
+          x-max-bytes: 80
+          description: The release that saved it.
+        digest:
+          type: string
+          maxLength: 64
+          x-max-bytes: 64
+          description: SHA-256 of its content.
+        bytes:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The size of its content.
+    ReviewVersionPage:
+      type: object
+      description: A page of versions.
+      required:
+        - items
+        - next
+      properties:
+        items:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/ReviewVersion"
+          description: This page.
+        next:
+          type:
+            - string
+            - "null"
+          maxLength: 2400
+          x-max-bytes: 2400
+          description: The `cursor` of the next page; null on the last.
     ReviewerProgress:
       type: object
       description: One reviewer's work. Where strict blinding hides votes from the caller, a colleague's other counts leave
@@ -60048,6 +61992,18 @@ components:
             format: uuid
           description: Other reviewers' revisions shown since `baseVersion`. Ids that are not revisions of this study are ignored.
             An empty list declares that none were shown.
+      additionalProperties: false
+    SaveVersionRequest:
+      type: object
+      description: A version to save.
+      required:
+        - name
+      properties:
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Such as "First submission".
       additionalProperties: false
     ScoreType:
       type: string
@@ -60402,6 +62358,47 @@ components:
         indexing:
           type: boolean
           description: The word index is catching up, so some matches may be missing.
+    SearchedSource:
+      type: object
+      description: A source and its latest search.
+      required:
+        - source
+        - sourceType
+        - lastRecordedAt
+        - searchedForUpdate
+      properties:
+        source:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its name.
+        sourceType:
+          $ref: "#/components/schemas/SourceType"
+          description: The kind of source.
+        lastSearchedOn:
+          type: string
+          maxLength: 10
+          x-max-bytes: 10
+          description: The date of that search. Absent if none was given.
+        lastRecordedAt:
+          type: string
+          format: date-time
+          description: When that search was imported or entered.
+        searchedForUpdate:
+          type: boolean
+          description: That was after the version which the project updates.
+    SearchedSources:
+      type: object
+      description: The sources.
+      required:
+        - items
+      properties:
+        items:
+          type: array
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/SearchedSource"
+          description: In the order of their first searches.
     ServerView:
       type: object
       description: The server's disk and backups.
@@ -61958,6 +63955,17 @@ components:
         - pinnedOlderCounted
         - pinnedOlderNotCounted
         - notApplicable
+    StartUpdateRequest:
+      type: object
+      description: An update to start.
+      required:
+        - versionId
+      properties:
+        versionId:
+          type: string
+          format: uuid
+          description: The version to update.
+      additionalProperties: false
     StatisticsMode:
       type: object
       description: How a project's progress is counted.
@@ -62896,6 +64904,9 @@ components:
         retracted:
           type: boolean
           description: The study has a `retraction`, or its title or keywords mark it as retracted.
+        new:
+          type: boolean
+          description: Only in an update. The record was added, or the row's study was included, after the previous version.
         labels:
           type: array
           maxItems: 50
@@ -63633,6 +65644,36 @@ components:
           $ref: "#/components/schemas/GradeDefinitionInput"
           description: What it shows.
       additionalProperties: false
+    UpdateReceipt:
+      type: object
+      description: An update was started or stopped.
+      required:
+        - commandId
+        - stamp
+        - versionId
+        - reopenedStageIds
+      properties:
+        commandId:
+          type: string
+          format: uuid
+          description: The `Idempotency-Key` the command took effect under.
+        stamp:
+          type: string
+          pattern: ^[0-9]{1,20}$
+          description: A hybrid logical clock value, as a decimal string.
+        versionId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The version that the project now updates.
+        reopenedStageIds:
+          type: array
+          maxItems: 2147483647
+          items:
+            type: string
+            format: uuid
+          description: The stages that were completed and are active again.
     UpgradeRequest:
       type: object
       description: The form version to upgrade to.
@@ -63959,6 +66000,60 @@ components:
           type: boolean
           description: Strict blinding hides work from the caller, so `sessions`, `versions`, `revisions` and `exposures` are 0.
             Everything was checked.
+    VersionContent:
+      type: object
+      description: All that a version holds.
+      required:
+        - name
+        - asOf
+        - softwareVersion
+        - recomputed
+        - flow
+        - studies
+        - analyses
+        - findings
+      properties:
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its name.
+        asOf:
+          type: string
+          format: date-time
+          description: The time that it shows.
+        softwareVersion:
+          type: string
+          maxLength: 80
+          x-max-bytes: 80
+          description: The release that computed the results.
+        recomputed:
+          type: boolean
+          description: The results were computed for this request.
+        flow:
+          $ref: "#/components/schemas/Flow"
+          description: Its PRISMA flow.
+        studies:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/VersionStudy"
+          description: The included reports, by label.
+        analyses:
+          type: array
+          maxItems: 200
+          items:
+            $ref: "#/components/schemas/AnalysisResult"
+          description: Each analysis with its definition, rows, sources and result.
+        findings:
+          type: array
+          maxItems: 50
+          items:
+            $ref: "#/components/schemas/GradeTableView"
+          description: The summary of findings, without who rated it.
+        manuscript:
+          $ref: "#/components/schemas/Manuscript"
+          description: Its manuscript. Absent if it is recomputed.
     VersionKind:
       type: string
       description: Which command made a version.
@@ -63991,6 +66086,39 @@ components:
         overridesEarlier:
           type: boolean
           description: Replaces the policies of earlier publications. Otherwise the strictest applies.
+    VersionStudy:
+      type: object
+      description: An included report.
+      required:
+        - id
+        - label
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: Its id.
+        label:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its study's name in tables and plots.
+        title:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Its title.
+        doi:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its DOI.
+        mainReportId:
+          type: string
+          format: uuid
+          description: Its study's main report. Absent for that itself.
+        retracted:
+          type: boolean
+          description: It was marked as retracted.
     VoteOrNull:
       type:
         - object

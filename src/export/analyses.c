@@ -14,16 +14,7 @@
 
 enum { MOST_CACHED_DATA_BYTES = 10 * EVD_MIB };
 
-typedef void meta_writer(const struct evd_meta_report *report, struct evd_buffer *out);
-
 typedef struct evd_figure_pages page_maker(const struct evd_meta_report *report, struct evd_arena *arena);
-
-static struct evd_text written(meta_writer *write, const struct evd_meta_report *report, struct evd_arena *arena) {
-    struct evd_buffer out;
-    evd_buffer_init(&out, arena, 16 * EVD_KIB);
-    write(report, &out);
-    return evd_buffer_text(&out);
-}
 
 static struct evd_pooling *pool(const struct evd_report_analyses *analyses, size_t at, struct evd_arena *arena) {
     return evd_analysis_pool(&analyses->items[at], analyses->plan, &analyses->data, arena);
@@ -95,23 +86,6 @@ static struct evd_text json_of(const struct evd_type *type, const void *view, st
     return evd_buffer_text(&out);
 }
 
-static struct evd_text result_json(struct evd_pooling *pooling, const struct evd_meta_report *report,
-                                   struct evd_arena *arena) {
-    struct evd_analysis_result *view = &pooling->view;
-    const size_t *order = evd_meta_row_order(report, arena);
-    const struct evd_text cautions = written(evd_meta_write_cautions, report, arena);
-    evd_pooling_show_numbers(pooling, arena);
-    for (size_t i = 0; i < view->rows.count; i++)
-        view->rows.items[order[i]].position = (int64_t)i;
-    view->title = evd_text_from(evd_meta_title(report, arena));
-    view->methods = written(evd_meta_write_methods, report, arena);
-    view->forest = written(evd_meta_write_forest, report, arena);
-    if (cautions.size_bytes > 0) view->cautions = cautions;
-    if (pooling->meta.has_funnel) view->funnel = written(evd_meta_write_funnel, report, arena);
-    if (evd_meta_has_bubble(report)) view->bubble = written(evd_meta_write_bubble, report, arena);
-    return json_of(&evd_type_analysis_result, view, arena);
-}
-
 static struct evd_text pages_of(page_maker *make_pages, const struct evd_meta_report *report, struct evd_arena *arena) {
     struct evd_buffer out;
     evd_buffer_init(&out, arena, 16 * EVD_KIB);
@@ -120,7 +94,7 @@ static struct evd_text pages_of(page_maker *make_pages, const struct evd_meta_re
 }
 
 /* Without a writer: the whole result, as JSON. Only a figure has `make_pages`. */
-static void read_file(struct evd_call *call, meta_writer *write, page_maker *make_pages) {
+static void read_file(struct evd_call *call, evd_meta_writer *write, page_maker *make_pages) {
     struct file *file = EVD_CALL_STATE(call, file);
     struct evd_arena *arena = evd_call_arena(call);
     const struct evd_report_analyses *analyses = read_analysis(call, file);
@@ -130,7 +104,9 @@ static void read_file(struct evd_call *call, meta_writer *write, page_maker *mak
     if (make_pages != NULL && evd_call_argument(call, &evd_parameter_journal).number != 0)
         file->content = pages_of(make_pages, &report, arena);
     else
-        file->content = write == NULL ? result_json(pooling, &report, arena) : written(write, &report, arena);
+        file->content = write == NULL
+                            ? json_of(&evd_type_analysis_result, evd_analysis_result_of(pooling, arena), arena)
+                            : evd_meta_written(write, &report, arena);
 }
 
 static void proposals_read(struct evd_call *call, const struct evd_export_stream *stream) {
@@ -224,14 +200,14 @@ const struct evd_export_source evd_source_analysis_definitions = {
 
 /* paper.zip */
 
-static bool has_file(meta_writer *write, const struct evd_meta_report *report) {
+static bool has_file(evd_meta_writer *write, const struct evd_meta_report *report) {
     if (write == evd_meta_write_bubble) return evd_meta_has_bubble(report);
     return write != evd_meta_write_funnel || report->result->has_funnel;
 }
 
 void evd_paper_add_analyses(struct evd_paper *paper) {
     static const struct {
-        meta_writer *write;
+        evd_meta_writer *write;
         struct evd_paper_file file;
     } files[] = {
         {evd_meta_write_forest,
@@ -257,7 +233,7 @@ void evd_paper_add_analyses(struct evd_paper *paper) {
             evd_text_print(paper->arena, "Analyses/%zu%s%s/", i + 1, name.size_bytes > 0 ? " " : "", name.bytes);
         for (size_t at = 0; at < sizeof files / sizeof *files; at++)
             if (has_file(files[at].write, &report))
-                evd_paper_add(paper, files[at].file, written(files[at].write, &report, arena));
+                evd_paper_add(paper, files[at].file, evd_meta_written(files[at].write, &report, arena));
         evd_arena_rewind(arena, mark);
     }
 }

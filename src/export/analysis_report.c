@@ -29,6 +29,7 @@ static struct evd_meta_row_detail detail_of(const struct evd_pooled_row *row, st
     return (struct evd_meta_row_detail){.times = times,
                                         .time_count = row->times.count,
                                         .year = row->year,
+                                        .is_new = row->new_since.size_bytes > 0,
                                         .is_of_some_participants = row->participants.size_bytes > 0,
                                         .is_change_negated = row->is_change_negated,
                                         .shares_control = row->shares_control};
@@ -71,8 +72,35 @@ struct evd_meta_report evd_analysis_report(const struct evd_pooling *pooling, st
                                      .subgroup_order = pooling->subgroup_order.items,
                                      .subgroup_order_count = pooling->subgroup_order.count,
                                      .axis = axis_of(definition, arena)};
-    for (size_t i = 0; i < view->rows.count; i++)
+    for (size_t i = 0; i < view->rows.count; i++) {
         details[i] = detail_of(&pooling->details[i], arena);
+        if (details[i].is_new) report.new_since = pooling->details[i].new_since;
+    }
     add_studies(&report, view, arena);
     return report;
+}
+
+struct evd_text evd_meta_written(evd_meta_writer *write, const struct evd_meta_report *report,
+                                 struct evd_arena *arena) {
+    struct evd_buffer out;
+    evd_buffer_init(&out, arena, 16 * EVD_KIB);
+    write(report, &out);
+    return evd_buffer_text(&out);
+}
+
+struct evd_analysis_result *evd_analysis_result_of(struct evd_pooling *pooling, struct evd_arena *arena) {
+    struct evd_analysis_result *view = &pooling->view;
+    const struct evd_meta_report report = evd_analysis_report(pooling, arena);
+    const size_t *order = evd_meta_row_order(&report, arena);
+    const struct evd_text cautions = evd_meta_written(evd_meta_write_cautions, &report, arena);
+    evd_pooling_show_numbers(pooling, arena);
+    for (size_t i = 0; i < view->rows.count; i++)
+        view->rows.items[order[i]].position = (int64_t)i;
+    view->title = evd_text_from(evd_meta_title(&report, arena));
+    view->methods = evd_meta_written(evd_meta_write_methods, &report, arena);
+    view->forest = evd_meta_written(evd_meta_write_forest, &report, arena);
+    if (cautions.size_bytes > 0) view->cautions = cautions;
+    if (pooling->meta.has_funnel) view->funnel = evd_meta_written(evd_meta_write_funnel, &report, arena);
+    if (evd_meta_has_bubble(&report)) view->bubble = evd_meta_written(evd_meta_write_bubble, &report, arena);
+    return view;
 }

@@ -76,6 +76,10 @@ void evd_cut_read(struct evd_call *call, const struct evd_cut_search *search) {
             cover(last, records[left - 1]);
 }
 
+evd_stamp evd_cut_last_change(const struct evd_call *call) {
+    return ((const struct last_change *)call->state)->stamp;
+}
+
 void evd_cut_derive(struct evd_call *call) {
     const struct last_change *last = call->state;
     evd_stamp stamp = requested(call);

@@ -39,6 +39,9 @@ struct evd_outcome evd_cut_parse(struct evd_call *call);
 void evd_cut_read(struct evd_call *call, const struct evd_cut_search *search);
 void evd_cut_derive(struct evd_call *call);
 
+/** After evd_cut_read without `asOf`: the stamp of the last change that it found, or 0. */
+evd_stamp evd_cut_last_change(const struct evd_call *call);
+
 /** For every run: AsOfTooRecent, or StoreUnavailable if a requested cut could not be sealed. */
 struct evd_outcome evd_cut_refuse(struct evd_call *call);
 

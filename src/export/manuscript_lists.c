@@ -69,6 +69,7 @@ static void list_read(struct evd_call *call, const struct evd_export_stream *str
     if (state->report == NULL) state->batch.outcome = evd_export_report_read(call, EVD_REPORT_LISTS, &state->report);
     if (state->batch.outcome.code != EVD_OK) return;
     state->list = stream->part.source == &evd_source_excluded ? &state->report->excluded : &state->report->included;
+    if (stream->part.source == &evd_source_dropped) state->list = &state->report->dropped;
     state->batch = evd_list_batch_read(call, state->report, state->list, (size_t)stream->part.records);
 }
 
@@ -94,4 +95,5 @@ static bool list_write(struct evd_call *call, struct evd_export_stream *stream, 
 #define LIST                                                                                                           \
     { .read = list_read, .refuse = list_refuse, .write = list_write, .is_report = true }
 
-const struct evd_export_source evd_source_included = LIST, evd_source_included_ris = LIST, evd_source_excluded = LIST;
+const struct evd_export_source evd_source_included = LIST, evd_source_included_ris = LIST, evd_source_excluded = LIST,
+                               evd_source_dropped = LIST;

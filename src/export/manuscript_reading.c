@@ -7,11 +7,13 @@
 #include "evidenced/domain/manuscript/declarations.h"
 #include "evidenced/domain/manuscript/methods.h"
 #include "evidenced/domain/manuscript/prose.h"
+#include "evidenced/domain/versions/changes.h"
 #include "evidenced/formats/manuscript_sections.h"
 #include "export/analyses.h"
 #include "export/analysis_report.h"
 #include "export/grade.h"
 #include "export/report_parts.h"
+#include "export/versions.h"
 
 #include <assert.h>
 
@@ -117,6 +119,7 @@ static void read_lists(struct evd_manuscript_reading *reading) {
     read_other_references(reading);
     exclusions->studies = read_references(reading, excluded);
     exclusions->reasons = &excluded->reasons;
+    (void)read_references(reading, &reading->report->dropped);
     exclusions->unlisted = (int64_t)(excluded->studies.count - exclusions->studies.count);
     for (const struct evd_external_exclusion *step = excluded->elsewhere; step != NULL; step = step->next)
         exclusions->elsewhere += step->count;
@@ -209,6 +212,7 @@ static void write_results(const struct evd_manuscript_reading *reading) {
         evd_prose_section(builder, 2, "certainty", "Certainty of the evidence");
         evd_grade_write_tables(&reading->analyses.certainty, builder);
     }
+    if (report->changes != NULL) evd_changes_write_section(report->changes, builder);
 }
 
 /* The references come last, because the appendices cite too. */
@@ -237,6 +241,7 @@ static void describe(const struct evd_manuscript_reading *reading, struct evd_ma
 struct evd_outcome evd_manuscript_finish(struct evd_manuscript_reading *reading, const struct evd_review_checks *checks,
                                          struct evd_manuscript **ret_manuscript) {
     reading->checks = checks;
+    evd_report_count_pooled(reading->call, reading->report);
     if (reading->outcome.code == EVD_OK) read_lists(reading);
     if (reading->outcome.code == EVD_OK) pool_analyses(reading);
     if (reading->outcome.code == EVD_OK)

@@ -7,7 +7,8 @@
 
 /* What the report must be read with. With EVD_REPORT_CHECKS too, the manuscript shows the open findings. */
 #define EVD_MANUSCRIPT_PARTS                                                                                           \
-    (EVD_REPORT_RESULTS | EVD_REPORT_ANALYSES | EVD_REPORT_LISTS | EVD_REPORT_METHODS | EVD_REPORT_AMENDMENTS)
+    (EVD_REPORT_RESULTS | EVD_REPORT_ANALYSES | EVD_REPORT_LISTS | EVD_REPORT_METHODS | EVD_REPORT_AMENDMENTS |        \
+     EVD_REPORT_CHANGES)
 
 /* More included reports are refused. More excluded ones are counted, but not listed. */
 enum { EVD_MANUSCRIPT_REPORTS = 5000 };

@@ -6,6 +6,7 @@
 #include "export/analyses.h"
 #include "export/manuscript.h"
 #include "export/results.h"
+#include "export/versions.h"
 
 #define AS_CSV "The same table as CSV."
 
@@ -46,10 +47,12 @@ static const struct evd_paper_file included_files[LIST_FILES] = {
 static const struct evd_paper_file excluded_files[REFERENCES] = {
     [WORKBOOK] = {.name = "excluded.xlsx", .about = "The reports that were excluded at full text, with the reasons."},
     [TABLE] = {.name = "excluded.csv", .about = AS_CSV, .has_bom = true}};
+static const struct evd_paper_file dropped_files[REFERENCES] = {
+    [WORKBOOK] = {.name = "dropped.xlsx", .about = "The previous version's reports that are no longer included."},
+    [TABLE] = {.name = "dropped.csv", .about = AS_CSV, .has_bom = true}};
 static const struct evd_paper_file diagram_file = {.name = "prisma.svg", .about = "The PRISMA 2020 flow diagram."};
-static const struct evd_paper_file flow_file = {
-    .name = "prisma.csv",
-    .about = "Its numbers, for the R package PRISMA2020. Those of the meta-analysis are entered, not counted."};
+static const struct evd_paper_file flow_file = {.name = "prisma.csv",
+                                                .about = "Its numbers, for the R package PRISMA2020."};
 static const struct evd_paper_file methods_file = {
     .name = "methods.txt", .about = "A draft of the methods. Replace what is in square brackets.", .has_bom = true};
 
@@ -64,7 +67,7 @@ static void add_flow_and_methods(struct evd_paper *paper, bool is_earlier) {
     struct evd_flow flow = *paper->report->counted.flow;
     if (is_earlier) flow.as_of = evd_stamp_ms(paper->call->cut.stamp);
     evd_flow_write_svg(&flow, &diagram);
-    evd_flow_write_csv(&flow, evd_flow_has_meta_analysis(&flow, paper->report->analyses->count), &table);
+    evd_flow_write_csv(&flow, &table);
     evd_methods_write_text(&paper->report->methods, &methods);
     evd_paper_add(paper, diagram_file, evd_buffer_text(&diagram));
     evd_paper_add(paper, flow_file, evd_buffer_text(&table));
@@ -149,14 +152,18 @@ static struct evd_text folder_of(const struct evd_report *report, size_t at, str
 
 static void add_files(struct evd_paper *paper, bool is_earlier) {
     const struct evd_report *report = paper->report;
-    add_flow_and_methods(paper, is_earlier);
     add_list(paper, &report->included, included_files, LIST_FILES);
     add_list(paper, &report->excluded, excluded_files, REFERENCES);
+    if (report->dropped.studies.count > 0) add_list(paper, &report->dropped, dropped_files, REFERENCES);
     for (size_t i = 0; i < report->form_count && paper->outcome.code == EVD_OK; i++) {
         paper->folder = folder_of(report, i, paper->arena);
         add_form(paper, &report->forms[i]);
     }
-    if (paper->outcome.code == EVD_OK) evd_paper_add_analyses(paper);
+    if (paper->outcome.code != EVD_OK) return;
+    evd_paper_add_analyses(paper);
+    evd_report_count_pooled(paper->call, paper->report);
+    paper->folder = EVD_TEXT("");
+    add_flow_and_methods(paper, is_earlier);
 }
 
 static void paper_read(struct evd_call *call, const struct evd_export_stream *stream) {

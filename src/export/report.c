@@ -8,6 +8,7 @@
 #include "evidenced/workflow/screening_history.h"
 #include "export/analyses.h"
 #include "export/report_checks.h"
+#include "export/versions.h"
 
 #include <assert.h>
 
@@ -145,7 +146,8 @@ static struct evd_outcome begin_flow(struct walk *walk) {
     const struct evd_flow_time time = report->request.flow_time;
     if (report->rules == NULL) return evd_ok();
     /* Only the finished flow says which studies an update is about, so it takes a walk of its own. */
-    if (is_given(walk->call, &evd_parameter_previous) && has_any(report, EVD_REPORT_LISTS | EVD_REPORT_METHODS)) {
+    if (has_any(report, EVD_REPORT_LISTS | EVD_REPORT_METHODS) &&
+        !evd_uuid_is_nil(evd_previous_version_id(walk->call, time.searches))) {
         report->counted = evd_flow_read_at(walk->call, report->rules, time);
         return report->counted.outcome;
     }
@@ -173,6 +175,7 @@ static struct evd_outcome read_records(struct evd_call *call, struct evd_report 
     struct evd_outcome outcome = begin_flow(&walk); /* first, because it may reset the totals */
     if (outcome.code == EVD_OK && has_any(report, EVD_REPORT_ANALYSES))
         outcome = evd_report_analyses_read(call, report);
+    if (outcome.code == EVD_OK && report->analyses != NULL) outcome = evd_report_mark_new_studies(call, report);
     if (outcome.code != EVD_OK) return outcome;
     evd_uuid_map_init(&walk.namesakes, report->totals, EXPECTED_LABELS);
     if (report->form_count > 0) evd_report_gold_heads_read(call, report);
@@ -198,12 +201,16 @@ struct evd_outcome evd_report_read(struct evd_call *call, struct evd_report_requ
     assert((request.parts & EVD_REPORT_CHECKS) == 0 || (request.parts & EVD_REPORT_RESULTS) == EVD_REPORT_RESULTS);
     bool is_long = request.parts != EVD_REPORT_COLUMNS;
     if (is_long) evd_reader_begin_long(call);
+    const struct evd_review_changes *changes = NULL;
+    struct evd_outcome outcome =
+        (request.parts & EVD_REPORT_CHANGES) != 0 ? evd_update_changes_read(call, &request, &changes) : evd_ok();
+    if (outcome.code != EVD_OK) return outcome;
     evd_arena_reset(request.arena);
     struct evd_report *report = EVD_NEW(request.arena, struct evd_report);
-    *report = (struct evd_report){.request = request, .totals = &call->parts.arenas[0]};
+    *report = (struct evd_report){.request = request, .totals = &call->parts.arenas[0], .changes = changes};
     evd_arena_reset(report->totals);
     report->totals->cap_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES;
-    struct evd_outcome outcome = read_rules(call, report);
+    outcome = read_rules(call, report);
     if (outcome.code == EVD_OK && has_any(report, EVD_REPORT_RESULTS | EVD_REPORT_METHODS))
         outcome = evd_report_forms_read(call, report);
     if (outcome.code == EVD_OK && is_long) outcome = read_records(call, report);

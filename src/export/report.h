@@ -29,7 +29,8 @@ enum evd_report_part {
     EVD_REPORT_ONE_ANALYSIS = 64,   /* the one in the path, with the sources of its numbers */
     EVD_REPORT_PROPOSALS = 128,     /* every result, whether an analysis uses it or not */
     EVD_REPORT_INCLUDED_ONLY = 256, /* of each form's studies; not with lists, methods or checks */
-    EVD_REPORT_AMENDMENTS = 512     /* only with the methods */
+    EVD_REPORT_AMENDMENTS = 512,    /* only with the methods */
+    EVD_REPORT_CHANGES = 1024       /* since the previous version; it uses all of call->parts.arenas */
 };
 
 struct evd_report_request {
@@ -75,6 +76,7 @@ struct evd_report {
     struct evd_report_form *forms;
     size_t form_count;
     struct evd_report_list included, excluded;
+    struct evd_report_list dropped; /* the previous version's reports that are no longer included */
     /* The rest lasts only for the attempt, so that a slow download does not hold it. */
     struct evd_arena *totals;
     const struct evd_workflow *workflow;
@@ -82,6 +84,7 @@ struct evd_report {
     struct evd_flow_reads counted;      /* for the methods, the checks, and the lists of an update */
     const struct evd_project *project;  /* with the methods */
     struct evd_methods methods;
+    const struct evd_review_changes *changes; /* NULL unless they were asked for, and this is an update */
     struct evd_report_checks *checks;
     struct evd_report_analyses *analyses;
 };

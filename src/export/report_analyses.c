@@ -1,5 +1,7 @@
 #include "evidenced/workflow/analysis_plan.h"
 #include "export/analyses.h"
+#include "export/version_parts.h"
+#include "export/versions.h"
 
 static bool proposes(const struct evd_report *report) {
     return (report->request.parts & EVD_REPORT_PROPOSALS) != 0;
@@ -31,4 +33,20 @@ bool evd_report_analyses_need(const struct evd_report *report, const struct evd_
         if (evd_uuid_equal(definition->form, form->id) || evd_uuid_equal(definition->bias_form, form->id)) return true;
     }
     return false;
+}
+
+struct evd_outcome evd_report_mark_new_studies(struct evd_call *call, const struct evd_report *report) {
+    struct evd_review_data *data = &report->analyses->data;
+    const struct evd_flow_report *version;
+    struct evd_uuids included = {0};
+    if (report->analyses->count == 0) return evd_ok();
+    EVD_WANT(call, FLOW_REPORT, evd_previous_version_id(call, report->request.flow_time.searches), &version);
+    evd_reader_fetch(call);
+    if (version == NULL) return evd_ok();
+    const struct evd_outcome outcome = evd_version_included_read(call, version, report->totals, &included);
+    data->previous_name = version->name;
+    evd_uuid_map_init(&data->previous_reports, report->totals, included.count + 1);
+    for (size_t i = 0; i < included.count; i++)
+        evd_uuid_map_put(&data->previous_reports, included.items[i], data);
+    return outcome;
 }

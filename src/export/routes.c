@@ -3,6 +3,7 @@
 #include "export/export.h"
 #include "export/manuscript.h"
 #include "export/results.h"
+#include "export/versions.h"
 
 #define EXPORT(id, name, path, source, ...)                                                                            \
     static void id##_read(struct evd_call *call) {                                                                     \
@@ -72,6 +73,8 @@ EXPORT(included_ris, "ExportIncludedRis", "exports/included-studies.ris", includ
        .content_type = EVD_EXPORT_RIS_TYPE, .query = EVD_QUERY(&evd_parameter_bom, FLOW));
 EXPORT(excluded_csv, "ExportExcludedCsv", "exports/excluded-studies.csv", excluded, CSV(UPDATE));
 EXPORT(excluded_xlsx, "ExportExcludedXlsx", "exports/excluded-studies.xlsx", excluded, XLSX(UPDATE));
+EXPORT(dropped_csv, "ExportDroppedCsv", "exports/dropped-studies.csv", dropped, CSV(UPDATE));
+EXPORT(dropped_xlsx, "ExportDroppedXlsx", "exports/dropped-studies.xlsx", dropped, XLSX(UPDATE));
 EXPORT(methods, "ExportMethods", "exports/methods.txt", methods, .content_type = "text/plain; charset=utf-8",
        .query = EVD_QUERY(&evd_parameter_bom, UPDATE));
 EXPORT(codebook_xlsx, "ExportCodebookXlsx", FORM("results-codebook.xlsx"), codebook, XLSX(&evd_parameter_as_of));
@@ -106,3 +109,13 @@ EXPORT(analysis_methods, "ExportAnalysisMethods", ANALYSIS("methods.txt"), analy
        .query = EVD_QUERY(&evd_parameter_bom, &evd_parameter_as_of));
 EXPORT(analysis_metafor, "ExportAnalysisMetafor", ANALYSIS("metafor.R"), analysis_metafor, .content_type = PLAIN_TEXT,
        .query = EVD_QUERY(&evd_parameter_as_of));
+
+#define VERSION(file) "versions/{version}/" file
+#define CHANGES       &evd_parameter_to, EVD_FLOW_PARAMETERS
+
+EXPORT(version_content, "GetVersionContent", VERSION("content"), version_content, .answer = &evd_type_version_content);
+EXPORT(version_markdown, "ExportVersionManuscript", VERSION("manuscript.md"), version_markdown,
+       .content_type = "text/markdown; charset=utf-8");
+EXPORT(changes, "GetChanges", VERSION("changes"), changes, .query = EVD_QUERY(CHANGES),
+       .answer = &evd_type_review_changes);
+EXPORT(change_steps, "ExportChangeSteps", VERSION("analyses/{analysis}/steps.svg"), change_steps, SVG(CHANGES));

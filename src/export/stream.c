@@ -37,6 +37,17 @@ struct evd_sheet_writer evd_export_page_start(struct evd_export_stream *stream, 
     return writer;
 }
 
+struct evd_outcome evd_whole_file_refuse(struct evd_call *call, struct evd_export_stream *stream) {
+    (void)stream;
+    return ((const struct evd_whole_file *)call->state)->outcome;
+}
+
+bool evd_whole_file_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
+    evd_sheet_start(&stream->sheet, out);
+    evd_buffer_add_text(out, ((const struct evd_whole_file *)call->state)->content);
+    return false;
+}
+
 static void release_arena(void *arena) {
     evd_arena_done(arena);
 }
@@ -56,7 +67,8 @@ static evd_uuid cache_id(struct evd_call *call, const struct evd_export_source *
     evd_buffer_add(&key, &edited, sizeof edited);
     evd_buffer_add_byte(&key, call->options.spreadsheet_raw);
     if (source->is_blinded) evd_buffer_add(&key, &call->caller, sizeof call->caller);
-    for (const struct evd_parameter *const *parameter = call->command->query; *parameter != NULL; parameter++) {
+    for (const struct evd_parameter *const *parameter = call->command->query; parameter != NULL && *parameter != NULL;
+         parameter++) {
         const struct evd_argument given = evd_call_argument(call, *parameter);
         evd_buffer_add(&key, &given.count, sizeof given.count);
         evd_buffer_add(&key, &given.number, sizeof given.number);

@@ -25,6 +25,18 @@ struct evd_export_source {
     bool is_blinded; /* a report that depends on who asks */
 };
 
+/* The state of a report whose read hook makes the whole file. */
+struct evd_whole_file {
+    struct evd_outcome outcome;
+    struct evd_text content;
+};
+
+struct evd_outcome evd_whole_file_refuse(struct evd_call *call, struct evd_export_stream *stream);
+bool evd_whole_file_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out);
+
+#define EVD_WHOLE_FILE_SOURCE(hook)                                                                                    \
+    { .read = (hook), .refuse = evd_whole_file_refuse, .write = evd_whole_file_write, .is_report = true }
+
 /* The file being written. */
 struct evd_export_part {
     const struct evd_export_source *source;

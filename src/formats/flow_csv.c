@@ -52,8 +52,9 @@ static const struct row rows[] = {
 };
 
 static const enum evd_flow_key extra_rows[] = {
-    EVD_FLOW_UNSCREENED,       EVD_FLOW_UNASSESSED,         EVD_FLOW_OTHER_DUPLICATES, EVD_FLOW_OTHER_REMOVED,
-    EVD_FLOW_OTHER_UNSCREENED, EVD_FLOW_OTHER_SCREENED_OUT, EVD_FLOW_OTHER_UNASSESSED};
+    EVD_FLOW_UNSCREENED,       EVD_FLOW_UNASSESSED,       EVD_FLOW_OTHER_DUPLICATES,
+    EVD_FLOW_OTHER_REMOVED,    EVD_FLOW_OTHER_UNSCREENED, EVD_FLOW_OTHER_SCREENED_OUT,
+    EVD_FLOW_OTHER_UNASSESSED, EVD_FLOW_DROPPED_STUDIES,  EVD_FLOW_DROPPED_REPORTS};
 
 /* The package pastes labels into a Graphviz string, which either kind of quote ends. */
 static void write_label_byte(char byte, struct evd_buffer *out) {
@@ -80,7 +81,7 @@ static void write_parts(const struct evd_flow_count *count, struct evd_buffer *o
     }
 }
 
-static void write_row(const struct evd_flow *flow, bool has_meta_analysis, const struct row *row,
+static void write_row(const struct evd_flow *flow, bool lacks_pooled, const struct row *row,
                       struct evd_csv_writer *writer) {
     static const struct evd_flow_count heading;
     const struct evd_flow_count *count = row->key == EVD_FLOW_NONE ? &heading : &flow->counts.items[row->key];
@@ -91,7 +92,7 @@ static void write_row(const struct evd_flow *flow, bool has_meta_analysis, const
     evd_buffer_init(&n, writer->buffer->arena, 32);
     if (row->by_part && count->n > 0)
         write_parts(count, &n);
-    else if (has_meta_analysis && row->is_pooled && count->n == 0)
+    else if (count->is_unknown || (lacks_pooled && row->is_pooled && count->n == 0))
         evd_buffer_add_text(&n, missing);
     else
         evd_buffer_print(&n, "%" PRId64, count->n);
@@ -102,14 +103,22 @@ static void write_row(const struct evd_flow *flow, bool has_meta_analysis, const
     evd_csv_write_end(writer);
 }
 
-void evd_flow_write_csv(const struct evd_flow *flow, bool has_meta_analysis, struct evd_buffer *out) {
+static void write_table(const struct evd_flow *flow, bool lacks_pooled, struct evd_buffer *out) {
     struct evd_csv_writer writer;
     evd_buffer_add_text(out, EVD_TEXT("data,node,box,description,boxtext,tooltips,url,n\r\n"));
     evd_csv_writer_init(&writer, out, true);
     writer.is_printable = true;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
-        write_row(flow, has_meta_analysis, &rows[i], &writer);
+        write_row(flow, lacks_pooled, &rows[i], &writer);
     for (size_t i = 0; i < sizeof extra_rows / sizeof *extra_rows; i++)
-        if (flow->counts.items[extra_rows[i]].n > 0)
-            write_row(flow, has_meta_analysis, &(struct row){"NA", "NA", .key = extra_rows[i]}, &writer);
+        if (evd_flow_n(flow, extra_rows[i]) > 0)
+            write_row(flow, lacks_pooled, &(struct row){"NA", "NA", .key = extra_rows[i]}, &writer);
+}
+
+void evd_flow_write_csv(const struct evd_flow *flow, struct evd_buffer *out) {
+    write_table(flow, false, out);
+}
+
+void evd_flow_write_csv_without_pooled(const struct evd_flow *flow, struct evd_buffer *out) {
+    write_table(flow, true, out);
 }

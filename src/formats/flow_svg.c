@@ -14,7 +14,7 @@ enum row { IDENTIFIED, SCREENED, SOUGHT, ASSESSED, INCLUDED, TOTAL, POOLED, ROWS
 static const char yellow[] = "#ffc000", grey[] = "#dcdcdc", blue[] = "#a9c9ec";
 
 struct diagram {
-    const struct evd_flow_count *counts;
+    const struct evd_flow *flow;
     struct evd_buffer *out;
     struct evd_strip *lists; /* for a journal: below the boxes, the parts of counts that have more than `most_parts` */
     size_t most_parts;
@@ -65,7 +65,10 @@ static void list_parts(struct evd_strip *list, const struct evd_flow_count *coun
 
 static void add_count(struct diagram *diagram, struct evd_svg_block *box, int indent,
                       const struct evd_flow_count *count, bool is_other) {
-    add_number(box, indent, count->label, count->n);
+    if (count->is_unknown)
+        evd_svg_paragraph(box, indent, count->label, " (not recorded)");
+    else
+        add_number(box, indent, count->label, count->n);
     if (diagram->lists != NULL && count->parts.count > diagram->most_parts) {
         evd_svg_paragraph(box, indent + diagram->indent, EVD_TEXT("Listed below"), "");
         list_parts(diagram->lists, count, is_other);
@@ -101,6 +104,8 @@ static void fill(struct diagram *diagram) {
         {IDENTIFIED, OTHER_SIDE, EVD_FLOW_OTHER_REMOVED, UNLESS_ZERO},
         {IDENTIFIED, OTHER_SIDE, EVD_FLOW_OTHER_SCREENED_OUT, UNLESS_ZERO},
         {IDENTIFIED, OTHER_SIDE, EVD_FLOW_OTHER_UNSCREENED, UNLESS_ZERO},
+        {SCREENED, PREVIOUS, EVD_FLOW_DROPPED_STUDIES, UNLESS_ZERO},
+        {SCREENED, PREVIOUS, EVD_FLOW_DROPPED_REPORTS, UNLESS_ZERO},
         {SCREENED, MAIN, EVD_FLOW_SCREENED, PLAIN},
         {SCREENED, MAIN_SIDE, EVD_FLOW_SCREENED_OUT, PLAIN},
         {SOUGHT, MAIN, EVD_FLOW_SOUGHT, PLAIN},
@@ -121,10 +126,11 @@ static void fill(struct diagram *diagram) {
         {POOLED, MAIN, EVD_FLOW_POOLED_REPORTS, UNLESS_ZERO},
     };
     for (const struct line *line = lines; line < lines + sizeof lines / sizeof *lines; line++) {
-        struct evd_flow_count count = diagram->counts[line->key];
+        if (line->style == UNLESS_ZERO && evd_flow_n(diagram->flow, line->key) == 0) continue;
+        struct evd_flow_count count = diagram->flow->counts.items[line->key];
         struct evd_svg_block *box = &diagram->boxes[line->row][line->column];
         int indent = line->style == INDENTED ? diagram->indent : 0;
-        if (line->style == UNLESS_ZERO && count.n == 0) continue;
+        if (line->key == EVD_FLOW_DROPPED_REPORTS) count.parts.count = 0;
         if (!diagram->has_other && line->column >= OTHER) continue;
         if (!diagram->has_previous && (line->column == PREVIOUS || line->row == TOTAL)) continue;
         if (!diagram->has_previous && line->row == INCLUDED)
@@ -140,6 +146,10 @@ static void fill(struct diagram *diagram) {
         }
         add_count(diagram, box, indent, &count, line->column >= OTHER);
     }
+    if (diagram->boxes[SCREENED][PREVIOUS].height > 0)
+        add_number(&diagram->boxes[SCREENED][PREVIOUS], 0, EVD_TEXT("Studies still included"),
+                   evd_flow_n(diagram->flow, EVD_FLOW_PREVIOUS_STUDIES) -
+                       evd_flow_n(diagram->flow, EVD_FLOW_DROPPED_STUDIES));
 }
 
 /* Layout. */
@@ -244,7 +254,7 @@ static void draw_phase(const struct diagram *diagram, enum row first, enum row l
 static struct diagram diagram_of(const struct evd_flow *flow, struct evd_buffer *out) {
     const struct evd_flow_count *counts = flow->counts.items;
     return (struct diagram){
-        .counts = counts,
+        .flow = flow,
         .out = out,
         .box_width = BOX_WIDTH,
         .included_width = BOX_WIDTH,
@@ -325,7 +335,10 @@ static struct diagram narrow_diagram(const struct evd_flow *flow, size_t most_pa
 }
 
 static struct evd_text describe(const struct diagram *diagram) {
-    const struct evd_flow_count *counts = diagram->counts;
+    const struct evd_flow_count *counts = diagram->flow->counts.items;
+    if (counts[EVD_FLOW_SCREENED].is_unknown)
+        return evd_text_print(diagram->out->arena, "Studies included: %" PRId64 ". The search is not recorded.",
+                              counts[EVD_FLOW_TOTAL_STUDIES].n);
     return evd_text_print(diagram->out->arena,
                           "Records screened: %" PRId64 ". Reports assessed for eligibility: %" PRId64
                           ". Studies included: %" PRId64 ".",

@@ -48,6 +48,15 @@ evd_uuid evd_definition_event_id(evd_uuid project, evd_uuid head, int64_t versio
     return evd_made_id("definitionEvent", project, head, (uint64_t)version);
 }
 
+const struct evd_stage *evd_stage_reopen_write(struct evd_call *call, const struct evd_stage *completed,
+                                               struct evd_text reason) {
+    struct evd_stage *stage = EVD_CHANGE(call, stage, completed);
+    stage->status = evd_name_of(EVD_STAGE_STATUS_ACTIVE);
+    EVD_REPLACE_RECORD(call, stage, stage);
+    evd_definition_event_write(call, &stage->base, EVD_EVENT_REOPENED, (struct evd_definition_event){.reason = reason});
+    return stage;
+}
+
 void evd_form_unbind(struct evd_call *call, const struct evd_form *before, evd_uuid stage) {
     struct evd_form *form = EVD_CHANGE(call, form, before);
     for (size_t i = 0; i < form->bound_stages.count; i++)

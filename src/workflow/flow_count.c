@@ -11,8 +11,6 @@
 #include "evidenced/workflow/flow_profiles.h"
 #include "evidenced/workflow/screening_history.h"
 
-const struct evd_parameter evd_parameter_previous = {.name = "previous", .kind = EVD_PARAMETER_UUID};
-
 #define NOW UINT64_MAX
 
 static bool had_happened(const struct evd_flow_walk *walk, int64_t time_ms) {
@@ -126,10 +124,10 @@ static struct evd_outcome read_earlier(struct evd_flow_walk *walk, evd_uuid id) 
 
 static struct evd_outcome read_previous(struct evd_flow_walk *walk) {
     struct evd_call *call = walk->call;
-    struct evd_argument given = evd_call_argument(call, &evd_parameter_previous);
+    const evd_uuid id = evd_previous_version_id(call, walk->time.searches);
     const struct evd_flow_report *report;
-    if (given.count == 0) return evd_ok();
-    EVD_WANT(call, FLOW_REPORT, given.id, &report);
+    if (evd_uuid_is_nil(id)) return evd_ok();
+    EVD_WANT(call, FLOW_REPORT, id, &report);
     evd_reader_fetch(call);
     if (report == NULL)
         return evd_flow_malformed(call, &evd_parameter_previous, "This project has no such frozen report.");

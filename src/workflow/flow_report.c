@@ -4,10 +4,8 @@
 
 struct evd_flow_reads evd_flow_report_read(struct evd_call *call, const struct evd_flow_report *report) {
     struct evd_arena *arena = evd_call_arena(call);
-    struct evd_flow_reads reads = {.outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT),
-                                   .flow = report->flow,
-                                   .report = report,
-                                   .has_meta_analysis = report->has_meta_analysis};
+    struct evd_flow_reads reads = {
+        .outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT), .flow = report->flow, .report = report};
     struct evd_buffer entries;
     if (report->chunk_count > 1) evd_reader_begin_long(call);
     evd_buffer_init(&entries, arena, EVD_KIB);

@@ -598,6 +598,29 @@ static void pin_protocol(void) {
     pin_view(&evd_command_get_protocol, ids, person(1), "get membership 1\nget protocolHead 1\nget protocolEntry 1\n");
 }
 
+/* Saving reads the whole project, as the manuscript does. */
+static void pin_versions(void) {
+    struct evd_ids ids = {.project = house.project};
+    char version[EVD_UUID_TEXT_BYTES + 1];
+    ids.version =
+        id_in(ask_ok(&house, &evd_command_save_version, ids, house.admin, command_id(22000), "{\"name\":\"V\"}"), "id");
+    mark_pinned(&evd_command_save_version);
+    evd_uuid_format(ids.version, version);
+    char *body = json_of("{'versionId':'%s'}", version);
+    (void)id_in(pin(&evd_command_start_update, ids, house.admin, body,
+                    "get membership 1\nget commandLedger 1\nget updateHistory 1\nget flowReport 1\nscan stage 2\n"
+                    "insert commandLedger 1\ninsert updateHistory 1\n"),
+                "versionId");
+    free(body);
+    pin_view(&evd_command_list_versions, ids, house.admin, "get membership 1\nscan flowReport 1\n");
+    pin_view(&evd_command_get_version, ids, house.admin, "get membership 1\nget flowReport 1\n");
+    pin_view(&evd_command_get_update, ids, house.admin, "get membership 1\nget updateHistory 1\nget flowReport 1\n");
+    mark_pinned(&evd_command_list_searched_sources); /* the searches of GetProtocol */
+    pin_view(&evd_command_stop_update, ids, house.admin,
+             "get membership 1\nget commandLedger 1\nget updateHistory 1\ninsert commandLedger 1\nreplace "
+             "updateHistory 1\n");
+}
+
 /* The first piece of each: what is behind it is in test_export.c and test_verify.c. */
 static void pin_exports(void) {
     size_t count;
@@ -737,6 +760,7 @@ START_TEST(the_store_calls_of_every_command_are_these) {
     pin_exposures();
     pin_exports();
     pin_protocol();
+    pin_versions();
     pin_drafts();
     bulk_run_all(&house, mark_pinned);
     publishing_run_all(&house, screening_run_all(&house, mark_pinned), mark_pinned);

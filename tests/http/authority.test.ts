@@ -121,6 +121,8 @@ const rights: [Role[], string[]][] = [
   [['admin', 'reconciler', 'queryReviewer'], ['claimQuery', 'resolveQuery']],
   [['admin'], ['assignTask', 'approveUnanimous', 'withdrawMemberWork', 'setFormConsensus']],
   [['admin', 'reconciler'], ['getFlow', 'getFlowSvg', 'getFlowCsv', 'listFlowStudies', 'listFlowReports', 'listExternalSteps', 'getProfileAgreement']],
+  [['admin', 'reconciler'], ['listVersions', 'getVersion', 'getVersionContent', 'exportVersionManuscript', 'getChanges', 'exportChangeSteps', 'getUpdate', 'listSearchedSources', 'exportDroppedCsv', 'exportDroppedXlsx']],
+  [['admin'], ['saveVersion', 'startUpdate', 'stopUpdate']],
   [['admin'], ['freezeFlow', 'recordExternalStep', 'getImportSource', 'setImportSource', 'getFormAgreement']],
   [['admin', 'reviewer'], ['setRetrieval']],
   [['admin'], ['linkReport', 'unlinkReport', 'listLinkSuggestions', 'dismissLinkSuggestion']],

@@ -235,7 +235,7 @@ test('an update counts the new searches and carries the previous studies, and as
   await vote(3, 'include');
   await body(admin.finish(`${path}/studies/${await id(7)}/merge`, { body: { into: await id(5) } }));
   const { warnings } = await flows.expect(
-    { previous_studies: 2, previous_reports: 3, database_results: 1, new_studies: 1, total_studies: 3 },
+    { previous_studies: 4, dropped_studies: 2, previous_reports: 5, database_results: 1, total_studies: 3 },
     second,
   );
   assert.match(warnings!.join(), /4 then, 2 still included.*counted again.*: 1/);

@@ -119,7 +119,7 @@ test('a form’s name cannot leave its folder, and a workbook that Excel cannot 
   await approve(review);
   const { files, readme } = paper(review);
   assert.deepEqual(
-    [...files.keys()].slice(8, -3),
+    [...files.keys()].filter((name) => name.startsWith('1 ')),
     [
       'for-R/characteristics.csv',
       'for-R/results.csv',

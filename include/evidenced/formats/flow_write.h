@@ -11,10 +11,11 @@ void evd_flow_write_svg(const struct evd_flow *flow, struct evd_buffer *out);
 /** The same with longer lines, which fit only in Arial. Reports that were frozen with them keep their bytes. */
 void evd_flow_write_svg_for_arial(const struct evd_flow *flow, struct evd_buffer *out);
 
-/**
- * The input table of the PRISMA2020 R package, followed by any non-zero counts it needs to add up. With a
- * meta-analysis, its numbers are NA until they are entered.
- */
-void evd_flow_write_csv(const struct evd_flow *flow, bool has_meta_analysis, struct evd_buffer *out);
+/** The input table of the PRISMA2020 R package, followed by any non-zero counts it needs to add up. Unknown ones are
+ * NA. */
+void evd_flow_write_csv(const struct evd_flow *flow, struct evd_buffer *out);
+
+/** For a report of a project with analyses that was frozen before they were counted: a pooled number of 0 is NA. */
+void evd_flow_write_csv_without_pooled(const struct evd_flow *flow, struct evd_buffer *out);
 
 #endif

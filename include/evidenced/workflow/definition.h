@@ -53,6 +53,10 @@ void evd_form_unbind(struct evd_call *call, const struct evd_form *before, evd_u
 void evd_definition_event_write(struct evd_call *call, const struct evd_record *head,
                                 enum evd_definition_event_kind kind, struct evd_definition_event event);
 
+/** Make a Completed stage Active, with the reason in the audit trail. Returns what was written. */
+const struct evd_stage *evd_stage_reopen_write(struct evd_call *call, const struct evd_stage *completed,
+                                               struct evd_text reason);
+
 /** A fence for this operation, to be stored on a head. */
 struct evd_fence *evd_fence_new(struct evd_call *call, const struct evd_operation *operation);
 

@@ -2,9 +2,7 @@
 #ifndef EVIDENCED_WORKFLOW_FLOW_COUNT_H
 #define EVIDENCED_WORKFLOW_FLOW_COUNT_H
 
-#include "evidenced/workflow/flow_report.h"
-
-extern const struct evd_parameter evd_parameter_previous;
+#include "evidenced/workflow/version.h"
 
 /* The last stamps that a flow counts. UINT64_MAX means now. */
 struct evd_flow_time {
@@ -13,7 +11,7 @@ struct evd_flow_time {
 };
 
 /**
- * Count the whole project in a long read, as an update if the request names `previous`. The result is in
+ * Count the whole project in a long read, as an update if there is a previous version. The result is in
  * call->parts.arenas[0], so it does not outlast one run of a stream. Malformed if `previous` is unknown or too late.
  * A view reuses the count while the project is unchanged, so `rules` must be those of the request at time.studies.
  */

@@ -13,7 +13,6 @@ struct evd_flow_reads {
     struct evd_text entries;
     const struct evd_flow_report *report; /* NULL: the current flow */
     int64_t previous_end_ms; /* of a newly counted update: the last millisecond of the previous version; otherwise 0 */
-    bool has_meta_analysis;  /* not set by the count alone, whose cache outlasts a change of the analyses */
 };
 
 /** Read a frozen report's entries. The outcome is StoreCorrupt unless both of its digests match. */

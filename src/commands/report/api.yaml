@@ -4,7 +4,7 @@ tags:
 queries:
   screening: The profile that screens titles and abstracts. The default is the one whose stages require no other.
   eligibility: The profile that assesses full texts. The default follows the stages' `requiresInclude`.
-  previous: A frozen report that is the previous version of the review. The flow then counts only the later searches.
+  previous: The previous version of the review, after which only later searches are counted. The default is the version that the project updates. The nil UUID means none.
   report: A frozen report to read instead of the current flow.
   sourceType: The kind of source, for the PRISMA flow. The default is `database`; an `update` is not counted as a search.
 
@@ -30,7 +30,7 @@ operations:
     summary: Get the PRISMA flow as a table
     description: |
       The columns and row keys of the PRISMA2020 R package, followed by any non-zero counts that its template lacks.
-      A meta-analysis number that was not entered is `NA` if the other was, or if the project has an analysis. Otherwise it is 0.
+      A number that was neither counted nor entered is `NA`.
     response: "data,node,box,description,boxtext,tooltips,url,n\r\nrecords_screened,node9,box4,Records screened,Records screened,Records screened,NA,1175\r\n"
   ListFlowStudies:
     tag: Reports
@@ -123,13 +123,13 @@ types:
       complete: No record awaits a decision, no import is running, the numbers entered as steps fit the counted ones, and each included study has an included main report.
       warnings: Entered numbers that cannot be right, files that are counted twice, links that need attention, and changes to the previous version. Absent if there are none.
       profiles: The profiles that a study must pass, in order.
-      counts: Every count, including those that are zero.
+      counts: Every count, including those that are zero. Only a flow with a previous version has `dropped_studies` and `dropped_reports`.
       previousReportId: The frozen report that this flow updates.
       asOf: The earlier time that the flow shows.
       studiesDigest: SHA-256 of the lists of studies behind the counts.
   flow_count:
     description: One number of the flow.
-    members: {key: Its stable name., label: Its text in the diagram., n: "The number. For `total_studies_ma` and `total_reports_ma`, 0 means that none was entered.", unlisted: How many of them belong to no known study., unknown: "Neither counted nor entered, so `n` is no number to report.", parts: By source or reason; largest first.}
+    members: {key: Its stable name., label: Its text in the diagram., n: The number., unlisted: How many of them belong to no known study., unknown: "Neither counted nor entered, so `n` is no number to report.", parts: By source or reason; largest first.}
   flow_part:
     description: The share of one source or reason.
     members: {label: The source or reason., n: The number.}

@@ -1,9 +1,9 @@
 /* The read and refuse hooks of the views and commands that count the PRISMA flow. */
 #include "commands/report/report.h"
 #include "evidenced/domain/results/as_of.h"
+#include "evidenced/export/pooled_studies.h"
 #include "evidenced/runtime/seal.h"
 #include "evidenced/runtime/watermark.h"
-#include "evidenced/workflow/analysis_plan.h"
 
 const struct evd_parameter evd_parameter_flow_as_of = {.name = "asOf", .kind = EVD_PARAMETER_TEXT, .max = 40};
 
@@ -24,10 +24,10 @@ static struct evd_outcome read_as_of(struct evd_call *call, evd_stamp *ret_stamp
     return evd_ok();
 }
 
-/* Returns the stamp that it counted at. */
-static evd_stamp read_count(struct evd_call *call) {
+void evd_flow_read(struct evd_call *call) {
     struct evd_flow_reads *state = EVD_CALL_STATE(call, evd_flow_reads);
     struct evd_flow_rules rules = {0};
+    struct evd_pooled_studies pooled = {0};
     evd_stamp as_of = NOW;
     const struct evd_outcome timely = read_as_of(call, &as_of);
     state->outcome = evd_flow_rules_read(call, as_of, &rules);
@@ -35,25 +35,12 @@ static evd_stamp read_count(struct evd_call *call) {
     /* The runtime checks the role only after this hook. */
     if (!evd_authority_has(call->membership, call->command->needs)) state->outcome = evd_outcome_of(EVD_REFUSED);
     if (state->outcome.code == EVD_OK && as_of != NOW) state->outcome = evd_reader_seal(call, as_of);
-    if (state->outcome.code != EVD_OK) return as_of;
-    *state = evd_flow_read_at(call, &rules, (struct evd_flow_time){.studies = as_of, .searches = as_of});
-    if (state->outcome.code == EVD_OK && as_of != NOW) state->flow->as_of = evd_stamp_ms(as_of);
-    return as_of;
-}
-
-void evd_flow_read(struct evd_call *call) {
-    (void)read_count(call);
-}
-
-void evd_flow_read_with_analyses(struct evd_call *call) {
-    evd_stamp as_of = read_count(call);
-    struct evd_flow_reads *state = call->state;
+    if (state->outcome.code == EVD_OK) state->outcome = evd_pooled_studies_read(call, as_of, &pooled);
     if (state->outcome.code != EVD_OK) return;
-    const struct evd_analysis_plan *plan = evd_analysis_plan_read(call, as_of);
-    if (plan == NULL)
-        state->outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT);
-    else
-        state->has_meta_analysis = evd_flow_has_meta_analysis(state->flow, plan->analyses.count);
+    *state = evd_flow_read_at(call, &rules, (struct evd_flow_time){.studies = as_of, .searches = as_of});
+    if (state->outcome.code != EVD_OK) return;
+    evd_flow_count_pooled(call, pooled, as_of, state);
+    if (as_of != NOW) state->flow->as_of = evd_stamp_ms(as_of);
 }
 
 struct evd_outcome evd_flow_refuse(struct evd_call *call) {

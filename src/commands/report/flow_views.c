@@ -80,15 +80,12 @@ static void svg_derive(struct evd_call *call) {
     call->receipt = render_svg(call);
 }
 
-static void csv_read(struct evd_call *call) {
-    (is_given(call, &report_parameter) ? frozen_read : evd_flow_read_with_analyses)(call);
-}
-
 static void csv_derive(struct evd_call *call) {
     const struct evd_flow_reads *state = call->state;
     struct evd_buffer out;
     evd_buffer_init(&out, evd_call_arena(call), 8 * EVD_KIB);
-    evd_flow_write_csv(state->flow, state->has_meta_analysis, &out);
+    (state->report != NULL && state->report->has_meta_analysis ? evd_flow_write_csv_without_pooled
+                                                               : evd_flow_write_csv)(state->flow, &out);
     call->receipt = evd_buffer_text(&out);
 }
 
@@ -104,7 +101,7 @@ const struct evd_command evd_command_get_flow_svg = {
     FLOW_VIEW("GetFlowSvg", ".svg", &report_parameter, &journal_parameter),
     .content_type = "image/svg+xml; charset=utf-8", .read = flow_read, .derive = svg_derive};
 const struct evd_command evd_command_get_flow_csv = {FLOW_VIEW("GetFlowCsv", ".csv", &report_parameter),
-                                                     .content_type = "text/csv; charset=utf-8", .read = csv_read,
+                                                     .content_type = "text/csv; charset=utf-8", .read = flow_read,
                                                      .derive = csv_derive};
 
 /*
@@ -157,7 +154,7 @@ static struct evd_text select_studies(struct evd_call *call, struct evd_text pac
     struct listed_study *list = EVD_NEW_ARRAY(evd_call_arena(call), struct listed_study, entry_count + 1);
     bool has_part = is_given(call, &part_parameter);
     for (size_t i = 0; i < entry_count; i++) {
-        if (!evd_flow_adds_to(entries[i].key, wanted.key)) continue;
+        if (!evd_flow_lists_under(entries[i].key, wanted.key)) continue;
         if (has_part && memcmp(entries[i].label_hash, wanted.label_hash, sizeof wanted.label_hash) != 0) continue;
         if (count == 0 || !evd_uuid_equal(list[count - 1].id, entries[i].study)) list[count++].id = entries[i].study;
         list[count - 1].records++;

@@ -145,22 +145,9 @@ static struct evd_outcome freeze_refuse(struct evd_call *call) {
 
 static void freeze_derive(struct evd_call *call) {
     const struct evd_freeze_request *request = call->request;
-    const struct evd_flow_reads *state = call->state;
     struct evd_flow_report report = {.base.id = evd_made_id("flowReport", call->ids.project, call->command_id, 0),
-                                     .name = request->name,
-                                     .flow = state->flow,
-                                     .fits_wide_fonts = true,
-                                     .has_meta_analysis = state->has_meta_analysis,
-                                     .digest = evd_flow_digest(state->flow, evd_call_arena(call)),
-                                     .actor = call->caller,
-                                     .at = call->now_ms};
-    for (size_t at = 0; at < state->entries.size_bytes; at += EVD_MIB) {
-        size_t rest = state->entries.size_bytes - at;
-        struct evd_flow_chunk chunk = {.base.id = evd_flow_chunk_id(call, report.base.id, report.chunk_count++),
-                                       .entries = {state->entries.bytes + at, rest < EVD_MIB ? rest : EVD_MIB}};
-        EVD_INSERT_RECORD(call, flow_chunk, &chunk);
-    }
-    EVD_INSERT_RECORD(call, flow_report, &report);
+                                     .name = request->name};
+    evd_flow_report_write(call, &report, call->state);
     evd_receipt_of_record(call, &report.base);
 }
 
@@ -169,7 +156,7 @@ const struct evd_command evd_command_freeze_flow = {
     .scope = EVD_WRITES_DEFINITIONS,
     .query = EVD_QUERY(EVD_FLOW_PARAMETERS, EVD_FLOW_SCOPE_PARAMETERS),
     .outcomes = EVD_OUTCOMES(EVD_VALIDATION_FAILED),
-    .read = evd_flow_read_with_analyses,
+    .read = evd_flow_read,
     .refuse = freeze_refuse,
     .derive = freeze_derive,
 };

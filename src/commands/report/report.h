@@ -19,9 +19,6 @@ extern const struct evd_parameter evd_parameter_flow_as_of;
 void evd_flow_read(struct evd_call *call);
 struct evd_outcome evd_flow_refuse(struct evd_call *call);
 
-/** Like evd_flow_read, and sets `has_meta_analysis`. */
-void evd_flow_read_with_analyses(struct evd_call *call);
-
 struct evd_import_source_reads {
     const struct evd_operation *import; /* NULL: the path names no import */
     struct evd_import_source source;    /* with the defaults filled in; version 0 if none is stored */

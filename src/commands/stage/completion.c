@@ -305,12 +305,7 @@ static struct evd_outcome reopen_refuse(struct evd_call *call) {
 
 static void reopen_derive(struct evd_call *call) {
     const struct evd_reason_request *request = call->request;
-    struct evd_stage *stage = EVD_CHANGE(call, stage, call->state);
-    stage->status = evd_name_of(EVD_STAGE_STATUS_ACTIVE);
-    EVD_REPLACE_RECORD(call, stage, stage);
-    evd_definition_event_write(call, &stage->base, EVD_EVENT_REOPENED,
-                               (struct evd_definition_event){.reason = request->reason});
-    evd_receipt_of_record(call, &stage->base);
+    evd_receipt_of_record(call, &evd_stage_reopen_write(call, call->state, request->reason)->base);
 }
 
 const struct evd_command evd_command_reopen_stage = {

@@ -20,6 +20,7 @@
 #include "evidenced/workflow/listing.h"
 #include "evidenced/workflow/review.h"
 #include "evidenced/workflow/study_update.h"
+#include "evidenced/workflow/version.h"
 
 #include <assert.h>
 
@@ -29,9 +30,10 @@ static const struct evd_parameter details_parameter = {.name = "details", .kind 
 struct definitions {
     const struct evd_form **forms;
     const struct evd_profile **profiles;
-    const struct evd_workflow *blinding; /* see evd_blinding_read */
-    const struct evd_tags *tags;         /* not NULL: details are wanted, and `blinding` is the workflow */
-    enum evd_gold_state *gold_states;    /* with details, by stage; none where the caller sees no gold */
+    const struct evd_update_change *update; /* NULL: the project updates no version */
+    const struct evd_workflow *blinding;    /* see evd_blinding_read */
+    const struct evd_tags *tags;            /* not NULL: details are wanted, and `blinding` is the workflow */
+    enum evd_gold_state *gold_states;       /* with details, by stage; none where the caller sees no gold */
 };
 
 static bool wants_details(const struct evd_call *call) {
@@ -198,6 +200,7 @@ static struct evd_study_view view_of(struct evd_call *call, const struct evd_stu
                                   .headings = study->headings,
                                   .concern = study->concern,
                                   .is_retracted = evd_study_is_retracted(study),
+                                  .is_new = definitions.update != NULL && study->added_at > definitions.update->as_of,
                                   .metadata_version = study->metadata_seq};
     if (study->headings.size_bytes > 0) view.author_keywords = evd_author_keywords(study, evd_call_arena(call));
     view.aliases = study->aliases;
@@ -229,11 +232,14 @@ struct get_study {
 
 static void get_read(struct evd_call *call) {
     struct get_study *state = EVD_CALL_STATE(call, get_study);
+    const struct evd_update_history *updates;
+    EVD_WANT(call, UPDATE_HISTORY, call->ids.project, &updates);
     EVD_WANT(call, STUDY, call->ids.study, &state->study);
     evd_reader_fetch(call);
     if (!evd_study_exists(state->study)) state->study = NULL;
     if (state->study == NULL) return;
     state->definitions = definitions_want(call, state->study);
+    state->definitions.update = evd_update_at(updates, UINT64_MAX);
     state->definitions.blinding = wants_details(call) ? evd_workflow_read(call) : evd_blinding_read(call, state->study);
     if (!wants_details(call)) return;
     state->definitions.tags = evd_tags_read(call, &state->study, 1);
@@ -283,6 +289,8 @@ static struct evd_outcome list_parse(struct evd_call *call) {
 static void list_read(struct evd_call *call) {
     struct list_studies *state = EVD_CALL_STATE(call, list_studies);
     bool filtered = call->page.state.bytes != NULL, is_selection = evd_selection_is_wanted(call);
+    const struct evd_update_history *updates;
+    EVD_WANT(call, UPDATE_HISTORY, call->ids.project, &updates);
     evd_reader_fetch(call);
     const struct evd_workflow *workflow = is_selection || wants_details(call) ? evd_workflow_read(call) : NULL;
     if (is_selection) {
@@ -301,6 +309,7 @@ static void list_read(struct evd_call *call) {
     for (size_t i = 0; i < state->page.count; i++) {
         if (workflow == NULL) workflow = evd_blinding_read(call, studies[i]);
         state->definitions[i].blinding = workflow;
+        state->definitions[i].update = evd_update_at(updates, UINT64_MAX);
         state->definitions[i].tags = tags == NULL ? NULL : &tags[i];
     }
     if (wants_details(call)) gold_states_read(call, workflow, studies, state->page.count, state->definitions);

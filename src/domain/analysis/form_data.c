@@ -311,6 +311,18 @@ void evd_review_data_restrict(struct evd_review_data *data, const struct evd_ana
     }
 }
 
+static bool holds_any(const struct evd_uuid_map *reports, struct evd_uuids ids) {
+    for (size_t i = 0; i < ids.count; i++)
+        if (evd_uuid_map_get(reports, ids.items[i]) != NULL) return true;
+    return false;
+}
+
+static bool is_new(const struct evd_review_data *data, const struct evd_study *study) {
+    const struct evd_uuid_map *previous = &data->previous_reports;
+    return study != NULL && previous->arena != NULL && evd_uuid_map_get(previous, study->base.id) == NULL &&
+           !holds_any(previous, study->aliases) && !holds_any(previous, study->linked_reports);
+}
+
 void evd_review_data_add(struct evd_review_data *data, const struct evd_result_form *form,
                          const struct evd_result_study *study, struct evd_arena *scratch) {
     if (!study->is_included || data->item_count > EVD_MOST_ANALYSED_ITEMS) return;
@@ -326,6 +338,7 @@ void evd_review_data_add(struct evd_review_data *data, const struct evd_result_f
     copy->id = study->labelled->id;
     copy->label = evd_text_copy(data->arena, study->labelled->label);
     copy->reason = study->reason;
+    if (is_new(data, study->study)) copy->new_since = evd_text_copy(data->arena, data->previous_name);
     if (study->study != NULL) copy->year = (int)study->study->year;
     if (copy->reason == EVD_NOT_OMITTED) {
         copy_bias(&copying, study, form->bias.count);

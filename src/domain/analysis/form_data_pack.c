@@ -73,6 +73,7 @@ static void transfer_result(struct transfer *transfer, const struct evd_study_da
 
 static void transfer_study(struct transfer *transfer, const struct evd_form_data *form, struct evd_study_data *study) {
     transfer_texts(transfer, &study->label, 1);
+    transfer_texts(transfer, &study->new_since, 1);
     TRANSFER(transfer, study->traits, form->moderator_count);
     transfer_texts(transfer, study->traits, form->moderator_count);
     TRANSFER(transfer, study->arms, study->arm_count);

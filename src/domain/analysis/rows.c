@@ -91,6 +91,7 @@ static const struct evd_meta_value *moderators_of(const struct evd_analysis_rows
 static struct evd_pooled_row detail_of(struct evd_analysis_rows *rows, const struct source *source) {
     struct evd_arena *arena = rows->rules->arena;
     struct evd_pooled_row detail = {.year = source->study->year,
+                                    .new_since = source->study->new_since,
                                     .times.items = EVD_NEW_ARRAY(arena, struct evd_text, source->count)};
     for (size_t i = 0; i < source->count; i++) {
         struct evd_candidate *each = source->items[i];
@@ -132,6 +133,7 @@ static struct evd_analysis_row view_of(const struct evd_meta_row *row, const str
     struct evd_analysis_row view = {.study = row->study_id,
                                     .label = row->label,
                                     .subgroup = row->subgroup,
+                                    .is_new = source->study->new_since.size_bytes > 0,
                                     .is_change = row->data.is_change,
                                     .is_reversed = row->data.is_reversed};
     size_t total = 0;

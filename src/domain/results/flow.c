@@ -3,6 +3,8 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/base/sha256.h"
 #include "evidenced/base/uuid_map.h"
+#include "evidenced/domain/imported/origin.h"
+#include "evidenced/domain/results/study_label.h"
 #include "evidenced/domain/stages/position.h"
 #include "evidenced/domain/studies/link.h"
 #include "evidenced/records/json.h"
@@ -10,6 +12,7 @@
 #include <assert.h>
 
 enum { MAX_PARTS = 200, MAX_WARNINGS = 18, MAX_REPEAT_WARNINGS = 8, EXPECTED_SOURCES = 64, EXPECTED_STUDIES = 32768 };
+enum { MAX_NAMED_STUDIES = 10, NAMED_STUDY_BYTES = 100 };
 enum column { DATABASES, OTHER_METHODS, COLUMNS };
 
 const char *const evd_flow_keys[] = {
@@ -59,8 +62,13 @@ enum past {
 
 struct counted_study {
     evd_uuid id, merged_into, main_report;
-    unsigned past;   /* enum past, of itself and then of its aliases too */
-    bool is_counted; /* a main report: its study is */
+    unsigned past;                              /* enum past, of itself and then of its aliases too */
+    bool is_counted;                            /* a main report: its study is */
+    bool is_previous_study, is_previous_report; /* it stands for one of those that the previous version counted */
+    bool has_included_report;                   /* a main report: its study has */
+    bool is_as_imported;
+    int origin;           /* an origin_status; 0 unless it came with the project */
+    struct evd_text name; /* only if the previous version may have included it */
     struct evd_flow_result result;
     const struct source *source;
     uint32_t records[COLUMNS];
@@ -81,9 +89,12 @@ struct evd_flow_tally {
     struct {
         const struct evd_flow_report *report; /* NULL: this is no update */
         struct evd_uuid_map pasts;            /* by study: an enum past, from the newest version that reports it */
-        int64_t listed_studies, listed_reports;
-        int64_t reopened; /* its records that are counted again */
+        struct evd_uuids studies, reports;    /* that it lists as included */
+        int64_t reopened;                     /* its records that are counted again */
     } previous;
+    bool has_imported;   /* studies came with the project */
+    bool lacks_search;   /* and nothing says how they were found */
+    int64_t unreported;  /* of those, the ones that await a decision which was begun here */
     int64_t unextracted; /* included studies whose main report is not included */
     int64_t still_extracted, found_again;
 };
@@ -115,6 +126,25 @@ bool evd_flow_adds_to(enum evd_flow_key key, enum evd_flow_key total) {
     return key == total;
 }
 
+bool evd_flow_lists_under(enum evd_flow_key key, enum evd_flow_key count) {
+    return evd_flow_adds_to(key, count) || (key == EVD_FLOW_DROPPED_STUDIES && count == EVD_FLOW_PREVIOUS_STUDIES) ||
+           (key == EVD_FLOW_DROPPED_REPORTS && count == EVD_FLOW_PREVIOUS_REPORTS);
+}
+
+struct evd_uuids evd_flow_studies_of(struct evd_text entries, enum evd_flow_key total, struct evd_arena *arena) {
+    struct evd_buffer ids;
+    struct evd_flow_entry entry;
+    evd_uuid last = evd_uuid_nil();
+    evd_buffer_init(&ids, arena, EVD_KIB);
+    for (size_t at = 0; at + sizeof entry <= entries.size_bytes; at += sizeof entry) {
+        memcpy(&entry, entries.bytes + at, sizeof entry);
+        if (!evd_flow_adds_to(entry.key, total) || evd_uuid_equal(entry.study, last)) continue;
+        evd_buffer_add(&ids, &entry.study, sizeof entry.study);
+        last = entry.study;
+    }
+    return (struct evd_uuids){.items = (evd_uuid *)ids.bytes, .count = ids.size_bytes / sizeof last};
+}
+
 static bool is_waiting(enum evd_flow_key key) {
     return key == EVD_FLOW_UNSCREENED || key == EVD_FLOW_UNASSESSED || key == EVD_FLOW_OTHER_UNSCREENED ||
            key == EVD_FLOW_OTHER_UNASSESSED;
@@ -123,6 +153,14 @@ static bool is_waiting(enum evd_flow_key key) {
 static bool has_label(struct evd_flow_entry entry, struct evd_text label) {
     return memcmp(entry.label_hash, evd_flow_entry_of(entry.study, entry.key, label).label_hash,
                   sizeof entry.label_hash) == 0;
+}
+
+struct evd_text evd_flow_entry_label(const struct evd_flow *flow, struct evd_flow_entry entry) {
+    assert(entry.key < flow->counts.count);
+    const struct evd_flow_count *count = &flow->counts.items[entry.key];
+    for (size_t i = 0; i < count->parts.count; i++)
+        if (has_label(entry, count->parts.items[i].label)) return count->parts.items[i].label;
+    return no_label;
 }
 
 static bool is_in_either_column(enum evd_flow_key key, enum evd_flow_key count) {
@@ -162,12 +200,11 @@ void evd_flow_set_previous(struct evd_flow_tally *tally, const struct evd_flow_r
                            struct evd_text entries) {
     tally->previous.report = report;
     evd_uuid_map_init(&tally->previous.pasts, tally->arena, EXPECTED_STUDIES);
+    tally->previous.studies = evd_flow_studies_of(entries, EVD_FLOW_TOTAL_STUDIES, tally->arena);
+    tally->previous.reports = evd_flow_studies_of(entries, EVD_FLOW_TOTAL_REPORTS, tally->arena);
     struct evd_flow_entry entry;
     for (size_t at = 0; at + sizeof entry <= entries.size_bytes; at += sizeof entry) {
         memcpy(&entry, entries.bytes + at, sizeof entry);
-        bool is_report = evd_flow_adds_to(entry.key, EVD_FLOW_TOTAL_REPORTS);
-        tally->previous.listed_reports += is_report;
-        tally->previous.listed_studies += evd_flow_adds_to(entry.key, EVD_FLOW_TOTAL_STUDIES);
         put_past(tally, entry.study, past_of_entry(entry));
     }
 }
@@ -176,10 +213,18 @@ static bool is_previous(const struct evd_flow_tally *tally, int64_t time_ms) {
     return tally->previous.report != NULL && time_ms <= evd_flow_report_end_ms(tally->previous.report);
 }
 
+/* The file that a project came from is its previous version, until one that was saved here says more. */
+static unsigned past_of_origin(const struct evd_flow_tally *tally, int status) {
+    if (status == EVD_ORIGIN_INCLUDED) return tally->previous.report == NULL ? WAS_INCLUDED : 0;
+    return status == EVD_ORIGIN_EXCLUDED ? WAS_EXCLUDED : WAS_WAITING;
+}
+
 static unsigned past_of(const struct evd_flow_tally *tally, const struct evd_study *study) {
-    if (!is_previous(tally, study->added_at)) return 0;
-    const unsigned *past = evd_uuid_map_get(&tally->previous.pasts, study->base.id);
-    return WAS_FOUND | (past == NULL ? 0 : *past);
+    bool is_earlier = is_previous(tally, study->added_at);
+    const unsigned *past = is_earlier ? evd_uuid_map_get(&tally->previous.pasts, study->base.id) : NULL;
+    if (past != NULL) return WAS_FOUND | *past;
+    if (study->origin != NULL) return WAS_FOUND | past_of_origin(tally, study->origin->status.value);
+    return is_earlier ? WAS_FOUND : 0;
 }
 
 static struct evd_flow_part *part_of(struct evd_flow_count *count, struct evd_text label, struct evd_arena *arena) {
@@ -316,6 +361,10 @@ void evd_flow_add_study(struct evd_flow_tally *tally, const struct evd_study *st
                                       .source = source_of(tally, study->imported_by),
                                       .next = tally->studies};
     if (study->removed != NULL) counted->merged_into = study->removed->merged_into;
+    if (study->origin != NULL) counted->origin = study->origin->status.value;
+    if ((counted->past & WAS_INCLUDED) != 0) counted->name = evd_study_label(study, tally->arena);
+    counted->is_as_imported = evd_study_is_as_imported(study);
+    tally->has_imported |= study->origin != NULL;
     tally->studies = counted;
     tally->study_count++;
     tally->still_extracted += result.is_still_extracted;
@@ -381,6 +430,7 @@ static bool is_still_included(const struct counted_study *study) {
 static bool is_settled(const struct counted_study *study) {
     if (study->past == 0) return false;
     if (study->result.key == EVD_FLOW_INCLUDED) return is_still_included(study);
+    if (study->is_as_imported) return true;
     if ((study->past & WAS_WAITING) != 0 || is_waiting(study->result.key)) return false;
     if ((study->past & (WAS_INCLUDED | WAS_EXCLUDED)) != 0) return true;
     if ((study->past & WAS_NOT_RETRIEVED) != 0) return study->result.key == EVD_FLOW_NOT_RETRIEVED;
@@ -408,14 +458,18 @@ static void add_primary(struct evd_flow_tally *tally, struct counted_study *stud
     add_result(tally, column, study->result, study->id, 1);
 }
 
+static struct counted_study *main_of(const struct evd_flow_tally *tally, struct counted_study *report) {
+    struct counted_study *main = evd_uuid_map_get(&tally->studies_by_id, report->main_report);
+    return main == NULL ? report : main;
+}
+
 /* A study is counted with the first of its included reports. */
 static void add_included(struct evd_flow_tally *tally, struct counted_study *report) {
-    struct counted_study *main = evd_uuid_map_get(&tally->studies_by_id, report->main_report);
-    bool is_old = is_still_included(report);
-    if (main == NULL) main = report;
+    struct counted_study *main = main_of(tally, report);
+    bool is_old = report->is_previous_report;
     add(tally, is_old ? EVD_FLOW_PREVIOUS_REPORTS : EVD_FLOW_NEW_REPORTS, no_label, report->id, 1);
     if (!main->is_counted) {
-        add(tally, is_old ? EVD_FLOW_PREVIOUS_STUDIES : EVD_FLOW_NEW_STUDIES, no_label, report->id, 1);
+        add(tally, main->is_previous_study ? EVD_FLOW_PREVIOUS_STUDIES : EVD_FLOW_NEW_STUDIES, no_label, report->id, 1);
         tally->unextracted += main->result.key != EVD_FLOW_INCLUDED;
     } else if (!is_old) {
         add(tally, EVD_FLOW_ADDITIONAL_REPORTS, no_label, report->id, 1);
@@ -425,7 +479,7 @@ static void add_included(struct evd_flow_tally *tally, struct counted_study *rep
 
 /* Previous reports come before new ones, and main reports before linked ones. */
 static int rank_of(const struct counted_study *report) {
-    return 2 * !is_still_included(report) + !evd_uuid_is_nil(report->main_report);
+    return 2 * !report->is_previous_report + !evd_uuid_is_nil(report->main_report);
 }
 
 static int by_rank(const void *a, const void *b) {
@@ -433,15 +487,159 @@ static int by_rank(const void *a, const void *b) {
     return rank_of(left) != rank_of(right) ? rank_of(left) - rank_of(right) : evd_uuid_compare(left->id, right->id);
 }
 
+static bool is_included(const struct counted_study *study) {
+    return evd_uuid_is_nil(study->merged_into) && study->result.key == EVD_FLOW_INCLUDED;
+}
+
 static void add_all_included(struct evd_flow_tally *tally) {
     struct counted_study **reports = EVD_NEW_ARRAY(tally->arena, struct counted_study *, tally->study_count + 1);
     size_t count = 0;
     for (struct counted_study *study = tally->studies; study != NULL; study = study->next)
-        if (evd_uuid_is_nil(study->merged_into) && study->result.key == EVD_FLOW_INCLUDED) reports[count++] = study;
+        if (is_included(study)) reports[count++] = study;
     qsort(reports, count, sizeof(void *), by_rank);
     for (size_t i = 0; i < count; i++)
         add_included(tally, reports[i]);
 }
+
+/* The previous version. */
+
+static int64_t identified(const struct evd_flow_tally *tally, bool is_listed) {
+    static const enum evd_flow_key keys[] = {EVD_FLOW_DATABASES, EVD_FLOW_REGISTERS, EVD_FLOW_WEBSITES,
+                                             EVD_FLOW_ORGANISATIONS, EVD_FLOW_CITATIONS};
+    int64_t n = 0;
+    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
+        n += is_listed ? tally->counts[keys[i]].n - tally->counts[keys[i]].unlisted : tally->counts[keys[i]].unlisted;
+    return n;
+}
+
+static bool has_previous(const struct evd_flow_tally *tally) {
+    return tally->previous.report != NULL || tally->previous.reports.count > 0;
+}
+
+/*
+ * Without a saved version, the studies that came with the project are the previous ones of any search made here. Before
+ * that, they are the records of the search that was entered as steps, or else of one that is not known.
+ */
+static void place_imported(struct evd_flow_tally *tally) {
+    bool is_update = identified(tally, true) > 0;
+    struct evd_uuids *studies = &tally->previous.studies, *reports = &tally->previous.reports;
+    tally->lacks_search = !is_update && identified(tally, false) == 0;
+    studies->items = EVD_NEW_ARRAY(tally->arena, evd_uuid, tally->study_count);
+    reports->items = EVD_NEW_ARRAY(tally->arena, evd_uuid, tally->study_count);
+    for (struct counted_study *study = tally->studies; study != NULL; study = study->next) {
+        if (study->origin == 0) continue;
+        if (is_update && study->origin == EVD_ORIGIN_INCLUDED) {
+            reports->items[reports->count++] = study->id;
+            if (evd_uuid_is_nil(study->main_report)) studies->items[studies->count++] = study->id;
+        }
+        if (!is_update && !tally->lacks_search && !(study->is_as_imported && is_waiting(study->result.key))) {
+            study->past = 0;
+            add_record(tally, study, study->source);
+        }
+    }
+}
+
+struct drops {
+    struct evd_buffer names;
+    int64_t count;
+    int64_t excused; /* additional reports that were entered as a number, and whose place links have not yet taken */
+};
+
+static void drop_study(struct evd_flow_tally *tally, struct drops *drops, evd_uuid id, struct evd_text reason) {
+    const struct counted_study *study = evd_uuid_map_get(&tally->studies_by_id, id);
+    add(tally, EVD_FLOW_DROPPED_STUDIES, reason, id, 1);
+    if (study == NULL || study->name.size_bytes == 0 || drops->count++ >= MAX_NAMED_STUDIES) return;
+    evd_buffer_print(&drops->names, "%s" EVD_TEXT_FMT, drops->count > 1 ? "; " : "",
+                     EVD_TEXT_ARG(evd_text_cut(study->name, NAMED_STUDY_BYTES)));
+}
+
+static struct evd_text drop_reason(const struct counted_study *then, const struct counted_study *now) {
+    if (now == NULL) return EVD_TEXT(EVD_FLOW_UNDONE_LABEL);
+    if (!is_included(now)) return evd_flow_drop_reason(now->result);
+    return then == now ? EVD_TEXT("Report of another included study") : EVD_TEXT("Duplicate of another included one");
+}
+
+static void follow_reports(struct evd_flow_tally *tally) {
+    const struct evd_uuids reports = tally->previous.reports;
+    for (int pass = 0; pass < 2; pass++) /* those that were not merged come first */
+        for (size_t i = 0; i < reports.count; i++) {
+            struct counted_study *then = evd_uuid_map_get(&tally->studies_by_id, reports.items[i]);
+            struct counted_study *now = then == NULL ? NULL : primary_of(tally, then);
+            if ((then != now) != pass) continue;
+            if (now != NULL && is_included(now) && !now->is_previous_report)
+                now->is_previous_report = true;
+            else
+                add(tally, EVD_FLOW_DROPPED_REPORTS, drop_reason(then, now), reports.items[i], 1);
+        }
+}
+
+static void follow_studies(struct evd_flow_tally *tally, struct drops *drops) {
+    const struct evd_uuids studies = tally->previous.studies;
+    for (struct counted_study *study = tally->studies; study != NULL; study = study->next)
+        main_of(tally, study)->has_included_report |= is_included(study);
+    for (int pass = 0; pass < 2; pass++) /* those that were neither merged nor linked come first */
+        for (size_t i = 0; i < studies.count; i++) {
+            struct counted_study *then = evd_uuid_map_get(&tally->studies_by_id, studies.items[i]);
+            struct counted_study *now = then == NULL ? NULL : primary_of(tally, then);
+            struct counted_study *main = now == NULL ? NULL : main_of(tally, now);
+            if ((then != main) != pass) continue;
+            if (main != NULL && main->has_included_report && !main->is_previous_study)
+                main->is_previous_study = true;
+            else if (main != now && is_included(now) && drops->excused > 0)
+                drops->excused--;
+            else
+                drop_study(tally, drops, studies.items[i], drop_reason(then, now));
+        }
+}
+
+/* What the previous version published for one of the totals. */
+static struct evd_flow_count published(const struct evd_flow_tally *tally, enum evd_flow_key total) {
+    if (tally->previous.report != NULL) return tally->previous.report->flow->counts.items[total];
+    const struct evd_uuids listed = total == EVD_FLOW_TOTAL_STUDIES ? tally->previous.studies : tally->previous.reports;
+    return (struct evd_flow_count){.n = (int64_t)listed.count};
+}
+
+static struct drops follow_previous(struct evd_flow_tally *tally) {
+    const struct evd_flow_count studies = published(tally, EVD_FLOW_TOTAL_STUDIES);
+    struct drops drops = {.excused = (int64_t)tally->previous.studies.count + studies.unlisted - studies.n};
+    evd_buffer_init(&drops.names, tally->arena, EVD_KIB);
+    follow_reports(tally);
+    follow_studies(tally, &drops);
+    return drops;
+}
+
+/* The previous version gets the counts that it published, and the totals leave out what is no longer included. */
+static void finish_previous(struct evd_flow_tally *tally, struct drops drops) {
+    const struct evd_flow_count studies = published(tally, EVD_FLOW_TOTAL_STUDIES),
+                                reports = published(tally, EVD_FLOW_TOTAL_REPORTS);
+    struct evd_flow_count *now = tally->counts;
+    int64_t kept = now[EVD_FLOW_PREVIOUS_STUDIES].n - now[EVD_FLOW_PREVIOUS_STUDIES].unlisted;
+    int64_t additional = drops.excused < kept ? drops.excused : kept - (kept > 0);
+    add(tally, EVD_FLOW_PREVIOUS_STUDIES, no_label, evd_uuid_nil(), studies.unlisted);
+    add(tally, EVD_FLOW_PREVIOUS_REPORTS, no_label, evd_uuid_nil(), reports.unlisted);
+    now[EVD_FLOW_TOTAL_STUDIES].n -= additional;
+    now[EVD_FLOW_DROPPED_STUDIES].n = studies.n - (kept + studies.unlisted - additional);
+    now[EVD_FLOW_PREVIOUS_STUDIES].n += now[EVD_FLOW_DROPPED_STUDIES].n - additional;
+    now[EVD_FLOW_PREVIOUS_REPORTS].n += now[EVD_FLOW_DROPPED_REPORTS].n;
+    if (drops.count > MAX_NAMED_STUDIES)
+        evd_buffer_print(&drops.names, "; and %lld more", (long long)(drops.count - MAX_NAMED_STUDIES));
+    if (now[EVD_FLOW_DROPPED_STUDIES].n > 0 || now[EVD_FLOW_DROPPED_REPORTS].n > 0)
+        warn(tally, evd_text_print(tally->arena,
+                                   "Decisions, merges or links have changed since the previous version. Its studies: "
+                                   "%lld then, %lld still included. Its reports: %lld then, %lld still included."
+                                   "%s" EVD_TEXT_FMT "%s",
+                                   (long long)studies.n, (long long)(studies.n - now[EVD_FLOW_DROPPED_STUDIES].n),
+                                   (long long)reports.n, (long long)(reports.n - now[EVD_FLOW_DROPPED_REPORTS].n),
+                                   drops.count > 0 ? " No longer included: " : "",
+                                   EVD_TEXT_ARG(evd_buffer_text(&drops.names)), drops.count > 0 ? "." : ""));
+    if (tally->previous.reopened > 0)
+        warn(tally, evd_text_print(tally->arena,
+                                   "Records of earlier searches that are counted again, because the previous version "
+                                   "had not decided on them or the decision has changed: %lld.",
+                                   (long long)tally->previous.reopened));
+}
+
+/* The whole flow. */
 
 static void add_results(struct evd_flow_tally *tally) {
     for (struct counted_study *study = tally->studies; study != NULL; study = study->next) {
@@ -451,44 +649,24 @@ static void add_results(struct evd_flow_tally *tally) {
             if (primary->representative[column] == NULL)
                 primary->representative[column] = study->representative[column];
     }
-    for (struct counted_study *study = tally->studies; study != NULL; study = study->next)
-        if (evd_uuid_is_nil(study->merged_into) && (!is_settled(study) || is_found_again(study)))
+    for (struct counted_study *study = tally->studies; study != NULL; study = study->next) {
+        if (!evd_uuid_is_nil(study->merged_into) || (is_settled(study) && !is_found_again(study))) continue;
+        if (tally->lacks_search && study->origin != 0)
+            tally->unreported += is_waiting(study->result.key);
+        else
             add_primary(tally, study);
+    }
     add_all_included(tally);
     for (const struct counted_study *study = tally->studies; study != NULL; study = study->next)
         for (enum column column = DATABASES; column < COLUMNS; column++)
             add_result(tally, column, duplicate, study->id, study->records[column]);
 }
 
-/* Adds what the previous version entered by hand, and says how the review has departed from that version. */
-static void finish_previous(struct evd_flow_tally *tally) {
-    const struct evd_flow_count *then = tally->previous.report->flow->counts.items;
-    const struct evd_flow_count *studies = &then[EVD_FLOW_TOTAL_STUDIES], *reports = &then[EVD_FLOW_TOTAL_REPORTS];
-    struct evd_flow_count *now = tally->counts;
-    int64_t kept_studies = now[EVD_FLOW_PREVIOUS_STUDIES].n - now[EVD_FLOW_PREVIOUS_STUDIES].unlisted,
-            kept_reports = now[EVD_FLOW_PREVIOUS_REPORTS].n - now[EVD_FLOW_PREVIOUS_REPORTS].unlisted;
-    /* Its additional reports were entered as a number. Links made since take their place. */
-    int64_t additional = tally->previous.listed_studies + studies->unlisted - studies->n;
-    int64_t linked = kept_reports - kept_studies - (tally->previous.listed_reports - tally->previous.listed_studies);
-    if (linked > 0) additional = additional > linked ? additional - linked : 0;
-    if (additional >= kept_studies) additional = kept_studies == 0 ? 0 : kept_studies - 1;
-    add(tally, EVD_FLOW_PREVIOUS_STUDIES, no_label, evd_uuid_nil(), studies->unlisted);
-    add(tally, EVD_FLOW_PREVIOUS_REPORTS, no_label, evd_uuid_nil(), reports->unlisted);
-    now[EVD_FLOW_PREVIOUS_STUDIES].n -= additional;
-    now[EVD_FLOW_TOTAL_STUDIES].n -= additional;
-    kept_studies += studies->unlisted - additional;
-    kept_reports += reports->unlisted;
-    if (kept_studies != studies->n || kept_reports != reports->n)
-        warn(tally, evd_text_print(tally->arena,
-                                   "Decisions, merges or links have changed since the previous version. Its studies: "
-                                   "%lld then, %lld still included. Its reports: %lld then, %lld still included.",
-                                   (long long)studies->n, (long long)kept_studies, (long long)reports->n,
-                                   (long long)kept_reports));
-    if (tally->previous.reopened > 0)
-        warn(tally, evd_text_print(tally->arena,
-                                   "Records of earlier searches that are counted again, because the previous version "
-                                   "had not decided on them or the decision has changed: %lld.",
-                                   (long long)tally->previous.reopened));
+static void mark_unknown(struct evd_flow_tally *tally) {
+    for (enum evd_flow_key key = EVD_FLOW_DATABASES; key <= EVD_FLOW_OTHER_INCLUDED; key++)
+        tally->counts[key].is_unknown = tally->lacks_search && tally->counts[key].n == 0;
+    for (enum evd_flow_key key = EVD_FLOW_POOLED_STUDIES; key <= EVD_FLOW_POOLED_REPORTS; key++)
+        tally->counts[key].is_unknown = tally->counts[key].n == 0;
 }
 
 static void check_links(struct evd_flow_tally *tally) {
@@ -562,14 +740,17 @@ static bool check_entered_counts(struct evd_flow_tally *tally, int64_t most_addi
 struct evd_flow *evd_flow_finish(struct evd_flow_tally *tally, const struct evd_flow_rules *rules,
                                  struct evd_text *ret_entries) {
     struct evd_flow_count *counts = tally->counts;
+    if (tally->has_imported && tally->previous.report == NULL) place_imported(tally);
+    const struct drops drops = follow_previous(tally);
     add_results(tally);
-    if (tally->previous.report != NULL) finish_previous(tally);
+    if (has_previous(tally)) finish_previous(tally, drops);
+    mark_unknown(tally);
     check_links(tally);
     check_dropped(tally);
     /* Additional reports may be recorded before they are included. At least one study remains. */
     int64_t additional = counts[EVD_FLOW_ADDITIONAL_REPORTS].unlisted, most = counts[EVD_FLOW_NEW_STUDIES].n;
     int64_t linked = counts[EVD_FLOW_ADDITIONAL_REPORTS].n - additional;
-    if (most > 0 && tally->previous.listed_studies == 0) most--;
+    if (most > 0 && tally->previous.studies.count == 0) most--;
     if (additional > most) additional = most;
     counts[EVD_FLOW_NEW_STUDIES].n -= additional;
     counts[EVD_FLOW_TOTAL_STUDIES].n -= additional;
@@ -581,14 +762,14 @@ struct evd_flow *evd_flow_finish(struct evd_flow_tally *tally, const struct evd_
     qsort(tally->entries.bytes, tally->entries.size_bytes / sizeof(struct evd_flow_entry),
           sizeof(struct evd_flow_entry), by_bytes);
     *ret_entries = evd_buffer_text(&tally->entries);
-    int64_t unfinished = counts[EVD_FLOW_UNSCREENED].n + counts[EVD_FLOW_UNASSESSED].n +
+    int64_t unfinished = tally->unreported + counts[EVD_FLOW_UNSCREENED].n + counts[EVD_FLOW_UNASSESSED].n +
                          counts[EVD_FLOW_OTHER_UNSCREENED].n + counts[EVD_FLOW_OTHER_UNASSESSED].n;
     bool is_consistent =
         check_entered_counts(tally, linked + most) && tally->unextracted == 0 && tally->found_again == 0;
     struct evd_flow flow = {.complete = unfinished == 0 && !tally->is_importing && is_consistent,
                             .warnings = {tally->warnings, tally->warning_count},
                             .profiles = {EVD_NEW_ARRAY(tally->arena, evd_uuid, rules->count), rules->count},
-                            .counts = {counts, EVD_FLOW_NONE},
+                            .counts = {counts, has_previous(tally) ? EVD_FLOW_NONE : EVD_FLOW_DROPPED_STUDIES},
                             .studies_digest = evd_flow_entries_digest(*ret_entries, tally->arena)};
     if (tally->previous.report != NULL) flow.previous = tally->previous.report->base.id;
     for (size_t i = 0; i < rules->count; i++)
@@ -596,9 +777,31 @@ struct evd_flow *evd_flow_finish(struct evd_flow_tally *tally, const struct evd_
     return evd_arena_copy(tally->arena, &flow, sizeof flow);
 }
 
-bool evd_flow_has_meta_analysis(const struct evd_flow *flow, size_t analysis_count) {
-    const struct evd_flow_count *counts = flow->counts.items;
-    return analysis_count > 0 || counts[EVD_FLOW_POOLED_STUDIES].n > 0 || counts[EVD_FLOW_POOLED_REPORTS].n > 0;
+struct evd_flow *evd_flow_with_pooled(const struct evd_flow *flow, struct evd_uuids studies, struct evd_uuids reports,
+                                      struct evd_text *entries, struct evd_arena *arena) {
+    const struct evd_uuids pooled[] = {studies, reports};
+    struct evd_flow *copy = evd_arena_copy(arena, flow, sizeof *flow);
+    struct evd_buffer all;
+    assert(flow->counts.items[EVD_FLOW_POOLED_STUDIES].is_unknown);
+    copy->counts.items = evd_arena_copy(arena, flow->counts.items, flow->counts.count * sizeof *flow->counts.items);
+    evd_buffer_init(&all, arena,
+                    entries->size_bytes + (studies.count + reports.count + 1) * sizeof(struct evd_flow_entry));
+    evd_buffer_add_text(&all, *entries);
+    for (enum evd_flow_key key = EVD_FLOW_POOLED_STUDIES; key <= EVD_FLOW_POOLED_REPORTS; key++) {
+        const struct evd_uuids ids = pooled[key - EVD_FLOW_POOLED_STUDIES];
+        struct evd_flow_count *count = &copy->counts.items[key];
+        if (!count->is_unknown) continue;
+        count->is_unknown = false;
+        count->n = (int64_t)ids.count;
+        for (size_t i = 0; i < ids.count; i++) {
+            const struct evd_flow_entry entry = evd_flow_entry_of(ids.items[i], key, no_label);
+            evd_buffer_add(&all, &entry, sizeof entry);
+        }
+    }
+    qsort(all.bytes, all.size_bytes / sizeof(struct evd_flow_entry), sizeof(struct evd_flow_entry), by_bytes);
+    *entries = evd_buffer_text(&all);
+    copy->studies_digest = evd_flow_entries_digest(*entries, arena);
+    return copy;
 }
 
 struct evd_text evd_flow_entries_digest(struct evd_text entries, struct evd_arena *arena) {

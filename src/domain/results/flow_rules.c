@@ -1,4 +1,5 @@
 /* Where one study is in the PRISMA flow. */
+#include "evidenced/domain/imported/origin.h"
 #include "evidenced/domain/results/flow.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/stages/position.h"
@@ -45,17 +46,18 @@ static struct evd_flow_result screen(const struct evd_flow_profile *profile, con
                                      bool is_full_text, struct evd_arena *arena) {
     struct evd_flow_result result = {.key = is_full_text ? EVD_FLOW_UNASSESSED : EVD_FLOW_UNSCREENED};
     const struct evd_profile_summary *entry = evd_screening_find(study, profile->head->base.id);
-    if (entry->votes.count == 0) return result;
+    if (!evd_screening_has_begun(entry)) return result;
     const struct evd_screening_outcome *outcome = evd_screening_evaluate(entry, profile->head, arena);
     if (outcome->final.value == EVD_SCREENING_INCLUDED) result.key = EVD_FLOW_INCLUDED;
     if (outcome->final.value != EVD_SCREENING_EXCLUDED) return result;
     result.key = is_full_text ? EVD_FLOW_EXCLUDED : EVD_FLOW_SCREENED_OUT;
     result.reason = evd_screening_reason_label(entry, profile->head, profile->versions);
+    if (evd_study_is_as_imported(study)) result.reason = study->origin->reason;
     return result;
 }
 
 static bool has_votes(const struct evd_flow_profile *profile, const struct evd_study *study) {
-    return evd_screening_find(study, profile->head->base.id)->votes.count > 0;
+    return evd_screening_has_begun(evd_screening_find(study, profile->head->base.id));
 }
 
 /* Did a later profile that requires this one get the study through another stage, which does not? */
@@ -136,4 +138,10 @@ struct evd_flow_result evd_flow_classify(const struct evd_flow_rules *rules, con
     if (result.key == EVD_FLOW_UNASSESSED || result.key == EVD_FLOW_INCLUDED)
         return (struct evd_flow_result){.key = EVD_FLOW_EXCLUDED, .reason = study->removed->reason};
     return result;
+}
+
+struct evd_text evd_flow_drop_reason(struct evd_flow_result result) {
+    if (result.key == EVD_FLOW_UNSCREENED || result.key == EVD_FLOW_UNASSESSED)
+        return EVD_TEXT("Awaiting a new decision");
+    return result.key == EVD_FLOW_NOT_RETRIEVED ? EVD_TEXT("Not retrieved") : evd_flow_label(result.reason);
 }

@@ -15,8 +15,8 @@ const equations = [
     ].map((equation) => equation.replaceAll('*', column)),
   ),
   'new_reports = dbr_included other_included',
-  'total_reports = previous_reports new_reports',
-  'total_studies = previous_studies new_studies',
+  'total_reports dropped_reports = previous_reports new_reports',
+  'total_studies dropped_studies = previous_studies new_studies',
 ];
 
 /** `expected` has counts by key, and parts as `key/label`. */
@@ -26,12 +26,13 @@ export async function expectFlow(
   query = '',
 ): Promise<Schemas['Flow']> {
   const { flow }: Schemas['FlowView'] = await body(review.admin.get(`${review.path}/prisma${query}`));
-  const numbers = new Map(
+  const numbers = new Map<string, number>(
     flow.counts.flatMap(({ key, n, parts }) => [
       [key, n] as const,
       ...parts.map((part) => [`${key}/${part.label}`, part.n] as const),
     ]),
   );
+  for (const key of ['dropped_studies', 'dropped_reports']) if (!numbers.has(key)) numbers.set(key, 0);
   for (const equation of equations) {
     const [left, right] = equation
       .split(' = ')

@@ -40,6 +40,7 @@ struct evd_study_data {
     struct evd_study_data *next;
     evd_uuid id;
     struct evd_text label;
+    struct evd_text new_since; /* the name of the version being updated, if it has gold and that version lacks it */
     enum evd_omission_reason reason; /* why it has no gold to analyse */
     struct evd_study_arm *arms;
     struct evd_study_result *results;
@@ -67,7 +68,9 @@ struct evd_form_data {
 struct evd_review_data {
     struct evd_arena *arena;
     struct evd_form_data *forms;
-    struct evd_uuid_map outcomes; /* those to keep; without an arena: all */
+    struct evd_uuid_map outcomes;         /* those to keep; without an arena: all */
+    struct evd_uuid_map previous_reports; /* that the version being updated included; without an arena: no update */
+    struct evd_text previous_name;
     bool keeps_sources;
     size_t item_count; /* past EVD_MOST_ANALYSED_ITEMS nothing more is added, and the data must not be used */
 };

@@ -17,6 +17,7 @@ enum evd_analysis_overlap {
 struct evd_pooled_row {
     struct evd_texts times;       /* none if unstated, several if its experiments differ */
     struct evd_text participants; /* the subgroup to which it is limited, unless its heading names that */
+    struct evd_text new_since;    /* of its study */
     int year;
     bool is_change_negated, shares_control;
 };

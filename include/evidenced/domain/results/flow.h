@@ -56,10 +56,14 @@ struct evd_flow_result {
 struct evd_flow_result evd_flow_classify(const struct evd_flow_rules *rules, const struct evd_study *study,
                                          struct evd_arena *arena);
 
-#define EVD_FLOW_NO_LABEL "Not specified"
+#define EVD_FLOW_NO_LABEL     "Not specified"
+#define EVD_FLOW_UNDONE_LABEL "Its import was undone"
 
 /** A source or a reason as the flow names it. Borrows the text. */
 struct evd_text evd_flow_label(struct evd_text text);
+
+/** Why a record with this result, which is not EVD_FLOW_INCLUDED, is not in the review. Borrows the result's reason. */
+struct evd_text evd_flow_drop_reason(struct evd_flow_result result);
 
 /** False for a dry run, and for an import that was refused or undone. */
 bool evd_flow_counts_import(const struct evd_operation *import);
@@ -94,7 +98,28 @@ static inline int64_t evd_flow_report_end_ms(const struct evd_flow_report *repor
     return report->flow->as_of != 0 ? report->flow->as_of : evd_stamp_ms(report->base.stamp);
 }
 
+/** 0 for a count that the flow does not have. */
+static inline int64_t evd_flow_n(const struct evd_flow *flow, enum evd_flow_key key) {
+    return (size_t)key < flow->counts.count ? flow->counts.items[key].n : 0;
+}
+
+/** The studies whose packed entries add to `total`, each once, in the order of their ids. In the arena. */
+struct evd_uuids evd_flow_studies_of(struct evd_text entries, enum evd_flow_key total, struct evd_arena *arena);
+
+/** Is a study with an entry of `key` one of those behind the count? A previous version's include those that left. */
+bool evd_flow_lists_under(enum evd_flow_key key, enum evd_flow_key count);
+
+/**
+ * A copy of the flow that has these studies and reports in its meta-analyses. It replaces *entries by a copy with
+ * theirs. Both are in the arena. For a flow whose pooled studies are unknown.
+ */
+struct evd_flow *evd_flow_with_pooled(const struct evd_flow *flow, struct evd_uuids studies, struct evd_uuids reports,
+                                      struct evd_text *entries, struct evd_arena *arena);
+
 struct evd_flow_entry evd_flow_entry_of(evd_uuid study, enum evd_flow_key key, struct evd_text label);
+
+/** The source or reason of one of the flow's entries. */
+struct evd_text evd_flow_entry_label(const struct evd_flow *flow, struct evd_flow_entry entry);
 
 /** Is `key` the count `total`, or one that adds to it? */
 bool evd_flow_adds_to(enum evd_flow_key key, enum evd_flow_key total);
@@ -102,9 +127,5 @@ bool evd_flow_adds_to(enum evd_flow_key key, enum evd_flow_key total);
 /** SHA-256 in hexadecimal, of the flow's JSON and of packed entries. */
 struct evd_text evd_flow_digest(const struct evd_flow *flow, struct evd_arena *arena);
 struct evd_text evd_flow_entries_digest(struct evd_text entries, struct evd_arena *arena);
-
-/** The flow does not count pooled studies. A stored analysis or an entered number shows that their 0 means "unknown".
- */
-bool evd_flow_has_meta_analysis(const struct evd_flow *flow, size_t analysis_count);
 
 #endif

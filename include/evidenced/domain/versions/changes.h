@@ -1,0 +1,33 @@
+/* What changed in a review between a version and a later time. Pure. */
+#ifndef EVIDENCED_DOMAIN_VERSIONS_CHANGES_H
+#define EVIDENCED_DOMAIN_VERSIONS_CHANGES_H
+
+#include "evidenced/domain/manuscript/builder.h"
+#include "evidenced/domain/versions/pairing.h"
+
+struct evd_change_inputs {
+    struct evd_review_pair pair;
+    struct evd_review_version *from, *to; /* the second is NULL for the present */
+    /* A summary that was not stored has no analyses. */
+    const struct evd_version_summary *before, *after;
+};
+
+/**
+ * All but the amendments, the reasons of corrections and the pictures. In `arena`; borrows the inputs; resets
+ * `scratch`. The studies before, less those dropped, plus those added, are the studies after.
+ */
+struct evd_review_changes evd_review_changes_of(const struct evd_change_inputs *inputs, struct evd_arena *arena,
+                                                struct evd_arena *scratch);
+
+/** The numbers that differ between the studies that both times have, into `changes`. Borrows them. */
+void evd_corrections_find(const struct evd_review_pair *pair, struct evd_review_changes *changes,
+                          struct evd_arena *arena, struct evd_arena *scratch);
+
+/** The manuscript's section on them. */
+void evd_changes_write_section(const struct evd_review_changes *changes, struct evd_builder *builder);
+
+/** The latest search of each source, in the order of their first. `since_ms`: the end of the version being updated. */
+struct evd_searched_sources evd_searched_sources_of(const struct evd_protocol *protocol, int64_t since_ms,
+                                                    struct evd_arena *arena);
+
+#endif

@@ -1,0 +1,32 @@
+/*
+ * How an analysis got from its result in one version to that in another. Pure.
+ *
+ * Each step is a whole analysis of its own, and names the studies whose rows it changes:
+ *
+ *   software     the earlier data and definition, pooled today
+ *   dropped      without the studies that left
+ *   corrected    with the later numbers of those that stayed
+ *   added        with the new studies, and with the sorting and the choices that were made for them
+ *   definition   the later analysis
+ */
+#ifndef EVIDENCED_DOMAIN_VERSIONS_STEPS_H
+#define EVIDENCED_DOMAIN_VERSIONS_STEPS_H
+
+#include "evidenced/domain/versions/pairing.h"
+
+/**
+ * The change of the analysis with this id, which at least one of the plans has. In `arena`; resets `scratch`.
+ *
+ * published   the result that the earlier version stored; NULL if it stored none
+ */
+struct evd_analysis_change evd_analysis_change_of(const struct evd_review_pair *pair, evd_uuid analysis,
+                                                  const struct evd_analysis_result *published, struct evd_arena *arena,
+                                                  struct evd_arena *scratch);
+
+/** The analysis's result with and without the study. NULL if the study has no row in it. In the arena. */
+struct evd_analysis_impact *evd_analysis_impact_of(const struct evd_analysis *analysis,
+                                                   const struct evd_analysis_plan *plan,
+                                                   const struct evd_review_data *data, evd_uuid study,
+                                                   struct evd_arena *arena);
+
+#endif

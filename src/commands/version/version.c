@@ -1,0 +1,97 @@
+/* Saving and listing the versions of a review. */
+#include "evidenced/export/version.h"
+
+#include "commands/support.h"
+#include "evidenced/workflow/definition.h"
+#include "evidenced/workflow/flow_profiles.h"
+#include "evidenced/workflow/version.h"
+
+#define VERSIONS_PATH "/v1/projects/{project}/versions"
+
+struct saving {
+    struct evd_outcome outcome;
+    const struct evd_version_draft *draft;
+};
+
+static void save_read(struct evd_call *call) {
+    const struct evd_save_version_request *request = call->request;
+    struct saving *state = EVD_CALL_STATE(call, saving);
+    evd_reader_fetch(call);
+    /* The runtime checks the role only after this hook. */
+    if (!evd_authority_has(call->membership, call->command->needs))
+        state->outcome = evd_outcome_of(EVD_REFUSED);
+    else if (evd_text_is_blank(request->name))
+        state->outcome = evd_invalid(call, "/name", EVD_ERROR_EMPTY);
+    else
+        state->outcome = evd_version_draft_read(call, request->name, &state->draft);
+    call->state = state;
+}
+
+static struct evd_outcome save_refuse(struct evd_call *call) {
+    return ((const struct saving *)call->state)->outcome;
+}
+
+static void save_derive(struct evd_call *call) {
+    evd_receipt_of_record(call, &evd_version_write(call, ((const struct saving *)call->state)->draft)->base);
+}
+
+const struct evd_command evd_command_save_version = {
+    EVD_DEFINITION_COMMAND("SaveVersion", "/versions", save_version_request, record_receipt),
+    .query = EVD_QUERY(EVD_FLOW_PARAMETERS, &evd_parameter_previous),
+    .outcomes = EVD_OUTCOMES(EVD_VALIDATION_FAILED, EVD_SIZE_LIMIT_EXCEEDED),
+    .read = save_read,
+    .refuse = save_refuse,
+    .derive = save_derive,
+};
+
+static void show_version(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {
+    (void)call;
+    (void)at;
+    *(struct evd_review_version *)ret_item = evd_version_view((const struct evd_flow_report *)record);
+}
+
+static const struct evd_list_view versions = {
+    .index = EVD_INDEX_flow_reports, .descending = true, .answer = &evd_type_review_version_page, .show = show_version};
+
+static struct evd_outcome list_parse(struct evd_call *call) {
+    return evd_list_check(call, &versions);
+}
+
+static void list_read(struct evd_call *call) {
+    evd_reader_fetch(call);
+    evd_list_read(call, &versions, NULL, 0, EVD_CALL_STATE(call, evd_page_scan));
+}
+
+static void list_derive(struct evd_call *call) {
+    evd_list_answer(call, &versions, call->state);
+}
+
+const struct evd_command evd_command_list_versions = {
+    EVD_VIEW("ListVersions", VERSIONS_PATH, EVD_CAN_EXPORT),
+    .query = EVD_QUERY_PAGE,
+    .answer = &evd_type_review_version_page,
+    .parse = list_parse,
+    .read = list_read,
+    .derive = list_derive,
+};
+
+static void get_read(struct evd_call *call) {
+    EVD_WANT(call, FLOW_REPORT, call->ids.version, &call->state);
+}
+
+static struct evd_outcome get_refuse(struct evd_call *call) {
+    return call->state == NULL ? evd_version_not_found() : evd_ok();
+}
+
+static void get_derive(struct evd_call *call) {
+    const struct evd_review_version view = evd_version_view(call->state);
+    evd_call_receipt(call, &evd_type_review_version, &view);
+}
+
+const struct evd_command evd_command_get_version = {
+    EVD_VIEW("GetVersion", VERSIONS_PATH "/{version}", EVD_CAN_EXPORT),
+    .answer = &evd_type_review_version,
+    .read = get_read,
+    .refuse = get_refuse,
+    .derive = get_derive,
+};

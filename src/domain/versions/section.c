@@ -1,0 +1,161 @@
+/* The manuscript's section on the changes since the previous version. */
+#include "evidenced/domain/manuscript/prose.h"
+#include "evidenced/domain/versions/changes.h"
+
+enum { MOST_NAMED = 50 };
+
+static void write_studies(struct evd_builder *builder, const struct evd_changed_study *studies, size_t count,
+                          const char *one, const char *many) {
+    size_t named = count < MOST_NAMED ? count : MOST_NAMED;
+    if (count == 0) return;
+    evd_builder_print(builder, "%s: ", evd_prose_count(builder, (int64_t)count, one, many));
+    for (size_t i = 0; i < named; i++) {
+        evd_builder_print(builder, "%s" EVD_TEXT_FMT, evd_prose_separator(i, count), EVD_TEXT_ARG(studies[i].label));
+        evd_builder_cite_study(builder, studies[i].id);
+        if (studies[i].reason.size_bytes > 0)
+            evd_builder_print(builder, " (" EVD_TEXT_FMT ")", EVD_TEXT_ARG(studies[i].reason));
+    }
+    if (named < count) evd_builder_print(builder, " and %zu more", count - named);
+    evd_builder_print(builder, ". ");
+}
+
+static void write_overview(const struct evd_review_changes *changes, struct evd_builder *builder) {
+    evd_builder_print(
+        builder,
+        "The previous version (“" EVD_TEXT_FMT "”, " EVD_TEXT_FMT ") included %s, and this one includes %lld. ",
+        EVD_TEXT_ARG(changes->from->name),
+        EVD_TEXT_ARG(evd_prose_day(changes->from->as_of, evd_builder_arena(builder))),
+        evd_prose_count(builder, changes->studies_before, "study", "studies"), (long long)changes->studies_after);
+    write_studies(builder, changes->added.items, changes->added.count, "study is new", "studies are new");
+    write_studies(builder, changes->dropped.items, changes->dropped.count, "study is no longer included",
+                  "studies are no longer included");
+    write_studies(builder, changes->merged.items, changes->merged.count, "study has another main report",
+                  "studies have another main report");
+    write_studies(builder, changes->retracted.items, changes->retracted.count, "study is marked as retracted",
+                  "studies are marked as retracted");
+    if (changes->amendments.count > 0)
+        evd_builder_print(builder, "The protocol has %s since then. ",
+                          evd_prose_count(builder, (int64_t)changes->amendments.count, "amendment", "amendments"));
+}
+
+/* Analyses. */
+
+static void write_result(struct evd_builder *builder, const struct evd_analysis_change *change, struct evd_text name,
+                         const struct evd_pooled_totals *totals) {
+    evd_builder_row(builder)->analysis = change->analysis;
+    evd_builder_cell(builder);
+    evd_builder_text(builder, name);
+    evd_builder_cell(builder);
+    evd_builder_print(builder, EVD_TEXT_FMT ": " EVD_TEXT_FMT, EVD_TEXT_ARG(totals->measure_name),
+                      EVD_TEXT_ARG(totals->text));
+    evd_builder_cell(builder);
+}
+
+static void write_steps(const struct evd_analysis_change *change, struct evd_builder *builder) {
+    evd_builder_row(builder)->analysis = change->analysis;
+    evd_builder_spanning_cell(builder, 3);
+    evd_builder_strong(builder, EVD_TEXT_FMT, EVD_TEXT_ARG(change->name));
+    if (change->before != NULL) write_result(builder, change, EVD_TEXT("Previous version"), change->before);
+    for (const struct evd_change_step *step = change->steps.items; step < change->steps.items + change->steps.count;
+         step++) {
+        write_result(builder, change, step->title, step->totals);
+        for (size_t i = 0; i < step->studies.count; i++)
+            evd_builder_print(builder, "%s" EVD_TEXT_FMT, i > 0 ? "; " : "",
+                              EVD_TEXT_ARG(step->studies.items[i].label));
+    }
+    if (change->after != NULL) write_result(builder, change, EVD_TEXT("This version"), change->after);
+}
+
+static void write_analyses(const struct evd_review_changes *changes, struct evd_builder *builder) {
+    int64_t counts[EVD_END_OF_analysis_change_status] = {0};
+    if (changes->analyses.count == 0) return;
+    for (size_t i = 0; i < changes->analyses.count; i++)
+        counts[changes->analyses.items[i].status.value]++;
+    const struct evd_share shares[] = {{"unchanged", counts[EVD_ANALYSIS_UNCHANGED]},
+                                       {"changed", counts[EVD_ANALYSIS_CHANGED]},
+                                       {"added", counts[EVD_ANALYSIS_ADDED]},
+                                       {"no longer reported", counts[EVD_ANALYSIS_DELETED]}};
+    evd_builder_paragraph(builder);
+    evd_prose_shares(builder, "Analyses are", shares, sizeof shares / sizeof *shares);
+    for (size_t i = 0; i < changes->analyses.count; i++) {
+        const struct evd_analysis_change *change = &changes->analyses.items[i];
+        if (change->warning.size_bytes > 0)
+            evd_builder_print(builder, EVD_TEXT_FMT ": " EVD_TEXT_FMT " ", EVD_TEXT_ARG(change->name),
+                              EVD_TEXT_ARG(change->warning));
+    }
+    for (size_t i = 0; i < changes->notes.count; i++)
+        evd_prose_sentence(builder, changes->notes.items[i]);
+    if ((size_t)counts[EVD_ANALYSIS_UNCHANGED] == changes->analyses.count) return;
+    evd_builder_refer(builder, "change-steps");
+    evd_builder_print(builder, " shows how each result changed. ");
+    evd_builder_table(builder, "change-steps");
+    evd_builder_print(builder, "Results of the previous version and of this one, with the steps between them.");
+    evd_builder_headings(builder, (const char *const[]){"Step", "Result", "Studies whose rows changed", NULL});
+    for (size_t i = 0; i < changes->analyses.count; i++)
+        if (changes->analyses.items[i].status.value != EVD_ANALYSIS_UNCHANGED)
+            write_steps(&changes->analyses.items[i], builder);
+}
+
+/* Corrections and ratings. */
+
+static void write_cell(struct evd_builder *builder, struct evd_text text, const char *absent) {
+    evd_builder_cell(builder);
+    evd_builder_text(builder, text.size_bytes > 0 ? text : evd_text_from(absent));
+}
+
+static void write_correction(const struct evd_number_correction *correction, struct evd_builder *builder) {
+    static const struct evd_analysis_number none;
+    const struct evd_analysis_number *before = correction->before == NULL ? &none : correction->before,
+                                     *after = correction->after == NULL ? &none : correction->after;
+    struct evd_arena *arena = evd_builder_arena(builder);
+    const struct evd_text subject = evd_names_join(correction->result, ", ", correction->arm, arena);
+    evd_builder_row(builder)->study = correction->study;
+    write_cell(builder, correction->study_label, "");
+    write_cell(builder, evd_names_join(subject, ": ", after == &none ? before->label : after->label, arena), "");
+    write_cell(builder, before->value, "None");
+    write_cell(builder, after->value, "None");
+    write_cell(builder, correction->reason, "No reason was recorded.");
+    evd_builder_cell(builder);
+    for (size_t i = 0; i < after->quotes.count; i++)
+        evd_builder_print(builder, "“" EVD_TEXT_FMT "” (p. %lld) ", EVD_TEXT_ARG(after->quotes.items[i].text),
+                          (long long)after->quotes.items[i].page);
+}
+
+static void write_corrections(const struct evd_review_changes *changes, struct evd_builder *builder) {
+    if (changes->corrections.count == 0) return;
+    evd_builder_paragraph(builder);
+    evd_builder_print(builder, "In studies of the previous version, %s (",
+                      evd_prose_count(builder, (int64_t)changes->corrections.count, "extracted number has changed",
+                                      "extracted numbers have changed"));
+    evd_builder_refer(builder, "corrections");
+    evd_builder_print(builder, "). ");
+    evd_builder_table(builder, "corrections")->is_wide = true;
+    evd_builder_print(builder, "Numbers that changed since the previous version.");
+    evd_builder_headings(builder, (const char *const[]){"Study", "Number", "Before", "Now", "Reason", "Source", NULL});
+    for (size_t i = 0; i < changes->corrections.count; i++)
+        write_correction(&changes->corrections.items[i], builder);
+}
+
+static void write_ratings(const struct evd_review_changes *changes, struct evd_builder *builder) {
+    static const struct evd_text absent = EVD_TEXT_INIT("Not in the table");
+    if (changes->ratings.count == 0) return;
+    evd_builder_paragraph(builder);
+    evd_builder_print(builder, "The certainty of the evidence differs from the previous version for these outcomes:");
+    for (size_t i = 0; i < changes->ratings.count; i++) {
+        const struct evd_rating_change *rating = &changes->ratings.items[i];
+        const struct evd_text before = rating->before.size_bytes > 0 ? rating->before : absent,
+                              after = rating->after.size_bytes > 0 ? rating->after : absent;
+        evd_builder_list_item(builder);
+        evd_builder_print(builder, EVD_TEXT_FMT " (" EVD_TEXT_FMT "). Before: " EVD_TEXT_FMT ". Now: " EVD_TEXT_FMT ".",
+                          EVD_TEXT_ARG(rating->outcome), EVD_TEXT_ARG(rating->comparison), EVD_TEXT_ARG(before),
+                          EVD_TEXT_ARG(after));
+    }
+}
+
+void evd_changes_write_section(const struct evd_review_changes *changes, struct evd_builder *builder) {
+    evd_prose_section(builder, 2, "changes", "Changes since the previous version");
+    write_overview(changes, builder);
+    write_analyses(changes, builder);
+    write_corrections(changes, builder);
+    write_ratings(changes, builder);
+}

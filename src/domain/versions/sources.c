@@ -1,0 +1,27 @@
+/* When each source was last searched. */
+#include "evidenced/domain/results/flow.h"
+#include "evidenced/domain/versions/changes.h"
+
+struct evd_searched_sources evd_searched_sources_of(const struct evd_protocol *protocol, int64_t since_ms,
+                                                    struct evd_arena *arena) {
+    struct evd_searched_sources sources = {
+        .items.items = EVD_NEW_ARRAY(arena, struct evd_searched_source, protocol->searches.count)};
+    struct evd_uuid_map by_name;
+    evd_uuid_map_init(&by_name, arena, protocol->searches.count + 1);
+    for (size_t i = 0; i < protocol->searches.count; i++) {
+        const struct evd_protocol_search *search = &protocol->searches.items[i];
+        const struct evd_term name = evd_term_of(evd_flow_label(search->source), arena);
+        struct evd_searched_source *source = evd_uuid_map_get(&by_name, name.key);
+        if (source == NULL) {
+            source = &sources.items.items[sources.items.count++];
+            *source = (struct evd_searched_source){.source = name.name, .source_type = search->source_type};
+            evd_uuid_map_put(&by_name, name.key, source);
+        }
+        /* A later search without a date leaves the last date unknown. */
+        if (search->details->date.size_bytes == 0 || evd_text_compare(search->details->date, source->searched_on) > 0)
+            source->searched_on = search->details->date;
+        source->recorded_at = search->recorded_at;
+        source->is_searched_again = search->recorded_at > since_ms;
+    }
+    return sources;
+}

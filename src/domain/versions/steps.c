@@ -1,0 +1,240 @@
+#include "evidenced/domain/versions/steps.h"
+
+#include "evidenced/domain/analysis/pooling.h"
+#include "evidenced/domain/versions/totals.h"
+
+#include <assert.h>
+
+/* One analysis of some data. */
+struct stop {
+    const struct evd_analysis_result *result;
+    struct evd_pooled_totals *totals;
+    enum evd_meta_measure measure;
+};
+
+struct run {
+    const struct evd_review_pair *pair;
+    struct evd_form_pairing pairing;
+    struct evd_analysis_change change;
+    struct stop last;
+    struct evd_arena *arena, *scratch;
+};
+
+static struct stop stop_of(const struct evd_analysis *analysis, struct evd_review_state state, struct evd_arena *arena,
+                           struct evd_arena *scratch) {
+    struct evd_pooling *pooling = evd_analysis_pool(analysis, state.plan, state.data, scratch);
+    enum evd_meta_measure measure = pooling->meta.settings.measure;
+    evd_pooling_show_numbers(pooling, scratch);
+    return (struct stop){
+        .result = &pooling->view, .totals = evd_pooled_totals_of(&pooling->view, measure, arena), .measure = measure};
+}
+
+typedef bool study_filter(const void *context, evd_uuid study);
+
+/* The data with only some of the form's studies. Their judgements of bias stay. */
+static const struct evd_review_data *filtered(const struct evd_review_data *data, const struct evd_form_data *form,
+                                              study_filter *keeps, const void *context, struct evd_arena *arena) {
+    struct evd_review_data *copy = evd_arena_copy(arena, data, sizeof *data);
+    struct evd_form_data *part = evd_arena_copy(arena, form, sizeof *form);
+    struct evd_study_data **next = &part->studies;
+    part->study_count = 0;
+    for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next) {
+        if (!keeps(context, study->id)) continue;
+        part->last_study = *next = evd_arena_copy(arena, study, sizeof *study);
+        part->study_count++;
+        next = &(*next)->next;
+    }
+    *next = NULL;
+    part->next = data->forms; /* it hides the whole form, which follows */
+    copy->forms = part;
+    return copy;
+}
+
+/* The studies of a step. */
+
+struct study_rows {
+    const struct evd_analysis_row *first;
+    size_t count;
+};
+
+/* By the id that each study has at the later time. A study's rows follow each other. */
+static struct evd_uuid_map rows_by_study(const struct run *run, const struct evd_analysis_result *result) {
+    struct evd_uuid_map map;
+    evd_uuid_map_init(&map, run->scratch, result->rows.count + 1);
+    for (size_t i = 0; i < result->rows.count; i++) {
+        const evd_uuid id = evd_form_pairing_follow(&run->pairing, result->rows.items[i].study);
+        struct study_rows *rows = evd_uuid_map_get(&map, id);
+        if (rows == NULL) {
+            rows = EVD_NEW(run->scratch, struct study_rows);
+            rows->first = &result->rows.items[i];
+            evd_uuid_map_put(&map, id, rows);
+        }
+        rows->count++;
+    }
+    return map;
+}
+
+static bool all_agree(const struct study_rows *a, const struct study_rows *b) {
+    if (a == NULL || b == NULL || a->count != b->count) return false;
+    for (size_t i = 0; i < a->count; i++)
+        if (!evd_analysis_rows_agree(&a->first[i], &b->first[i])) return false;
+    return true;
+}
+
+static const struct evd_analysis_study *find_study(const struct evd_analysis_result *result, evd_uuid id) {
+    for (size_t i = 0; i < result->studies.count; i++)
+        if (evd_uuid_equal(result->studies.items[i].id, id)) return &result->studies.items[i];
+    return NULL;
+}
+
+static struct evd_changed_study changed_study(const struct run *run, enum evd_change_step_kind kind,
+                                              const struct evd_analysis_result *next,
+                                              const struct evd_analysis_row *row) {
+    const evd_uuid id = evd_form_pairing_follow(&run->pairing, row->study);
+    const struct evd_study_data *study = evd_uuid_map_get(&run->pairing.after->by_study, id);
+    const struct evd_analysis_study *view = find_study(next, id);
+    const struct evd_record_fate *fate = evd_uuid_map_get(&run->pair->fates, row->study);
+    if (study == NULL) study = evd_uuid_map_get(&run->pairing.before->by_study, id);
+    struct evd_changed_study changed = {.id = id,
+                                        .label = study == NULL ? row->label : study->label,
+                                        .is_retracted = fate != NULL && fate->is_retracted};
+    if (view != NULL && view->reason.size_bytes > 0) changed.reason = view->explanation;
+    if (kind == EVD_CHANGE_ADDED && evd_uuid_map_get(&run->pairing.predecessors, id) != NULL && view != NULL &&
+        view->reason.size_bytes == 0 && evd_form_pairing_is_new(&run->pairing, id))
+        changed.reason = EVD_TEXT("It was included before, but its data were not final.");
+    if (kind == EVD_CHANGE_DROPPED && evd_uuid_map_get(&run->pairing.successors, row->study) == NULL && fate != NULL) {
+        bool is_absorbed = fate->drop_reason.size_bytes == 0 && !evd_uuid_equal(fate->study, id);
+        changed.reason = is_absorbed ? EVD_TEXT("Now counted with another study") : fate->drop_reason;
+    }
+    return *(struct evd_changed_study *)evd_view_copy(&evd_type_changed_study, &changed, run->arena);
+}
+
+static void add_studies(const struct run *run, struct evd_change_step *step, const struct evd_analysis_result *next) {
+    const struct evd_analysis_result *const results[] = {next, run->last.result};
+    const struct evd_uuid_map maps[] = {rows_by_study(run, results[0]), rows_by_study(run, results[1])};
+    struct evd_changed_study *studies =
+        EVD_NEW_ARRAY(run->scratch, struct evd_changed_study, results[0]->rows.count + results[1]->rows.count);
+    for (size_t side = 0; side < 2; side++)
+        for (size_t i = 0; i < results[side]->rows.count; i++) {
+            const struct evd_analysis_row *row = &results[side]->rows.items[i];
+            const evd_uuid id = evd_form_pairing_follow(&run->pairing, row->study);
+            const struct study_rows *own = evd_uuid_map_get(&maps[side], id),
+                                    *other = evd_uuid_map_get(&maps[1 - side], id);
+            if (own->first == row && (side == 0 ? !all_agree(own, other) : other == NULL))
+                studies[step->studies.count++] = changed_study(run, step->kind.value, next, row);
+        }
+    step->studies.items = evd_arena_copy(run->arena, studies, step->studies.count * sizeof *studies);
+}
+
+/* The steps. */
+
+static void add_step(struct run *run, enum evd_change_step_kind kind, struct stop next) {
+    static const char *const titles[] = {[EVD_CHANGE_SOFTWARE] = "The same data, with the current software",
+                                         [EVD_CHANGE_DROPPED] = "Without the studies that left",
+                                         [EVD_CHANGE_CORRECTED] = "With the corrected data",
+                                         [EVD_CHANGE_ADDED] = "With the new studies",
+                                         [EVD_CHANGE_DEFINITION] = "With the changed definition"};
+    struct evd_change_step step = {
+        .kind = evd_name_of(kind), .title = evd_text_from(titles[kind]), .totals = next.totals};
+    add_studies(run, &step, next.result);
+    if (step.studies.count > 0 || !evd_pooled_totals_agree(run->last.totals, next.totals))
+        run->change.steps.items[run->change.steps.count++] = step;
+    run->last = next;
+}
+
+static void pool_step(struct run *run, enum evd_change_step_kind kind, const struct evd_analysis *analysis,
+                      struct evd_review_state state) {
+    add_step(run, kind, stop_of(analysis, state, run->arena, run->scratch));
+}
+
+static bool stays(const void *pairing, evd_uuid study) {
+    return evd_uuid_map_get(&((const struct evd_form_pairing *)pairing)->successors, study) != NULL;
+}
+
+static bool is_old(const void *pairing, evd_uuid study) {
+    return !evd_form_pairing_is_new(pairing, study);
+}
+
+static void add_data_steps(struct run *run, const struct evd_analysis *earlier) {
+    const struct evd_review_pair *pair = run->pair;
+    const struct evd_form_pairing *pairing = &run->pairing;
+    struct evd_analysis carried = *earlier;
+    const struct evd_analysis_plan *plan = evd_form_pairing_carry(pairing, pair, &carried, run->scratch);
+    const struct evd_review_data *staying = filtered(pair->before.data, pairing->before, stays, pairing, run->scratch),
+                                 *old = filtered(pair->after.data, pairing->after, is_old, pairing, run->scratch);
+    if (staying->forms->study_count < pairing->before->study_count)
+        pool_step(run, EVD_CHANGE_DROPPED, earlier, (struct evd_review_state){pair->before.plan, staying});
+    pool_step(run, EVD_CHANGE_CORRECTED, &carried, (struct evd_review_state){plan, old});
+    if (old->forms->study_count < pairing->after->study_count)
+        pool_step(run, EVD_CHANGE_ADDED, &carried, (struct evd_review_state){plan, pair->after.data});
+}
+
+static void add_steps(struct run *run, const struct evd_analysis *earlier, const struct evd_analysis *later,
+                      struct stop recomputed) {
+    const evd_uuid form = earlier->definition->form;
+    run->pairing = evd_form_pairing_of(run->pair, form, run->scratch);
+    run->change.steps.items = EVD_NEW_ARRAY(run->arena, struct evd_change_step, EVD_END_OF_change_step_kind);
+    add_step(run, EVD_CHANGE_SOFTWARE, recomputed);
+    /* The studies of a form that was replaced have not left the review. */
+    if (run->pairing.after->study_count > 0 || evd_uuid_equal(form, later->definition->form))
+        add_data_steps(run, earlier);
+    pool_step(run, EVD_CHANGE_DEFINITION, later, run->pair->after);
+}
+
+struct evd_analysis_change evd_analysis_change_of(const struct evd_review_pair *pair, evd_uuid analysis,
+                                                  const struct evd_analysis_result *published, struct evd_arena *arena,
+                                                  struct evd_arena *scratch) {
+    const struct evd_analysis *earlier = evd_analysis_find(pair->before.plan, analysis),
+                              *later = evd_analysis_find(pair->after.plan, analysis);
+    assert(earlier != NULL || later != NULL);
+    struct run run = {.pair = pair,
+                      .change = {.analysis = analysis,
+                                 .name = evd_text_copy(arena, (later != NULL ? later : earlier)->definition->name),
+                                 .status = evd_name_of(later == NULL ? EVD_ANALYSIS_DELETED : EVD_ANALYSIS_ADDED)},
+                      .arena = arena,
+                      .scratch = scratch};
+    evd_arena_reset(scratch);
+    if (earlier == NULL) {
+        run.change.after = stop_of(later, pair->after, arena, scratch).totals;
+        return run.change;
+    }
+    const struct stop recomputed = run.last = stop_of(earlier, pair->before, arena, scratch);
+    if (published != NULL)
+        run.last =
+            (struct stop){.result = published, .totals = evd_pooled_totals_of(published, recomputed.measure, arena)};
+    run.change.before = run.last.totals;
+    if (later == NULL) return run.change;
+    add_steps(&run, earlier, later, recomputed);
+    const struct evd_shift shift = evd_shift_of(run.change.before, run.last.totals, arena);
+    run.change.after = run.last.totals;
+    run.change.status = evd_name_of(run.change.steps.count > 0 ? EVD_ANALYSIS_CHANGED : EVD_ANALYSIS_UNCHANGED);
+    run.change.shift = evd_name_of(shift.kind);
+    run.change.warning = shift.warning;
+    return run.change;
+}
+
+/* One study. */
+
+static bool is_other(const void *study, evd_uuid each) {
+    return !evd_uuid_equal(*(const evd_uuid *)study, each);
+}
+
+struct evd_analysis_impact *evd_analysis_impact_of(const struct evd_analysis *analysis,
+                                                   const struct evd_analysis_plan *plan,
+                                                   const struct evd_review_data *data, evd_uuid study,
+                                                   struct evd_arena *arena) {
+    const struct evd_form_data *form = evd_review_data_form(data, analysis->definition->form);
+    if (form == NULL || evd_uuid_map_get(&form->by_study, study) == NULL) return NULL;
+    const struct stop with = stop_of(analysis, (struct evd_review_state){plan, data}, arena, arena);
+    const struct evd_analysis_study *view = find_study(with.result, study);
+    if (view == NULL || view->reason.size_bytes > 0) return NULL;
+    const struct evd_review_state rest = {plan, filtered(data, form, is_other, &study, arena)};
+    struct evd_analysis_impact impact = {.analysis = analysis->id,
+                                         .name = analysis->definition->name,
+                                         .with = with.totals,
+                                         .without = stop_of(analysis, rest, arena, arena).totals};
+    const struct evd_shift shift = evd_shift_of(impact.with, impact.without, arena);
+    impact.shift = evd_name_of(shift.kind);
+    impact.warning = shift.warning;
+    return evd_arena_copy(arena, &impact, sizeof impact);
+}

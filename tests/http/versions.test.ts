@@ -1,0 +1,237 @@
+// Saving a version, updating it, and the changes since. versions_random.test.ts checks the steps' numbers.
+import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+import { strFromU8, unzipSync } from 'fflate';
+import { pooled, proposed } from './support/analyses.js';
+import { newKey, type Schemas } from './support/caller.js';
+import { Daemon } from './support/daemon.js';
+import { deleteProject, dump, load } from './support/dump.js';
+import { expectFlow } from './support/flow.js';
+import { judgement, seen, summaryOf } from './support/grade.js';
+import { ctl, dataOf } from './support/integrity.js';
+import { manuscriptOf, textOf } from './support/manuscript.js';
+import { merge, operate } from './support/merging.js';
+import { cells } from './support/results.js';
+import { body } from './support/screening.js';
+import { verified } from './support/upgrade.js';
+import { labels, Published, QUOTE, stepsOf } from './support/versions.js';
+
+let daemon: Daemon;
+before(async () => {
+  daemon = await Daemon.start();
+});
+after(() => daemon.done());
+
+const NONE = '00000000-0000-0000-0000-000000000000';
+const FIXED = { model: 'inverseVariance' };
+const sha256 = (text: string) => createHash('sha256').update(text).digest('hex');
+
+test('an update keeps the published count, names the trial that left, and shows both estimates', async () => {
+  const published = await Published.of(daemon, [43, 37, 36, 38, 37, 36, 35, 38, 37, 36, 37, 34], FIXED);
+  const { review, get, post, text } = published;
+  const stages = [published.abstracts.stage, published.fullTexts.stage, review.stage];
+  for (const stage of stages) await operate(review, `stages/${stage}/complete`);
+  const version = await published.save('Published');
+
+  const { reopenedStageIds } = await post('update', { versionId: version });
+  assert.deepEqual(reopenedStageIds.sort(), stages.sort());
+  assert.equal((await get('update')).version.name, 'Published');
+  const added = await published.add(33);
+  await published.exclude(review.studies[0]!);
+
+  const counts = { previous_studies: 12, 'dropped_studies/Not randomised': 1, new_studies: 1, total_studies: 12 };
+  const flow = await expectFlow(review, { ...counts, database_results: 1, total_studies_ma: 12 });
+  assert.match(flow.warnings![0]!, /12 then, 11 still included\. No longer included: Author0 2000\.$/);
+  assert.equal((await get('prisma/studies?count=previous_studies')).items.length, 12);
+  assert.equal((await get('prisma/studies?count=dropped_studies')).items[0].studyId, review.studies[0]);
+  assert.match(await text('prisma.csv'), /^dropped_studies,.*,1\r$/m);
+  const diagram = (await text('prisma.svg')).replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' ');
+  assert.match(diagram, /no longer included \(n = 1\) Not randomised \(n = 1\).*Studies still included \(n = 11\)/);
+  assert.deepEqual(cells(await text('exports/dropped-studies.csv'), 'Study', 'Reason for exclusion'), [
+    'Author0 2000|Not randomised',
+  ]);
+  await body(review.admin.get(`${review.path}/exports/dropped-studies.xlsx`));
+
+  const checks: Schemas['ReviewChecks'] = await get('checks');
+  assert.ok(checks.findings.some(({ detail }) => detail === flow.warnings![0]));
+  const overview: Schemas['Overview'] = await get('overview?complete=true');
+  const waiting = overview.steps.flatMap((step) => step.waiting).find(({ kind }) => kind === 'findings')!;
+  assert.equal(waiting.forYou + waiting.forOthers, checks.open);
+
+  const changes = await published.changes(version);
+  assert.deepEqual([changes.studiesBefore, changes.studiesAfter], [12, 12]);
+  assert.deepEqual(labels(changes.dropped), ['Author0 2000: Not randomised']);
+  assert.deepEqual(labels(changes.added), ['Author12 2012']);
+  assert.equal(changes.analyses[0]!.before!.text, '−3.00 (95% CI −3.80 to −2.20; 12 studies)');
+  assert.deepEqual(stepsOf(changes.analyses[0]!), [
+    ['dropped', '−3.55 (95% CI −4.38 to −2.71; 11 studies)', 'Author0 2000: Not randomised'],
+    ['added', '−3.83 (95% CI −4.63 to −3.03; 12 studies)', 'Author12 2012'],
+  ]);
+  const picture = await text(`versions/${version}/analyses/${published.analysis}/steps.svg`);
+  assert.equal(picture, changes.analyses[0]!.stepsSvg);
+  assert.deepEqual(picture.match(/data-step="\w+"/g), ['data-step="dropped"', 'data-step="added"']);
+
+  const result = await pooled(review, published.analysis);
+  const isNew = (item: { new?: boolean }) => item.new === true;
+  assert.deepEqual(labels(result.rows.filter(isNew)), ['Author12 2012']);
+  assert.match(result.forestSvg, /New since Published/);
+  assert.deepEqual(
+    (await get('studies')).items.filter(isNew).map(({ id }: { id: string }) => id),
+    [added],
+  );
+
+  const section = textOf(await manuscriptOf(review), 'changes');
+  assert.match(section, /included 12 studies, and this one includes 12\./);
+  assert.match(section, /1 study is no longer included: Author0 2000 \[\d+\] \(Not randomised\)\./);
+  assert.match(section, /^Previous version \| Mean difference: −3\.00 .*^This version \| Mean difference: −3\.83 /ms);
+  const archive = await fetch(`${daemon.api}${review.path}/exports/paper.zip`, {
+    headers: { Authorization: `Bearer ${review.admin.token}` },
+  });
+  const files = unzipSync(new Uint8Array(await archive.arrayBuffer()));
+  assert.equal(strFromU8(files['prisma.svg']!), await text('prisma.svg'));
+  assert.ok('dropped.xlsx' in files);
+  if (process.env['SCREENSHOTS'])
+    for (const [name, svg] of Object.entries({ picture, flow: await text('prisma.svg'), forest: result.forestSvg }))
+      writeFileSync(`${process.env['SCREENSHOTS']}/${name}.svg`, svg);
+
+  await expectFlow(review, { previous_studies: 0, database_results: 13, new_studies: 12 }, `?previous=${NONE}`);
+  await post('update/stop');
+  await expectFlow(review, { previous_studies: 0, database_results: 13 });
+  await expectFlow(review, counts, `?previous=${version}`);
+  assert.deepEqual((await pooled(review, published.analysis)).rows.filter(isNew), []);
+  await review.admin.refused('ValidationFailed', 'POST', `${review.path}/update/stop`);
+  await verified(review);
+});
+
+test('a version holds the whole review without a name, and keeps its bytes through changes and a dump', async () => {
+  const published = await Published.of(daemon, [30, 33, 36]);
+  const { review, get, post, text } = published;
+  await body(review.admin.ask('PUT', '/v1/me', { body: { name: 'Ada Lovelace' } }));
+  const table = await post('grade-tables', { definition: (await summaryOf(review)).proposals[0]!.definition });
+  const rate = async (steps = {}) => {
+    const row = (await summaryOf(review)).tables[0]!.rows[0]!;
+    await post(`grade-tables/${table.id}/rate`, { ...seen(row), judgement: judgement(steps) });
+  };
+  await rate();
+  const result = await pooled(review, published.analysis);
+  const id = await published.save('First <submission>');
+
+  const bytes = await text(`versions/${id}/content`);
+  const markdown = await text(`versions/${id}/manuscript.md`);
+  const content: Schemas['VersionContent'] = JSON.parse(bytes);
+  const version: Schemas['ReviewVersion'] = await get(`versions/${id}`);
+  assert.deepEqual([version.digest, version.studyCount, version.recomputed], [sha256(bytes), 3, false]);
+  assert.deepEqual((await get('versions')).items, [version]);
+  assert.deepEqual(content.analyses, [result]);
+  assert.deepEqual(labels(content.studies), ['Author0 2000', 'Author1 2001', 'Author2 2002']);
+  assert.deepEqual(content.flow, (await get(`prisma?report=${id}`)).flow);
+  assert.equal(content.findings[0]!.rows[0]!.certaintyText, 'High');
+  assert.equal(content.manuscript!.cut.sealed, true);
+  assert.doesNotMatch(bytes + markdown, /Lovelace/);
+  assert.equal((await published.changes(id)).analyses[0]!.status, 'unchanged');
+
+  await published.correct(review.studies[1]!, 31);
+  await rate({ imprecision: [1, 'Few participants'] });
+  const second = await published.save('Revision');
+  await published.add(20);
+  const changes = await published.changes(id, `?to=${second}`);
+  assert.deepEqual(
+    changes.corrections.map(({ studyLabel, result, arm, before, after, reason }) => [
+      [studyLabel, result, arm, before!.value, after!.value, reason],
+      after!.quotes,
+    ]),
+    [[['Author1 2001', 'Pain, 8 weeks', 'Drug', '33', '31', 'Table 2 differs. Reply: A typo.'], [QUOTE]]],
+  );
+  assert.deepEqual(changes.added, []);
+  assert.deepEqual([changes.ratings[0]!.before, changes.ratings[0]!.after], ['High', 'Moderate']);
+  await review.admin.refused('Malformed', 'GET', `${review.path}/versions/${second}/changes?to=${id}`);
+
+  await post('update', { versionId: second });
+  const file = dump(review);
+  deleteProject(review);
+  assert.match(load(daemon, file, 0, '--keep-members'), /findings +0/);
+  assert.deepEqual(
+    [await text(`versions/${id}/content`), await text(`versions/${id}/manuscript.md`)],
+    [bytes, markdown],
+  );
+  assert.equal((await get('update')).version.id, second);
+  assert.deepEqual(await published.changes(id, `?to=${second}`), changes);
+});
+
+test('new arms, merges and changed analyses each come in their own step', async () => {
+  const published = await Published.of(daemon, [36, 37, 38], FIXED);
+  const { review, get, post } = published;
+  const [first, second, third] = review.studies as [string, string, string];
+  const { definition } = (await pooled(review, published.analysis)).analysis;
+  const deleted = await post('analyses', { definition: { ...definition, name: 'Old' } });
+  const version = await published.save('Published');
+
+  const record = await published.add(36);
+  await merge(review, first, record);
+  await post(`studies/${third}/link`, { mainReportId: second });
+  await published.add(48, ['Drug XR', 'Placebo']);
+  const { sorting } = await proposed(review);
+  const arms = sorting.arms.map((arm) =>
+    arm.arm === 'Drug XR' ? { ...arm, interventionId: definition.interventionId } : arm,
+  );
+  await post('interventions', { sorting: { ...sorting, arms } });
+  await published.redefine({ measure: 'SMD' });
+  await post(`analyses/${deleted.id}/delete`, { baseVersion: 1 });
+  await post('analyses', { definition: { ...definition, name: 'New' } });
+
+  const changes = await published.changes(version);
+  const [change] = changes.analyses as [Schemas['AnalysisChange']];
+  assert.deepEqual(labels(changes.merged), ['Author0 2000: Now counted with Author3 2003']);
+  assert.deepEqual(labels(changes.dropped), ['Author2 2002: Now counted with Author1 2001']);
+  assert.deepEqual(
+    changes.analyses.map(({ status }) => status),
+    ['changed', 'added', 'deleted'],
+  );
+  assert.deepEqual(
+    stepsOf(change).map(([kind, , ...studies]) => [kind, studies.length]),
+    [
+      ['dropped', 1],
+      ['added', 1],
+      ['definition', 3],
+    ],
+  );
+  assert.equal(change.after!.measureName, 'Standardised mean difference');
+  assert.deepEqual(
+    [change.shift, change.warning],
+    ['nowHoldsNoEffect', 'The confidence interval now includes 0, which means no effect.'],
+  );
+  assert.ok(changes.amendments.length > 0);
+  await expectFlow(review, { previous_studies: 3, dropped_studies: 1, total_studies: 3 }, `?previous=${version}`);
+  assert.equal((await get('update')).version, null);
+});
+
+test('a frozen report is a version whose results are recomputed, and says so', async () => {
+  const published = await Published.of(daemon, [36, 37], FIXED);
+  const { review, get, post } = published;
+  const { id } = await post('prisma/reports', { name: 'Frozen' });
+  const { rows } = await pooled(review, published.analysis);
+  await published.correct(review.studies[0]!, 30);
+
+  const content: Schemas['VersionContent'] = await get(`versions/${id}/content`);
+  assert.deepEqual([content.recomputed, content.manuscript, content.analyses[0]!.rows], [true, undefined, rows]);
+  await review.admin.refused('NotFound', 'GET', `${review.path}/versions/${id}/manuscript.md`);
+  const changes = await published.changes(id);
+  assert.match(changes.notes.join(' '), /Only the flow diagram of “Frozen” was stored/);
+  assert.deepEqual(stepsOf(changes.analyses[0]!), [
+    ['corrected', '−6.50 (95% CI −8.46 to −4.54; 2 studies)', 'Author0 2000'],
+  ]);
+});
+
+test('unknown versions and blank names are refused', async () => {
+  const { review, save } = await Published.of(daemon, [36]);
+  const { admin, path } = review;
+  const version = await save('Published');
+  await admin.refused('ValidationFailed', 'POST', `${path}/versions`, { body: { name: ' ' } });
+  await admin.refused('NotFound', 'POST', `${path}/update`, { body: { versionId: newKey() } });
+  for (const part of ['', '/content', '/changes'])
+    await admin.refused('NotFound', 'GET', `${path}/versions/${newKey()}${part}`);
+  await admin.refused('Malformed', 'GET', `${path}/versions/${version}/changes?to=${newKey()}`);
+  await admin.refused('NotFound', 'GET', `${path}/versions/${version}/analyses/${newKey()}/steps.svg`);
+});
