@@ -397,25 +397,12 @@ static void read_row_judgements(struct package *package, struct evd_revman_row *
     struct evd_revman_builder *builder = package->builder;
     struct evd_buffer judgements = evd_revman_list(builder->arena);
     struct evd_revman_judgement judgement;
-    size_t count = 0;
-    bool has_overall_column = false, is_of_result = false;
-    for (size_t i = 0; i < package->header->count; i++) {
-        has_overall_column |= equals(package->header->names[i], "Overall bias (judgement)");
-        if (!read_judgement(package, i, &judgement) ||
-            !evd_revman_has_room(builder, package->judgement_count++, EVD_REVMAN_ANSWERS, "judgements of results"))
-            continue;
-        is_of_result |= !equals(judgement.domain, "Bias arising from the randomization process");
-        evd_buffer_add(&judgements, &judgement, sizeof judgement);
-        count++;
-    }
-    /* In RoB 2, RevMan repeats the study's first domain beside every result, also those that nobody assessed. */
-    if (has_overall_column && count > 0 && !is_of_result) {
-        evd_revman_omit(builder, EVD_TEXT("Risk of bias"),
-                        "Results for which only the randomization process is judged are taken as not assessed.");
-        return;
-    }
+    for (size_t i = 0; i < package->header->count; i++)
+        if (read_judgement(package, i, &judgement) &&
+            evd_revman_has_room(builder, package->judgement_count++, EVD_REVMAN_ANSWERS, "judgements of results"))
+            evd_buffer_add(&judgements, &judgement, sizeof judgement);
     row->judgements = EVD_REVMAN_ITEMS(judgements, struct evd_revman_judgement);
-    row->judgement_count = count;
+    row->judgement_count = EVD_REVMAN_COUNT(judgements, struct evd_revman_judgement);
 }
 
 static void read_data_row(struct package *package) {

@@ -1,5 +1,6 @@
 /* The references of a RevMan review's studies. The RIS reader cleans them, like those of any search. */
 #include "evidenced/domain/references/study_fields.h"
+#include "evidenced/records/json_load.h"
 #include "formats/fields.h"
 #include "formats/revman.h"
 
@@ -35,10 +36,6 @@ static void add_reference(struct evd_revman_builder *builder, const struct evd_r
     }
 }
 
-static void release_rows(void *arena) {
-    evd_arena_done(arena);
-}
-
 void evd_revman_add_references(struct evd_revman_builder *builder, struct evd_text ris, struct evd_text where) {
     static const struct evd_text study_tag = EVD_TEXT_INIT("NS");
     if (builder->source->failed || strip(ris).size_bytes == 0) return;
@@ -46,10 +43,8 @@ void evd_revman_add_references(struct evd_revman_builder *builder, struct evd_te
                                                   .labels = &study_tag,
                                                   .label_count = 1,
                                                   .limits.rows = EVD_IMPORTED_REFERENCES + EVD_IMPORTED_STUDIES};
-    struct evd_arena *rows = EVD_NEW(builder->arena, struct evd_arena);
-    evd_arena_init(rows, EVD_LIMIT_IMPORT_ROW_BYTES);
+    struct evd_arena *rows = evd_json_arena_new(builder->arena, EVD_LIMIT_IMPORT_ROW_BYTES);
     rows->escape = builder->arena->escape;
-    evd_arena_defer(builder->arena, release_rows, rows);
     struct evd_references *references;
     struct evd_reference_row row;
     struct evd_table_refusal refusal;

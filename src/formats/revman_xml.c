@@ -177,8 +177,8 @@ static void read_reference(struct reader *reader, struct evd_text study_id, stru
                                            {"CONFERENCE_PROC", "CPAPER"},
                                            {"UNPUBLISHED", "UNPB"},
                                            {"CORRESPONDENCE", "PCOMM"}};
-    static const char *const tags[][2] = {{"TI", "TI"}, {"TO", "TT"}, {"SO", "T2"}, {"YR", "PY"}, {"VL", "VL"},
-                                          {"NO", "IS"}, {"PG", "SP"}, {"PB", "PB"}, {"CY", "CY"}};
+    static const char *const tags[][2] = {{"TI", "TI"}, {"TO", "TT"}, {"SO", "T2"}, {"YR", "PY"},
+                                          {"VL", "VL"}, {"NO", "IS"}, {"PG", "SP"}, {"PB", "PB"}};
     static const char *const identifiers[][2] = {{"DOI", "DO"}, {"MEDLINE|PUBMED", "PM"}};
     if (!evd_revman_has_room(reader->builder, reader->reference_count++, EVD_IMPORTED_REFERENCES + EVD_IMPORTED_STUDIES,
                              "references, empty ones included"))

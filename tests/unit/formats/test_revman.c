@@ -255,23 +255,6 @@ START_TEST(a_package_that_another_program_saved_is_still_joined) {
 }
 END_TEST
 
-START_TEST(a_result_with_only_the_first_domain_of_rob_2_was_not_assessed) {
-    const struct entry entries[] = {
-        {"overall-estimates-and-settings.csv",
-         EVD_TEXT("Analysis group,Analysis number,Analysis name,Data type,Effect measure\n"
-                  "1,1,Pain,Contrast level,Mean Difference\n")},
-        {"data-rows.csv", EVD_TEXT("Analysis group,Analysis number,Study,GIV Mean,GIV SE,"
-                                   "Bias arising from the randomization process (judgement),Overall bias (judgement)\n"
-                                   "1,1,A,3,1,Low risk,\n1,1,B,3,1,Low risk,High risk\n")}};
-    expect(zipped(entries, 2), STUDIES | OMISSIONS,
-           "A, 0, included\n"
-           "B, 0, included\n"
-           "  Bias arising from the randomization process of Pain is Low\n"
-           "  Overall bias of Pain is High\n"
-           "Risk of bias: Results for which only the randomization process is judged are taken as not assessed.\n");
-}
-END_TEST
-
 START_TEST(rows_that_cannot_be_pooled_are_named) {
     expect(EVD_TEXT(ANALYSES_OF(
                RISK_RATIO("<DICH_DATA STUDY_ID='a' EVENTS_1='9' TOTAL_1='8' EVENTS_2='2' TOTAL_2='8'/>"
@@ -402,7 +385,6 @@ END_TEST
 EVD_TEST_MAIN("formats: RevMan", a_revman_5_file_gives_its_studies, a_revman_5_file_gives_its_analyses,
               what_is_not_taken_is_listed, a_package_gives_its_studies_and_analyses,
               a_package_that_another_program_saved_is_still_joined,
-              a_result_with_only_the_first_domain_of_rob_2_was_not_assessed,
               an_early_package_names_its_subgroups_and_may_lack_its_studies, rows_that_cannot_be_pooled_are_named,
               equal_names_are_made_distinct, graph_labels_give_the_direction_or_none,
               the_encoding_is_the_declared_one_unless_the_file_is_utf_8, entities_are_neither_expanded_nor_fetched,
