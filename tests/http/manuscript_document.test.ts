@@ -4,14 +4,14 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { confirm, pooled } from './support/analyses.js';
-import type { Schemas } from './support/caller.js';
+import { Caller, type Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { importCsv } from './support/flow.js';
 import { approve } from './support/gold.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { itemsWith, manuscriptOf, textOf, type Manuscript } from './support/manuscript.js';
 import { add, reviewOf } from './support/outcome-form.js';
-import { read } from './support/publishing.js';
+import { posted, read } from './support/publishing.js';
 import { complete } from './support/results.js';
 import { Review } from './support/review.js';
 import { body, Screening } from './support/screening.js';
@@ -211,6 +211,38 @@ test('a rating is reported with its result, and is a gap once that has changed',
   const outdated = await checked(review);
   assert.match(textOf(outdated, 'analysis-'), /\[The rating of its certainty is outdated\.\]/);
   assert.ok(!itemsWith(outdated, 'filled').includes(22));
+});
+
+test('a review from a sheet is called imported, and nobody screened or extracted it here', async () => {
+  const admin = new Caller(daemon, 'evidenced:create-project');
+  const rows = ['Lund 2020,Drug,Death,5', 'Lund 2020,Rest,Death,9', 'Berg 2019,Drug,Death,2', 'Berg 2019,Rest,Death,4'];
+  const text = `Study,Arm,Outcome,Events,n\n${rows.map((row) => `${row},100\n`).join('')}`;
+  const answers = JSON.stringify([
+    { id: 'control', value: 'Rest' },
+    { id: 'direction', value: 'lower' },
+  ]);
+  const path = `/v1/project-imports?answers=${encodeURIComponent(answers)}`;
+  const { id } = await body(admin.ask('POST', path, { text, headers: { 'Content-Type': 'text/csv' } }));
+  const review = Review.of(daemon, admin, id);
+  const manuscript = await checked(review);
+  assert.match(
+    textOf(manuscript, 'sources'),
+    /^Studies were imported on .* from a spreadsheet\. It held .*\(n = 2\)\. \[/,
+  );
+  assert.match(textOf(manuscript, 'selection'), /^The decisions .* came with the file \(2 records\)\./);
+  assert.match(textOf(manuscript, 'collection'), /used without a second extraction \(2 studies\)\./);
+  assert.match(textOf(manuscript, 'flow'), /The review included 2 studies\./);
+  assert.match(textOf(manuscript, 'characteristics'), /\nBerg 2019 \[\d\] \|/);
+  assert.match(textOf(manuscript, 'analysis-'), /^In 2 studies with 400 participants, the pooled risk ratio/);
+  assert.doesNotMatch(textOf(manuscript), /reviewer|identified|records screened|assessed for|judged for/);
+
+  await importCsv(review, 'title\nA new trial\n');
+  const { items }: Schemas['StudyPage'] = await read(review, '/studies');
+  const lund = items.find(({ year }) => year === 2020)!;
+  await posted(admin, `${review.path}/studies/${lund.id}/remove`, { reason: 'Retracted' });
+  const updated = await checked(review);
+  assert.match(textOf(updated, 'sources'), /identified from \[name the source\] \(n = 1.*carried over .* \(n = 1\)/);
+  assert.match(textOf(updated, 'flow'), /included 1 study\..* no longer included \(n = 1\)\./);
 });
 
 test('a review with too many studies is refused, and its archive says what it lacks', async () => {

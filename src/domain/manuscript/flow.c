@@ -4,10 +4,6 @@
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 
-static int64_t n_of(const struct evd_methods *methods, enum evd_flow_key key) {
-    return (size_t)key < methods->flow->counts.count ? methods->flow->counts.items[key].n : 0;
-}
-
 static bool has_step(const struct evd_methods *methods, bool is_full_text) {
     for (size_t i = 0; i < methods->screening_count; i++)
         if (methods->screenings[i].is_full_text == is_full_text) return true;
@@ -15,13 +11,18 @@ static bool has_step(const struct evd_methods *methods, bool is_full_text) {
 }
 
 static void add_identification(const struct evd_methods *methods, struct evd_builder *builder) {
-    int64_t searched = n_of(methods, EVD_FLOW_DATABASES) + n_of(methods, EVD_FLOW_REGISTERS),
-            other = n_of(methods, EVD_FLOW_WEBSITES) + n_of(methods, EVD_FLOW_ORGANISATIONS) +
-                    n_of(methods, EVD_FLOW_CITATIONS);
-    int64_t duplicates = n_of(methods, EVD_FLOW_DUPLICATES) + n_of(methods, EVD_FLOW_OTHER_DUPLICATES);
+    int64_t searched = evd_flow_n(methods->flow, EVD_FLOW_DATABASES) + evd_flow_n(methods->flow, EVD_FLOW_REGISTERS),
+            other = evd_flow_n(methods->flow, EVD_FLOW_WEBSITES) + evd_flow_n(methods->flow, EVD_FLOW_ORGANISATIONS) +
+                    evd_flow_n(methods->flow, EVD_FLOW_CITATIONS);
+    int64_t duplicates =
+        evd_flow_n(methods->flow, EVD_FLOW_DUPLICATES) + evd_flow_n(methods->flow, EVD_FLOW_OTHER_DUPLICATES);
     const struct evd_share unscreened[] = {
-        {"with the help of automation", n_of(methods, EVD_FLOW_AUTOMATION)},
-        {"for other reasons", n_of(methods, EVD_FLOW_REMOVED) + n_of(methods, EVD_FLOW_OTHER_REMOVED)}};
+        {"with the help of automation", evd_flow_n(methods->flow, EVD_FLOW_AUTOMATION)},
+        {"for other reasons",
+         evd_flow_n(methods->flow, EVD_FLOW_REMOVED) + evd_flow_n(methods->flow, EVD_FLOW_OTHER_REMOVED)}};
+    if (searched + other == 0 && methods->imported_records > 0)
+        evd_builder_gap(builder, EVD_PLACE_FLOW,
+                        "The imported file does not say how many records were found and screened. Add those numbers. ");
     if (searched + other == 0) return;
     evd_builder_print(builder, "We identified %s", evd_prose_count(builder, searched + other, "record", "records"));
     if (other > 0 && searched > 0)
@@ -39,19 +40,24 @@ static const char *how_many_were(int64_t n, struct evd_builder *builder) {
 }
 
 static void add_screening(const struct evd_methods *methods, struct evd_builder *builder) {
-    int64_t excluded = n_of(methods, EVD_FLOW_SCREENED_OUT) + n_of(methods, EVD_FLOW_OTHER_SCREENED_OUT),
-            screened = n_of(methods, EVD_FLOW_SCREENED) + n_of(methods, EVD_FLOW_OTHER_SCREENED_OUT) +
-                       n_of(methods, EVD_FLOW_OTHER_SOUGHT);
+    int64_t excluded = evd_flow_n(methods->flow, EVD_FLOW_SCREENED_OUT) +
+                       evd_flow_n(methods->flow, EVD_FLOW_OTHER_SCREENED_OUT),
+            screened = evd_flow_n(methods->flow, EVD_FLOW_SCREENED) +
+                       evd_flow_n(methods->flow, EVD_FLOW_OTHER_SCREENED_OUT) +
+                       evd_flow_n(methods->flow, EVD_FLOW_OTHER_SOUGHT);
     if (screened == 0 || (excluded == 0 && !has_step(methods, false))) return;
     evd_builder_print(builder, "Of %s screened, %s excluded. ", evd_prose_count(builder, screened, "record", "records"),
                       how_many_were(excluded, builder));
 }
 
 static void add_assessment(const struct evd_methods *methods, struct evd_builder *builder) {
-    int64_t sought = n_of(methods, EVD_FLOW_SOUGHT) + n_of(methods, EVD_FLOW_OTHER_SOUGHT),
-            missing = n_of(methods, EVD_FLOW_NOT_RETRIEVED) + n_of(methods, EVD_FLOW_OTHER_NOT_RETRIEVED),
-            assessed = n_of(methods, EVD_FLOW_ASSESSED) + n_of(methods, EVD_FLOW_OTHER_ASSESSED),
-            excluded = n_of(methods, EVD_FLOW_EXCLUDED) + n_of(methods, EVD_FLOW_OTHER_EXCLUDED);
+    int64_t sought = evd_flow_n(methods->flow, EVD_FLOW_SOUGHT) + evd_flow_n(methods->flow, EVD_FLOW_OTHER_SOUGHT),
+            missing = evd_flow_n(methods->flow, EVD_FLOW_NOT_RETRIEVED) +
+                      evd_flow_n(methods->flow, EVD_FLOW_OTHER_NOT_RETRIEVED),
+            assessed =
+                evd_flow_n(methods->flow, EVD_FLOW_ASSESSED) + evd_flow_n(methods->flow, EVD_FLOW_OTHER_ASSESSED),
+            excluded =
+                evd_flow_n(methods->flow, EVD_FLOW_EXCLUDED) + evd_flow_n(methods->flow, EVD_FLOW_OTHER_EXCLUDED);
     if (missing > 0)
         evd_builder_print(builder, "Of %s sought, %lld could not be retrieved. ",
                           evd_prose_count(builder, sought, "report", "reports"), (long long)missing);
@@ -65,12 +71,14 @@ static void add_assessment(const struct evd_methods *methods, struct evd_builder
 }
 
 static void add_inclusion(const struct evd_methods *methods, struct evd_builder *builder) {
-    int64_t studies = n_of(methods, EVD_FLOW_TOTAL_STUDIES), reports = n_of(methods, EVD_FLOW_TOTAL_REPORTS),
-            pooled = n_of(methods, EVD_FLOW_POOLED_STUDIES);
-    const struct evd_share origins[] = {{"from the earlier version", studies - n_of(methods, EVD_FLOW_NEW_STUDIES)},
-                                        {"from this update", n_of(methods, EVD_FLOW_NEW_STUDIES)}};
+    int64_t studies = evd_flow_n(methods->flow, EVD_FLOW_TOTAL_STUDIES),
+            reports = evd_flow_n(methods->flow, EVD_FLOW_TOTAL_REPORTS),
+            pooled = evd_flow_n(methods->flow, EVD_FLOW_POOLED_STUDIES);
+    const struct evd_share origins[] = {
+        {"from the earlier version", studies - evd_flow_n(methods->flow, EVD_FLOW_NEW_STUDIES)},
+        {"from this update", evd_flow_n(methods->flow, EVD_FLOW_NEW_STUDIES)}};
     if (studies == 0) {
-        if (n_of(methods, EVD_FLOW_SCREENED) > 0 && evd_methods_awaiting(methods) == 0)
+        if (evd_flow_n(methods->flow, EVD_FLOW_SCREENED) > 0 && evd_methods_awaiting(methods) == 0)
             evd_builder_print(builder, "No study was included. ");
         else
             evd_builder_gap(builder, EVD_PLACE_OVERVIEW, "Screening has included no study yet. ");
@@ -80,7 +88,10 @@ static void add_inclusion(const struct evd_methods *methods, struct evd_builder 
     if (reports != studies)
         evd_builder_print(builder, ", described in %s", evd_prose_count(builder, reports, "report", "reports"));
     evd_builder_print(builder, ". ");
-    if (origins[0].n > 0) evd_prose_shares(builder, "They came", origins, COUNT(origins));
+    if (origins[0].n > 0 && methods->flow->counts.count > EVD_FLOW_DROPPED_STUDIES)
+        evd_prose_shares(builder, "Studies came", origins, COUNT(origins));
+    evd_prose_counted(builder, "Studies of the earlier version are no longer included",
+                      evd_flow_n(methods->flow, EVD_FLOW_DROPPED_STUDIES), "");
     if (pooled > 0)
         evd_builder_print(builder, "Of the included studies, %s in a meta-analysis. ", how_many_were(pooled, builder));
 }
@@ -88,15 +99,9 @@ static void add_inclusion(const struct evd_methods *methods, struct evd_builder 
 void evd_studies_write_flow(const struct evd_methods *methods, struct evd_builder *builder) {
     evd_builder_refer(builder, "flow-diagram");
     evd_builder_print(builder, " shows the selection of the studies. ");
-    if (methods->imported_records > 0)
-        evd_builder_gap(builder, EVD_PLACE_FLOW,
-                        "The diagram counts the imported reports, but not the records that were screened to find them. "
-                        "Add those numbers. ");
-    else {
-        add_identification(methods, builder);
-        add_screening(methods, builder);
-        add_assessment(methods, builder);
-    }
+    add_identification(methods, builder);
+    add_screening(methods, builder);
+    add_assessment(methods, builder);
     add_inclusion(methods, builder);
     evd_prose_counted_gap(builder, EVD_PLACE_OVERVIEW, "Records still await a decision", evd_methods_awaiting(methods),
                           "These numbers will change.");

@@ -54,13 +54,15 @@ static struct sources sources_of(const struct evd_methods *methods, struct evd_a
     static const enum evd_flow_key keys[] = {EVD_FLOW_DATABASES, EVD_FLOW_REGISTERS, EVD_FLOW_WEBSITES,
                                              EVD_FLOW_ORGANISATIONS, EVD_FLOW_CITATIONS};
     const struct evd_protocol *protocol = methods->protocol;
+    /* In an update, the flow has the imported records among those of the previous version. */
+    int64_t imported = methods->flow->counts.count > EVD_FLOW_DROPPED_STUDIES ? 0 : methods->imported_records;
     struct sources sources = {0};
     for (size_t i = 0; i < COUNT(keys); i++) {
         const struct evd_flow_count *count = &methods->flow->counts.items[keys[i]];
         const struct evd_flow_part unnamed = {.label = EVD_TEXT(EVD_FLOW_NO_LABEL), .n = count->n};
         for (size_t at = 0; at < count->parts.count || (at == 0 && count->n > 0); at++) {
             struct source source = source_of(protocol, count->parts.count > 0 ? count->parts.items[at] : unnamed);
-            if (keys[i] == EVD_FLOW_DATABASES && !is_named(source.name)) source.n -= methods->imported_records;
+            if (keys[i] == EVD_FLOW_DATABASES && !is_named(source.name)) source.n -= imported;
             if (source.n > 0) EVD_LIST_PUT(arena, sources, NULL, &source);
         }
     }
@@ -201,7 +203,7 @@ void evd_methods_add_sources(const struct evd_methods *methods, bool asks_for_st
     evd_prose_counted(builder, "Duplicates were removed",
                       counts[EVD_FLOW_DUPLICATES].n + counts[EVD_FLOW_OTHER_DUPLICATES].n, "");
     evd_prose_counted(builder, "Included studies were carried over from the earlier version of the review",
-                      counts[EVD_FLOW_PREVIOUS_STUDIES].n, "");
+                      counts[EVD_FLOW_PREVIOUS_STUDIES].n - evd_flow_n(methods->flow, EVD_FLOW_DROPPED_STUDIES), "");
     evd_prose_counted(builder, "Additional reports of an included study were counted as part of that study",
                       counts[EVD_FLOW_ADDITIONAL_REPORTS].n, "");
     evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS, "Another tool marked records as ineligible",

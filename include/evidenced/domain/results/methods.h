@@ -59,7 +59,7 @@ struct evd_methods {
     struct evd_methods_form *forms;
     size_t screening_count, form_count;
     int64_t removed;          /* studies, after their first vote */
-    int64_t imported_records; /* all that came with the file. The flow counts them as from an unnamed database */
+    int64_t imported_records; /* all that came with the file. The flow may count them as from an unnamed database */
     int64_t imported;         /* reports that are included or excluded as the imported file had them */
 };
 
