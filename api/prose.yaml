@@ -748,6 +748,14 @@ schemas:
       row: {type: integer, description: "For a file, the row number; in RIS, the record's first line."}
       column: {type: string, description: "For a file, the column name or tag."}
       candidates: {type: string, description: "With `ambiguousDelimiter`, the possible delimiters."}
+      asks:
+        type: object
+        description: "With `openQuestion`: the question. Without options, any text answers it."
+        required: [id, text, options]
+        properties:
+          id: {type: string, description: What `answer` calls it.}
+          text: {type: string, description: The question in words.}
+          options: {type: array, description: The possible answers., items: {$ref: "#/components/schemas/FileOption"}}
       studyId: {type: string, format: uuid, description: "With `heldByAnotherStudy`: which study."}
 
 # The pages that are no commands. Their answers are checked against the running service by the contract tests.

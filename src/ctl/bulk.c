@@ -124,7 +124,7 @@ static void show_weak_matches(struct evd_ctl *ctl, const json_t *summary) {
         evd_ctl_show_table(ctl, matches, columns, sizeof columns / sizeof *columns);
     }
     evd_ctl_complain(ctl,
-                     "Warning: check the rows that give only an author and year or a short title (%zu of %s listed). "
+                     "Warning: check the rows that may have found a namesake of their study (%zu of %s listed). "
                      "If one means another study, undo any load of this file, then add the row's title or DOI, or give "
                      "--pick ROW=skip.",
                      json_array_size(matches), evd_ctl_cell(ctl, summary, "weaklyMatched").bytes);
@@ -163,8 +163,8 @@ static enum evd_ctl_exit run(struct evd_ctl *ctl, struct evd_ctl_call call) {
     static const enum evd_ctl_option passed[] = {EVD_CTL_OPTION_DELIMITER, EVD_CTL_OPTION_ENCODING,
                                                  EVD_CTL_OPTION_SHEET,     EVD_CTL_OPTION_REVIEWER,
                                                  EVD_CTL_OPTION_DECISION,  EVD_CTL_OPTION_SOURCE};
-    static const enum evd_ctl_option repeated[] = {EVD_CTL_OPTION_MAP, EVD_CTL_OPTION_COLUMN, EVD_CTL_OPTION_MEMBER,
-                                                   EVD_CTL_OPTION_CODING, EVD_CTL_OPTION_PICK};
+    static const enum evd_ctl_option repeated[] = {EVD_CTL_OPTION_MAP,    EVD_CTL_OPTION_COLUMN, EVD_CTL_OPTION_MEMBER,
+                                                   EVD_CTL_OPTION_CODING, EVD_CTL_OPTION_PICK,   EVD_CTL_OPTION_ANSWER};
     bool is_dry = evd_ctl_has(ctl, EVD_CTL_OPTION_DRY_RUN);
     struct evd_ctl_answer response;
     struct evd_buffer path;

@@ -149,6 +149,8 @@ static void tell_refused(struct evd_ctl *ctl, const struct evd_ctl_answer *answe
         evd_ctl_add(ctl, "Omit --key to send a new command.");
     else if (json_is_true(json_object_get(answer->json, "skippable")))
         evd_ctl_add(ctl, "Correct the file; or leave refused rows out with --skip-refused.");
+    else if (strcmp(code, "openQuestion") == 0)
+        evd_ctl_add(ctl, "Run it again with the answers, as in --answer 'control=Usual care'.");
     else if (strcmp(code, "noKnownColumn") == 0 || strcmp(code, "noTitleColumn") == 0 ||
              strcmp(code, "sameFieldTwice") == 0)
         evd_ctl_add(ctl, "To map a column, add --map COLUMN=FIELD, as in --map Heading=title.");

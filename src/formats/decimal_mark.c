@@ -26,6 +26,9 @@ enum evd_decimal_mark evd_decimal_mark_in_doubt(struct evd_text number) {
 
 enum evd_decimal_mark evd_decimal_mark_shown(struct evd_text number) {
     number = without_sign(number);
+    const struct evd_text mantissa = until(number, "eE"),
+                          exponent = without_sign(tail(number, mantissa.size_bytes + 1));
+    if (exponent.size_bytes > 0 && span_digits(exponent) == exponent.size_bytes) number = mantissa;
     if (span(number, "0123456789.,' ") < number.size_bytes || evd_decimal_mark_in_doubt(number) != EVD_MARK_UNKNOWN)
         return EVD_MARK_UNKNOWN;
     size_t at = number.size_bytes;

@@ -248,6 +248,23 @@ static void add_emtree_terms(struct evd_record_builder *builder, struct evd_colu
     }
 }
 
+/* `['Berg C', 'Ek D']` or `c("Berg C", "Ek D")`, as Python and R write a list into a cell. False for other text. */
+static bool add_written_list(struct evd_record_builder *builder, enum evd_reference_field field,
+                             struct evd_column *column, struct evd_text list) {
+    bool is_list = (ends(list, "]") && consume(&list, "[")) || (ends(list, ")") && consume(&list, "c("));
+    if (!is_list || !is_among(char_at(list, 0), "'\"") || !is_among(char_at(list, list.size_bytes - 2), "'\""))
+        return false;
+    while (is_among(char_at(list, 0), "'\"")) {
+        size_t end = 1;
+        while (end < list.size_bytes && (list.bytes[end] != list.bytes[0] || !is_among(char_at(list, end + 1), ",])")))
+            end++;
+        const struct evd_text item = evd_entities_decode(strip(tail(head(list, end), 1)), &builder->decoded);
+        store(builder, field, column, column->ranks[field], evd_reference_clean(field, item, false));
+        list = strip(tail(list, end + 2));
+    }
+    return true;
+}
+
 void evd_builder_add_parsed(struct evd_record_builder *builder, enum evd_reference_field field, struct evd_text name,
                             struct evd_text value) {
     struct evd_column *column = &builder->unnamed;
@@ -301,6 +318,8 @@ void evd_builder_add(struct evd_record_builder *builder, struct evd_column *colu
         } else if (field == EVD_REFERENCE_ATTACHMENTS) {
             add_attachments(builder, column, value, is_guess);
         } else if (evd_reference_is_prose(field) && !builder->is_exact) {
+            bool may_be_list = field != EVD_REFERENCE_ABSTRACT && evd_reference_separator(field) != NULL;
+            if (may_be_list && add_written_list(builder, field, column, value)) continue;
             store(builder, field, column, rank,
                   evd_reference_clean(field, evd_entities_decode(value, &builder->decoded), is_guess));
         } else {

@@ -193,6 +193,16 @@ static const struct evd_column *study_number_column(const struct evd_record_buil
     return has_reviewer ? number : NULL;
 }
 
+/* Web of Science has the journal in SO. PubMed's summaries have the date and pages there, and the journal in Source. */
+static void drop_pubmed_citation(struct evd_record_builder *builder) {
+    bool is_pubmed = false;
+    for (size_t i = 0; i < builder->column_count; i++)
+        is_pubmed |= is_listed(builder->columns[i].name, "PubDate|EPubDate|AuthorList|NlmUniqueID|FullJournalName");
+    for (size_t i = 0; i < builder->column_count && is_pubmed; i++)
+        if (equals(builder->columns[i].name, "SO") && !builder->columns[i].is_mapped)
+            builder->columns[i].ranks[EVD_REFERENCE_JOURNAL] = EVD_RANK_NONE;
+}
+
 void evd_reference_table_open(struct evd_references *references) {
     const struct evd_reference_options *options = &references->options;
     struct evd_table_options how = {.is_known = evd_reference_column_is_known,
@@ -223,6 +233,7 @@ void evd_reference_table_open(struct evd_references *references) {
             memset(column->ranks + EVD_REFERENCE_TABLE_FIELDS, EVD_RANK_NONE,
                    EVD_REFERENCE_FIELDS - EVD_REFERENCE_TABLE_FIELDS);
     }
+    drop_pubmed_citation(&references->builder);
     parser->has_title = assign_field(references, EVD_REFERENCE_TITLE);
     for (enum evd_reference_field field = EVD_REFERENCE_ABSTRACT; field < EVD_REFERENCE_FIELDS; field++)
         (void)assign_field(references, field);

@@ -25,7 +25,7 @@ const struct evd_vocabulary evd_vocabulary_table = {{
         "published coverdate "
         "date issued firstposted originalpaperdate dateregistration earlyaccessdate ea",
     [EVD_REFERENCE_JOURNAL] =
-        "journal journalname journaltitle journalbook sourcetitle publicationtitle publicationname "
+        "journal journalname fulljournalname journaltitle journalbook sourcetitle publicationtitle publicationname "
         "periodicalfull periodical sourcetitleanthologytitle primarylocationsourcedisplayname "
         "hostvenuedisplayname pubtitle parenttitle containertitle secondarytitle publication venue jn jf so "
         "t2 jo zeitschrift revue revista source abbreviatedsourcetitle journalabbreviation periodicalabbrev "

@@ -15,6 +15,10 @@ struct evd_review_file {
     struct evd_text name; /* may be empty */
     const struct evd_imported_choice *choices;
     size_t choice_count;
+    /* For tables that go into an existing form. */
+    bool needs_design;                       /* ask for the studies' design, unless the table gives it */
+    bool needs_outcome_names;                /* ask for an outcome's name, rather than calling it "Outcome" */
+    struct evd_text only_column, only_value; /* in a sheet with this heading, read only the rows with this value */
 };
 
 /** CSV, TSV or XLSX. */

@@ -9,7 +9,8 @@ operations:
       Starts a bulk update of an external stage, with its row report, cancellation and undo. The body is a spreadsheet or reference
       file of at most 50 MiB. A row finds its study by `studyId`, or else by its identifiers, external id, title, author and year. A stage that is not
       external is `Refused` with the reason `ownership`. For a stage with a screening profile, a file without a decision or answer
-      is `ValidationFailed`, unless it holds nothing but studies and their `externalId`.
+      is `ValidationFailed`, unless it holds nothing but studies and their `externalId`. A table of results may be in any layout of
+      docs/api/result-sheets.md. What it leaves open is `ValidationFailed` with the code `openQuestion`, until `answer` gives it.
     request: "doi,reviewer,decision\n10.1000/182,9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b,include\n"
     response: {id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, kind: bulkUpdate, status: running, phase: planning, progress: {done: 0, total: 1}, requestedBy: &admin 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, requestedAt: &at "2026-03-01T09:40:00.000Z", finishedAt: null, dryRun: false, skipRefused: false, source: null, counts: &counts {rows: 1, added: 0, matched: 0, refused: 0, removed: 0, stayed: 0}, undoes: null, undoneBy: null, refusal: null}
   AdoptStage:
@@ -37,6 +38,7 @@ operations:
 
 queries:
   pick: "`ROW=STUDY` chooses one of a doubtful row's `candidateIds`. With `importMissing`, `ROW=new` imports a row that only resembles them. `ROW=skip` leaves a row out, such as a wrong one of `weakMatches`. Up to 150, separated by commas."
+  answer: "`ID=VALUE`: the answer to a question about a table of results, such as `control=Usual care`."
   addSimilar: With `importMissing`, a row that resembles a study without matching it is imported as a new study, instead of being refused as `ambiguousMatch`.
   importMissing: Load nothing, and instead start an import of the file's studies that the project lacks, each once. `source` and `skipRefused` apply to that import.
   force: Adopt claimed studies too. A claim ends if adopted work fills its slot; drafts are kept.

@@ -162,14 +162,16 @@ void evd_load_columns_prefer_asreview(const struct evd_call *call, struct evd_lo
     prefer(call, columns, EVD_LOAD_COMMENT, "asreview_note");
 }
 
+bool evd_load_column_is_mapped(const struct evd_call *call, const struct evd_load_column *column) {
+    return look_up(evd_call_argument(call, &evd_parameter_load_column), column->name).bytes != NULL;
+}
+
 const char *evd_load_column_label(const struct evd_call *call, const struct evd_load_column *column) {
     if (column->target == EVD_LOAD_EXTERNAL_ID)
         return evd_cell_is(column->name, EVD_LABEL_COVIDENCE) ? EVD_LABEL_COVIDENCE : EVD_LABEL_EXTERNAL_ID;
     bool is_name =
         evd_cell_is(column->name, "Study ID;study_id;Study;Study name;Author year;Author, year;Author (year)");
-    return is_name && look_up(evd_call_argument(call, &evd_parameter_load_column), column->name).bytes == NULL
-               ? EVD_LABEL_STUDY_NAME
-               : NULL;
+    return is_name && !evd_load_column_is_mapped(call, column) ? EVD_LABEL_STUDY_NAME : NULL;
 }
 
 struct evd_text evd_load_whole_decision(const struct evd_call *call) {
@@ -230,6 +232,12 @@ struct evd_outcome evd_load_columns_check(struct evd_call *call, const struct ev
                 "holds decisions, but one is given for the whole file. Leave that out, or map the column to ignore.");
     }
     return evd_ok();
+}
+
+bool evd_load_columns_answer(struct evd_load_columns columns, const struct evd_question *question) {
+    for (size_t i = 0; i < columns.count; i++)
+        if (evd_text_equal(columns.items[i].question, question->id)) return true;
+    return false;
 }
 
 bool evd_load_columns_have_data(const struct evd_call *call, struct evd_load_columns columns) {

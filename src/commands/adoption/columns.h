@@ -38,6 +38,9 @@ struct evd_outcome evd_load_parameters_check(const struct evd_call *call);
 struct evd_load_column evd_load_column_of(const struct evd_call *call, const struct evd_definition *form,
                                           struct evd_text name);
 
+/** Does the request give this column its target? */
+bool evd_load_column_is_mapped(const struct evd_call *call, const struct evd_load_column *column);
+
 /** The label (finder.h) in which a study keeps this column's value, or NULL. */
 const char *evd_load_column_label(const struct evd_call *call, const struct evd_load_column *column);
 
@@ -59,6 +62,9 @@ size_t evd_load_column_find(struct evd_load_columns columns, enum evd_load_targe
 /** ValidationFailed when the columns are ambiguous, or lack one that the request maps. */
 struct evd_outcome evd_load_columns_check(struct evd_call *call, const struct evd_definition *form,
                                           struct evd_load_columns columns);
+
+/** Does a column hold the answers to this question? */
+bool evd_load_columns_answer(struct evd_load_columns columns, const struct evd_question *question);
 
 /** Can a row hold a decision, an answer or an id? */
 bool evd_load_columns_have_data(const struct evd_call *call, struct evd_load_columns columns);

@@ -13,6 +13,8 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/operation_view.h"
 
+#include <assert.h>
+
 static const struct evd_parameter import_missing = {.name = "importMissing", .kind = EVD_PARAMETER_FLAG};
 
 /* One row while it is parsed. */
@@ -242,11 +244,21 @@ static void report_unread(const struct parser *parser, size_t at) {
         report_omission(parser, "Lists of labels left out, because the notes are not read");
 }
 
+/* `7,163` and `1.500` are clear in a file whose other numbers all have decimal commas. */
+static struct evd_text number_at(const struct parser *parser, size_t at, struct evd_text text, int kind) {
+    const enum evd_decimal_mark separator = evd_decimal_mark_in_doubt(text);
+    bool is_in_doubt = kind == EVD_QUESTION_DECIMAL ? separator == EVD_MARK_COMMA
+                                                    : kind == EVD_QUESTION_INTEGER && separator == EVD_MARK_POINT;
+    if (!is_in_doubt || parser->source->cells[at].is_number || evd_load_decimal_mark(parser->load) != EVD_MARK_COMMA)
+        return text;
+    return evd_decimal_mark_resolve(text, kind == EVD_QUESTION_DECIMAL, parser->arena);
+}
+
 /* Parses the answers of the columns that have the same reviewer as the one at `first`. */
 static void parse_answers(const struct parser *parser, size_t first) {
     struct evd_load_columns columns = parser->load->columns;
-    struct evd_cell items[EVD_LIMIT_IMPORT_COLUMNS];
-    size_t positions[EVD_LIMIT_IMPORT_COLUMNS];
+    struct evd_cell items[EVD_LIMIT_IMPORT_COLUMNS + 1];
+    size_t positions[EVD_LIMIT_IMPORT_COLUMNS + 1];
     struct evd_cells cells = {parser->load->form, items, 0};
     struct evd_errors errors;
     for (size_t at = first; at < columns.count; at++) {
@@ -257,8 +269,14 @@ static void parse_answers(const struct parser *parser, size_t first) {
         const struct evd_question *question = evd_definition_question(cells.definition, columns.items[at].question);
         bool is_code = question->kind.value == EVD_QUESTION_INTEGER || question->kind.value == EVD_QUESTION_BOOLEAN ||
                        question->options.count > 0;
-        struct evd_text text = is_code ? code_at(parser, at) : cell_at(parser, at);
+        struct evd_text text =
+            number_at(parser, at, is_code ? code_at(parser, at) : cell_at(parser, at), question->kind.value);
         items[cells.count++] = (struct evd_cell){question, copy_text(parser, at, text, EVD_ANSWER_TEXT_BYTES)};
+    }
+    const struct evd_cell listed = evd_cells_listed_outcome(&cells);
+    if (listed.question != NULL && !evd_load_columns_answer(columns, listed.question)) {
+        positions[cells.count] = first;
+        items[cells.count++] = listed;
     }
     evd_errors_init(&errors, parser->arena);
     for (size_t i = 0; i < cells.count && parser->row->problem == NULL; i++) {
@@ -321,6 +339,41 @@ static void report_weak_match(const struct parser *parser, const struct evd_stud
         .study = parser->row->study};
 }
 
+/* A name alone is enough where the stage holds just one such study and does not screen search results. */
+static bool is_doubtful(const struct parser *parser, const struct evd_found *found) {
+    return found->is_weak && (!found->is_only_name_in_stage || parser->load->rules->profile != NULL);
+}
+
+static void reject_candidates(const struct parser *parser, const struct evd_study *cited, const struct evd_found *found,
+                              const char *message) {
+    struct evd_bulk_problem *problem = reject(parser, SIZE_MAX, EVD_ERROR_AMBIGUOUS_MATCH);
+    problem->candidates.items = evd_arena_copy(parser->arena, found->studies, sizeof found->studies);
+    problem->candidates.count = found->count;
+    problem->title =
+        evd_text_copy(parser->arena, evd_text_cut(evd_finder_describe_row(cited, parser->arena), EVD_LIMIT_NAME_BYTES));
+    problem->message = evd_text_from(message);
+}
+
+/* Gives the row its study, or its problem. False if it has neither yet. */
+static bool take_found(const struct parser *parser, const struct evd_study *cited, struct evd_found *ret_found) {
+    const struct evd_pick *pick = evd_picks_find(parser->load->picks, parser->source->number);
+    const struct evd_found found = *ret_found = evd_load_find_study(parser->load, cited, pick, parser->arena);
+    if (pick != NULL) check_pick(parser, pick, &found);
+    if (!found.is_certain && found.is_excluded && !found.is_only_similar && found.count == 1) {
+        reject_candidates(parser, cited, &found,
+                          "Screening has excluded the only study of this name. Pick it if it is the one, or add the "
+                          "row as a new study.");
+        return true;
+    }
+    if (!found.is_certain) return false;
+    parser->row->study = found.studies[0];
+    if (is_doubtful(parser, &found)) report_weak_match(parser, cited);
+    if (found.is_excluded)
+        report_omission(parser,
+                        "Rows that are loaded but will not count, because screening has excluded their studies");
+    return true;
+}
+
 static void find_study(const struct parser *parser) {
     static const struct evd_reference_row no_fields = {.result = EVD_REFERENCE_EMPTY};
     const struct evd_reference_row *record = read_reference(parser);
@@ -331,17 +384,11 @@ static void find_study(const struct parser *parser) {
         return;
     }
     struct evd_study study = evd_load_row_study(parser->load, record->study, parser->source->cells, parser->arena);
-    const struct evd_pick *pick = evd_picks_find(parser->load->picks, parser->source->number);
-    struct evd_found found = evd_load_find_study(parser->load, &study, pick, parser->arena);
+    struct evd_found found;
     struct evd_image image = evd_bson_encode(&evd_type_study_row, &record->study, parser->arena);
     /* Counted whatever is found, so that a resumed upload cuts the same chunks. */
     parser->load->file.staged_bytes += image.size_bytes;
-    if (pick != NULL) check_pick(parser, pick, &found);
-    if (found.is_certain) {
-        row->study = found.studies[0];
-        if (found.is_weak) report_weak_match(parser, &study);
-        return;
-    }
+    if (take_found(parser, &study, &found)) return;
     if (record->result != EVD_REFERENCE_READ && study.labels.count == 0 && study.authors.size_bytes == 0)
         (void)reject(parser, SIZE_MAX, EVD_ERROR_NEITHER_TITLE_NOR_IDENTIFIER);
     row->candidates.items = evd_arena_copy(parser->arena, found.studies, sizeof found.studies);
@@ -354,18 +401,66 @@ static void find_study(const struct parser *parser) {
         (void)reject(parser, SIZE_MAX, EVD_ERROR_FIELD_TOO_LONG);
 }
 
+static void find_named_study(const struct parser *parser, const struct evd_loaded_study *loaded) {
+    const struct evd_study cited = evd_loaded_study_cited(loaded, parser->arena);
+    struct evd_found found;
+    if (evd_uuid_parse(loaded->study->label, &parser->row->study) || take_found(parser, &cited, &found)) return;
+    if (found.count == 0)
+        reject(parser, SIZE_MAX, EVD_ERROR_UNMATCHED_ROW)->message = evd_text_print(
+            parser->arena, "No study matches “" EVD_TEXT_FMT "”. Import it first, or give its title or DOI.",
+            EVD_TEXT_ARG(loaded->study->label));
+    else
+        reject_candidates(
+            parser, &cited, &found,
+            found.count > 1
+                ? "Several studies may be meant. Pick one, or merge them if they are duplicates."
+                : "A study fits this row only in part. Pick it if it is the same, or add the row as a new study.");
+}
+
+/* One study of a table of results. */
+static bool read_results(const struct parser *parser, const struct evd_loaded_study *loaded) {
+    struct evd_load *load = parser->load;
+    struct evd_study_patch *patch = parser->row->patch;
+    const struct evd_imported_answers answers = evd_loaded_study_answers(load, loaded);
+    if (answers.omission_count > 0 && evd_load_skips_unreadable(parser->call))
+        report_omission(parser, "Studies with numbers or answers left out, because the form does not take them");
+    else if (answers.omission_count > 0)
+        reject(parser, SIZE_MAX, EVD_ERROR_UNUSABLE_COLUMN)->message = evd_text_cut(
+            evd_text_print(parser->arena,
+                           EVD_TEXT_FMT ": " EVD_TEXT_FMT
+                                        " To leave out what it does not take, answer unreadable=skip.",
+                           EVD_TEXT_ARG(answers.omissions->where), EVD_TEXT_ARG(answers.omissions->reason)),
+            EVD_PROBLEM_BYTES);
+    if (answers.count > EVD_LIMIT_PINS) (void)reject(parser, SIZE_MAX, EVD_ERROR_TOO_MANY_VALUES);
+    const evd_uuid reviewer = reviewer_named(parser, SIZE_MAX, loaded->reviewer);
+    for (size_t i = 0; i < answers.count && parser->row->problem == NULL; i++)
+        add_value(parser, SIZE_MAX, reviewer, &answers.items[i]);
+    if (parser->row->problem == NULL && patch->external.count == 0) return false;
+    if (parser->row->problem != NULL) patch->external.count = 0;
+    /* A deep copy, because the values borrow from the attempt, and a retried part keeps its chunk. */
+    patch->external.items = load->values;
+    const struct evd_image image = evd_bson_encode(&evd_type_study_patch, patch, parser->arena);
+    bool is_copied =
+        evd_bson_decode(&evd_type_study_patch, image.bson, image.size_bytes, parser->arena, patch) == EVD_DECODED;
+    assert(is_copied); /* the answers passed the checks of a Save */
+    load->file.staged_bytes += image.size_bytes;
+    find_named_study(parser, loaded);
+    return true;
+}
+
 static bool read_row(struct evd_call *call, const struct evd_table_row *source, struct evd_bulk_row *row) {
     struct evd_load *load = call->parts.state;
     const struct parser parser = {call, load, &call->parts.arenas[EVD_BULK_CHUNK_ARENA], source, row};
     struct evd_study_patch *patch = row->patch;
     const struct evd_reference_row *record = &load->references.row;
     size_t named = evd_load_column_find(load->columns, EVD_LOAD_REVIEWER, evd_uuid_nil());
-    if (evd_load_ignores_reviewer(call, cell_at(&parser, named))) return false;
+    if (load->results.count == 0 && evd_load_ignores_reviewer(call, cell_at(&parser, named))) return false;
     if (evd_picks_skip(load->picks, source->number)) {
         report_omission(&parser, "Rows left out on request");
         load->has_work = true;
         return false;
     }
+    if (load->results.count > 0) return read_results(&parser, &load->results.items[load->results.next - 1]);
     if (load->file.table == NULL && record->has_cut_notes)
         reject(&parser, SIZE_MAX, EVD_ERROR_FIELD_TOO_LONG)->message =
             evd_text_print(parser.arena, "The limits are %d bytes for a record's notes and %d for a mapped tag.",
@@ -423,18 +518,20 @@ static struct evd_outcome load_parse(struct evd_call *call) {
     load->values = EVD_NEW_ARRAY(call->arena, struct evd_external_value, EVD_EXTERNAL_VALUES);
     struct evd_outcome outcome = evd_import_file_init(call, &load->references);
     if (outcome.code == EVD_OK) outcome = evd_picks_parse(call, &load->picks);
+    if (outcome.code == EVD_OK) outcome = evd_load_answers_check(call);
     return outcome.code != EVD_OK ? outcome : evd_load_parameters_check(call);
 }
 
 static void load_read(struct evd_call *call) {
     struct evd_load *load = call->parts.state;
     evd_bulk_upload_read(call);
+    load->rules = evd_workflow_stage(evd_workflow_read(call), call->ids.stage);
     if (load->studies.reading != 0) {
         load->file.next_read = call->parts.committed;
-        evd_load_studies_read(call, &load->studies);
+        evd_load_studies_read(call, load->rules, &load->studies);
     }
-    load->rules = evd_workflow_stage(evd_workflow_read(call), call->ids.stage);
     load->form = NULL;
+    load->results.mapped = NULL;
     const struct evd_form *form = load->rules == NULL ? NULL : load->rules->form;
     if (load->file.chunk_count == 0 && form != NULL && form->published_seq > 0)
         load->form_version = evd_form_version_id(call->ids.project, form->base.id, form->published_seq);
@@ -470,7 +567,7 @@ const struct evd_command evd_command_load_external_data = {
                        &evd_parameter_map, &evd_parameter_load_column, &evd_parameter_load_member,
                        &evd_parameter_load_reviewer, &evd_parameter_load_coding, &evd_parameter_load_decision,
                        &import_missing, &evd_parameter_source, &evd_parameter_skip_refused, &evd_parameter_add_similar,
-                       &evd_parameter_load_pick),
+                       &evd_parameter_load_pick, &evd_parameter_load_answer),
     .references = true,
     .body_limit_bytes = EVD_BULK_FILE_BYTES,
     .parse = load_parse,

@@ -52,6 +52,32 @@ void evd_load_assign_columns(struct evd_load *load) {
     evd_load_columns_prefer_asreview(call, load->columns);
 }
 
+struct evd_table *evd_load_open_table_again(const struct evd_load *load) {
+    struct evd_call *call = load->call;
+    struct evd_table_options options = evd_file_options(call);
+    struct evd_table_refusal refusal; /* the first reader reports it */
+    struct evd_table *table = NULL;
+    options.is_known = evd_load_is_known;
+    options.context = call;
+    return evd_table_open(call->body, &options, &call->parts.arenas[EVD_LOAD_FINDER_ARENA], &table, &refusal) ? table
+                                                                                                              : NULL;
+}
+
+enum evd_decimal_mark evd_load_decimal_mark(struct evd_load *load) {
+    struct evd_table *table = load->has_mark || load->file.table == NULL ? NULL : evd_load_open_table_again(load);
+    struct evd_table_row row;
+    struct evd_table_refusal refusal;
+    load->has_mark = true;
+    while (table != NULL && evd_table_next(table, &row, &refusal) == EVD_TABLE_ROW)
+        for (size_t i = 0; i < load->columns.count; i++) {
+            const struct evd_load_column *column = &load->columns.items[i];
+            if (column->target == EVD_LOAD_QUESTION && !row.cells[i].is_number &&
+                evd_definition_question(load->form, column->question)->kind.value == EVD_QUESTION_DECIMAL)
+                load->mark |= evd_decimal_mark_shown(evd_text_trim(row.cells[i].text));
+        }
+    return load->mark;
+}
+
 static bool is_table(const struct evd_references *reader) {
     return reader == NULL || evd_cell_is(evd_text_from(evd_references_summary(reader).format), "csv;tsv;xlsx");
 }
@@ -132,6 +158,7 @@ void evd_load_reopen(struct evd_call *call, struct evd_bulk_file *file) {
     struct evd_import_file *references = &load->references;
     struct evd_arena *arenas = call->parts.arenas;
     struct evd_table_refusal refusal;
+    if ((file->table == NULL || is_table(references->reader)) && evd_load_results_open(load)) return;
     load->has_other_notes = body_contains(call, "RAYYAN-INCLUSION") || body_contains(call, "ASReview_");
     if (file->refusal.code == EVD_OK && is_table(references->reader)) return;
     load->columns = evd_load_columns_of_tags(call);
@@ -211,6 +238,12 @@ static struct evd_table_refusal check_content(const struct evd_load *load) {
 enum evd_table_next evd_load_next(struct evd_bulk_file *file, struct evd_table_row *row,
                                   struct evd_table_refusal *refusal) {
     struct evd_load *load = (struct evd_load *)file;
+    struct evd_load_results *results = &load->results;
+    if (results->count > 0) {
+        if (results->next == results->count) return EVD_TABLE_END;
+        *row = (struct evd_table_row){.number = results->items[results->next++].row};
+        return EVD_TABLE_ROW;
+    }
     enum evd_table_next next =
         file->table != NULL ? evd_table_next(file->table, row, refusal) : next_record(load, row, refusal);
     if (next != EVD_TABLE_END) return next;

@@ -5,9 +5,11 @@
 #include "commands/adoption/adoption.h"
 #include "commands/adoption/columns.h"
 #include "commands/adoption/picks.h"
+#include "commands/adoption/results.h"
 #include "commands/bulk/file.h"
 #include "commands/import/import_file.h"
 #include "evidenced/domain/studies/finder.h"
+#include "evidenced/formats/decimal_mark.h"
 
 enum { EVD_LOAD_FINDER_ARENA = EVD_BULK_ROW_ARENA + 1 }; /* of call->parts */
 
@@ -24,6 +26,9 @@ struct evd_load {
     struct evd_load_columns columns;
     struct evd_load_studies studies;
     struct evd_picks picks;
+    struct evd_load_results results;
+    enum evd_decimal_mark mark; /* of the table, once `has_mark` */
+    bool has_mark;
     struct evd_table_row row; /* when importing: the latest row of the table */
     struct evd_import_file references;
     struct evd_external_value *values; /* of the current row */
@@ -43,6 +48,12 @@ struct evd_load {
 /** Set `columns` from the table's header. */
 void evd_load_assign_columns(struct evd_load *load);
 
+/** Another reader of the file as a table, at its first row. NULL if the file is no such table. */
+struct evd_table *evd_load_open_table_again(const struct evd_load *load);
+
+/** The decimal mark that the table's answers to decimal questions show. The first call reads the whole table. */
+enum evd_decimal_mark evd_load_decimal_mark(struct evd_load *load);
+
 /**
  * Open the reference reader on a table. Without a title column it refuses unknown columns that hold phrases, so it is
  * told to ignore those that the load reads, or with `ignores_all` every one.
@@ -51,8 +62,10 @@ bool evd_load_open_references(struct evd_load *load, bool ignores_all, struct ev
 
 /* studies.c */
 
-/** Read some more of the project's studies. Fetches, and must precede the reading of definitions. */
-void evd_load_studies_read(struct evd_call *call, struct evd_load_studies *studies);
+/** Read some more of the project's studies. Fetches, and must precede the reading of definitions. `rules` may be NULL.
+ */
+void evd_load_studies_read(struct evd_call *call, const struct evd_stage_rules *rules,
+                           struct evd_load_studies *studies);
 
 /** What a row says about its study, for the finder. `cells` is NULL outside a table. Copies only the labels. */
 struct evd_study evd_load_row_study(const struct evd_load *load, struct evd_study_row fields,

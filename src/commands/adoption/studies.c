@@ -1,11 +1,19 @@
 /* No index finds a study by its title, so a load reads the project's studies first, a bounded number in each part. */
 #include "commands/adoption/source.h"
+#include "evidenced/domain/stages/position.h"
 
 #include <assert.h>
 
 enum { PAGE = 100, PAGES_PER_PART = 10, LABELS = 3 };
 
-static void read_page(struct evd_call *call, struct evd_load_studies *studies) {
+static enum evd_finder_standing standing_of(const struct evd_stage_rules *rules, const struct evd_study *study,
+                                            struct evd_arena *scratch) {
+    const enum evd_position position = evd_study_stage_position(rules, study, scratch);
+    if (position == EVD_POSITION_EXCLUDED) return EVD_FINDER_EXCLUDED;
+    return evd_position_counts(position) ? EVD_FINDER_IN_STAGE : EVD_FINDER_OUTSIDE;
+}
+
+static void read_page(struct evd_call *call, const struct evd_stage_rules *rules, struct evd_load_studies *studies) {
     static const struct evd_value no_values;
     const void *const *records;
     size_t count;
@@ -19,6 +27,9 @@ static void read_page(struct evd_call *call, struct evd_load_studies *studies) {
     for (size_t i = 0; i < count; i++) {
         if (reads_studies) {
             evd_finder_add_study(&studies->finder, records[i], evd_call_arena(call));
+            if (rules != NULL)
+                evd_finder_set_standing(&studies->finder, ((const struct evd_record *)records[i])->id,
+                                        standing_of(rules, records[i], evd_call_arena(call)));
         } else {
             const struct evd_external_id *id = records[i];
             evd_finder_add_external_id(&studies->finder, id->study, id->value);
@@ -31,13 +42,14 @@ static void read_page(struct evd_call *call, struct evd_load_studies *studies) {
     studies->after = evd_uuid_nil();
 }
 
-void evd_load_studies_read(struct evd_call *call, struct evd_load_studies *studies) {
+void evd_load_studies_read(struct evd_call *call, const struct evd_stage_rules *rules,
+                           struct evd_load_studies *studies) {
     struct evd_arena *arena = &call->parts.arenas[EVD_LOAD_FINDER_ARENA];
     arena->cap_bytes = EVD_LIMIT_DRIVEN_ARENA_BYTES;
     if (studies->count == 0) evd_finder_init(&studies->finder, arena);
     for (size_t i = 0; i < PAGES_PER_PART && studies->reading != 0; i++) {
         struct evd_reader_scope scope = evd_reader_scope_begin(call);
-        read_page(call, studies);
+        read_page(call, rules, studies);
         evd_reader_scope_end(call, &scope);
     }
 }
@@ -67,7 +79,8 @@ struct evd_found evd_load_find_study(struct evd_load *load, const struct evd_stu
     struct evd_found found = evd_finder_find(&load->studies.finder, row, is_new, scratch);
     for (size_t i = 0; pick != NULL && i < found.count; i++)
         if (evd_uuid_equal(found.studies[i], pick->study))
-            found = (struct evd_found){.is_certain = true, .count = 1, .studies = {pick->study}};
+            found = (struct evd_found){
+                .is_certain = true, .is_excluded = found.is_excluded, .count = 1, .studies = {pick->study}};
     if (found.is_certain &&
         evd_load_column_find(load->columns, EVD_LOAD_REVIEWER, evd_uuid_nil()) < load->columns.count)
         evd_finder_add_match(&load->studies.finder, row, &found, scratch);

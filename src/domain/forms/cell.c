@@ -3,7 +3,11 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/domain/error_codes.h"
 #include "evidenced/domain/forms/date.h"
+#include "evidenced/domain/forms/elements.h"
 #include "evidenced/domain/forms/number.h"
+#include "evidenced/domain/results/measure.h"
+
+#define ROW_NAME "Result"
 
 enum { LIST_ITEMS = 500 };
 
@@ -61,11 +65,41 @@ struct path {
     size_t count;
 };
 
-static void path_add(struct path *path, struct evd_cell cell, struct evd_arena *arena) {
+/* What tells apart the rows of an outcome table, which all have one name: their arms and subgroup. Empty otherwise. */
+static struct evd_text row_identity(const struct evd_cells *row, const struct evd_question *unit,
+                                    struct evd_arena *arena) {
+    const struct evd_question *time = evd_question_within(row->definition, unit);
+    struct evd_text identity = EVD_TEXT("");
+    if (time == NULL || evd_question_measure(time) != EVD_MEASURE_TIME ||
+        evd_question_measure(unit) != EVD_NONE_OF_measure)
+        return identity;
+    static const enum evd_measure parts[] = {EVD_MEASURE_ARM, EVD_MEASURE_TREATMENT, EVD_MEASURE_COMPARATOR,
+                                             EVD_MEASURE_SUBGROUP};
+    for (size_t at = 0; at < sizeof parts / sizeof *parts; at++)
+        for (size_t i = 0; i < row->count; i++) {
+            const struct evd_cell *cell = &row->items[i];
+            if (evd_question_measure(cell->question) != parts[at] ||
+                evd_question_within(row->definition, cell->question) != unit)
+                continue;
+            identity = identity.size_bytes == 0 ? cell->text
+                                                : evd_text_print(arena, EVD_TEXT_FMT "\n" EVD_TEXT_FMT,
+                                                                 EVD_TEXT_ARG(identity), EVD_TEXT_ARG(cell->text));
+        }
+    return identity;
+}
+
+/* The console names every such row "Result". One that a sheet names so, or after its arm, is that arm's row. */
+static bool is_arm_row(struct evd_cell cell, struct evd_text identity) {
+    return identity.size_bytes > 0 &&
+           (evd_cell_is(cell.text, ROW_NAME) || evd_text_equal_ignoring_case(cell.text, next_part(&identity, '\n')));
+}
+
+static void path_add(const struct evd_cells *row, struct path *path, struct evd_cell cell, struct evd_arena *arena) {
     struct evd_path_step step = {.question = cell.question->id, .element = option_id(cell.question, cell.text, arena)};
     if (cell.question->kind.value == EVD_QUESTION_UNIT) {
         evd_uuid parent = evd_answer_context(step.question, path->steps, path->count);
-        const struct evd_text parts[] = {evd_uuid_part(&parent), cell.text};
+        const struct evd_text identity = row_identity(row, cell.question, arena);
+        const struct evd_text parts[] = {evd_uuid_part(&parent), is_arm_row(cell, identity) ? identity : cell.text};
         char id[EVD_UUID_TEXT_BYTES + 1];
         evd_uuid_format(evd_uuid_derive("externalInstance", parts, 2), id);
         step.element = evd_text_copy(arena, evd_text_from(id));
@@ -82,7 +116,8 @@ static struct path path_above(const struct evd_cells *row, const struct evd_ques
     for (size_t level = 0; level < depth; level++) {
         size_t matches = 0;
         for (size_t i = 0; i < row->count; i++)
-            if (row->items[i].question == frame[level] && matches++ == 0) path_add(&path, row->items[i], errors->arena);
+            if (row->items[i].question == frame[level] && matches++ == 0)
+                path_add(row, &path, row->items[i], errors->arena);
         if (matches != 1) (void)evd_errors_note(errors, EVD_TEXT(""), EVD_ERROR_UNIT_NOT_IN_ROW);
     }
     return path;
@@ -95,7 +130,7 @@ static struct evd_answer_value references_of(const struct evd_cells *row, struct
     struct evd_texts list = list_of(cell, errors);
     for (size_t i = 0; i < list.count; i++) {
         struct path path = above;
-        path_add(&path, (struct evd_cell){target, list.items[i]}, errors->arena);
+        path_add(row, &path, (struct evd_cell){target, list.items[i]}, errors->arena);
         list.items[i] = path.steps[above.count].element;
     }
     return (struct evd_answer_value){.kind = EVD_ANSWER_TEXTS, .texts = list};
@@ -148,6 +183,8 @@ static struct evd_answer_value value_of(const struct evd_cells *row, struct evd_
         return (struct evd_answer_value){.kind = EVD_ANSWER_TEXTS, .texts = list_of(cell, errors)};
     if (kind == EVD_QUESTION_REFERENCE) return references_of(row, cell, errors);
     if (kind == EVD_QUESTION_SERIES) return series_of(cell, errors);
+    if (kind == EVD_QUESTION_UNIT && is_arm_row(cell, row_identity(row, cell.question, errors->arena)))
+        cell.text = EVD_TEXT(ROW_NAME);
     if (kind == EVD_QUESTION_DATE) cell.text = evd_date_read(cell.text, errors->arena);
     return (struct evd_answer_value){.kind = EVD_ANSWER_TEXT,
                                      .text = option_id(cell.question, cell.text, errors->arena)};
@@ -160,6 +197,32 @@ static void check(const struct evd_cells *row, const struct evd_answer *answer, 
         elements[i].revision = elements[i].context = evd_answer_context(answer->path[i].question, answer->path, i + 1);
     (void)evd_pins_sort_changes(elements, answer->path_count);
     evd_answer_check(row->definition, answer, (struct evd_pins){elements, answer->path_count}, errors);
+}
+
+static const struct evd_cell *cell_measuring(const struct evd_cells *row, enum evd_measure measure) {
+    for (size_t i = 0; i < row->count; i++)
+        if (evd_question_measure(row->items[i].question) == measure) return &row->items[i];
+    return NULL;
+}
+
+struct evd_cell evd_cells_listed_outcome(const struct evd_cells *row) {
+    const struct evd_form_version *version = evd_definition_version(row->definition);
+    const struct evd_cell *outcome = cell_measuring(row, EVD_MEASURE_OUTCOME);
+    struct evd_cell implied = {0};
+    if (outcome == NULL || cell_measuring(row, EVD_MEASURE_LISTED_OUTCOME) != NULL) return implied;
+    for (size_t at = 0; at < version->questions.count; at++) {
+        const struct evd_question *list = &version->questions.items[at];
+        if (evd_question_measure(list) != EVD_MEASURE_LISTED_OUTCOME ||
+            evd_question_within(row->definition, list) != outcome->question)
+            continue;
+        for (size_t i = 0; i < list->options.count; i++) {
+            const struct evd_question_option *option = &list->options.items[i];
+            if (option->outcome == NULL ? implied.question == NULL
+                                        : evd_text_equal_ignoring_case(evd_text_trim(option->label), outcome->text))
+                implied = (struct evd_cell){.question = list, .text = option->id};
+        }
+    }
+    return implied;
 }
 
 static bool means_missing(struct evd_cell cell) {
@@ -181,7 +244,7 @@ struct evd_cell_answers evd_cell_parse(const struct evd_cells *row, struct evd_c
     if (!clears) *value = value_of(row, cell, errors);
     for (size_t i = 0; i < parts.count && errors->total == 0; i++) {
         struct path path = above;
-        if (is_element) path_add(&path, (struct evd_cell){cell.question, parts.items[i]}, arena);
+        if (is_element) path_add(row, &path, (struct evd_cell){cell.question, parts.items[i]}, arena);
         answers.items[answers.count++] =
             (struct evd_answer){.question = cell.question->id,
                                 .path = evd_arena_copy(arena, path.steps, path.count * sizeof *path.steps),

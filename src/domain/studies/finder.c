@@ -37,6 +37,7 @@ struct entry {
     struct evd_reference_features features;
     evd_uuid study, merged_into;
     uint64_t values[VALUES]; /* hashes of the values as they were written; 0: none */
+    enum evd_finder_standing standing;
     bool is_row, is_removed;
     bool is_weak;         /* a row that found its study weakly */
     bool has_year_letter; /* "Lund 2020b" is one of several */
@@ -98,7 +99,7 @@ static uint64_t take_stem(struct evd_text *key) {
 static struct evd_text label_of(const struct evd_study *study, const char *name) {
     for (size_t i = 0; i < study->labels.count; i++)
         if (evd_text_equal(study->labels.items[i].name, evd_text_from(name))) return study->labels.items[i].value;
-    return EVD_TEXT("");
+    return study->origin != NULL && strcmp(name, EVD_LABEL_STUDY_NAME) == 0 ? study->origin->label : EVD_TEXT("");
 }
 
 static struct evd_text authors_in(struct evd_text name) {
@@ -230,6 +231,11 @@ void evd_finder_add_external_id(struct evd_finder *finder, evd_uuid study, struc
     if (entry != NULL) add_key(finder, EXTERNAL_ID, id_hash(id), entry);
 }
 
+void evd_finder_set_standing(struct evd_finder *finder, evd_uuid study, enum evd_finder_standing standing) {
+    struct entry *entry = evd_uuid_map_get(&finder->by_id, study);
+    if (entry != NULL) entry->standing = standing;
+}
+
 void evd_finder_add_study(struct evd_finder *finder, const struct evd_study *study, struct evd_arena *scratch) {
     if (!evd_study_exists(study)) return;
     const struct entry *entry = add_entry(finder, study, scratch);
@@ -295,13 +301,20 @@ static struct evd_facts known_facts(const struct entry *row, const struct entry 
     return known;
 }
 
+/* "Lund & Strand 2020" is not the paper of Lund and Moe. */
+static bool has_other_coauthor(const struct entry *row, const struct entry *study) {
+    const struct evd_author_list *cited = &row->features.authors, *authors = &study->features.authors;
+    return cited->count > 1 && authors->count > 1 && evd_author_lists_compare(cited, authors) == EVD_AUTHORS_OVERLAP;
+}
+
 /* Of several studies that a row matches, the one with the strongest key wins. */
 static enum fit rank_of(const struct entry *row, const struct entry *study, enum value kind, bool is_untitled) {
     if (kind <= OPEN_ALEX) return FIT_IDENTIFIER;
     if (kind <= EXTERNAL_ID) return FIT_LOCAL_ID;
     if (kind == TITLE) return has_all_fields(row, study) ? FIT_ALL_FIELDS : FIT_TITLE;
     if (kind == NAME) return row->values[TITLE] == 0 && row->has_year_letter ? FIT_TITLE : FIT_AUTHOR_YEAR;
-    bool has_unconfirmed_key = row->has_year_letter || row->values[DOI] != 0 || row->values[PMID] != 0;
+    bool has_unconfirmed_key =
+        row->has_year_letter || row->values[DOI] != 0 || row->values[PMID] != 0 || has_other_coauthor(row, study);
     return kind == STEM || (is_untitled && has_unconfirmed_key) ? FIT_DOUBTFUL : FIT_AUTHOR_YEAR;
 }
 
@@ -342,7 +355,9 @@ struct search {
     const struct evd_finder *finder;
     struct entry row;
     enum fit fit;
+    enum evd_finder_standing standing;
     bool is_new, is_removed, is_incomplete, is_weak;
+    bool has_rival; /* an equal fit was passed over that may yet enter the stage */
     struct evd_found found;
 };
 
@@ -355,12 +370,18 @@ static const struct entry *primary_of(const struct evd_finder *finder, const str
     return entry;
 }
 
-/* Of equal fits, a removed study comes last. */
+/* Of equal fits, a removed study comes last, and one that the stage holds first. Doubtful ones are all listed. */
 static void consider(struct search *search, const struct entry *study, enum fit fit, bool is_weak) {
     struct evd_found *found = &search->found;
     int order = fit != search->fit ? (int)fit - (int)search->fit : search->is_removed - study->is_removed;
+    if (order > 0) search->has_rival = false;
+    if (order == 0 && fit > FIT_DOUBTFUL) {
+        order = (int)search->standing - (int)study->standing;
+        search->has_rival |= order != 0 && (order > 0 ? search->standing : study->standing) == EVD_FINDER_OUTSIDE;
+    }
     if (order < 0) return;
     if (order > 0) found->count = 0;
+    if (order > 0 || study->standing < search->standing) search->standing = study->standing;
     search->is_weak = is_weak && (order > 0 || search->is_weak);
     search->fit = fit;
     search->is_removed = study->is_removed;
@@ -399,8 +420,12 @@ struct evd_found evd_finder_find(const struct evd_finder *finder, const struct e
         search_key(&search, AUTHORS, authors[i]);
     for (uint64_t stem; search.fit <= FIT_DOUBTFUL && !has_details(&search.row) && (stem = take_stem(&title)) != 0;)
         search_key(&search, STEM, stem);
-    search.found.is_certain = search.found.count == 1 && search.fit > FIT_DOUBTFUL && !search.is_incomplete;
+    search.found.is_excluded = search.standing == EVD_FINDER_EXCLUDED;
+    search.found.is_certain = search.found.count == 1 && search.fit > FIT_DOUBTFUL && !search.is_incomplete &&
+                              !(search.is_weak && search.found.is_excluded);
     search.found.is_only_similar = search.fit == FIT_DOUBTFUL;
     search.found.is_weak = search.found.is_certain && search.is_weak;
+    search.found.is_only_name_in_stage = search.found.is_weak && search.standing == EVD_FINDER_IN_STAGE &&
+                                         !search.has_rival && search.row.values[TITLE] == 0;
     return search.found;
 }

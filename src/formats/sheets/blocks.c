@@ -216,7 +216,10 @@ static void find_groups(struct evd_sheet_reader *reader, struct evd_result_sheet
         column->group = evd_sheet_group(sheet, key_of(&column->heading), reader->arena);
     if (count_groups_with_values(sheet, NULL) == 0) number_repeats(sheet, reader->arena);
     attach_bare_columns(sheet);
-    bool has_arm_rows = count_role(sheet, EVD_HOLDS_ARM) + count_role(sheet, EVD_HOLDS_IS_CONTROL) > 0 &&
+    size_t arm_values =
+        count_role(sheet, EVD_HOLDS_EVENTS) + count_role(sheet, EVD_HOLDS_MEAN) + count_role(sheet, EVD_HOLDS_MEDIAN);
+    bool has_arm_rows = arm_values > 0 &&
+                        count_role(sheet, EVD_HOLDS_ARM) + count_role(sheet, EVD_HOLDS_IS_CONTROL) > 0 &&
                         has_several_rows_of_a_study(reader, sheet);
     if (!has_arm_rows || count_groups_with_values(sheet, NULL) > 0) name_groups(sheet, reader->arena);
     bool is_wide = count_groups_with_values(sheet, NULL) > 1;
@@ -296,7 +299,7 @@ static bool prune_block(struct evd_sheet_block *block, bool is_wide) {
     for (size_t group = 0; group <= EVD_SHEET_GROUPS; group++) {
         const struct evd_sheet_column **columns = block->columns[group];
         for (int value = EVD_HOLDS_EVENTS; value <= EVD_HOLDS_TRUE_POSITIVES; value++) {
-            bool is_total = is_wide && group == 0 && is_arm_value((enum evd_column_role)value);
+            bool is_total = is_wide && group == 0 && value != EVD_HOLDS_ESTIMATE;
             if (columns[value] != NULL && (is_total || !is_complete(columns, (enum evd_column_role)value)))
                 columns[value] = NULL;
             has_values |= columns[value] != NULL;
@@ -316,7 +319,9 @@ static void find_blocks(struct evd_sheet_reader *reader, struct evd_result_sheet
             continue;
         struct evd_sheet_block *block = block_of(reader, sheet, outcome_of(column), column->heading.score);
         const struct evd_sheet_column **slot = &block->columns[column->group][column->role];
-        if (*slot == NULL || (column->is_chosen && !(*slot)->is_chosen)) *slot = column;
+        /* In "OR, log OR, SE", the SE is that of the estimate next to it. */
+        bool follows = column->role == EVD_HOLDS_ESTIMATE && *slot != NULL && (*slot)->index + 1 == column->index;
+        if (*slot == NULL || ((column->is_chosen || follows) && !(*slot)->is_chosen)) *slot = column;
     }
     size_t kept = 0;
     for (size_t at = 0; at < sheet->block_count; at++) {

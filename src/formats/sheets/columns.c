@@ -111,7 +111,8 @@ static enum evd_column_role role_of(const struct evd_sheet_reader *reader, const
                                     const struct evd_sheet_column *column) {
     const struct evd_heading *heading = &column->heading;
     if (column->filled == 0 && heading->numbers == 0) return EVD_HOLDS_IGNORE;
-    if (heading->role != 0 && (heading->role != EVD_HOLDS_OUTCOME || column->shape <= EVD_SHAPE_NUMBER))
+    if (heading->role == EVD_HOLDS_OUTCOME && column->shape == EVD_SHAPE_NUMBER) return EVD_HOLDS_CHARACTERISTIC;
+    if (heading->role != 0 && (heading->role != EVD_HOLDS_OUTCOME || column->shape == EVD_SHAPE_TEXT))
         return named_role(reader, sheet, column);
     if (heading->describes_sample) return EVD_HOLDS_CHARACTERISTIC;
     if (heading->names_arm && heading->numbers == 0 && heading->rest.size_bytes == 0 && !heading->is_percent &&
@@ -136,15 +137,16 @@ static bool is_support(struct evd_text name) {
 /* One column of judgements among results is a question about the study, by which subgroups can be formed. */
 static void find_bias(const struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
     bool *judges = EVD_NEW_ARRAY(reader->arena, bool, sheet->column_count);
-    size_t count = 0, named = 0;
+    size_t count = 0, named = 0, values = 0;
     for (size_t i = 0; i < sheet->column_count; i++) {
         const struct evd_sheet_column *column = &sheet->columns[i];
         judges[i] =
             column->shape == EVD_SHAPE_TEXT && 2 * count_cells(reader, sheet, column, is_judgement) > column->filled;
         count += judges[i];
+        values += evd_holds_value(column->role);
         named += judges[i] && column->heading.is_about_bias;
     }
-    for (size_t i = 0; i < sheet->column_count && (named > 1 || 2 * count > sheet->column_count); i++) {
+    for (size_t i = 0; i < sheet->column_count && (named > (values > 0) || 2 * count > sheet->column_count); i++) {
         struct evd_sheet_column *column = &sheet->columns[i];
         bool follows = i > 0 && (column[-1].role == EVD_HOLDS_BIAS_DOMAIN || column[-1].role == EVD_HOLDS_BIAS_OVERALL);
         if (judges[i] && (column->heading.is_about_bias || follows || 2 * count > sheet->column_count))
@@ -154,6 +156,14 @@ static void find_bias(const struct evd_sheet_reader *reader, struct evd_result_s
     }
 }
 
+/* Also counts NR and the like. */
+static size_t count_written(const struct evd_result_sheet *sheet, const struct evd_sheet_column *column) {
+    size_t count = 0;
+    for (size_t at = sheet->first_data_row; at < sheet->row_count; at++)
+        count += sheet->rows[at].filled > 1 && evd_sheet_text(&sheet->rows[at], column).size_bytes > 0;
+    return count;
+}
+
 /* Higher for a column that is likelier to hold "Lund 2020". 0 for running numbers. */
 static int naming_rank(const struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
                        const struct evd_sheet_column *column) {
@@ -161,7 +171,8 @@ static int naming_rank(const struct evd_sheet_reader *reader, const struct evd_r
     bool is_vague = is_listed(column->name, "source|name|label|reference|ref|citation|id|article|paper");
     bool is_dated = 2 * count_cells(reader, sheet, column, has_year) > column->filled;
     bool is_brief = count_cells(reader, sheet, column, is_short) >= column->filled;
-    return 1 + !is_vague + 2 * is_dated + 4 * is_brief;
+    bool has_gaps = count_cells(reader, sheet, column, is_any) < count_written(sheet, column);
+    return 1 + !is_vague + 2 * is_dated + 4 * (is_brief && !has_gaps);
 }
 
 /* Of several columns such as "ID", "Study" and "Source", one names the study. Authors and a year may do that better. */

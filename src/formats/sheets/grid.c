@@ -84,10 +84,13 @@ void evd_sheet_load(struct evd_sheet_reader *reader) {
                                               .max_inflated_bytes = EVD_IMPORTED_INFLATED_BYTES};
     struct loader loader = {.reader = reader, .table = evd_table_new(reader->source, &options)};
     if (reader->source->failed) return;
+    reader->review.encoding = evd_text_from(reader->source->encoding);
     if (loader.table->workbook == NULL) {
         add_sheet(&loader, choose_delimiter(&loader), EVD_TEXT(""));
+        reader->review.format = evd_text_from(loader.table->header.delimiter == '\t' ? "tsv" : "csv");
         return;
     }
+    reader->review.format = EVD_TEXT("xlsx");
     const struct evd_sheet *sheet;
     for (size_t i = 0; !reader->source->failed && (sheet = evd_workbook_sheet(loader.table->workbook, i)) != NULL;
          i++) {

@@ -78,7 +78,7 @@ static const struct term terms[] = {
      .flags = EVENT},
     {"nonevents|nonevent|noevent|noevents|withoutevent|withoutevents|noncases|nonresponders|negative|neg",
      .role = EVD_HOLDS_NON_EVENTS},
-    {"n|ni|total|totals|tot|participants|patients|subjects|samplesize|size|sample|number|num|no|randomised|randomized|"
+    {"n|ni|total|totals|tot|participants|patients|subjects|samplesize|size|sample|number|num|randomised|randomized|"
      "analysed|analyzed|denominator",
      .role = EVD_HOLDS_PARTICIPANTS},
     {"persontime|personyears|patientyears|persondays|personmonths|pyears|pyrs|py|ti", .role = EVD_HOLDS_PERSON_TIME},
@@ -104,7 +104,7 @@ static const struct term terms[] = {
     {"fn|falsenegative|falsenegatives", .role = EVD_HOLDS_FALSE_NEGATIVES},
     {"tn|truenegative|truenegatives", .role = EVD_HOLDS_TRUE_NEGATIVES},
 
-    {"estimate|est|effect|effectsize|es|pointestimate", .role = EVD_HOLDS_ESTIMATE},
+    {"estimate|est|effect|effectsize|es|pointestimate|beta|coef|coefficient", .role = EVD_HOLDS_ESTIMATE},
     {"or|aor|oddsratio", .role = EVD_HOLDS_ESTIMATE, .measure = EVD_EFFECT_OR},
     {"rr|riskratio|relativerisk", .role = EVD_HOLDS_ESTIMATE, .measure = EVD_EFFECT_RR},
     {"hr|ahr|hazardratio", .role = EVD_HOLDS_ESTIMATE, .measure = EVD_EFFECT_HR},
@@ -124,7 +124,7 @@ static const struct term terms[] = {
     {"control|controls|ctrl|ctl|cont|con|c|cg|comparator|comparison|comp|unexposed|nonexposed", C, .flags = ARM},
     {"placebo|plac|pbo|sham", C, .flags = ARM},
     {"arm|arms|armname|group|groupname|grp|drug|condition|regimen", .flags = ARM},
-    {"percent|percentage|pct|perc|prop|proportion|rate|p|pvalue|weight", .flags = PERCENT},
+    {"percent|percentage|pct|perc|prop|proportion|rate|pvalue|pval|weight", .flags = PERCENT},
     {"age|sex|gender|male|males|female|females|men|women|mf|fm|baseline|pre|pretest|duration|dose|followup|sessions",
      .flags = SAMPLE},
     {"change|changefrombaseline|delta", .flags = CHANGE},
@@ -159,6 +159,12 @@ static bool starts_word(struct evd_text text, size_t at) {
            (is_upper(before) && is_upper(c) && is_lower(char_at(text, at + 1)) && is_lower(char_at(text, at + 2)));
 }
 
+/* "No. events" and "No of events" count them, and "No events" counts the others. */
+static struct evd_text spelled_out(struct evd_text word, struct evd_text rest) {
+    return equals(word, "no") && rest.size_bytes > 1 && (begins(rest, ".") || begins(rest, " of ")) ? EVD_TEXT("number")
+                                                                                                    : word;
+}
+
 /* None if there are too many: that is a sentence. */
 static struct words split(struct evd_text text) {
     struct words words = {.count = 0};
@@ -169,7 +175,7 @@ static struct words split(struct evd_text text) {
             for (size = 1;
                  size < text.size_bytes && separator_bytes(tail(text, size)) == 0 && !starts_word(text, size);)
                 size++;
-            words.items[words.count++] = head(text, size);
+            words.items[words.count++] = spelled_out(head(text, size), tail(text, size));
         }
         text = tail(text, size);
     }

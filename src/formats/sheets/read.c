@@ -22,6 +22,21 @@ static bool is_wanted(struct evd_sheet_reader *reader, const struct evd_result_s
     return equals(evd_sheet_ask(reader, question), "read");
 }
 
+/* A row without a value belongs to the one above. */
+static void select_rows(const struct evd_review_file *file, struct evd_result_sheet *sheet) {
+    for (size_t i = 0; i < sheet->column_count && file->only_column.size_bytes > 0; i++) {
+        if (!evd_text_equal_ignoring_case(sheet->columns[i].name, file->only_column)) continue;
+        struct evd_text value = file->only_value;
+        size_t kept = sheet->first_data_row;
+        for (size_t at = kept; at < sheet->row_count; at++) {
+            const struct evd_text own = evd_sheet_text(&sheet->rows[at], &sheet->columns[i]);
+            if (own.size_bytes > 0) value = own;
+            if (evd_text_equal_ignoring_case(value, file->only_value)) sheet->rows[kept++] = sheet->rows[at];
+        }
+        sheet->row_count = kept;
+    }
+}
+
 /* Keeps the sheets that have a table. */
 static void read_layouts(struct evd_sheet_reader *reader) {
     size_t kept = 0;
@@ -36,6 +51,7 @@ static void read_layouts(struct evd_sheet_reader *reader) {
             evd_sheet_group_columns(reader, sheet);
             evd_sheet_describe(reader, sheet);
             evd_sheet_find_mark(reader, sheet);
+            select_rows(reader->file, sheet);
             reader->sheets[kept++] = *sheet;
         }
     }
@@ -103,6 +119,25 @@ static void ask_for_directions(struct evd_sheet_reader *reader) {
     }
 }
 
+static void ask_for_design(struct evd_sheet_reader *reader) {
+    static struct evd_imported_option options[] = {
+        {EVD_TEXT_INIT("parallel"), EVD_TEXT_INIT("Parallel groups")},
+        {EVD_TEXT_INIT("cluster"), EVD_TEXT_INIT("Cluster")},
+        {EVD_TEXT_INIT("crossover"), EVD_TEXT_INIT("Crossover")},
+        {EVD_TEXT_INIT("other"), EVD_TEXT_INIT("Other")},
+        {EVD_TEXT_INIT("none"), EVD_TEXT_INIT("They differ: leave it to the reviewer")}};
+    const struct evd_imported_question question = {.id = EVD_TEXT("design"),
+                                                   .topic = EVD_IMPORTED_ASKS_OTHER,
+                                                   .text = EVD_TEXT("Which design do the studies have?"),
+                                                   .options = options,
+                                                   .option_count = sizeof options / sizeof *options};
+    for (size_t at = 0; at < reader->review.study_count; at++) {
+        struct evd_imported_study *study = &reader->review.studies[at];
+        if (study->design.size_bytes == 0 && study->result_count > 0)
+            study->design = evd_sheet_design(evd_sheet_ask(reader, question));
+    }
+}
+
 /* A bad cell is a question and no refusal, because its cause may be a misread column, which a person can correct. */
 static void report_losses(struct evd_sheet_reader *reader) {
     static struct evd_imported_option options[] = {
@@ -145,6 +180,7 @@ static void read_file(struct evd_sheet_reader *reader) {
     evd_sheet_finish_studies(reader);
     evd_sheet_finish_arms(reader);
     ask_for_directions(reader);
+    if (reader->file->needs_design) ask_for_design(reader);
     report_losses(reader);
 }
 

@@ -32,7 +32,15 @@ size_t *evd_sheet_position(struct evd_sheet_reader *reader, const char *kind, co
 }
 
 struct evd_text evd_sheet_choice(const struct evd_sheet_reader *reader, struct evd_text id) {
-    const struct evd_text ids[] = {id, until(id, ":")};
+    const struct evd_text topic = until(id, ":");
+    /* Answers about an outcome still hold when a person renames it. */
+    bool is_renamed =
+        reader->renamed_to.size_bytes > 0 && evd_text_equal(tail(id, topic.size_bytes + 1), reader->renamed_to);
+    const struct evd_text former = !is_renamed
+                                       ? id
+                                       : evd_text_print(reader->arena, EVD_TEXT_FMT ":" EVD_TEXT_FMT,
+                                                        EVD_TEXT_ARG(topic), EVD_TEXT_ARG(reader->renamed_from));
+    const struct evd_text ids[] = {id, former, topic};
     for (size_t pass = 0; pass < sizeof ids / sizeof *ids; pass++)
         for (size_t i = 0; i < reader->file->choice_count; i++)
             if (evd_text_equal_ignoring_case(reader->file->choices[i].id, ids[pass]))
@@ -90,11 +98,12 @@ void evd_sheet_omit(struct evd_sheet_reader *reader, const struct evd_result_she
     if (omission == NULL) return;
     omission->where = evd_sheet_where(reader, sheet, row, NULL);
     omission->reason = evd_text_from(reason);
+    omission->row = row == NULL ? 0 : row->number;
 }
 
 void evd_sheet_reject(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                       const struct evd_sheet_column *column, const char *problem) {
-    struct evd_imported_omission *listed = add_omission(reader), omission;
+    struct evd_imported_omission *listed = add_omission(reader), omission = {.row = place->row->number};
     if (reader->bad_cells++ > 0 && listed == NULL) return;
     const struct evd_text text = evd_text_cut(evd_sheet_text(place->row, column), SHOWN_BYTES);
     omission.where = evd_sheet_where(reader, place->sheet, place->row, column);

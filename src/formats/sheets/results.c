@@ -7,13 +7,14 @@ static struct evd_text cell_of(const struct evd_sheet_place *place, enum evd_col
     return evd_sheet_text(place->row, place->sheet->by_role[role]);
 }
 
-/* A sheet that has no column of outcomes is named after its outcome, or else the file is. */
-static struct evd_text outcome_of_sheet(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet) {
+/* Without a column of outcomes, the name comes from the sheet, the headings or the file. A person may change it. */
+static struct evd_text outcome_of_sheet(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
+                                        struct evd_text in_headings) {
     const struct evd_text id = evd_sheet_question_id(reader, "outcome", sheet->name),
                           *asked = evd_sheet_asked(reader, id);
     if (asked != NULL) return asked->size_bytes > 0 ? *asked : EVD_TEXT("Outcome");
     const struct evd_text names[] = {sheet->name, until(reader->file->name, ".")};
-    struct evd_text name = EVD_TEXT("Outcome");
+    struct evd_text name = evd_text_from(reader->file->needs_outcome_names ? "" : "Outcome");
     for (size_t i = sizeof names / sizeof *names; i-- > 0;) {
         const struct evd_text word = head(names[i], span_letters(names[i]));
         bool is_generic = is_listed(word, "sheet|tabelle|feuil|hoja|planilha|foglio|blad|book|data|dat|dataset|results|"
@@ -21,14 +22,17 @@ static struct evd_text outcome_of_sheet(struct evd_sheet_reader *reader, const s
         if (evd_sheet_name(reader, names[i]).size_bytes > 0 && (!is_generic || (i == 0 && reader->sheet_count > 1)))
             name = evd_sheet_name(reader, names[i]);
     }
+    if (in_headings.size_bytes > 0 && reader->sheet_count == 1) name = in_headings;
     const struct evd_text where = evd_sheet_where(reader, sheet, NULL, NULL);
-    (void)evd_sheet_ask(reader, (struct evd_imported_question){
-                                    .id = id,
-                                    .topic = EVD_IMPORTED_ASKS_OTHER,
-                                    .text = evd_text_print(reader->arena, EVD_TEXT_FMT ": what is its outcome called?",
-                                                           EVD_TEXT_ARG(where)),
-                                    .answer = name});
-    return outcome_of_sheet(reader, sheet);
+    reader->renamed_from = name.size_bytes > 0 ? name : EVD_TEXT("Outcome");
+    reader->renamed_to = evd_sheet_ask(
+        reader,
+        (struct evd_imported_question){
+            .id = id,
+            .topic = EVD_IMPORTED_ASKS_OTHER,
+            .text = evd_text_print(reader->arena, EVD_TEXT_FMT ": what is its outcome called?", EVD_TEXT_ARG(where)),
+            .answer = name});
+    return outcome_of_sheet(reader, sheet, in_headings);
 }
 
 /* What all results of the block have in common. */
@@ -50,9 +54,8 @@ static struct evd_sheet_result describe(struct evd_sheet_reader *reader, const s
     if (name->size_bytes > 0 && block->outcome.size_bytes > 0 && place->sheet->block_count > 1)
         *name = evd_sheet_name(reader, evd_text_print(reader->arena, EVD_TEXT_FMT ", " EVD_TEXT_FMT,
                                                       EVD_TEXT_ARG(*name), EVD_TEXT_ARG(block->outcome)));
-    bool prefers_sheet = reader->sheet_count > 1 && place->sheet->block_count == 1;
-    if (name->size_bytes == 0 && !prefers_sheet) *name = block->outcome;
-    if (name->size_bytes == 0) *name = outcome_of_sheet(reader, place->sheet);
+    if (name->size_bytes == 0 && place->sheet->block_count > 1) *name = block->outcome;
+    if (name->size_bytes == 0) *name = outcome_of_sheet(reader, place->sheet, block->outcome);
     if (begins(direction, "lower")) common.outcome.better = EVD_BENEFIT_LOWER;
     if (begins(direction, "higher")) common.outcome.better = EVD_BENEFIT_HIGHER;
     if (begins(score, "final")) common.outcome.score = EVD_SCORE_FINAL;

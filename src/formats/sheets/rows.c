@@ -109,10 +109,13 @@ static void advance(const struct evd_sheet_reader *reader, struct evd_sheet_plac
     const struct evd_text label = label_of(reader, place),
                           outcome = evd_sheet_name(reader, cell_of(place, EVD_HOLDS_OUTCOME));
     const struct evd_text time = cell_of(place, EVD_HOLDS_TIME);
-    bool continues = label.size_bytes == 0 ||
-                     (cell_of(place, EVD_HOLDS_YEAR).size_bytes == 0 && place->year != 0 && year_in(label) == 0 &&
-                      place->label.size_bytes >= label.size_bytes + 1 + YEAR_DIGITS &&
-                      evd_text_equal(head(place->label, place->label.size_bytes - 1 - YEAR_DIGITS), label));
+    bool is_blank = cell_of(place, place->sheet->by_role[EVD_HOLDS_STUDY] != NULL ? EVD_HOLDS_STUDY : EVD_HOLDS_AUTHOR)
+                        .size_bytes == 0;
+    bool continues = label.size_bytes == 0
+                         ? is_blank
+                         : (cell_of(place, EVD_HOLDS_YEAR).size_bytes == 0 && place->year != 0 && year_in(label) == 0 &&
+                            place->label.size_bytes >= label.size_bytes + 1 + YEAR_DIGITS &&
+                            evd_text_equal(head(place->label, place->label.size_bytes - 1 - YEAR_DIGITS), label));
     if (!continues) {
         place->label = label;
         place->year = year_in(cell_of(place, EVD_HOLDS_YEAR));
@@ -142,6 +145,28 @@ static bool is_shifted(struct evd_sheet_reader *reader, const struct evd_sheet_p
     return true;
 }
 
+static bool has_only_estimate(const struct evd_sheet_block *block) {
+    for (size_t group = 1; group <= EVD_SHEET_GROUPS; group++)
+        for (int role = EVD_HOLDS_EVENTS; role <= EVD_HOLDS_MEDIAN; role++)
+            if (block->columns[group][role] != NULL) return false;
+    return block->columns[0][EVD_HOLDS_ESTIMATE] != NULL;
+}
+
+/* Returns the study that took them. An unnamed estimate after the arms' numbers was computed from those. */
+static size_t read_results(struct evd_sheet_reader *reader, const struct evd_sheet_place *place, size_t study) {
+    size_t taker = study;
+    bool has_pair = false;
+    for (size_t at = 0; at < place->sheet->block_count && !reader->source->failed; at++) {
+        const struct evd_sheet_block *block = &place->sheet->blocks[at];
+        struct evd_sheet_result results[EVD_SHEET_GROUPS];
+        if (has_pair && block->outcome.size_bytes == 0 && has_only_estimate(block)) continue;
+        size_t count = evd_sheet_read_block(reader, place, block, results);
+        has_pair |= count > 1 && block->outcome.size_bytes == 0;
+        if (count > 0) taker = evd_sheet_store(reader, place, study, results, count);
+    }
+    return taker;
+}
+
 static void read_row(struct evd_sheet_reader *reader, const struct evd_sheet_place *place, struct evd_text subgroup,
                      bool adds_studies) {
     const struct evd_result_sheet *sheet = place->sheet;
@@ -162,11 +187,7 @@ static void read_row(struct evd_sheet_reader *reader, const struct evd_sheet_pla
     else if (has_arms && place->arm.size_bytes == 0)
         evd_sheet_reject(reader, place, sheet->by_role[EVD_HOLDS_ARM], "names no arm");
     else
-        for (size_t at = 0; at < sheet->block_count && !reader->source->failed; at++) {
-            struct evd_sheet_result results[EVD_SHEET_GROUPS];
-            size_t count = evd_sheet_read_block(reader, place, &sheet->blocks[at], results);
-            if (count > 0) described = evd_sheet_store(reader, place, study, results, count);
-        }
+        described = read_results(reader, place, study);
     evd_sheet_describe_study(reader, place, described);
     if (subgroup.size_bytes > 0) evd_sheet_add_subgroup(reader, described, subgroup);
 }

@@ -76,6 +76,7 @@ struct evd_sheet_reader {
     struct evd_uuid_map positions; /* of questions, studies, outcomes and results, by kind and name */
     enum evd_decimal_mark mark;
     size_t result_count, judgement_count, unlisted_omissions;
+    struct evd_text renamed_from, renamed_to; /* the latest sheet's outcome, before and after a person named it */
     size_t bad_cells;
     struct evd_text first_bad_cell;
     struct evd_sheet_study *studies; /* parallel to the review's */

@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { External } from '../../http/support/adoption.js';
+import { QUESTIONS } from '../../http/support/outcome-form.js';
 import { expectFlow, importCsv } from '../../http/support/flow.js';
 import { read } from '../../http/support/merging.js';
 import { Review } from '../../http/support/review.js';
@@ -94,4 +96,24 @@ story("a record that an import matched is split off on the study's page", async 
   await click(page, 'Split off record B');
   await page.getByRole('heading', { name: 'Walking after hip surgery: costs' }).waitFor();
   await expectFlow(review, { database_results: 2, duplicates: 0 });
+});
+
+story('the lead answers what a table of results leaves open, and moves it in', async () => {
+  const review = await Review.create(daemon),
+    ada = await review.member('reviewer');
+  await review.addForm({ target: 1 }, QUESTIONS);
+  const { stage } = await External.ofForm(review);
+  const page = await open(review.admin, `/projects/${review.project}/move-in/${stage}`);
+  await attach(page, 'falls.csv', 'Study,Arm,Events,n\nLund 2020,Walking,5,100\nLund 2020,Rest,10,100\n');
+  await page.getByLabel('Whose work is it?').selectOption(ada.id);
+  await click(page, 'Check the file');
+  await sees(page, 'The file leaves questions open');
+  await page.getByLabel('what is its outcome called?').fill('Falls');
+  await page.getByLabel('Which arm is the control?').selectOption('Rest');
+  await page.getByLabel('is lower or higher better?').selectOption('Lower is better');
+  await audit(page, 'sheet-questions');
+  await click(page, 'Check the file');
+  await click(page, 'Import 1 record and continue');
+  await click(page, 'Load the work on 1 study');
+  await sees(page, 'Studies with changes');
 });

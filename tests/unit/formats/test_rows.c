@@ -80,6 +80,9 @@ END_TEST
 START_TEST(a_weaker_name_gives_way_and_two_equal_ones_are_refused) {
     expect_row("title,Author full names,Authors", "A,Moe Anna,Moe A", "title=A authors=Moe A");
     expect_row("title,Source,Source title", "A,Scopus,Rest", "title=A journal=Rest");
+    expect_row("title,PubDate,Source,SO", "A,2020 Mar,Hip Care,2020 Mar;40(3):100-8",
+               "title=A year=2020 journal=Hip Care");
+    expect_row("title,Source,FullJournalName,SO", "A,Hip C,Hip Care,2020;40:1", "title=A journal=Hip Care");
     expect_row("title,Date,Year", "A,x,2019", "title=A year=2019");
     expect_row("title,ti,t1", "A,B,C", "title=A");
     expect_row("doi,so,t2", "10.1/x,B,C", "journal=B doi=10.1/x"); /* the first of the weak ones */
@@ -88,6 +91,13 @@ START_TEST(a_weaker_name_gives_way_and_two_equal_ones_are_refused) {
     expect_row("title,publication year,year", "A,2018,2019", "title=A year=2019");
     /* Two columns nobody reads may have one name. */
     expect_row("title,notes,notes,,", "A,1,2,3,4", "title=A");
+}
+END_TEST
+
+START_TEST(a_list_as_python_or_r_writes_it_gives_its_items) {
+    expect_row("title,authors", "A,\"['Berg C', \"\"O'Neil D\"\"]\"", "title=A authors=Berg C; O'Neil D");
+    expect_row("title,keywords", "A,\"c(\"\"hip\"\", \"\"gait, slow\"\")\"", "title=A keywords=hip; gait, slow");
+    expect_row("title,authors", "['A'],[Anonymous]", "title=['A'] authors=[Anonymous]");
 }
 END_TEST
 
@@ -398,7 +408,8 @@ START_TEST(the_codes_are_distinct_names_with_sentences) {
 END_TEST
 
 EVD_TEST_MAIN("tables: rows", names_are_known_without_case_spaces_and_punctuation,
-              a_weaker_name_gives_way_and_two_equal_ones_are_refused, a_year_is_found_in_what_people_and_programs_write,
+              a_list_as_python_or_r_writes_it_gives_its_items, a_weaker_name_gives_way_and_two_equal_ones_are_refused,
+              a_year_is_found_in_what_people_and_programs_write,
               a_column_that_may_hold_something_else_is_read_only_where_it_does_not,
               numbers_that_every_file_counts_from_1_are_no_identity_unless_told, a_row_needs_a_title_or_an_identifier,
               an_identifier_is_given_as_it_stands_and_left_out_when_it_is_none,

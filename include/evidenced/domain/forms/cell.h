@@ -25,6 +25,12 @@ struct evd_cell_answers {
 bool evd_cell_is(struct evd_text text, const char *words);
 
 /**
+ * The cell that the row implies for the review's list of outcomes: the listed outcome of its outcome's name, or else
+ * the option for any other. The console answers that as it adds an outcome. Without a question if none is implied.
+ */
+struct evd_cell evd_cells_listed_outcome(const struct evd_cells *row);
+
+/**
  * The answers in one of the row's cells: one, or one per option of a split question. `<clear>` gives answers without
  * a value. A unit instance's id derives from its name. Errors are those of a Save. Memory comes from their arena, and
  * values borrow only from the cell.

@@ -136,6 +136,7 @@ struct evd_imported_analysis {
 struct evd_imported_omission {
     struct evd_text where;  /* "Analysis 2.3", "Sheet Pain, row 14" */
     struct evd_text reason; /* a sentence */
+    int64_t row;            /* of a table; 0: none */
 };
 
 enum evd_imported_topic {
@@ -185,6 +186,7 @@ struct evd_imported_table {
 
 struct evd_imported_review {
     enum evd_imported_kind kind;
+    struct evd_text format, encoding; /* of a table: "csv", "tsv" or "xlsx", and an iconv name */
     struct evd_text title, doi;
     struct evd_text published_on, searched_on; /* YYYY, YYYY-MM or YYYY-MM-DD */
     struct evd_imported_study *studies;

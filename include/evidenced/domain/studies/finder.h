@@ -22,10 +22,13 @@ struct evd_finder {
 };
 
 struct evd_found {
-    bool is_certain;      /* then there is one study */
-    bool is_only_similar; /* none of them matches, so the row may be a new study */
-    bool is_weak;         /* certain, but only by an author and year or a short title, which a namesake has too */
-    bool has_copy;        /* with `is_new`: a study has exactly the row's fields */
+    bool is_certain;            /* then there is one study */
+    bool is_only_similar;       /* none of them matches, so the row may be a new study */
+    bool is_weak;               /* certain, but only by an author and year or a short title, which a namesake has too */
+    bool is_only_name_in_stage; /* weak, but by a name that fits one study of the stage, and otherwise only excluded
+                                   ones */
+    bool is_excluded;           /* screening has excluded them. A weak match is then not certain */
+    bool has_copy;              /* with `is_new`: a study has exactly the row's fields */
     size_t count;
     evd_uuid studies[EVD_FINDER_CANDIDATES]; /* a merged study is given as its primary */
 };
@@ -36,6 +39,12 @@ void evd_finder_init(struct evd_finder *finder, struct evd_arena *arena);
 
 /** Add a study of the project. Copies. */
 void evd_finder_add_study(struct evd_finder *finder, const struct evd_study *study, struct evd_arena *scratch);
+
+/* Where a study is for the stage that is being loaded. Of studies that fit a row equally, the first kind is taken. */
+enum evd_finder_standing { EVD_FINDER_IN_STAGE, EVD_FINDER_OUTSIDE, EVD_FINDER_EXCLUDED };
+
+/** A study is in the stage until this says otherwise. An unknown study is ignored. */
+void evd_finder_set_standing(struct evd_finder *finder, evd_uuid study, enum evd_finder_standing standing);
 
 /** Add another tool's id for a study. An unknown study is ignored. */
 void evd_finder_add_external_id(struct evd_finder *finder, evd_uuid study, struct evd_text id);

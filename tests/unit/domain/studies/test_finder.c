@@ -110,6 +110,60 @@ START_TEST(a_retyped_title_does_not_add_the_study_of_an_earlier_row_again) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: finder", a_row_that_may_be_a_known_study_is_never_new,
-              a_match_is_weak_if_a_namesake_would_fit_too,
+/* Two papers of Lund from 2020: 1 is with Moe, and 2 with Strand. */
+static struct evd_found find_lund(const char *name, enum evd_finder_standing first, enum evd_finder_standing second,
+                                  size_t count) {
+    struct evd_arena arena;
+    struct evd_finder finder;
+    const struct evd_study studies[] = {
+        {.base.id.bytes = {1}, .title = EVD_TEXT(TITLE), .authors = EVD_TEXT("Lund, A; Moe, B"), .year = 2020},
+        {.base.id.bytes = {2},
+         .title = EVD_TEXT("The bed trial"),
+         .authors = EVD_TEXT("Lund, A; Strand, C"),
+         .year = 2020}};
+    evd_arena_init(&arena, 64 * EVD_MIB);
+    evd_finder_init(&finder, &arena);
+    for (size_t i = 0; i < count; i++) {
+        evd_finder_add_study(&finder, &studies[i], &arena);
+        evd_finder_set_standing(&finder, studies[i].base.id, i == 0 ? first : second);
+    }
+    const struct evd_study row = study_of(name, &arena);
+    const struct evd_found found = evd_finder_find(&finder, &row, false, &arena);
+    evd_arena_done(&arena);
+    return found;
+}
+
+START_TEST(of_namesakes_the_one_in_the_stage_is_taken_and_the_rest_are_asked_about) {
+    const enum evd_finder_standing in = EVD_FINDER_IN_STAGE, waiting = EVD_FINDER_OUTSIDE,
+                                   excluded = EVD_FINDER_EXCLUDED;
+    const struct {
+        const char *row;
+        size_t count;
+        enum evd_finder_standing first, second;
+        uint8_t taken; /* 0: asked */
+        bool is_clear;
+    } cases[] = {{"|Lund 2020", 1, in, in, 1, true},
+                 {"|Lund 2020", 1, waiting, in, 1, false},
+                 {"|Lund 2020", 1, excluded, in, 0, false},
+                 {"|Lund 2020", 2, in, in, 0, false},
+                 {"|Lund 2020", 2, in, excluded, 1, true},
+                 {"|Lund 2020", 2, excluded, in, 2, true},
+                 {"|Lund 2020", 2, in, waiting, 1, false},
+                 {"|Lund 2020", 2, waiting, in, 2, false},
+                 {"|Lund & Moe 2020", 1, in, in, 1, true},
+                 {"|Lund & Strand 2020", 1, in, in, 0, false},
+                 {"|Lund and Strand (2020)", 2, in, in, 2, true},
+                 {"|Lund & Strand 2020", 2, in, excluded, 0, false},
+                 {TITLE, 1, excluded, in, 1, false}};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        const struct evd_found found = find_lund(cases[i].row, cases[i].first, cases[i].second, cases[i].count);
+        ck_assert_msg(found.count > 0, "case %zu", i);
+        ck_assert_msg((found.is_certain ? found.studies[0].bytes[0] : 0) == cases[i].taken, "case %zu", i);
+        ck_assert_msg(found.is_only_name_in_stage == cases[i].is_clear, "case %zu", i);
+    }
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: finder", of_namesakes_the_one_in_the_stage_is_taken_and_the_rest_are_asked_about,
+              a_row_that_may_be_a_known_study_is_never_new, a_match_is_weak_if_a_namesake_would_fit_too,
               a_retyped_title_does_not_add_the_study_of_an_earlier_row_again)

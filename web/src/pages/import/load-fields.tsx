@@ -9,6 +9,8 @@ import { FIELD_NAMES, pairsOf, rayyanNames, readingOptions } from '../../rules/f
 import { Mapping } from './mapping';
 import { MemberOptions, nameOf, useMembers } from '../../components/members/members';
 import { ReadingOptions, type useReading } from './reading-options';
+import { RESULT_PREFIX, ResultOptions } from './result-options';
+import { SheetQuestions } from './sheet-questions';
 import { readTeamSize } from '../../components/stages/stage-team';
 
 type Stage = Schemas['StageView'];
@@ -20,15 +22,20 @@ const TOOLS = {
   Covidence: 'Export each list, or the extracted data, as a file of its own, and load them one after another.',
   ASReview: 'Export the labelled records as CSV, Excel or RIS.',
   'A spreadsheet':
-    'One row per study or arm, with its title, DOI or author and year, and columns of decisions or answers.',
+    'One row per study or arm, with its title, DOI or author and year, and columns of decisions, answers or results.',
 };
 
 export function loadOptions(data: FormData): LoadOptions {
   const { labels, ...reading } = readingOptions(data);
-  const targets = pairsOf(data, 'column').filter(([, target]) => target === 'ignore' || !(target in FIELD_NAMES));
+  const mapped = pairsOf(data, 'column').filter(([, target]) => target === 'ignore' || !(target in FIELD_NAMES));
+  const targets = mapped.filter(([, target]) => !target.startsWith(RESULT_PREFIX));
+  const meanings = mapped
+    .filter(([, target]) => target.startsWith(RESULT_PREFIX))
+    .map(([column, target]): [string, string] => [`column:${column}`, target.slice(RESULT_PREFIX.length)]);
   return {
     ...reading,
     targets: Object.fromEntries(targets),
+    answers: Object.fromEntries([...pairsOf(data, 'answer'), ...meanings]),
     members: Object.fromEntries(pairsOf(data, 'member')),
     coding: Object.fromEntries(pairsOf(data, 'coding')) as LoadOptions['coding'],
     reviewer: textOf(data, 'reviewer') || undefined,
@@ -151,11 +158,13 @@ export function LoadFields({ stage, columns, onFileChosen }: Props) {
           )}
         </Mapping>
       )}
+      <SheetQuestions key={columns.reading.files} questions={columns.reading.questions} />
       <Choice name="addSimilar" checked={addsSimilar} onChange={() => setAddsSimilar(!addsSimilar)}>
         Add similar rows: I have checked the file, and the rows that resemble a study are other studies
       </Choice>
       <ReadingOptions reading={columns.reading}>
         <TargetOptions stage={stage} />
+        {stage.formId && <ResultOptions />}
       </ReadingOptions>
     </>
   );

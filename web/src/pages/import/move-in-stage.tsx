@@ -108,7 +108,10 @@ export function MoveInStagePage({ stage }: { stage: Schemas['StageView'] }) {
     // A file that is no list of references can still name its studies by id, so its load is checked too.
     const needsUser = previewed ? imported.outcome !== 'Done' : added;
     if (needsUser) return imported;
-    return columns.learn(await load(true));
+    const checked = columns.learn(await load(true));
+    if (checked.outcome === 'ValidationFailed' && checked.errors.some(({ asks }) => asks))
+      throw new Error('The file leaves questions open. Answer them above, and check it again.');
+    return checked;
   };
 
   return (

@@ -5,6 +5,7 @@ import { useState } from 'preact/hooks';
 import { Field } from '../../ui/controls';
 import { FIELD_NAMES } from '../../rules/file-options';
 import { Mapping } from './mapping';
+import type { Question } from './sheet-questions';
 
 const ENCODINGS = {
   'UTF-8': 'Unicode',
@@ -26,25 +27,29 @@ const SOLVED_HERE: Schemas['ErrorCode'][] = [
 ];
 
 /** `fields` has the field that each column was last read as; `files` counts the files that were chosen. */
-type Reading = { fields: Map<string, string | null>; needsHelp: boolean; files: number };
+type Reading = { fields: Map<string, string | null>; needsHelp: boolean; files: number; questions: Question[] };
+
+const UNREAD: Reading = { fields: new Map(), needsHelp: false, files: 0, questions: [] };
 
 /** Learns a file's columns from the responses to its checks. */
 export function useReading() {
-  const [reading, setReading] = useState<Reading>({ fields: new Map(), needsHelp: false, files: 0 });
+  const [reading, setReading] = useState(UNREAD);
   function learn(result: OperationResult): OperationResult {
     const errors = result.outcome === 'ValidationFailed' ? result.errors : [];
     const columns = [
       ...errors.flatMap(({ column }) => (column ? [{ column, field: null }] : [])),
       ...((result.outcome === 'Done' && result.operation.report?.columns) || []),
     ];
+    const asked = errors.flatMap(({ asks }) => asks ?? []);
     setReading((known) => ({
+      questions: [...new Map([...known.questions, ...asked].map((question) => [question.id, question])).values()],
       files: known.files,
       fields: new Map([...known.fields, ...columns.map(({ column, field }) => [column, field] as const)]),
       needsHelp: known.needsHelp || errors.some(({ code }) => SOLVED_HERE.includes(code)),
     }));
     return result;
   }
-  const forget = () => setReading(({ files }) => ({ fields: new Map(), needsHelp: false, files: files + 1 }));
+  const forget = () => setReading(({ files }) => ({ ...UNREAD, files: files + 1 }));
   return { reading, learn, forget };
 }
 

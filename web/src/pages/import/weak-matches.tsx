@@ -15,9 +15,9 @@ export function WeakMatches({ operation: { dryRun, result } }: { operation: Oper
   return (
     <>
       <Note tone="warn">
-        {count(weaklyMatched, 'row gives', 'rows give')} only an author and year, or a short title. Check that each has
-        found the right study. If not, {dryRun ? 'leave the row out, or' : 'undo this load and'} add the study’s full
-        title or DOI to the file.
+        {count(weaklyMatched, 'row gives', 'rows give')} only an author and year, or a short title, which another study
+        may have too. Check that each has found the right study. If not,{' '}
+        {dryRun ? 'leave the row out, or' : 'undo this load and'} add the study’s full title or DOI to the file.
         {weaklyMatched > weakMatches.length &&
           ` The first ${weakMatches.length} are listed: split the file to see all.`}
       </Note>

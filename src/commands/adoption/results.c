@@ -1,0 +1,304 @@
+#include "commands/adoption/results.h"
+
+#include "commands/adoption/source.h"
+#include "evidenced/base/buffer.h"
+#include "evidenced/domain/forms/cell.h"
+#include "evidenced/domain/references/study_fields.h"
+#include "evidenced/domain/results/measure.h"
+#include "evidenced/formats/imported_review.h"
+#include "evidenced/records/json.h"
+
+#include <assert.h>
+
+enum { MOST_ANSWERS = 100, MOST_REVIEWERS = 20, NAMED_OPTIONS = 12, LISTED_REASONS = 12, REASON_BYTES = 200 };
+
+/* A workbook's sheets have fewer rows, so this added to a number gives one that no row has. */
+#define SHEET_ROWS INT64_C(10000000)
+
+const struct evd_parameter evd_parameter_load_answer = {.name = "answer", .max = 600, .max_count = MOST_ANSWERS};
+
+/* The id is empty if the text is not ID=VALUE. */
+static struct evd_imported_choice choice_of(struct evd_text text) {
+    const char *sign = memchr(text.bytes, '=', text.size_bytes);
+    if (sign == NULL) return (struct evd_imported_choice){.id = EVD_TEXT("")};
+    const size_t size = (size_t)(sign - text.bytes);
+    return (struct evd_imported_choice){.id = evd_text_trim((struct evd_text){text.bytes, size}),
+                                        .value =
+                                            evd_text_trim((struct evd_text){sign + 1, text.size_bytes - size - 1})};
+}
+
+struct evd_outcome evd_load_answers_check(const struct evd_call *call) {
+    const struct evd_argument answers = evd_call_argument(call, &evd_parameter_load_answer);
+    for (size_t i = 0; i < answers.count; i++)
+        if (choice_of(answers.texts[i]).id.size_bytes == 0)
+            return (struct evd_outcome){.code = EVD_MALFORMED,
+                                        .detail = EVD_TEXT("`answer` must be ID=VALUE, as in control=Placebo."),
+                                        .members = EVD_TEXT("\"parameter\":\"answer\"")};
+    return evd_ok();
+}
+
+static struct evd_text answer_to(const struct evd_call *call, const char *id) {
+    const struct evd_argument answers = evd_call_argument(call, &evd_parameter_load_answer);
+    for (size_t i = 0; i < answers.count; i++)
+        if (evd_cell_is(choice_of(answers.texts[i]).id, id)) return choice_of(answers.texts[i]).value;
+    return EVD_TEXT("");
+}
+
+bool evd_load_skips_unreadable(const struct evd_call *call) {
+    return evd_cell_is(answer_to(call, "unreadable"), "skip");
+}
+
+static bool holds_result(const struct evd_question *question) {
+    return evd_measure_is_in(evd_question_measure(question), EVD_ARM_RESULTS | EVD_STUDY_RESULTS) ||
+           evd_question_judges_bias(question);
+}
+
+static const struct evd_question *question_measuring(const struct evd_definition *form, enum evd_measure measure) {
+    const struct evd_form_version *version = evd_definition_version(form);
+    for (size_t i = 0; i < version->questions.count; i++)
+        if (evd_question_measure(&version->questions.items[i]) == measure) return &version->questions.items[i];
+    return NULL;
+}
+
+static bool takes_results(const struct evd_definition *form) {
+    const struct evd_form_version *version = evd_definition_version(form);
+    for (size_t i = 0; i < version->questions.count; i++)
+        if (holds_result(&version->questions.items[i])) return true;
+    return false;
+}
+
+/* Does a column give a result's question, and do others name all the instances that it is asked in? */
+static bool has_placed_results(const struct evd_load *load) {
+    const struct evd_form_version *version = evd_definition_version(load->form);
+    for (size_t i = 0; i < version->questions.count; i++) {
+        const struct evd_question *question = &version->questions.items[i], *frame[EVD_LIMIT_QUESTION_DEPTH];
+        if (!holds_result(question) || !evd_load_columns_answer(load->columns, question)) continue;
+        size_t depth = evd_definition_frame(load->form, question, frame);
+        while (depth > 0 && evd_load_columns_answer(load->columns, frame[depth - 1]))
+            depth--;
+        if (depth == 0) return true;
+    }
+    return false;
+}
+
+static bool has_decisions(const struct evd_load *load) {
+    for (size_t i = 0; i < load->columns.count; i++)
+        if (load->columns.items[i].target == EVD_LOAD_DECISION) return true;
+    return evd_load_whole_decision(load->call).size_bytes > 0;
+}
+
+static bool may_be_results(const struct evd_load *load) {
+    const struct evd_text layout = answer_to(load->call, "layout");
+    if (load->form == NULL || evd_cell_is(layout, "questions") || has_decisions(load)) return false;
+    if (evd_cell_is(layout, "results")) return true;
+    const struct evd_argument mappings = evd_call_argument(load->call, &evd_parameter_load_column);
+    for (size_t i = 0; i < mappings.count; i++)
+        if (memmem(mappings.texts[i].bytes, mappings.texts[i].size_bytes, "question:", strlen("question:")) != NULL)
+            return false;
+    return takes_results(load->form) && !has_placed_results(load);
+}
+
+/* The request's answers come first, and so win over what follows from its options and from the form. */
+static struct evd_review_file file_of(const struct evd_load *load) {
+    struct evd_call *call = load->call;
+    struct evd_buffer choices;
+    const struct evd_argument answers = evd_call_argument(call, &evd_parameter_load_answer);
+    const struct evd_question *listed =
+        load->form == NULL ? NULL : question_measuring(load->form, EVD_MEASURE_LISTED_OUTCOME);
+    const struct evd_table_options options = evd_file_options(call);
+    evd_buffer_init(&choices, call->arena, 0);
+#define ADD_CHOICE(...)                                                                                                \
+    evd_buffer_add(&choices, &(struct evd_imported_choice){__VA_ARGS__}, sizeof(struct evd_imported_choice))
+    for (size_t i = 0; i < answers.count; i++)
+        ADD_CHOICE(choice_of(answers.texts[i]).id, choice_of(answers.texts[i]).value);
+    for (size_t i = 0; i < load->columns.count; i++)
+        if (evd_load_column_is_mapped(call, &load->columns.items[i]) &&
+            load->columns.items[i].target == EVD_LOAD_IGNORE)
+            ADD_CHOICE(evd_text_print(call->arena, "column:" EVD_TEXT_FMT, EVD_TEXT_ARG(load->columns.items[i].name)),
+                       EVD_TEXT("ignore"));
+    for (size_t i = 0; listed != NULL && i < listed->options.count; i++) {
+        const struct evd_question_option *option = &listed->options.items[i];
+        if (option->outcome != NULL && option->outcome->direction.value != 0)
+            ADD_CHOICE(evd_text_print(call->arena, "direction:" EVD_TEXT_FMT, EVD_TEXT_ARG(option->label)),
+                       evd_name_text(&evd_names_benefit_direction, option->outcome->direction));
+    }
+    if (load->form == NULL || question_measuring(load->form, EVD_MEASURE_DIRECTION) == NULL)
+        ADD_CHOICE(EVD_TEXT("direction"), EVD_TEXT("none"));
+    if (options.encoding.size_bytes > 0) ADD_CHOICE(EVD_TEXT("encoding"), options.encoding);
+    if (options.sheet.size_bytes > 0) {
+        ADD_CHOICE(evd_text_print(call->arena, "sheet:" EVD_TEXT_FMT, EVD_TEXT_ARG(options.sheet)), EVD_TEXT("read"));
+        ADD_CHOICE(EVD_TEXT("sheet"), EVD_TEXT("ignore"));
+    }
+#undef ADD_CHOICE
+    const struct evd_question *design = load->form == NULL ? NULL : question_measuring(load->form, EVD_MEASURE_DESIGN);
+    return (struct evd_review_file){.content = call->body,
+                                    .choices = (void *)choices.bytes,
+                                    .choice_count = choices.size_bytes / sizeof(struct evd_imported_choice),
+                                    .needs_design = design != NULL && design->required,
+                                    .needs_outcome_names = true};
+}
+
+/* The distinct names in the column of reviewers. One empty name without such a column. */
+static struct evd_texts list_reviewers(struct evd_load *load, struct evd_text *ret_heading) {
+    struct evd_texts names = {EVD_NEW_ARRAY(load->call->arena, struct evd_text, MOST_REVIEWERS + 1), 0};
+    const size_t column = evd_load_column_find(load->columns, EVD_LOAD_REVIEWER, evd_uuid_nil());
+    struct evd_table *table = column < load->columns.count ? evd_load_open_table_again(load) : NULL;
+    struct evd_table_row row;
+    struct evd_table_refusal refusal; /* the reader of results reports it */
+    while (table != NULL && names.count <= MOST_REVIEWERS && evd_table_next(table, &row, &refusal) == EVD_TABLE_ROW) {
+        const struct evd_text name = evd_text_trim(row.cells[column].text);
+        size_t at = 0;
+        while (at < names.count && !evd_text_equal_ignoring_case(names.items[at], name))
+            at++;
+        if (at == names.count && name.size_bytes > 0 && row.skipped == NULL)
+            names.items[names.count++] = evd_text_copy(load->call->arena, name);
+    }
+    *ret_heading = names.count > 0 ? load->columns.items[column].name : EVD_TEXT("");
+    if (names.count == 0) names.items[names.count++] = EVD_TEXT("");
+    return names;
+}
+
+static void add_question(struct evd_errors *errors, const struct evd_imported_question *question) {
+    struct evd_buffer message, members;
+    evd_buffer_init(&message, errors->arena, 0);
+    evd_buffer_init(&members, errors->arena, 0);
+    evd_buffer_print(&message, EVD_TEXT_FMT " Answer " EVD_TEXT_FMT "=%s", EVD_TEXT_ARG(question->text),
+                     EVD_TEXT_ARG(question->id), question->option_count == 0 ? "TEXT" : "");
+    evd_buffer_print(&members, "\"asks\":{\"id\":");
+    evd_json_write_string(question->id, &members);
+    evd_buffer_print(&members, ",\"text\":");
+    evd_json_write_string(question->text, &members);
+    evd_buffer_print(&members, ",\"options\":[");
+    for (size_t i = 0; i < question->option_count; i++) {
+        const struct evd_imported_option *option = &question->options[i];
+        if (i < NAMED_OPTIONS)
+            evd_buffer_print(&message, "%s" EVD_TEXT_FMT, i > 0 ? " | " : "", EVD_TEXT_ARG(option->value));
+        evd_buffer_print(&members, "%s{\"value\":", i > 0 ? "," : "");
+        evd_json_write_string(option->value, &members);
+        evd_buffer_print(&members, ",\"label\":");
+        evd_json_write_string(option->label, &members);
+        evd_buffer_print(&members, "}");
+    }
+    if (question->option_count > NAMED_OPTIONS) evd_buffer_print(&message, " | …");
+    evd_buffer_print(&members, "]}");
+    for (size_t i = 0; i < errors->count; i++) /* each reviewer's rows may raise it */
+        if (evd_text_equal(errors->items[i].members, evd_buffer_text(&members))) return;
+    struct evd_error *error =
+        evd_errors_add(errors, EVD_TEXT(""), evd_error_code_name(EVD_ERROR_OPEN_QUESTION), evd_buffer_text(&message));
+    if (error != NULL) error->members = evd_buffer_text(&members);
+}
+
+static bool is_asked(const struct evd_load *load, const struct evd_imported_characteristic *characteristic) {
+    return evd_load_column_of(load->call, load->form, characteristic->label).target == EVD_LOAD_QUESTION;
+}
+
+static void report_unread(struct evd_load *load, const struct evd_imported_review *review,
+                          struct evd_text reviewer_heading) {
+    struct evd_bulk_report *report = &load->file.report;
+    struct evd_arena *arena = load->call->arena;
+    report->ignored_columns =
+        (struct evd_texts){EVD_NEW_ARRAY(arena, struct evd_text, review->characteristic_count), 0};
+    for (size_t i = 0; i < review->characteristic_count; i++)
+        if (!is_asked(load, &review->characteristics[i]) &&
+            !evd_text_equal(review->characteristics[i].label, reviewer_heading))
+            report->ignored_columns.items[report->ignored_columns.count++] = review->characteristics[i].label;
+    for (size_t i = 0; i < review->omission_count; i++) {
+        const struct evd_imported_omission *omission = &review->omissions[i];
+        struct evd_text reason = evd_text_cut(omission->reason, REASON_BYTES);
+        reason.size_bytes -= reason.bytes[reason.size_bytes - 1] == '.';
+        evd_bulk_report_omission(report,
+                                 report->omissions.count < LISTED_REASONS ? evd_text_copy(arena, reason).bytes
+                                                                          : "Other rows or cells left out",
+                                 omission->row, arena);
+    }
+}
+
+static void add_studies(struct evd_load *load, const struct evd_imported_review *review, struct evd_text reviewer) {
+    struct evd_load_results *results = &load->results;
+    struct evd_arena *arena = &load->call->parts.arenas[EVD_BULK_READER_ARENA];
+    struct evd_loaded_study *items =
+        EVD_NEW_ARRAY(arena, struct evd_loaded_study, results->count + review->study_count);
+    int64_t offset = 0;
+    for (size_t i = 0; i < results->count; i++)
+        items[i] = results->items[i];
+    for (size_t i = 0; i < review->study_count; i++) {
+        const struct evd_imported_study *study = &review->studies[i];
+        if (i > 0 && study->row <= study[-1].row) offset += SHEET_ROWS;
+        items[results->count++] = (struct evd_loaded_study){
+            .review = review, .study = study, .reviewer = reviewer, .row = offset + study->row};
+    }
+    results->items = items;
+}
+
+static const struct evd_imported_review *read_review(struct evd_load *load, const struct evd_review_file *file,
+                                                     struct evd_table_refusal *ret_refusal) {
+    struct evd_arena *arena = &load->call->parts.arenas[EVD_BULK_READER_ARENA];
+    arena->cap_bytes = EVD_TABLE_READER_BYTES;
+    struct evd_imported_review *review = EVD_NEW(arena, struct evd_imported_review);
+    return evd_result_sheets_read(file, arena, review, ret_refusal) ? review : NULL;
+}
+
+bool evd_load_results_open(struct evd_load *load) {
+    struct evd_call *call = load->call;
+    if (!may_be_results(load)) return false;
+    struct evd_review_file file = file_of(load);
+    struct evd_table_refusal refusal = {
+        .code = EVD_ERROR_UNUSABLE_COLUMN,
+        .message = EVD_TEXT("A table of results can have the work of 20 reviewers. Split it.")};
+    struct evd_errors *errors = EVD_NEW(call->arena, struct evd_errors);
+    const struct evd_texts reviewers = list_reviewers(load, &file.only_column);
+    bool is_demanded = evd_call_argument(call, &evd_parameter_load_answer).count > 0;
+    evd_errors_init(errors, call->arena);
+    for (size_t at = 0; at < reviewers.count; at++) {
+        file.only_value = reviewers.items[at];
+        const struct evd_imported_review *review = at == MOST_REVIEWERS ? NULL : read_review(load, &file, &refusal);
+        if (at == 0 && !is_demanded && (review == NULL || review->study_count == 0)) return false;
+        if (review == NULL) {
+            load->file.refusal = evd_file_refusal(call, &refusal);
+            return true;
+        }
+        if (evd_load_ignores_reviewer(call, file.only_value)) continue;
+        for (size_t i = 0; i < review->question_count; i++)
+            if (review->questions[i].is_open) add_question(errors, &review->questions[i]);
+        report_unread(load, review, file.only_column);
+        add_studies(load, review, file.only_value);
+    }
+    if (load->results.count == 0 && errors->total == 0) (void)evd_errors_note(errors, EVD_TEXT(""), EVD_ERROR_EMPTY);
+    load->file.refusal = errors->total > 0 ? evd_errors_outcome(errors) : evd_ok();
+    return true;
+}
+
+bool evd_load_results_open_names(struct evd_load *load) {
+    struct evd_table_refusal refusal; /* the reader of references has its own */
+    const struct evd_review_file file = file_of(load);
+    const struct evd_imported_review *review = read_review(load, &file, &refusal);
+    if (review == NULL || review->study_count == 0) return false;
+    add_studies(load, review, EVD_TEXT(""));
+    return true;
+}
+
+struct evd_study evd_loaded_study_cited(const struct evd_loaded_study *loaded, struct evd_arena *arena) {
+    const struct evd_imported_study *given = loaded->study;
+    struct evd_study study = {.labels = {EVD_NEW(arena, struct evd_study_label), 1}};
+    study.labels.items[0] = (struct evd_study_label){.name = EVD_TEXT(EVD_LABEL_STUDY_NAME), .value = given->label};
+    if (given->reference_count > 0) evd_study_set_fields(&study, &given->references[0], EVD_FIELDS_ALL);
+    study.year = given->year;
+    return study;
+}
+
+struct evd_imported_answers evd_loaded_study_answers(struct evd_load *load, const struct evd_loaded_study *loaded) {
+    struct evd_load_results *results = &load->results;
+    struct evd_arena *arena = evd_call_arena(load->call);
+    struct evd_imported_study study = *loaded->study;
+    assert(load->form != NULL); /* may_be_results checked it, and the version is the same for all parts */
+    if (results->mapped != loaded->review)
+        results->mapping = evd_imported_mapping_new(loaded->review, load->form, arena);
+    results->mapped = loaded->review;
+    study.values = EVD_NEW_ARRAY(arena, struct evd_imported_value, study.value_count);
+    study.value_count = 0;
+    for (size_t i = 0; i < loaded->study->value_count; i++)
+        if (is_asked(load, &loaded->review->characteristics[loaded->study->values[i].characteristic]))
+            study.values[study.value_count++] = loaded->study->values[i];
+    /* The seed is fixed, so that a second file adds to the arms and outcomes of the first. */
+    return evd_imported_study_answers(results->mapping, &study, evd_uuid_nil(), arena);
+}

@@ -1,0 +1,193 @@
+// Loading a team's table of results into an existing review.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { External, idle } from './support/adoption.js';
+import { fileOf } from './support/bulk.js';
+import type { Schemas } from './support/caller.js';
+import { Daemon } from './support/daemon.js';
+import { approve } from './support/gold.js';
+import { complete, exported, outcomeTables } from './support/results.js';
+import { Review } from './support/review.js';
+import { Screening, body } from './support/screening.js';
+import { verified } from './support/upgrade.js';
+
+let daemon: Daemon;
+before(async () => {
+  daemon = await Daemon.start();
+});
+after(() => daemon.done());
+
+const STUDIES = [
+  { title: 'Walking after hip surgery in older adults', authors: 'Lund, A; Moe, B', year: 2020 },
+  { title: 'Early mobilisation on an orthogeriatric ward', authors: 'Berg, C', year: 2019 },
+];
+const LONG = [
+  'Study,Arm,Outcome,Time,Events,n,Funding',
+  'Lund 2020,Drug,Death,1 year,5,100,Public',
+  ',Usual care,,,10,100,',
+  'Berg 2019,Drug,Death,1 year,7,120,None',
+  ',Usual care,,,12,118,',
+];
+const ANSWERS = ['answer=control=Usual care', 'answer=direction=lower', 'answer=design=parallel'];
+const NESTED = 'Study,design,arm,control,outcome,format,time,result,resultArm,events,participants';
+
+async function setUp({ template = 'outcomes', target = 1, studies = STUDIES } = {}) {
+  const review = await Review.create(daemon);
+  const templates: { id: string; questions: Schemas['QuestionInput'][] }[] = (
+    await body(review.admin.get('/v1/form-templates'))
+  ).items;
+  await review.addForm({ target }, templates.find(({ id }) => id === template)!.questions);
+  if (studies.length > 0) await review.addStudies(studies);
+  const ada = await review.member('reviewer');
+  const external = await External.ofForm(review);
+  const load = (file: string[], ...more: string[]) => external.load(file, `reviewer=${ada.id}`, ...more);
+  return { review, ada, external, load };
+}
+
+/** The named columns of an export, a line for each row. */
+async function columnsOf(review: Review, name: string, ...columns: string[]): Promise<string[]> {
+  const [header, ...rows] = (await exported(review, name))
+    .trim()
+    .split('\r\n')
+    .map((line) => line.split(','));
+  return rows.map((row) => columns.map((column) => row[header!.indexOf(column)]).join(' '));
+}
+
+test('a row for each arm is loaded once its questions are answered', async () => {
+  const { review, ada, external, load } = await setUp();
+  const refused = await review.admin.finish(external.loadPath(`reviewer=${ada.id}`), fileOf(LONG.join('\n')));
+  const errors: Schemas['ValidationError'][] = refused.json.errors;
+  assert.deepEqual(
+    errors.map(({ code, asks }) => `${code} ${asks!.id}`),
+    ['openQuestion control', 'openQuestion direction:Death', 'openQuestion design'],
+  );
+  assert.equal(errors[0]!.message, 'Which arm is the control? Answer control=Drug | Usual care');
+  const { changed, ignoredColumns, weakMatches } = await load(LONG, ...ANSWERS);
+  assert.deepEqual([changed, ignoredColumns, weakMatches], [2, ['Funding'], undefined]);
+  assert.equal((await load(LONG, ...ANSWERS)).changed, 0);
+  await external.adopt();
+  await approve(review);
+  assert.deepEqual(await columnsOf(review, 'effects.csv', 'study', 'outcome', 'control', 'ai', 'n1i', 'ci', 'n2i'), [
+    'Berg 2019 Death Usual care 7 120 12 118',
+    'Lund 2020 Death Usual care 5 100 10 100',
+  ]);
+  await verified(review);
+});
+
+test("each reviewer's rows become that reviewer's work", async () => {
+  const { review, ada, external } = await setUp({ target: 2 });
+  const ben = await review.member('reviewer');
+  const file = [
+    'Study,Reviewer,Outcome,HR (95% CI)',
+    'Lund 2020,Ada,Death,0.8 (0.6 to 1.1)',
+    'Lund 2020,Ben,Death,0.8 (0.6 to 1.1)',
+    'Berg 2019,Ada,Death,0.7 (0.5 to 0.9)',
+    'Berg 2019,Ben,Death,0.7 (0.5 to 1.9)',
+  ];
+  await external.load(file, `member=Ada=${ada.id}`, `member=Ben=${ben.id}`, ...ANSWERS);
+  assert.equal((await external.adopt()).completedSessions, 4);
+  await approve(review);
+  assert.deepEqual(await columnsOf(review, 'effects.csv', 'study', 'measure', 'estimate'), ['Lund 2020 HR 0.8']);
+});
+
+test('risk of bias is loaded from a row for each study', async () => {
+  const { review, external, load } = await setUp({ template: 'rob2' });
+  await load(['Study,D1,D2,D3,D4,D5,Overall', 'Lund 2020,Low,Low,Some concerns,Low,Low,Some concerns']);
+  assert.equal((await external.adopt()).completedSessions, 1);
+  await approve(review);
+  assert.match(await exported(review, 'results.csv'), /Lund 2020.*Some concerns/);
+});
+
+test('numbers that the form cannot take refuse the load', async () => {
+  const { load } = await setUp({ template: 'rob2' });
+  const { status, refusals } = await load(['Study,Outcome,Cases,N', 'Lund 2020,Falls,1,20']);
+  assert.equal(status, 'refused');
+  assert.match(refusals![0]!.message, /^Lund 2020, Falls \(row 2\): The form has no question for this kind of result/);
+});
+
+for (const [name, file, answers] of [
+  ['as a team keeps it', LONG, ANSWERS],
+  [
+    'with a column for each question',
+    [NESTED, 'Berg 2019,other', 'Lund 2020,parallel,Drug,no,Death,events,1 year,Drug,Drug,5,100'],
+    [],
+  ],
+] as const)
+  test(`a table ${name} imports the studies that it only names`, async () => {
+    const { review, external, load } = await setUp({ studies: [] });
+    const importMissing = async () =>
+      (await body(review.admin.finish(external.loadPath('importMissing=true', ...answers), fileOf(file.join('\n')))))
+        .counts.added;
+    assert.equal(await importMissing(), 2);
+    assert.equal(await importMissing(), 0);
+    assert.equal((await load([...file], ...answers)).changed, 2);
+    await external.adopt();
+    await approve(review);
+    assert.match(await exported(review, 'results.csv'), /Lund 2020,/);
+    await verified(review);
+  });
+
+const nested = (drug: string, placebo: string) => [
+  `${NESTED},direction`,
+  `Lund 2020,parallel,Drug,no,Death,events,1 year,${drug},Drug,5,100,lower`,
+  `Lund 2020,parallel,Placebo,yes,Death,events,1 year,${placebo},Placebo,10,100,lower`,
+];
+for (const [name, file, answers] of [
+  ['named after their arms', nested('Drug', 'Placebo'), []],
+  ['all named Result', nested('Result', 'Result'), []],
+  ['in a row for each arm', LONG.slice(0, 3).map((line) => line.replace('Usual care', 'Placebo')), ANSWERS.slice(1)],
+] as const)
+  test(`loaded results ${name} agree with the same numbers typed`, async () => {
+    const { review, external, load } = await setUp({ target: 2 });
+    await load([...file], ...answers);
+    assert.equal((await external.adopt()).completedSessions, 1);
+    const outcome = { outcome: 'Death', listed: 'other', format: 'events', direction: 'lower' };
+    const typed = outcomeTables([[outcome, { events: 5, participants: 100 }, { events: 10, participants: 100 }]]);
+    await complete(review, await review.member('reviewer'), review.studies[0]!, typed);
+    await approve(review);
+    assert.deepEqual(await columnsOf(review, 'effects.csv', 'study', 'ai', 'ci'), ['Lund 2020 5 10']);
+  });
+
+test('a comma before three digits is decimal where the other numbers show it', async () => {
+  const { review, external, load } = await setUp();
+  const file = (mean: string) => [
+    'Study;design;arm;control;outcome;format;time;result;resultArm;mean;sd;participants',
+    `Lund 2020;parallel;Drug;no;Pain;meanSd;1 year;Drug;Drug;${mean};7,163;48`,
+    'Lund 2020;parallel;Rest;yes;Pain;meanSd;1 year;Rest;Rest;38;11;50',
+  ];
+  assert.match((await load(file('31'))).refusals![0]!.message, /"7,163" is ambiguous/);
+  await load(file('31,5'));
+  await external.adopt();
+  await approve(review);
+  assert.deepEqual(await columnsOf(review, 'effects.csv', 'm1i', 'sd1i'), ['31.5 7.163']);
+});
+
+test('a name finds the study that the stage holds, and any other is asked about', async () => {
+  const other = { title: 'Sleep and shift work in nurses', authors: 'Berg, K', year: 2019 };
+  const { review, ada } = await setUp({ studies: [...STUDIES, other] });
+  const [lund, berg, namesake] = review.studies;
+  const screening = await Screening.add(review, { agreement: { mode: 'single' } }, { source: 'external' });
+  const votes = new External(review, screening.stage);
+  await idle(review);
+  await votes.load(['studyId,decision', `${lund},no`, `${berg},yes`, `${namesake},no`], `reviewer=${ada.id}`);
+  await votes.adopt();
+  const stage = { name: 'Data', source: 'external', formId: review.form, requiresInclude: screening.profile };
+  const external = new External(review, (await body(review.admin.post(`${review.path}/stages`, stage))).id);
+  await idle(review);
+  const load = (name: string, ...more: string[]) =>
+    external.load(
+      ['Study,Outcome,Cases,N', `${name},Falls,1,20`],
+      `reviewer=${ada.id}`,
+      'dryRun=true',
+      ...ANSWERS,
+      ...more,
+    );
+  const held = await load('Berg 2019');
+  assert.deepEqual([held.changed, held.weakMatches], [1, undefined]);
+  const excluded = (await load('Lund 2020')).refusals![0]!;
+  assert.deepEqual([excluded.code, excluded.candidateIds, excluded.title], ['ambiguousMatch', [lund], 'Lund 2020']);
+  assert.match(excluded.message, /^Screening has excluded/);
+  assert.match((await load('Lund 2020', `pick=2=${lund}`)).omissions![0]!.what, /screening has excluded/);
+  assert.deepEqual((await load('Lund & Strand 2020')).refusals![0]!.candidateIds, [lund]);
+  assert.equal((await load('Ek 2018')).refusals![0]!.code, 'unmatchedRow');
+});

@@ -1,0 +1,28 @@
+import type { Schemas } from '@evidenced/client';
+import { Field } from '../../ui/controls';
+
+export type Question = NonNullable<Schemas['ValidationError']['asks']>;
+
+/** What a table of results leaves open. Each field is named `answer:ID`. */
+export function SheetQuestions({ questions }: { questions: Question[] }) {
+  if (questions.length === 0) return null;
+  return (
+    <fieldset class="stack">
+      <legend>What the file does not say</legend>
+      {questions.map(({ id, text, options }) => (
+        <Field key={id} label={text}>
+          {options.length === 0 ? (
+            <input name={`answer:${id}`} />
+          ) : (
+            <select name={`answer:${id}`}>
+              <option value="">Choose…</option>
+              {options.map(({ value, label }) => (
+                <option value={value}>{label}</option>
+              ))}
+            </select>
+          )}
+        </Field>
+      ))}
+    </fieldset>
+  );
+}
