@@ -94,10 +94,11 @@ START_TEST(after_a_failure_at_any_step_there_is_no_project_and_the_retry_stores_
     house_open_scripted(&house, 0);
     ck_assert_int_eq(import(0), EVD_OK);
     const unsigned commits = scripted_counts(house.script).landed;
-    ck_assert_uint_ge(commits, 5);
+    ck_assert_uint_ge(commits, 6);
     for (unsigned step = 1; step < commits; step++) {
         ck_assert_int_eq(import_until(step, step), EVD_STORE_IS_FULL);
-        ck_assert_uint_eq(listed_projects(), step);
+        const bool lacks_only_version = step == commits - 1;
+        ck_assert_uint_eq(listed_projects(), step + lacks_only_version);
         house_restart(&house);
         ck_assert_int_eq(import(step), EVD_OK);
         ck_assert_int_eq(import(step), EVD_OK);

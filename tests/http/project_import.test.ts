@@ -98,6 +98,7 @@ test('a RevMan file keeps its totals, exclusions and linked reports, and Checks 
   assert.equal(report.totalsDiffering, 0);
   const { forestSvg } = await get(`/analyses/${report.analyses[0].analysisId}/result`);
   assert.match(forestSvg, />Møller 2019 ¶</);
+  assert.deepEqual((await get('/versions')).items.map(({ name, studyCount }: any) => [name, studyCount]), [['Published review, 2022', 3]]);
   const { origin } = await get('');
   assert.deepEqual([origin.kind, origin.fileName, origin.doi], ['revman5', 'zinc.rm5', '10.5555/zinc.pub2']);
   assert.equal((await get(`/studies/${study('Zinc in rhinovirus colds')}/reports`)).items.length, 2);

@@ -1,14 +1,18 @@
 /*
  * Importing a project, in one call of many commits: the stages, each pass over the studies, and then the project.
  *
- * It hides the project as the load of a dump does. Until the last commit the project has no head and no member, and has
+ * It hides the project as the load of a dump does. Until it is complete the project has no head and no member, and has
  * a deletion record, so no request or job touches it. The load's record says how far the import is: a retry with the
  * same key goes on from there, and commands/deletion erases an import that was abandoned.
+ *
+ * A RevMan file has one more commit, which saves the published version. That needs the complete project.
  */
 #include "commands/project/create.h"
 #include "commands/project/setup.h"
 #include "commands/project_import/passes.h"
 #include "evidenced/domain/analysis/plan.h"
+#include "evidenced/export/version.h"
+#include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/copy.h"
 #include "evidenced/runtime/pacing.h"
@@ -27,6 +31,9 @@ struct importing {
     bool has_read_file;                  /* in this attempt, which must therefore write nothing */
     const struct evd_import_pass *pass;  /* NULL in the first and in the last commit */
     struct evd_import_slice slice;
+    const struct evd_project *project; /* only the version remains to be saved */
+    const struct evd_version_draft *version;
+    struct evd_outcome saving;
 };
 
 static struct evd_text digest_of(const struct evd_call *call) {
@@ -36,6 +43,9 @@ static struct evd_text digest_of(const struct evd_call *call) {
 static struct evd_outcome refuse_caller(const struct evd_call *call, const struct importing *state) {
     bool is_under_way = state->load != NULL && !state->load->is_finished;
     const struct evd_outcome outcome = evd_project_refuse_creation(call, state->deletion != NULL && !is_under_way);
+    if (outcome.code == EVD_OK && state->load == NULL && state->project != NULL)
+        return evd_refused(EVD_REASON_ENROLMENT,
+                           EVD_TEXT("The project that this key created is in your list already."));
     if (outcome.code != EVD_OK || state->load == NULL) return outcome;
     return evd_outcome_of(evd_text_equal(state->load->digest, digest_of(call)) ? EVD_OK : EVD_COMMAND_DIGEST_MISMATCH);
 }
@@ -64,9 +74,37 @@ static void slice_read(struct evd_call *call, struct importing *state) {
     state->pass->read(call, &state->slice);
 }
 
+static void keep_report(struct evd_call *call, struct evd_review_source *source) {
+    const struct evd_type *type = &evd_type_project_import_report;
+    const struct evd_image image =
+        evd_bson_encode(type, evd_review_source_report(source, false, evd_call_arena(call)), call->arena);
+    struct evd_project_import_report *copy = EVD_NEW(call->arena, struct evd_project_import_report);
+    const enum evd_decoded decoded = evd_bson_decode(type, image.bson, image.size_bytes, call->arena, copy);
+    assert(decoded == EVD_DECODED); /* the report cuts its texts */
+    source->report = copy;
+    source->project = NULL;
+    source->templates = NULL;
+    for (size_t i = 0; i < EVD_PART_ARENAS; i++)
+        evd_arena_reset(&call->parts.arenas[i]);
+}
+
+static void version_read(struct evd_call *call, struct importing *state) {
+    enum { YEAR_BYTES = 4 };
+    struct evd_review_source *source = call->parts.state;
+    const struct evd_text year = evd_text_cut(state->project->origin->published_on, YEAR_BYTES);
+    if (source->report == NULL) keep_report(call, source);
+    EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, call->caller), &call->membership);
+    evd_reader_fetch(call);
+    state->saving = evd_outcome_of(EVD_NOT_FOUND);
+    if (evd_authority_has(call->membership, EVD_CAN_ADMINISTER))
+        state->saving = evd_version_draft_read(
+            call, evd_names_join(EVD_TEXT("Published review"), ", ", year, evd_call_arena(call)), &state->version);
+    call->state = state;
+}
+
 static void import_read(struct evd_call *call) {
-    const struct evd_review_source *source = call->parts.state;
     struct importing *state = EVD_CALL_STATE(call, importing);
+    EVD_WANT(call, PROJECT, call->ids.project, &state->project);
     EVD_WANT(call, PROJECT_DELETION, call->ids.project, &state->deletion);
     EVD_WANT(call, PROJECT_LOAD, call->ids.project, &state->load);
     evd_reader_fetch(call);
@@ -74,13 +112,18 @@ static void import_read(struct evd_call *call) {
     state->has_read_file = call->parts.committed == 0;
     if (state->has_read_file)
         evd_review_source_read(call);
-    else if (state->load != NULL && source->refusal.code == EVD_OK)
+    else if (state->project != NULL)
+        version_read(call, state);
+    else if (state->load != NULL)
         slice_read(call, state);
 }
 
 static struct evd_outcome import_refuse(struct evd_call *call) {
-    const struct evd_outcome outcome = refuse_caller(call, call->state);
-    return outcome.code != EVD_OK ? outcome : evd_review_source_refuse_unready(call->parts.state, evd_call_arena(call));
+    const struct importing *state = call->state;
+    const struct evd_outcome outcome = refuse_caller(call, state);
+    if (outcome.code != EVD_OK) return outcome;
+    if (state->has_read_file) return evd_review_source_refuse_unready(call->parts.state, evd_call_arena(call));
+    return state->saving.code == EVD_SIZE_LIMIT_EXCEEDED ? evd_ok() : state->saving;
 }
 
 /* Two reviewers screen what an update adds. The file is the one extraction that the form asks for. */
@@ -127,6 +170,15 @@ static void write_analyses(struct evd_call *call, const struct evd_imported_proj
     EVD_INSERT_RECORD(call, analysis_head, &head);
 }
 
+static void respond(struct evd_call *call, struct evd_project_import_report *report, evd_uuid version) {
+    const struct evd_project_import_receipt receipt = {.command_id = call->command_id,
+                                                       .stamp = call->stamp,
+                                                       .id = call->ids.project,
+                                                       .report = report,
+                                                       .version = version};
+    evd_call_receipt(call, &evd_type_project_import_receipt, &receipt);
+}
+
 static void finish(struct evd_call *call, const struct importing *state) {
     static struct evd_text roles[] = {EVD_TEXT_INIT("admin"), EVD_TEXT_INIT("reviewer")};
     const struct evd_review_source *source = call->parts.state;
@@ -136,19 +188,27 @@ static void finish(struct evd_call *call, const struct importing *state) {
     evd_project_insert(call, &(struct evd_project){.name = source->name, .origin = &origin},
                        (struct evd_texts){roles, sizeof roles / sizeof *roles});
     EVD_DELETE_RECORD(call, project_deletion, state->deletion);
-    EVD_DELETE_RECORD(call, project_load, state->load);
-    const struct evd_project_import_receipt receipt = {
-        .command_id = call->command_id,
-        .stamp = call->stamp,
-        .id = call->ids.project,
-        .report = evd_review_source_report(source, false, evd_call_arena(call))};
-    evd_call_receipt(call, &evd_type_project_import_receipt, &receipt);
+    if (origin.kind.value == EVD_ORIGIN_SHEET) {
+        EVD_DELETE_RECORD(call, project_load, state->load);
+        respond(call, evd_review_source_report(source, false, evd_call_arena(call)), evd_uuid_nil());
+        return;
+    }
+    struct evd_project_load *load = EVD_CHANGE(call, project_load, state->load);
+    load->is_finished = true;
+    EVD_REPLACE_RECORD(call, project_load, load);
+    evd_call_continue(call);
 }
 
 static void import_derive(struct evd_call *call) {
     const struct importing *state = call->state;
     if (state->has_read_file) {
         evd_call_continue(call);
+        return;
+    }
+    if (state->project != NULL) {
+        const struct evd_review_source *source = call->parts.state;
+        respond(call, source->report,
+                state->version == NULL ? evd_uuid_nil() : evd_version_write(call, state->version)->base.id);
         return;
     }
     if (state->load != NULL && state->pass == NULL) {

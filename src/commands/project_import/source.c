@@ -9,8 +9,7 @@
 
 #include <assert.h>
 
-/* Not the first two of the call's arenas, which the reader of reports takes. */
-enum { MODEL_ARENA = 2, SCRATCH_ARENA = 3, NAMED_QUESTIONS = 5, QUESTION_BYTES = 300 };
+enum { MODEL_ARENA, SCRATCH_ARENA, NAMED_QUESTIONS = 5, QUESTION_BYTES = 300 };
 #define MODEL_ARENA_BYTES (192 * EVD_MIB)
 
 const struct evd_parameter evd_parameter_imported_name = {

@@ -26,6 +26,8 @@ struct evd_review_source {
     struct evd_outcome refusal; /* of a file that cannot be read; the rest is then unset */
     const struct evd_form_templates *templates;
     const struct evd_imported_project *project;
+    /* A copy in the call's arena, made before a version is saved: that overwrites the templates and the project. */
+    struct evd_project_import_report *report;
 };
 
 /** Sets the call's project and its source, which is not read yet. Malformed for `answers` that are no such list. */
