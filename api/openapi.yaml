@@ -48522,7 +48522,8 @@ components:
         adoptedBy:
           type: string
           format: uuid
-          description: The adoption that brought this from another tool. Its time is that of the adoption.
+          description: The adoption that brought this from another tool, or the command that imported the project. Its time is
+            that of either.
         origin:
           $ref: "#/components/schemas/AdjudicationOrigin"
           description: Of an adjudication. Left out when somebody who did not vote settled a conflict.
@@ -48618,7 +48619,8 @@ components:
         adoptedBy:
           type: string
           format: uuid
-          description: The adoption that brought this from another tool. Its time is that of the adoption.
+          description: The adoption that brought this from another tool, or the command that imported the project. Its time is
+            that of either.
         origin:
           $ref: "#/components/schemas/AdjudicationOrigin"
           description: Of an adjudication. Left out when somebody who did not vote settled a conflict.
@@ -53773,7 +53775,8 @@ components:
         adoptedBy:
           type: string
           format: uuid
-          description: The adoption that brought this from another tool. Its time is that of the adoption.
+          description: The adoption that brought this from another tool, or the command that imported the project. Its time is
+            that of either.
         reviewerId:
           type: string
           format: uuid
@@ -58785,6 +58788,10 @@ components:
         report:
           $ref: "#/components/schemas/ProjectImportReport"
           description: As in the preview, without questions and tables.
+        versionId:
+          type: string
+          format: uuid
+          description: "Of a RevMan file: the version that holds the review as imported. Absent if it is too large to be saved."
     ProjectImportReport:
       type: object
       description: How a file was read, and what its project has.

@@ -135,19 +135,21 @@ START_TEST(an_abandoned_import_is_erased_after_an_hour_and_a_finished_one_stays)
 }
 END_TEST
 
-START_TEST(without_memory_at_any_point_there_is_no_project) {
-    const struct evd_command *const commands[] = {&evd_command_preview_project_import, &evd_command_import_project};
+static enum evd_outcome_code outcome_without_memory(const struct evd_command *command, int64_t allocation) {
+    struct asked *asked = sending(command, 1);
+    asked_call(asked)->attempt_arena.fail_at = allocation;
+    return outcome_of(asked);
+}
+
+START_TEST(without_memory_at_any_point_the_retry_makes_one_project) {
+    enum evd_outcome_code code = EVD_OUT_OF_MEMORY;
     house_open(&house, 0);
-    for (size_t i = 0; i < 2; i++) {
-        enum evd_outcome_code code = EVD_OUT_OF_MEMORY;
-        for (int64_t at = 1; code == EVD_OUT_OF_MEMORY; at += 3) {
-            ck_assert_uint_eq(listed_projects(), 0);
-            struct asked *asked = sending(commands[i], 1);
-            asked_call(asked)->attempt_arena.fail_at = at;
-            code = outcome_of(asked);
-        }
-        ck_assert_int_eq(code, EVD_OK);
-    }
+    for (int64_t at = 1; code == EVD_OUT_OF_MEMORY; at++)
+        code = outcome_without_memory(&evd_command_preview_project_import, at);
+    ck_assert_int_eq(code, EVD_OK);
+    for (int64_t at = 1; listed_projects() == 0; at += 3)
+        ck_assert_int_eq(outcome_without_memory(&evd_command_import_project, at), EVD_OUT_OF_MEMORY);
+    ck_assert_int_eq(import(1), EVD_OK);
     ck_assert_uint_eq(listed_projects(), 1);
     house_close(&house);
 }
@@ -156,4 +158,4 @@ END_TEST
 EVD_TEST_MAIN("commands: importing a project", a_preview_writes_nothing,
               after_a_failure_at_any_step_there_is_no_project_and_the_retry_stores_the_same,
               an_abandoned_import_is_erased_after_an_hour_and_a_finished_one_stays,
-              without_memory_at_any_point_there_is_no_project)
+              without_memory_at_any_point_the_retry_makes_one_project)

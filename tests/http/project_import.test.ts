@@ -98,12 +98,15 @@ test('a RevMan file keeps its totals, exclusions and linked reports, and Checks 
   assert.equal(report.totalsDiffering, 0);
   const { forestSvg } = await get(`/analyses/${report.analyses[0].analysisId}/result`);
   assert.match(forestSvg, />Møller 2019 ¶</);
-  assert.deepEqual((await get('/versions')).items.map(({ name, studyCount }: any) => [name, studyCount]), [['Published review, 2022', 3]]);
+  assert.deepEqual(
+    (await get('/versions')).items.map(({ name, studyCount }: any) => [name, studyCount]),
+    [['Published review, 2022', 3]],
+  );
   const { origin } = await get('');
   assert.deepEqual([origin.kind, origin.fileName, origin.doi], ['revman5', 'zinc.rm5', '10.5555/zinc.pub2']);
   assert.equal((await get(`/studies/${study('Zinc in rhinovirus colds')}/reports`)).items.length, 2);
   assert.match((await admin.get(`${review.path}/exports/excluded-studies.csv`)).text, /Diaz 2015.*Not randomised/);
-  const counts = new Map((await get('/prisma')).counts.map(({ key, n }: any) => [key, n]));
+  const counts = new Map((await get('/prisma')).flow.counts.map(({ key, n }: any) => [key, n]));
   assert.deepEqual(
     ['total_studies', 'total_reports', 'records_screened'].map((key) => counts.get(key)),
     [3, 4, 0],

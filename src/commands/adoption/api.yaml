@@ -51,7 +51,7 @@ queries:
 
 members:
   adoption: The summary of an adoption.
-  adoptedBy: The adoption that brought this from another tool. Its time is that of the adoption.
+  adoptedBy: The adoption that brought this from another tool, or the command that imported the project. Its time is that of either.
   conflictingAnswers: Adopted values that disagree. Complete is refused until a Save or the Complete itself answers or withdraws each path.
 
 enums:
