@@ -179,8 +179,8 @@ START_TEST(what_real_files_say_arrives) {
         const char *name, *holds;
     } files[] = {
         {"references/generic_labels.csv",
-         "authors=['Marx, Karl', 'Lindgren, Astrid'] year=2014 url=http://example_url.com "
-         "volume=9 issue=3 pages=e0815 keywords=['Pippi', 'Nordwind', 'Piraten'] label:label_included=1\n"},
+         "authors=Marx, Karl; Lindgren, Astrid year=2014 url=http://example_url.com "
+         "volume=9 issue=3 pages=e0815 keywords=Pippi; Nordwind; Piraten label:label_included=1\n"},
         {"references/generic_labels.csv",
          "year=2006 url=http://example_url.com volume=6 issue=3 pages=e0815341 keywords=['Pippi Langstrumpf', "
          "'Nordwind', 'Piraten'] label:label_included=0\n"},
