@@ -39,6 +39,7 @@ story('the manuscript leads to its gaps, and downloads with its figures', async 
   await outline.getByRole('link', { name: 'References' }).press('Enter');
   await page.locator('h3:focus', { hasText: 'References' }).waitFor();
   assert.match(page.url(), /\/manuscript$/);
+  assert.equal(await page.evaluate('document.documentElement.scrollWidth'), 1366);
   await audit(page, 'manuscript');
   await page.locator('.manuscript mark a[href*="/protocol"]').first().press('Enter');
   await page.getByRole('heading', { name: 'Protocol', level: 1 }).waitFor();

@@ -65,9 +65,9 @@ function analysisNumbers(analysis: Schemas['AnalysisResult']): number[] {
 const LABELS = [
   /\b(Table|Figure) S?\d+/g,
   /\b[Aa]nalys[ie]s \d+((, | and | to )\d+)*/g,
-  /^\d+\. /g,
+  /^\d+: /g,
   /\[\d+([,–] ?\d+)*\]/g,
-  /\b95%/g,
+  /\b95%|\b5% level/g,
   /PRISMA 2020|RoB 2|version \d+\.\d+\.\d+/g,
   /\d+ \p{Lu}\p{Ll}+ \d{4}/gu,
 ];

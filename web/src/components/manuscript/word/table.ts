@@ -9,7 +9,7 @@ const HAIRLINE = { style: BorderStyle.SINGLE, size: 2, color: 'BBBBBB' };
 const NONE = { style: BorderStyle.NONE, size: 0, color: 'auto' };
 /** A row with a longer cell may be taller than a page, and Word would cut off what does not fit. */
 const LONGEST_UNSPLIT_CELL = 400;
-/** A table of no more rows stays on one page. */
+/** A table of no more rows stays on one page. In any table, the last row stays with the notes. */
 const FEW_ROWS = 8;
 
 export const needsLandscape = (table: Table): boolean =>
@@ -20,7 +20,8 @@ function partOf(table: Table, columns: number[], widths: number[], bookmarks: Bo
     const isHeading = isHead || isSubheading(row, table);
     const cells = cellsIn(row, columns);
     const isShort = cells.every(({ runs }) => runs.map(({ text }) => text).join('').length <= LONGEST_UNSPLIT_CELL);
-    const keepNext = isHeading || (isShort && table.rows.length <= FEW_ROWS && row !== table.rows.at(-1));
+    const isKept = row === table.rows.at(-1) ? table.footnotes.length > 0 : table.rows.length <= FEW_ROWS;
+    const keepNext = isHeading || (isShort && isKept);
     const children = cells.map(
       ({ runs, span }) =>
         new TableCell({
