@@ -5,15 +5,16 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { strFromU8, unzipSync } from 'fflate';
 import { pooled, proposed } from './support/analyses.js';
-import { newKey, type Schemas } from './support/caller.js';
+import { Caller, newKey, type Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { deleteProject, dump, load } from './support/dump.js';
-import { expectFlow } from './support/flow.js';
+import { expectFlow, importCsv } from './support/flow.js';
 import { judgement, seen, summaryOf } from './support/grade.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
 import { merge, operate } from './support/merging.js';
 import { cells } from './support/results.js';
+import { Review } from './support/review.js';
 import { body } from './support/screening.js';
 import { verified } from './support/upgrade.js';
 import { labels, Published, QUOTE, stepsOf } from './support/versions.js';
@@ -234,4 +235,72 @@ test('unknown versions and blank names are refused', async () => {
     await admin.refused('NotFound', 'GET', `${path}/versions/${newKey()}${part}`);
   await admin.refused('Malformed', 'GET', `${path}/versions/${version}/changes?to=${newKey()}`);
   await admin.refused('NotFound', 'GET', `${path}/versions/${version}/analyses/${newKey()}/steps.svg`);
+});
+
+test('evidencectl saves, updates and prints the changes, and the sources say when they were last searched', async () => {
+  const published = await Published.of(daemon, [43, 37, 36], FIXED);
+  const { review, post } = published;
+  const token = `${dataOf(daemon)}/admin.token`;
+  writeFileSync(token, review.admin.token, { mode: 0o600 });
+  const run = (words: string[], status = 0) =>
+    ctl([...words, '--project', review.project, '--server', daemon.api, '--token-file', token], status);
+  const search = (source: string, searchedOn: string) =>
+    post('protocol/searches', { baseVersion: 0, source, details: { searchedOn } });
+  await search('Embase', '2025-01-10');
+  await search('MEDLINE', '2025-01-10');
+  assert.match(run(['update', 'start'], 1), /no version yet/);
+  const version = run(['version', 'save', 'Published']).trim();
+  assert.match(run(['version', 'list']), new RegExp(`${version} .* 3 .*Published`));
+  assert.match(run(['update', 'start']), new RegExp(`Updating version ${version}`));
+  assert.match(run(['update', 'show']), /version\.name +Published/);
+
+  await search('MEDLINE', '2026-02-20');
+  const { items }: Schemas['SearchedSources'] = await published.get('update/sources');
+  assert.deepEqual(
+    items.filter((item) => item.lastSearchedOn).map((item) => [item.source, item.lastSearchedOn, item.searchedForUpdate]),
+    [
+      ['Embase', '2025-01-10', false],
+      ['MEDLINE', '2026-02-20', true],
+    ],
+  );
+  assert.match(run(['update', 'sources']), /MEDLINE +2026-02-20/);
+  await published.exclude(review.studies[0]!);
+  await published.correct(review.studies[1]!, 35);
+  const printed = run(['changes']);
+  assert.match(printed, /^Included studies: 3 \(Published\), 2 \(now\)\./);
+  assert.match(printed, /Author1 2001 +Pain, 8 weeks +Drug +mean +37 +35 +Table 2 differs.* Mean pain at 8 weeks/);
+  assert.match(printed, /Without the studies that left +Mean difference +−3\.50 .* Author0 2000/);
+  assert.match(printed, /The confidence interval no longer includes 0/);
+  assert.match(run(['export', 'dropped']), /Author0 2000,Not randomised/);
+  const file = `${dataOf(daemon)}/published.md`;
+  run(['version', 'export', version, '-o', file]);
+  assert.equal(readFileSync(file, 'utf8'), await published.text(`versions/${version}/manuscript.md`));
+  assert.match(run(['update', 'stop']), /no longer an update/);
+});
+
+test('the studies of an imported review are included without a search, and are the previous ones of the next', async () => {
+  const admin = new Caller(daemon, 'evidenced:create-project');
+  const zinc = { text: readFileSync('tests/fixtures/revman/zinc.rm5'), headers: { 'Content-Type': 'application/octet-stream' } };
+  const { id, report } = await body(admin.ask('POST', '/v1/project-imports?fileName=zinc.rm5', zinc));
+  const review = Review.of(daemon, admin, id);
+  const get = (path: string) => admin.get(`${review.path}/${path}`);
+  const { included, excluded } = report.counts;
+
+  const { flow }: Schemas['FlowView'] = await body(get('prisma'));
+  const count = (key: string) => flow.counts.find((each) => each.key === key)!;
+  assert.deepEqual([flow.complete, flow.warnings], [true, undefined]);
+  assert.deepEqual([count('total_studies').n, count('records_screened').unknown], [included, true]);
+  assert.match((await get('prisma.csv')).text, /^records_screened,.*,NA\r$/m);
+  assert.equal(cells((await get('exports/excluded-studies.csv')).text, 'Study').length, excluded);
+
+  const step = await body(admin.post(`${review.path}/prisma/steps`, { kind: 'screenedOut', count: 100 }));
+  await expectFlow(review, { records_excluded: 100, dbr_excluded: excluded, new_studies: included });
+  await body(admin.post(`${review.path}/prisma/steps`, { kind: 'screenedOut', count: 0, supersedes: step.id }));
+
+  const version = await body(admin.post(`${review.path}/versions`, { name: 'As imported' }));
+  await importCsv(review, 'title\nA new trial of zinc\n');
+  const updated = { previous_studies: included, database_results: 1, dbr_awaiting_screening: 1, new_studies: 0 };
+  for (const query of ['', `?previous=${version.id}`]) await expectFlow(review, updated, query);
+  const changes: Schemas['ReviewChanges'] = await body(get(`versions/${version.id}/changes`));
+  assert.deepEqual(new Set(changes.analyses.map(({ status }) => status)), new Set(['unchanged']));
 });

@@ -1,0 +1,20 @@
+// A version with every proposed analysis, and a review that has changed since.
+import assert from 'node:assert/strict';
+import type { Review } from './review.js';
+
+type Proposals = { proposals: { definition: object }[]; sorting: object };
+type Changes = { analyses: { steps: unknown[] }[] };
+
+/** Returns a function that reads the changes. Fails unless an analysis has a step. */
+export async function publishAndChange({ admin, path }: Review): Promise<() => Promise<Buffer>> {
+  const read = async <T>(part: string) => JSON.parse((await admin.get(`${path}/${part}`)).toString()) as T;
+  const { proposals, sorting } = await read<Proposals>('analysis-proposals');
+  for (const [at, { definition }] of proposals.entries())
+    await admin.post(`${path}/analyses`, { definition, ...(at === 0 && { sorting }) });
+  const { id } = await admin.post(`${path}/versions`, { name: 'Published' });
+  const { items } = await read<{ items: { studyId: string }[] }>('prisma/studies?count=total_studies_ma&limit=1');
+  await admin.post(`${path}/studies/${items[0]!.studyId}/remove`, { reason: 'Retracted' });
+  const { analyses } = await read<Changes>(`versions/${id}/changes`);
+  assert.ok(analyses.some(({ steps }) => steps.length > 0));
+  return () => admin.get(`${path}/versions/${id}/changes`);
+}
