@@ -291,6 +291,19 @@ const struct evd_ctl_verb evd_ctl_verb_export_excluded = {
     .run = excluded,
 };
 
+static enum evd_ctl_exit dropped(struct evd_ctl *ctl) {
+    return stream_table(ctl, EVD_CTL_PATH_DROPPED_CSV, EVD_CTL_PATH_DROPPED_XLSX);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_export_dropped = {
+    .name = "export dropped",
+    .operands = "",
+    .takes = EXPORTING | PROFILES | EVD_CTL_TAKES(PREVIOUS) | EVD_CTL_TAKES(XLSX),
+    .needs = EVD_CTL_TAKES(PROJECT),
+    .summary = "Export the reports that an update no longer includes.",
+    .run = dropped,
+};
+
 static enum evd_ctl_exit characteristics(struct evd_ctl *ctl) {
     return stream_table(ctl, EVD_CTL_PATH_CHARACTERISTICS_CSV, EVD_CTL_PATH_CHARACTERISTICS_XLSX);
 }

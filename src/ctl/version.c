@@ -39,11 +39,8 @@ const struct evd_ctl_verb evd_ctl_verb_version_save = {
 };
 
 static enum evd_ctl_exit list(struct evd_ctl *ctl) {
-    static const struct evd_ctl_column columns[] = {{"ID", "id"},
-                                                    {"SAVED", "savedAt"},
-                                                    {"STUDIES", "studyCount"},
-                                                    {"RECOMPUTED", "recomputed"},
-                                                    {"NAME", "name"}};
+    static const struct evd_ctl_column columns[] = {
+        {"ID", "id"}, {"SAVED", "savedAt"}, {"STUDIES", "studyCount"}, {"RECOMPUTED", "recomputed"}, {"NAME", "name"}};
     return evd_ctl_list(ctl, EVD_CTL_PATH_VERSIONS, NULL, columns, sizeof columns / sizeof *columns);
 }
 
@@ -56,8 +53,9 @@ const struct evd_ctl_verb evd_ctl_verb_version_list = {
 static enum evd_ctl_exit write_version(struct evd_ctl *ctl) {
     const char *file = evd_ctl_value(ctl, EVD_CTL_OPTION_OUTPUT), *extension = file == NULL ? NULL : strrchr(file, '.');
     bool is_markdown = extension != NULL && strcasecmp(extension, ".md") == 0;
-    struct evd_ctl_call call = evd_ctl_call_of(
-        ctl, is_markdown ? EVD_CTL_PATH_VERSION_MANUSCRIPT : EVD_CTL_PATH_VERSION_CONTENT, evd_ctl_operand_id(ctl), NULL);
+    struct evd_ctl_call call =
+        evd_ctl_call_of(ctl, is_markdown ? EVD_CTL_PATH_VERSION_MANUSCRIPT : EVD_CTL_PATH_VERSION_CONTENT,
+                        evd_ctl_operand_id(ctl), NULL);
     struct evd_ctl_output output;
     struct evd_ctl_answer response;
     enum evd_ctl_exit status = evd_ctl_output_open(ctl, file, &output);
@@ -100,7 +98,8 @@ static enum evd_ctl_exit choose_version(struct evd_ctl *ctl, bool prefers_update
     if (id == NULL && prefers_updated) status = read_version_id(ctl, EVD_CTL_PATH_UPDATE, &id);
     if (id == NULL && status == EVD_CTL_DONE) status = read_version_id(ctl, EVD_CTL_PATH_VERSIONS, &id);
     if (status != EVD_CTL_DONE) return status;
-    if (id == NULL) return EVD_CTL_FAIL(ctl, "The review has no version yet. Save one with `evidencectl version save`.");
+    if (id == NULL)
+        return EVD_CTL_FAIL(ctl, "The review has no version yet. Save one with `evidencectl version save`.");
     *ret_id = id;
     return EVD_CTL_DONE;
 }
@@ -129,7 +128,8 @@ const struct evd_ctl_verb evd_ctl_verb_update_start = {
     .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT),
     .needs = EVD_CTL_TAKES(PROJECT),
     .summary = "Start an update, and reopen the completed stages.",
-    .details = "The default is the newest version. The flow, the checks and the exports then take it as the previous one.",
+    .details =
+        "The default is the newest version. The flow, the checks and the exports then take it as the previous one.",
     .run = start_update,
 };
 

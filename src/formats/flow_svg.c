@@ -168,8 +168,11 @@ static void lay_out(struct diagram *diagram) {
     diagram->top[0] = 2 * MARGIN + diagram->heading_height;
     for (enum row row = IDENTIFIED; row < ROWS; row++) {
         int tallest = 0;
-        for (enum column column = PREVIOUS; column < COLUMNS; column++)
+        for (enum column column = row == SCREENED ? MAIN : PREVIOUS; column < COLUMNS; column++)
             if (height_of(diagram, row, column) > tallest) tallest = height_of(diagram, row, column);
+        /* The box of dropped studies may reach down beside the rows of the screening. */
+        int beside = diagram->top[SCREENED] + height_of(diagram, SCREENED, PREVIOUS) - diagram->top[row];
+        if (row == ASSESSED && beside > tallest) tallest = beside;
         diagram->top[row + 1] = diagram->top[row] + (tallest == 0 ? 0 : tallest + diagram->gap);
     }
 }

@@ -45,11 +45,9 @@ const struct evd_version_file *evd_version_file_find(const struct evd_flow_repor
     return NULL;
 }
 
-static evd_uuid chunk_id(const struct evd_call *call, const struct evd_flow_report *version, struct evd_text name,
-                         size_t offset_bytes) {
-    const struct evd_text parts[] = {evd_uuid_part(&version->base.id), name};
-    return evd_made_id("versionChunk", call->ids.project, evd_uuid_derive("versionFile", parts, 2),
-                       offset_bytes / EVD_MIB);
+evd_uuid evd_version_chunk_id(evd_uuid project, evd_uuid version, struct evd_text file, size_t offset_bytes) {
+    const struct evd_text parts[] = {evd_uuid_part(&version), file};
+    return evd_made_id("versionChunk", project, evd_uuid_derive("versionFile", parts, 2), offset_bytes / EVD_MIB);
 }
 
 static struct evd_text chunk_at(struct evd_text whole, size_t offset_bytes) {
@@ -65,7 +63,8 @@ void evd_version_file_write(struct evd_call *call, struct evd_flow_report *versi
                                           .digest =
                                               evd_sha256_text(evd_sha256_of(content.bytes, content.size_bytes), arena)};
     for (size_t at = 0; at < content.size_bytes; at += EVD_MIB) {
-        struct evd_version_chunk chunk = {.base.id = chunk_id(call, version, file.name, at),
+        struct evd_version_chunk chunk = {.base.id =
+                                              evd_version_chunk_id(call->ids.project, version->base.id, file.name, at),
                                           .content = chunk_at(content, at)};
         EVD_INSERT_RECORD(call, version_chunk, &chunk);
     }
@@ -84,7 +83,8 @@ bool evd_version_file_read(struct evd_call *call, const struct evd_flow_report *
     for (size_t at = 0; at < size_bytes && is_whole; at += EVD_MIB) {
         const struct evd_version_chunk *chunk;
         struct evd_reader_scope scope = evd_reader_scope_begin(call);
-        EVD_WANT(call, VERSION_CHUNK, chunk_id(call, version, file->name, at), &chunk);
+        EVD_WANT(call, VERSION_CHUNK, evd_version_chunk_id(call->ids.project, version->base.id, file->name, at),
+                 &chunk);
         evd_reader_fetch(call);
         is_whole =
             chunk != NULL && chunk->content.size_bytes == (size_bytes - at < EVD_MIB ? size_bytes - at : EVD_MIB);

@@ -1,10 +1,11 @@
-/* The PRISMA flow's memory, and damage to a frozen report. */
+/* The PRISMA flow's memory, and damage to a frozen report or a version. */
 #include "../support/behind.h"
 #include "../support/imports.h"
 #include "../support/review.h"
 
 #include "evidenced/domain/results/flow.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/version.h"
 
 static struct house house;
 
@@ -51,5 +52,38 @@ START_TEST(verify_finds_a_changed_count_and_a_changed_or_lost_study_list) {
 }
 END_TEST
 
+START_TEST(a_version_whose_file_is_damaged_is_not_served_and_verify_finds_it) {
+    struct evd_arena arena;
+    evd_arena_init(&arena, EVD_MIB);
+    house_open(&house, 0);
+    house_furnish(&house, 1, 2);
+    struct evd_ids ids = {.project = house.project};
+    for (unsigned damage = 0; damage <= 2; damage++) {
+        struct reply reply =
+            ask_ok(&house, &evd_command_save_version, ids, house.admin, command_id(5100 + damage), "{\"name\":\"V\"}");
+        ids.version = imports_id(&reply, "id");
+        struct evd_version_chunk *chunk =
+            BEHIND_READ(&house, version_chunk,
+                        evd_version_chunk_id(house.project, ids.version, EVD_TEXT(EVD_VERSION_CONTENT), 0), &arena);
+        char *changed = evd_arena_copy(&arena, chunk->content.bytes, chunk->content.size_bytes);
+        changed[0] = '[';
+        chunk->content.bytes = changed;
+        if (damage == 1) BEHIND_REPLACE(&house, version_chunk, chunk);
+        if (damage == 2) behind_lose(&house, EVD_IN_VERSION_CHUNK, chunk->base.id);
+        struct streamed content =
+            ask_streamed(&house, &evd_command_export_version_content, ids, house.admin, EVD_LIMIT_PAGE);
+        ck_assert_int_eq(content.code, damage > 0 ? EVD_STORE_IS_CORRUPT : EVD_OK);
+        struct streamed findings = ask_streamed(&house, &evd_command_verify_project, ids, house.admin, EVD_LIMIT_PAGE);
+        ck_assert_int_eq(strstr(findings.bytes, text_of(&reply, "id")) != NULL, damage > 0);
+        streamed_done(&findings);
+        streamed_done(&content);
+        reply_done(&reply);
+    }
+    house_close(&house);
+    evd_arena_done(&arena);
+}
+END_TEST
+
 EVD_TEST_MAIN("commands: reports", a_flow_holds_one_page_of_records_at_a_time,
-              verify_finds_a_changed_count_and_a_changed_or_lost_study_list)
+              verify_finds_a_changed_count_and_a_changed_or_lost_study_list,
+              a_version_whose_file_is_damaged_is_not_served_and_verify_finds_it)

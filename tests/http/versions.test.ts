@@ -225,6 +225,19 @@ test('a frozen report is a version whose results are recomputed, and says so', a
   ]);
 });
 
+test('a version of several chunks comes back whole', async () => {
+  const { review, reviewer, abstracts, fullTexts, get, save, text } = await Published.of(daemon, [36]);
+  await review.addStudies(Array.from({ length: 60 }, (_, n) => ({ title: `${n} ${'long '.repeat(3900)}` })));
+  for (const study of review.studies.slice(1))
+    for (const screening of [abstracts, fullTexts]) await body(screening.decide(reviewer, study, 'include'));
+  const id = await save('Long');
+  const { bytes, digest }: Schemas['ReviewVersion'] = await get(`versions/${id}`);
+  assert.ok(bytes! > 2 ** 20);
+  assert.equal(sha256(await text(`versions/${id}/content`)), digest);
+  assert.equal((await get(`versions/${id}/changes`)).studiesBefore, 61);
+  await verified(review);
+});
+
 test('unknown versions and blank names are refused', async () => {
   const { review, save } = await Published.of(daemon, [36]);
   const { admin, path } = review;

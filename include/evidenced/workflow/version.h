@@ -26,6 +26,9 @@ struct evd_outcome evd_version_not_found(void);
 /** NULL if the version has no such file. */
 const struct evd_version_file *evd_version_file_find(const struct evd_flow_report *version, const char *name);
 
+/** The key of the chunk that holds this byte of a file. */
+evd_uuid evd_version_chunk_id(evd_uuid project, evd_uuid version, struct evd_text file, size_t offset_bytes);
+
 /** Insert the chunks of a file, and add it to the version, whose id is set and which is inserted afterwards. */
 void evd_version_file_write(struct evd_call *call, struct evd_flow_report *version, const char *name,
                             struct evd_text content);

@@ -9,6 +9,7 @@ import { parseRecords } from '../../http/support/csv.js';
 import { Daemon } from '../../http/support/daemon.js';
 import { dataOf } from '../../http/support/integrity.js';
 import { timeAnalysis } from './analysis.js';
+import { publishAndChange } from './changes.js';
 import { timeProjectImport } from './project_import.js';
 import { addRecords, answersOf, dump, generate, load, screen, sessionPath, USUAL, type Review } from './review.js';
 
@@ -95,13 +96,13 @@ const reads = {
 type Read = keyof typeof reads;
 
 /** The mean, because the first round may pay for a flush that the others profit from. */
-async function costOf(review: Review, read: Read): Promise<Cost> {
+async function costOf(review: Review, read: Work): Promise<Cost> {
   const { daemon } = review.admin;
   writeFileSync(`/proc/${daemon.pid}/clear_refs`, '5'); // resets VmHWM
   const samples = await uncached(review, () =>
     increase(
       () => cpuMs(daemon),
-      () => reads[read](review),
+      read,
     ),
   );
   const peakKib = Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${daemon.pid}/status`, 'utf8'))![1]);
@@ -112,7 +113,7 @@ async function costsAt(size: number, wanted: Read[]): Promise<Map<Read, Cost>> {
   const daemon = await Daemon.start();
   const review = await generate(daemon, size);
   const costs = new Map<Read, Cost>();
-  for (const read of wanted) costs.set(read, await costOf(review, read));
+  for (const read of wanted) costs.set(read, await costOf(review, () => reads[read](review)));
   const effects = parseRecords((await reads.effects(review)).toString());
   assert.equal(effects.length, Math.ceil(USUAL.included * size) * USUAL.effects);
   await daemon.done();
@@ -132,6 +133,23 @@ async function measureScale(): Promise<void> {
     report(`${read}-scale`, large.cpuMs, 'CPU ms', 12, usual.get(read)!.cpuMs);
     report(`${read}-scale-memory`, large.peakMib, 'MiB', 400);
   }
+}
+
+async function changesAt(size: number): Promise<{ changes: Cost; paper: Cost }> {
+  const daemon = await Daemon.start();
+  const review = await generate(daemon, size);
+  const changes = await costOf(review, await publishAndChange(review));
+  const paper = await costOf(review, () => reads.paper(review));
+  await daemon.done();
+  return { changes, paper };
+}
+
+async function measureChanges(): Promise<void> {
+  const usual = await changesAt(scale);
+  report('changes', usual.changes.cpuMs, 'CPU ms', 2, usual.paper.cpuMs);
+  const { changes: large } = await changesAt(10 * scale);
+  report('changes-scale', large.cpuMs, 'CPU ms', 12, usual.changes.cpuMs);
+  report('changes-scale-memory', large.peakMib, 'MiB', 400);
 }
 
 async function measureAnalysis(): Promise<void> {
@@ -162,6 +180,7 @@ async function measureProjectImport(): Promise<void> {
 async function measureEmbedded(): Promise<void> {
   if (wants('project-import')) await measureProjectImport();
   await measureScale();
+  if (wants('changes-scale-memory')) await measureChanges();
   if (wants('analysis')) await measureAnalysis();
 }
 
