@@ -7,12 +7,14 @@
 #include "evidenced/domain/manuscript/declarations.h"
 #include "evidenced/domain/manuscript/methods.h"
 #include "evidenced/domain/manuscript/prose.h"
+#include "evidenced/domain/manuscript/retractions.h"
 #include "evidenced/domain/versions/changes.h"
 #include "evidenced/formats/manuscript_sections.h"
 #include "export/analyses.h"
 #include "export/analysis_report.h"
 #include "export/grade.h"
 #include "export/report_parts.h"
+#include "export/retractions.h"
 #include "export/versions.h"
 
 #include <assert.h>
@@ -25,6 +27,7 @@ struct evd_manuscript_reading {
     struct evd_described_form *forms; /* parallel to the report's */
     struct evd_cited_studies included;
     struct evd_exclusions exclusions;
+    struct evd_retraction_facts retractions;
     struct evd_written_analyses analyses;
     struct evd_outcome outcome; /* the first failure */
 };
@@ -84,6 +87,7 @@ static struct evd_cited_studies read_references(struct evd_manuscript_reading *r
             const struct evd_manuscript_reference reference =
                 evd_reference_of_study(&batch.studies[i], list->studies.items[done].label, arena);
             evd_builder_add_source(reading->builder, reference);
+            if (!list->is_of_exclusions) evd_retraction_facts_add(&reading->retractions, &batch.studies[i], arena);
             cited.untitled += batch.studies[i].title.size_bytes == 0;
             size_bytes += reference.text.size_bytes;
         }
@@ -115,6 +119,7 @@ static void read_other_references(struct evd_manuscript_reading *reading) {
 static void read_lists(struct evd_manuscript_reading *reading) {
     const struct evd_report_list *excluded = &reading->report->excluded;
     struct evd_exclusions *exclusions = &reading->exclusions;
+    reading->retractions.check = evd_retraction_check_read(reading->call, reading->report->request.stamp);
     reading->included = read_references(reading, &reading->report->included);
     read_other_references(reading);
     exclusions->studies = read_references(reading, excluded);
@@ -189,6 +194,7 @@ static void write_methods(const struct evd_manuscript_reading *reading) {
     evd_methods_write_question(methods, builder);
     evd_methods_write_sources(methods, builder);
     evd_methods_write_selection(methods, builder);
+    evd_retractions_write_methods(&reading->retractions, builder);
     evd_methods_write_collection(methods, builder);
     evd_methods_write_bias(methods, builder);
     evd_analyses_write_methods(reading->analyses, builder);
@@ -205,6 +211,7 @@ static void write_results(const struct evd_manuscript_reading *reading) {
     struct evd_arena *scratch = evd_call_arena(reading->call);
     evd_prose_section(builder, 1, "results", "Results");
     evd_flow_write_section(&report->methods, builder, scratch);
+    evd_retractions_write_results(&reading->retractions, builder);
     evd_studies_write_characteristics(&reading->included, reading->forms, report->form_count, builder);
     evd_bias_write_section(reading->forms, report->form_count, builder, scratch);
     evd_analyses_write_results(reading->analyses, builder);

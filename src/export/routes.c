@@ -3,6 +3,7 @@
 #include "export/export.h"
 #include "export/manuscript.h"
 #include "export/results.h"
+#include "export/retractions.h"
 #include "export/versions.h"
 
 #define EXPORT(id, name, path, source, ...)                                                                            \
@@ -109,6 +110,8 @@ EXPORT(analysis_methods, "ExportAnalysisMethods", ANALYSIS("methods.txt"), analy
        .query = EVD_QUERY(&evd_parameter_bom, &evd_parameter_as_of));
 EXPORT(analysis_metafor, "ExportAnalysisMetafor", ANALYSIS("metafor.R"), analysis_metafor, .content_type = PLAIN_TEXT,
        .query = EVD_QUERY(&evd_parameter_as_of));
+
+EXPORT(retractions, "GetRetractions", "retractions", retractions, .answer = &evd_type_project_retractions);
 
 #define VERSION(file) "versions/{version}/" file
 #define CHANGES       &evd_parameter_to, EVD_FLOW_PARAMETERS

@@ -359,6 +359,7 @@ static void analyse(void) {
     view(&evd_command_export_bias_table_xlsx, ids, house.admin);
     view(&evd_command_get_overview, ids, house.admin);
     view(&evd_command_export_checks, ids, house.admin);
+    view(&evd_command_export_retractions, ids, house.admin);
     view(&evd_command_export_paper, ids, house.admin);
     view(&evd_command_export_manuscript, ids, house.admin);
     view(&evd_command_export_manuscript_markdown, ids, house.admin);

@@ -108,7 +108,7 @@ const rights: [Role[], string[]][] = [
   [['admin'], ['setProtocol', 'describeSearch', 'explainAmendment']],
   [['admin'], ['setHighlights']],
   [['admin'], ['acceptFinding', 'reopenFinding']],
-  [['admin', 'reconciler'], ['getChecks', 'exportCodebookXlsx', 'exportEffectsXlsx', 'exportLeftOutXlsx', 'exportBiasTableXlsx']],
+  [['admin', 'reconciler'], ['getChecks', 'getRetractions', 'exportCodebookXlsx', 'exportEffectsXlsx', 'exportLeftOutXlsx', 'exportBiasTableXlsx']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getFormChanges', 'requestChange', 'listChangeRequests', 'getChangeRequest', 'rejectChange']],
   [['admin'], [
     'editForm', 'previewForm', 'previewProfile', 'reviseFormPolicy', 'reviseProfilePolicy', 'renameProject', 'renameForm', 'renameStage', 'listFences', 'releaseFence',

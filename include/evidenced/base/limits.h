@@ -82,6 +82,7 @@
 #define EVD_LIMIT_STUDY_LABELS          50
 #define EVD_LIMIT_RETRACTION_BODY_BYTES (256 * EVD_MIB)
 #define EVD_LIMIT_RETRACTION_ROWS       300000
+#define EVD_LIMIT_RETRACTED_STUDIES     2000 /* of one project, with votes or answers */
 #define EVD_LIMIT_SHARD_NOTICES         1000 /* a full list has about 40 in each */
 
 #define EVD_LIMIT_IMPORT_BODY_BYTES (512 * EVD_MIB)

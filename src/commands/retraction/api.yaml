@@ -16,8 +16,26 @@ operations:
       Record ID,RetractionDate,OriginalPaperDOI,OriginalPaperPubMedID,RetractionNature
       1,2/26/2026 0:00,10.5555/trial.7,0,Retraction
     response: {list: {notices: 68214, newestNotice: "2026-02-26", loadedAt: "2026-03-01T03:00:00.000Z"}, added: 212, changed: 3, unidentified: 5120, unreadable: 0}
+  GetRetractions:
+    tag: Checks
+    summary: List the retracted studies that the review holds or held, with each result without them
+    description: |
+      Also those with an expression of concern, whatever marked them. It looks at the review as it is now and at its 50 newest versions.
+    response: {list: {notices: 68214, newestNotice: "2026-02-26", loadedAt: "2026-03-01T03:00:00.000Z"}, studies: []}
 
 types:
+  project_retractions:
+    description: What retractions mean for a project.
+    members:
+      list: The list that all of the project's studies were last compared with. Null if there was none.
+      studies: In the order in which they were added.
+  retracted_study:
+    description: A marked study that the review or one of its versions includes.
+    members:
+      studyId: The study, or the report of a study.
+      retracted: False if it only has an expression of concern.
+      mark: Its `retraction` or `concern`. Empty if its title or keywords mark it.
+      impacts: The review as it is now, if that includes it, and then each version that does, newest first.
   retraction_list_view:
     description: The server's copy of the Retraction Watch database.
     members:

@@ -92,7 +92,10 @@ static void mark_read(struct evd_call *call) {
     if (project == NULL) state->list = NULL;
     if (!has_list(state)) return;
     state->cursor = (struct evd_retraction_cursor){.base.id = call->ids.project, .generation = state->list->generation};
-    if (state->stored != NULL) state->cursor.base = state->stored->base;
+    if (state->stored != NULL) {
+        state->cursor.base = state->stored->base;
+        state->cursor.checked = state->stored->checked;
+    }
     if (state->stored != NULL && evd_uuid_equal(state->stored->generation, state->list->generation))
         state->cursor = *state->stored;
     size_t batch = evd_call_batch_size(call, BATCH);
@@ -141,8 +144,11 @@ static void advance(struct evd_call *call, struct marking *state) {
         cursor->after_study = state->page.records[passed]->id;
     }
     bool reaches_end = !state->is_page_full && !cursor->has_reached_end;
-    if (reaches_end) record_check(call, state->list);
-    cursor->has_reached_end |= reaches_end;
+    if (reaches_end) {
+        record_check(call, state->list);
+        cursor->has_reached_end = true;
+        cursor->checked = call->stamp;
+    }
     if (passed > 0 || reaches_end) EVD_PUT_RECORD(call, retraction_cursor, cursor);
     if (!state->is_page_full) return;
     evd_stamp now = evd_as_of_time(call->now_ms);

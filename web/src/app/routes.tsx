@@ -13,6 +13,7 @@ import { SourcesPage } from '../pages/analyses/sources/sources-page';
 import { FindingsPage } from '../pages/findings/findings-page';
 import { ProtocolPage } from '../pages/protocol/protocol-page';
 import { ChecksPage } from '../pages/checks/checks-page';
+import { RetractionsPage } from '../pages/checks/retractions-page';
 import { PrismaPage } from '../pages/prisma/reports';
 import { StagesPage } from '../pages/stages/stages';
 import { TeamPage } from '../pages/team/team';
@@ -105,7 +106,8 @@ export const MENU: { group?: string; roles?: Schemas['Role'][]; routes: PageRout
     group: 'Results',
     roles: UNBLINDED,
     routes: [
-      { path: 'checks', page: ChecksPage, label: 'Checks' },
+      { path: 'checks', page: ChecksPage, label: 'Checks', tab: 'To settle' },
+      { path: 'retractions', page: RetractionsPage, parent: 'checks', tab: 'Retractions' },
       { path: 'analyses', page: AnalysesPage, label: 'Analyses' },
       { path: 'analyses/proposals', page: ProposalsPage, parent: 'analyses' },
       { path: 'analyses/new', page: AnalysisEditorPage, parent: 'analyses' },

@@ -1,0 +1,24 @@
+/* What a manuscript says about retractions. Pure. */
+#ifndef EVIDENCED_DOMAIN_MANUSCRIPT_RETRACTIONS_H
+#define EVIDENCED_DOMAIN_MANUSCRIPT_RETRACTIONS_H
+
+#include "evidenced/domain/manuscript/builder.h"
+#include "evidenced/records/dictionary.h"
+
+/* Of the included reports. Zero, but for the check, before the first is added. */
+struct evd_retraction_facts {
+    const struct evd_retraction_check *check; /* NULL: the project was compared with no list */
+    int64_t reports, unidentified;
+    struct evd_uuids retracted, doubted;
+};
+
+void evd_retraction_facts_add(struct evd_retraction_facts *facts, const struct evd_study *report,
+                              struct evd_arena *arena);
+
+/** For the methods: a paragraph on the comparison with the list, if there was one. */
+void evd_retractions_write_methods(const struct evd_retraction_facts *facts, struct evd_builder *builder);
+
+/** For the results: a paragraph that cites the marked reports, whatever marked them. */
+void evd_retractions_write_results(const struct evd_retraction_facts *facts, struct evd_builder *builder);
+
+#endif

@@ -1,0 +1,55 @@
+#include "evidenced/domain/manuscript/retractions.h"
+
+#include "evidenced/domain/manuscript/prose.h"
+#include "evidenced/domain/references/retraction.h"
+#include "evidenced/records/list.h"
+
+void evd_retraction_facts_add(struct evd_retraction_facts *facts, const struct evd_study *report,
+                              struct evd_arena *arena) {
+    facts->reports++;
+    facts->unidentified += report->doi.size_bytes == 0 && report->pmid.size_bytes == 0;
+    if (evd_study_is_retracted(report))
+        EVD_LIST_PUT(arena, facts->retracted, NULL, &report->base.id);
+    else if (report->concern.size_bytes > 0)
+        EVD_LIST_PUT(arena, facts->doubted, NULL, &report->base.id);
+}
+
+static bool was_compared(const struct evd_retraction_facts *facts) {
+    return facts->check != NULL && facts->reports > facts->unidentified;
+}
+
+void evd_retractions_write_methods(const struct evd_retraction_facts *facts, struct evd_builder *builder) {
+    if (!was_compared(facts)) return;
+    struct evd_arena *arena = evd_builder_arena(builder);
+    const struct evd_retraction_check *check = facts->check;
+    evd_builder_paragraph(builder);
+    evd_builder_print(builder,
+                      "We looked up the included reports by DOI or PubMed identifier in a copy of the Retraction Watch "
+                      "database (%s, loaded on " EVD_TEXT_FMT,
+                      evd_prose_count(builder, check->rows, "notice", "notices"),
+                      EVD_TEXT_ARG(evd_prose_day(check->loaded_at, arena)));
+    if (check->newest_date.size_bytes > 0)
+        evd_builder_print(builder, "; the newest was dated " EVD_TEXT_FMT,
+                          EVD_TEXT_ARG(evd_prose_date(check->newest_date, arena)));
+    evd_builder_print(builder, "). ");
+    if (facts->unidentified > 0)
+        evd_builder_print(builder, "This was not possible for %s without either identifier. ",
+                          evd_prose_count(builder, facts->unidentified, "report", "reports"));
+}
+
+static void cite_marked(struct evd_builder *builder, struct evd_uuids reports, const char *what) {
+    if (reports.count == 0) return;
+    evd_builder_print(builder, "%s %s", what,
+                      evd_prose_count(builder, (int64_t)reports.count, "included report", "included reports"));
+    for (size_t i = 0; i < reports.count; i++)
+        evd_builder_cite_study(builder, reports.items[i]);
+    evd_builder_print(builder, ". ");
+}
+
+void evd_retractions_write_results(const struct evd_retraction_facts *facts, struct evd_builder *builder) {
+    evd_builder_paragraph(builder);
+    if (was_compared(facts) && facts->retracted.count == 0)
+        evd_builder_print(builder, "We found no retraction of an included report. ");
+    cite_marked(builder, facts->retracted, "We know of a retraction of");
+    cite_marked(builder, facts->doubted, "We know of an expression of concern about");
+}
