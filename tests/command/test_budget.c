@@ -243,8 +243,8 @@ static void pin_studies(void) {
                                  i == 0 ? &house.study : &house.other_study));
     }
     ids.study = house.study;
-    pin_view(&evd_command_get_study, ids, person(1), "get membership 1\nget study 1\n");
-    pin_view(&evd_command_list_studies, ids, person(1), "get membership 1\nscan study 2\n");
+    pin_view(&evd_command_get_study, ids, person(1), "get membership 1\nget study 1\nget updateHistory 1\n");
+    pin_view(&evd_command_list_studies, ids, person(1), "get membership 1\nget updateHistory 1\nscan study 2\n");
     reply_done(&added);
 }
 
