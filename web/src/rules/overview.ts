@@ -187,7 +187,7 @@ export function importedStep(origin: Schemas['ProjectOrigin'], mayImport: boolea
     title: 'Imported review',
     progress: [
       `${studies(included)} included`,
-      ...others.map(([status, n]) => `${n.toLocaleString('en')} ${status}`),
+      ...others.map(([status, n]) => `${n.toLocaleString('en')}\u00a0${status}`),
     ].join(', '),
     text: `From ${fileName || 'a file'}, ${dateTime(importedAt)}. Nothing was screened here.`,
     isDone: true,

@@ -19,13 +19,17 @@ function Steps({ steps, ownForms, facts: { statements, origin, tables } }: Props
   const { archived, link, hasRole } = useProject();
   const unused = steps.find(({ kind, total }) => kind === 'analyses' && total === 0);
   const poolsNothing = useHasEffects(Boolean(unused)) === false && Boolean(unused);
-  const shown = steps.filter((step) => !(origin && step.asImported) && !(poolsNothing && step === unused));
+  const imported = steps.some(({ asImported }) => asImported) ? origin : undefined;
+  // An imported review's answers came with its file, so nobody extracted or compared them here.
+  const cameWithFile = ({ asImported, stageId, state }: Step) =>
+    imported && (asImported || (stageId && state === 'done'));
+  const shown = steps.filter((step) => !cameWithFile(step) && !(poolsNothing && step === unused));
   const mayExport = hasRole('admin', 'reconciler');
   const mayEdit = hasRole('admin') && !archived;
   const isFinished = ownForms.length === 0 && steps.some(({ kind, state }) => kind === 'checks' && state === 'done');
   const rows = [
     ...(mayEdit || statements.question ? [protocolStep(statements, mayEdit)] : []),
-    ...(origin && steps.some(({ asImported }) => asImported) ? [importedStep(origin, mayEdit)] : []),
+    ...(imported ? [importedStep(imported, mayEdit)] : []),
     ...shown,
     ...(mayExport && (!poolsNothing || tables.length > 0) ? [findingsStep(tables, isFinished)] : []),
     ...(mayExport ? [MANUSCRIPT_STEP] : []),

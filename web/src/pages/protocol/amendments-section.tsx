@@ -7,8 +7,8 @@ import { REASON_FIELDS, type TextField, type Values } from '../../rules/protocol
 import { Section } from './section';
 
 const CHANGE_FIELDS: TextField[] = [
-  { kind: 'text', name: 'before', label: 'Before' },
-  { kind: 'text', name: 'after', label: 'After' },
+  { kind: 'text', name: 'before', label: 'Removed' },
+  { kind: 'text', name: 'after', label: 'Added' },
 ];
 
 export function AmendmentsSection({ protocol }: { protocol: Schemas['Protocol'] }) {

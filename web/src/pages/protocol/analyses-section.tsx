@@ -38,8 +38,8 @@ export function AnalysesSection({ plan: { items, sorting } }: { plan: Schemas['A
       )}
       {!archived && (
         <div class="row">
-          <a class="button" href={link('analyses', 'new')}>
-            Plan an analysis
+          <a class="button" href={link('analyses')}>
+            Open the analyses
           </a>
         </div>
       )}
