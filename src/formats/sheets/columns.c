@@ -141,7 +141,7 @@ static void find_bias(const struct evd_sheet_reader *reader, struct evd_result_s
     for (size_t i = 0; i < sheet->column_count; i++) {
         const struct evd_sheet_column *column = &sheet->columns[i];
         judges[i] =
-            column->shape == EVD_SHAPE_TEXT && 2 * count_cells(reader, sheet, column, is_judgement) > column->filled;
+            column->shape == EVD_SHAPE_TEXT && 2 * count_cells(reader, sheet, column, is_judgement) >= column->filled;
         count += judges[i];
         values += evd_holds_value(column->role);
         named += judges[i] && column->heading.is_about_bias;

@@ -1,5 +1,6 @@
 #include "formats/sheets/heading.h"
 
+#include "evidenced/base/ascii.h"
 #include "evidenced/base/buffer.h"
 #include "formats/scan.h"
 
@@ -182,18 +183,24 @@ static struct words split(struct evd_text text) {
     return words;
 }
 
+/* Many times faster than is_listed, which matters because each cell near the top of a sheet may be a heading. */
+static bool has_word(const char *list, const char *word) {
+    const size_t size = strlen(word);
+    for (const char *at = list; (at = strstr(at, word)) != NULL; at++)
+        if ((at == list || at[-1] == '|') && (at[size] == '|' || at[size] == '\0')) return true;
+    return false;
+}
+
 static const struct term *find_term(const struct words *words, size_t from, size_t count) {
-    char joined[JOINED_BYTES];
+    char joined[JOINED_BYTES + 1] = "";
     size_t size = 0;
     for (size_t i = from; i < from + count; i++) {
-        if (size + words->items[i].size_bytes > sizeof joined) return NULL;
-        memcpy(joined + size, words->items[i].bytes, words->items[i].size_bytes);
-        size += words->items[i].size_bytes;
+        if (size + words->items[i].size_bytes > JOINED_BYTES) return NULL;
+        for (size_t at = 0; at < words->items[i].size_bytes; at++)
+            joined[size++] = evd_ascii_lower(words->items[i].bytes[at]);
     }
     for (size_t i = 0; i < sizeof terms / sizeof *terms; i++)
-        if ((count == words->count || !(terms[i].flags & ALONE)) &&
-            is_listed((struct evd_text){joined, size}, terms[i].words))
-            return &terms[i];
+        if ((count == words->count || !(terms[i].flags & ALONE)) && has_word(terms[i].words, joined)) return &terms[i];
     return NULL;
 }
 

@@ -23,6 +23,7 @@ struct evd_text evd_sheet_judgement(struct evd_text text) {
     static const char *const others[EVD_JUDGEMENTS] = {[EVD_JUDGEMENT_SOME_CONCERNS] = "some concern|some",
                                                        [EVD_JUDGEMENT_UNCLEAR] = "uncertain",
                                                        [EVD_JUDGEMENT_NO_INFORMATION] = "NI|no info"};
+    if (ends(text, ".")) text.size_bytes--;
     enum evd_judgement judgement = evd_judgement_of(&(struct evd_question_option){.label = text});
     for (int other = 0; other < EVD_JUDGEMENTS; other++)
         if (others[other] != NULL && is_listed(text, others[other])) judgement = (enum evd_judgement)other;

@@ -182,8 +182,8 @@ START_TEST(what_real_files_say_arrives) {
          "authors=Marx, Karl; Lindgren, Astrid year=2014 url=http://example_url.com "
          "volume=9 issue=3 pages=e0815 keywords=Pippi; Nordwind; Piraten label:label_included=1\n"},
         {"references/generic_labels.csv",
-         "year=2006 url=http://example_url.com volume=6 issue=3 pages=e0815341 keywords=['Pippi Langstrumpf', "
-         "'Nordwind', 'Piraten'] label:label_included=0\n"},
+         "year=2006 url=http://example_url.com volume=6 issue=3 pages=e0815341 keywords=Pippi Langstrumpf; "
+         "Nordwind; Piraten label:label_included=0\n"},
         {"references/ovid_zotero.ris", "authors=Trindade, Ines A; Irons, Chris; Ferreira, Claudia; Portela, Francisco; "
                                        "Pinto-Gouveia, Jose year=2019 journal=Clinical Psychology & Psychotherapy "
                                        "doi=10.1002/cpp.2398 "},

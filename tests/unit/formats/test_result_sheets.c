@@ -117,7 +117,7 @@ START_TEST(single_groups_and_risk_of_bias_are_read) {
         {"Study,Events,Person-years\nLund 2020,4,120.5", "", "Lund 2020: Outcome incidence 4 120.5;\n"},
         {"study,ri,ni\n1,-0.3,40", "", "Study 1: Outcome correlation n=40 -0.3;\n"},
         {"Study,TP,FP,FN,TN\nLund 2020,1,2,3,4", "", "Lund 2020: Outcome diagnostic 1 2 3 4;\n"},
-        {"Study,D1,Support,D2,Overall\nLund 2020,Low risk,Sealed,some concerns,HIGH\nEk 2018,High,,Low,High", "",
+        {"Study,D1,Support,D2,Overall\nLund 2020,Low risk,Sealed,some concerns,HIGH\nEk 2018,High,,Low.,High", "",
          "Lund 2020: D1:Low because Sealed D2:Some concerns Overall:High\nEk 2018: D1:High D2:Low Overall:High\n"},
         {"Study,Cases,N,Dose,Risk of bias\nLund 2020,1,18,High,Low", "",
          "Lund 2020: Outcome proportion n=18 1; Dose=High Risk of bias=Low\n"},
