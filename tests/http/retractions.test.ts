@@ -6,14 +6,14 @@ import { until } from './locks/cluster.js';
 import { asOperator, type Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { testData } from './support/data.js';
-import { Extraction } from './support/extraction.js';
-import { approve } from './support/gold.js';
 import { ctl, dataOf } from './support/integrity.js';
+import { manuscriptOf, textOf } from './support/manuscript.js';
 import { merge, read } from './support/merging.js';
 import { loadRetractions, retractionFile, type Listed } from './support/retractions.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
 import { onMongoDB, verified } from './support/upgrade.js';
+import { Published } from './support/versions.js';
 
 const RETRACTED = 'Retraction Watch: retracted on 2023-07-12';
 
@@ -128,16 +128,22 @@ test('a cut, older or foreign file is refused, and only the operator may load on
   for (const at of [0, 1, 2]) await marked(review, at, RETRACTED);
 });
 
-test('the lead of an archived review is told once, whichever daemon loads the list', async (context) => {
+test('the lead of an archived review is told once, with each result without the trial', async (context) => {
   const daemon = await start(context),
-    made = await Extraction.done(daemon, 2),
-    { review } = made;
+    published = await Published.of(daemon, [30, 38, 36], { model: 'inverseVariance' }),
+    { review } = published;
   const other = onMongoDB ? await daemon.beside() : daemon;
   context.after(() => other === daemon || other.done());
-  await approve(review);
-  await correct(review, 0, { set: { doi: '10.5555/a', pmid: '7' } });
+  await published.save('Published');
+  await published.add(40);
+  await published.exclude(review.studies[1]!);
+  assert.deepEqual(await published.get('retractions'), { list: null, studies: [] });
+  const earlier = await manuscriptOf(review);
+  assert.doesNotMatch(textOf(earlier), /retract/i);
+
   ctl(['project', 'archive', '--project', review.project, '--control', daemon.control]);
-  await load(other, [{ doi: '10.5555/a', pmid: '7' }]);
+  const doi = (at: number) => `10.1000/${review.project}.${at}`;
+  await load(other, [{ doi: doi(0) }, { doi: doi(1), nature: 'Expression of concern' }]);
   const told = async (caller = review.admin): Promise<Schemas['NoticeView'][]> =>
     (await body(caller.get(`${review.path}/inbox`))).items.filter((each: Schemas['NoticeView']) => each.retraction);
   await until('the notice', async () => (await told()).length > 0);
@@ -145,9 +151,35 @@ test('the lead of an archived review is told once, whichever daemon loads the li
     (await told()).map(({ studyId }) => studyId),
     [review.studies[0]],
   );
-  assert.deepEqual(await told(made.pair[0]), []);
+  assert.deepEqual(await told(published.reviewer), []);
   const findings: Schemas['ReviewChecks']['findings'] = (await read(review, 'checks')).findings;
   assert.match(JSON.stringify(findings.filter(({ kind }) => kind === 'retracted')), new RegExp(RETRACTED));
+
+  // The trials weigh the same, so each estimate is the mean of their differences: -10, -2, -4 and 0.
+  const { list, studies }: Schemas['ProjectRetractions'] = await published.get('retractions');
+  assert.equal(list!.notices, 2);
+  assert.deepEqual(
+    studies.flatMap(({ retracted, impacts }) =>
+      impacts.map(({ label, version, analyses: [analysis] }) =>
+        [
+          label,
+          retracted,
+          version?.name ?? 'now',
+          analysis!.with.text.split(' ')[0],
+          analysis!.without.text.split(' ')[0],
+        ].join(' '),
+      ),
+    ),
+    [
+      'Author0 2000 true now −4.67 −2.00',
+      'Author0 2000 true Published −5.33 −3.00',
+      'Author1 2001 false Published −5.33 −7.00',
+    ],
+  );
+  const text = textOf(await manuscriptOf(review));
+  assert.match(text, /Retraction Watch database \(2 notices, loaded on .*; the newest was dated 12 July 2023\)/);
+  assert.match(text, /We know of a retraction of 1 included report \[\d+\]\./);
+  assert.doesNotMatch(textOf(await manuscriptOf(review, `?asOf=${earlier.cut.stamp}`)), /retract/i);
 });
 
 const sample = testData('retractions/sample.csv');

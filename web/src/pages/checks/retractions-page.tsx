@@ -32,7 +32,10 @@ function Impact({ impact: { version, analyses } }: { impact: Schemas['StudyImpac
 export function RetractionsPage() {
   const { api } = useProject();
   // As a download, which has no time limit: it reads the whole project and its versions.
-  const retractions = useRead(['retractions'], async (): Promise<Schemas['ProjectRetractions']> => JSON.parse(await (await api.file('/retractions', {})).text()));
+  const retractions = useRead(
+    ['retractions'],
+    async (): Promise<Schemas['ProjectRetractions']> => JSON.parse(await (await api.file('/retractions', {})).text()),
+  );
   return (
     <Page title="Retractions" lead="Retracted studies that this review holds or held. Nothing is excluded for you.">
       <Loaded from={retractions}>
@@ -40,13 +43,14 @@ export function RetractionsPage() {
           <>
             {list ? (
               <Note>
-                Studies with a DOI or PMID are compared with the Retraction Watch database: {count(list.notices, 'notice')},
-                loaded on {dateTime(list.loadedAt!)}.{list.newestNotice && ` The newest is dated ${list.newestNotice}.`}
+                Studies with a DOI or PMID are compared with the Retraction Watch database:{' '}
+                {count(list.notices, 'notice')}, loaded on {dateTime(list.loadedAt!)}.
+                {list.newestNotice && ` The newest is dated ${list.newestNotice}.`}
               </Note>
             ) : (
               <Note tone="warn">
-                This server has no list of retractions, so only your own search files can mark a study. Ask its operator to
-                load the Retraction Watch database.
+                This server has no list of retractions, so only your own search files can mark a study. Ask its operator
+                to load the Retraction Watch database.
               </Note>
             )}
             {studies.length === 0 && <Empty>No study of this review is marked as retracted.</Empty>}
