@@ -17817,7 +17817,8 @@ paths:
         Starts a bulk update of an external stage, with its row report, cancellation and undo. The body is a spreadsheet or reference
         file of at most 50 MiB. A row finds its study by `studyId`, or else by its identifiers, external id, title, author and year. A stage that is not
         external is `Refused` with the reason `ownership`. For a stage with a screening profile, a file without a decision or answer
-        is `ValidationFailed`, unless it holds nothing but studies and their `externalId`.
+        is `ValidationFailed`, unless it holds nothing but studies and their `externalId`. A table of results may be in any layout of
+        docs/api/result-sheets.md. What it leaves open is `ValidationFailed` with the code `openQuestion`, until `answer` gives it.
 
         Needs the role `admin`. The body has at most 50 MiB.
       parameters:
@@ -17924,6 +17925,17 @@ paths:
               type: string
               maxLength: 6750
               x-max-bytes: 6750
+              minLength: 1
+        - name: answer
+          in: query
+          description: "`ID=VALUE`: the answer to a question about a table of results, such as `control=Usual care`."
+          schema:
+            type: array
+            maxItems: 100
+            items:
+              type: string
+              maxLength: 600
+              x-max-bytes: 600
               minLength: 1
         - $ref: "#/components/parameters/IdempotencyKey"
         - $ref: "#/components/parameters/Prefer"
@@ -41070,6 +41082,100 @@ paths:
         - StoreUnavailable
         - StoreCorrupt
         - OutOfMemory
+  /v1/projects/{project}/retractions:
+    get:
+      operationId: getRetractions
+      tags:
+        - Checks
+      summary: List the retracted studies that the review holds or held, with each result without them
+      description: |-
+        Also those with an expression of concern, whatever marked them. It looks at the review as it is now and at its 50 newest versions.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ProjectRetractions"
+              example:
+                list:
+                  notices: 68214
+                  newestNotice: 2026-02-26
+                  loadedAt: 2026-03-01T03:00:00.000Z
+                studies: []
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+            - `AsOfTooRecent`: That time is too recent.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                  - $ref: "#/components/schemas/AsOfTooRecent"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetRetractions
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
   /v1/projects/{project}/forms/{form}/exports/characteristics.csv:
     get:
       operationId: exportCharacteristicsCsv
@@ -44719,6 +44825,38 @@ components:
           maxLength: 40
           x-max-bytes: 40
           description: The part between the experiments of a study.
+    AnalysisImpact:
+      type: object
+      description: An analysis with and without one study.
+      required:
+        - analysisId
+        - name
+        - with
+        - without
+      properties:
+        analysisId:
+          type: string
+          format: uuid
+          description: The analysis.
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its name at that time.
+        with:
+          $ref: "#/components/schemas/PooledTotals"
+          description: The result with the study.
+        without:
+          $ref: "#/components/schemas/PooledTotals"
+          description: The result without it.
+        shift:
+          $ref: "#/components/schemas/IntervalShift"
+          description: How the interval's relation to no effect differs without it.
+        warning:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The same as a sentence.
     AnalysisInterval:
       type: object
       description: A 95 % interval.
@@ -50037,6 +50175,7 @@ components:
         - `changedUnderLock`: This study or its identifiers changed while it was locked, so it was not restored.
         - `notQuarantined`: This update is not quarantined.
         - `unusableColumn`: This column cannot be used as it is mapped.
+        - `openQuestion`: The table of results leaves a question open. Answer it with `answer`.
         - `unmatchedRow`: No study matches this row. Import it first, or give its studyId.
         - `unmappedReviewer`: The reviewer is unknown. Map the name with `member`, to an id or to `ignore`, or give a default with `reviewer`.
         - `unitNotInRow`: The same row must name, in one column, the unit instance or option that this answer belongs to.
@@ -50233,6 +50372,7 @@ components:
         - changedUnderLock
         - notQuarantined
         - unusableColumn
+        - openQuestion
         - unmatchedRow
         - unmappedReviewer
         - unitNotInRow
@@ -58966,6 +59106,22 @@ components:
           maxLength: 1200
           x-max-bytes: 1200
           description: The `cursor` of the next page; null on the last.
+    ProjectRetractions:
+      type: object
+      description: What retractions mean for a project.
+      required:
+        - list
+        - studies
+      properties:
+        list:
+          $ref: "#/components/schemas/RetractionListViewOrNull"
+          description: The list that all of the project's studies were last compared with. Null if there was none.
+        studies:
+          type: array
+          maxItems: 2000
+          items:
+            $ref: "#/components/schemas/RetractedStudy"
+          description: In the order in which they were added.
     ProjectRow:
       type: object
       description: A project the caller works in.
@@ -61218,8 +61374,57 @@ components:
             - "null"
           description: The reopened task starts from its last saved resolution, instead of from nothing.
       additionalProperties: false
+    RetractedStudy:
+      type: object
+      description: A marked study that the review or one of its versions includes.
+      required:
+        - studyId
+        - retracted
+        - mark
+        - impacts
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: The study, or the report of a study.
+        retracted:
+          type: boolean
+          description: False if it only has an expression of concern.
+        mark:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its `retraction` or `concern`. Empty if its title or keywords mark it.
+        impacts:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/StudyImpact"
+          description: The review as it is now, if that includes it, and then each version that does, newest first.
     RetractionListView:
       type: object
+      description: The server's copy of the Retraction Watch database.
+      required:
+        - notices
+      properties:
+        notices:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The rows of the latest whole file.
+        newestNotice:
+          type: string
+          maxLength: 10
+          x-max-bytes: 10
+          description: The date of that file's newest notice.
+        loadedAt:
+          type: string
+          format: date-time
+          description: When a whole file last changed the list.
+    RetractionListViewOrNull:
+      type:
+        - object
+        - "null"
       description: The server's copy of the Retraction Watch database.
       required:
         - notices
@@ -64409,6 +64614,33 @@ components:
           items:
             $ref: "#/components/schemas/MergeResolution"
           description: The reviewers who worked on both studies.
+    StudyImpact:
+      type: object
+      description: A study in one version, or in the review as it is now.
+      required:
+        - studyId
+        - label
+        - version
+        - analyses
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: The study.
+        label:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its first author and year.
+        version:
+          $ref: "#/components/schemas/ReviewVersionOrNull"
+          description: Null for the review as it is now.
+        analyses:
+          type: array
+          maxItems: 200
+          items:
+            $ref: "#/components/schemas/AnalysisImpact"
+          description: Those in which it has a row. A version's are computed from its records with today's software.
     StudyLabel:
       type: object
       description: A column stored from the imported file.
@@ -65803,6 +66035,25 @@ components:
         candidates:
           type: string
           description: With `ambiguousDelimiter`, the possible delimiters.
+        asks:
+          type: object
+          description: "With `openQuestion`: the question. Without options, any text answers it."
+          required:
+            - id
+            - text
+            - options
+          properties:
+            id:
+              type: string
+              description: What `answer` calls it.
+            text:
+              type: string
+              description: The question in words.
+            options:
+              type: array
+              description: The possible answers.
+              items:
+                $ref: "#/components/schemas/FileOption"
         studyId:
           type: string
           format: uuid

@@ -50,3 +50,19 @@ types:
       changed: Notices whose nature, date or own DOI is different now.
       unidentified: Notices without the DOI or PMID of their paper. They match no study.
       unreadable: Rows without a Record ID or a known RetractionNature, or with too many cells. They are left out.
+  study_impact:
+    description: A study in one version, or in the review as it is now.
+    members:
+      studyId: The study.
+      label: Its first author and year.
+      version: Null for the review as it is now.
+      analyses: Those in which it has a row. A version's are computed from its records with today's software.
+  analysis_impact:
+    description: An analysis with and without one study.
+    members:
+      analysisId: The analysis.
+      name: Its name at that time.
+      with: The result with the study.
+      without: The result without it.
+      shift: How the interval's relation to no effect differs without it.
+      warning: The same as a sentence.
