@@ -4,7 +4,6 @@
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/references/retraction_list.h"
 #include "evidenced/domain/stages/summary.h"
-#include "evidenced/domain/studies/study.h"
 #include "evidenced/export/version.h"
 #include "evidenced/records/json.h"
 #include "evidenced/records/list.h"
@@ -41,7 +40,7 @@ static void add_study(struct evd_call *call, struct listing *listing, const stru
         return;
     }
     bool is_retracted = evd_study_is_retracted(study);
-    listing->is_in_review[listing->view.studies.count] = evd_study_is_there(study) && evd_retraction_is_news(study);
+    listing->is_in_review[listing->view.studies.count] = evd_study_is_included_so_far(study);
     listing->view.studies.items[listing->view.studies.count++] = (struct evd_retracted_study){
         .study = study->base.id,
         .is_retracted = is_retracted,

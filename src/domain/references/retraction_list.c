@@ -162,16 +162,24 @@ bool evd_mark_is_listed(struct evd_text mark) {
     return evd_text_starts_with(mark, EVD_TEXT(MARK_PREFIX));
 }
 
-bool evd_retraction_is_news(const struct evd_study *study) {
-    const struct evd_canonical_summary *summary = evd_summary_of(study);
-    bool is_included = false;
-    if (study->removed != NULL && !evd_uuid_is_nil(study->removed->merged_into)) return false; /* its primary is */
+static bool has_gold(const struct evd_canonical_summary *summary) {
     for (size_t i = 0; i < summary->tasks.count; i++)
         if (!evd_uuid_is_nil(summary->tasks.items[i].gold)) return true;
+    return false;
+}
+
+bool evd_study_is_included_so_far(const struct evd_study *study) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    bool is_included = has_gold(summary);
     for (size_t i = 0; i < summary->profiles.count; i++) {
         const struct evd_screening_outcome *outcome = summary->profiles.items[i].outcome;
         if (outcome != NULL && outcome->final.value == EVD_SCREENING_EXCLUDED) return false;
         is_included |= outcome != NULL && outcome->final.value == EVD_SCREENING_INCLUDED;
     }
     return is_included && study->removed == NULL;
+}
+
+bool evd_retraction_is_news(const struct evd_study *study) {
+    if (study->removed != NULL && !evd_uuid_is_nil(study->removed->merged_into)) return false; /* its primary is */
+    return has_gold(evd_summary_of(study)) || evd_study_is_included_so_far(study);
 }

@@ -67,7 +67,10 @@ bool evd_listed_marks(const struct evd_retraction_shard *shard, evd_uuid paper, 
 /** Did this `retraction` or `concern` come from the list? */
 bool evd_mark_is_listed(struct evd_text mark);
 
-/** Does the study's retraction matter to the team at once: is it included so far, or has it final answers? */
+/** Has it an inclusion or final answers, and is neither excluded nor removed? */
+bool evd_study_is_included_so_far(const struct evd_study *study);
+
+/** Are the leads told of its retraction? Also of one that left with final answers: a version may hold it. */
 bool evd_retraction_is_news(const struct evd_study *study);
 
 #endif

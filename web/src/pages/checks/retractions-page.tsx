@@ -11,7 +11,7 @@ function Impact({ impact: { version, analyses } }: { impact: Schemas['StudyImpac
     <>
       <h3>{version ? `In “${version.name}”, saved on ${dateTime(version.savedAt)}` : 'In the review as it is now'}</h3>
       {analyses.length === 0 ? (
-        <p>It is included, and no analysis has its results.</p>
+        <p>No analysis has its results.</p>
       ) : (
         <Table
           columns={['Analysis', 'With it', 'Without it']}
