@@ -190,7 +190,8 @@ test('a new search matches the imported studies, only the rest is screened, and 
 
 test('killed after any commit, the import shows no project, and its retry makes one', async () => {
   const ada = creator();
-  const send = (key: string) => ada.ask('POST', '/v1/project-imports', file(ZINC, key));
+  const path = `/v1/project-imports${answering(ANSWERS)}`;
+  const send = (key: string) => ada.ask('POST', path, file(SHEET, key));
   const key = newKey();
   // Each start commits one step: the stages, the studies, the decisions and answers, the final answers.
   for (let step = 0; step < 4; step++) {
@@ -201,11 +202,11 @@ test('killed after any commit, the import shows no project, and its retry makes 
     assert.equal(await daemon.ended(), 'SIGKILL');
     await daemon.restart();
   }
-  await ada.refused('CommandDigestMismatch', 'POST', '/v1/project-imports?name=Other', file(ZINC, key));
+  await ada.refused('CommandDigestMismatch', 'POST', `${path}&name=Other`, file(SHEET, key));
   const { id } = await body(send(key));
   assert.equal((await body(send(key))).id, id);
   assert.equal((await projectsOf(ada)).length, 1);
-  assert.equal((await verified(Review.of(daemon, ada, id)))['studies'], 7);
+  assert.equal((await verified(Review.of(daemon, ada, id)))['studies'], 2);
 });
 
 test('evidencectl lists the open questions, and prints the id last', async () => {
