@@ -44,7 +44,9 @@ struct evd_outcome evd_report_mark_new_studies(struct evd_call *call, const stru
     evd_reader_fetch(call);
     if (version == NULL) return evd_ok();
     const struct evd_outcome outcome = evd_version_included_read(call, version, report->totals, &included);
+    if (outcome.code != EVD_OK) return outcome;
     data->previous_name = version->name;
+    if (included.count == 0) data->previous_until_ms = evd_flow_report_end_ms(version);
     evd_uuid_map_init(&data->previous_reports, report->totals, included.count + 1);
     for (size_t i = 0; i < included.count; i++)
         evd_uuid_map_put(&data->previous_reports, included.items[i], data);

@@ -333,6 +333,34 @@ static void write_protocol(struct evd_ids ids) {
     view(&evd_command_get_protocol, ids, house.admin);
 }
 
+/* A version seals the present, which is a write. While the clock stands still, the next one needs none. */
+static void update(struct evd_ids ids) {
+    char version[EVD_UUID_TEXT_BYTES + 1];
+    unsigned *saves = &times[number_of_command(&evd_command_save_version)];
+    *saves = EACH_TIMES;
+    ids.version = create(&evd_command_save_version, ids.project, 934001, "{\"name\":\"First\"}");
+    evd_uuid_format(ids.version, version);
+    char *body = json_of("{'versionId':'%s'}", version);
+    ask_for(&evd_command_start_update, ids, house.admin, 934002, body);
+    free(body);
+    evd_test_clock_advance(&house.clock, 1000);
+    (void)create(&evd_command_save_version, ids.project, 934003, "{\"name\":\"Second\"}");
+    *saves = 0;
+    (void)create(&evd_command_save_version, ids.project, 934004, "{\"name\":\"Third\"}");
+    evd_test_clock_advance(&house.clock, 600000);
+    view(&evd_command_list_versions, ids, house.admin);
+    view(&evd_command_get_version, ids, house.admin);
+    view(&evd_command_get_update, ids, house.admin);
+    view(&evd_command_list_searched_sources, ids, house.admin);
+    view(&evd_command_export_version_content, ids, house.admin);
+    view(&evd_command_export_version_markdown, ids, house.admin);
+    view(&evd_command_export_changes, ids, house.admin);
+    view(&evd_command_export_change_steps, ids, house.admin);
+    view(&evd_command_export_dropped_csv, ids, house.admin);
+    view(&evd_command_export_dropped_xlsx, ids, house.admin);
+    ask_for(&evd_command_stop_update, ids, house.admin, 934005, NULL);
+}
+
 static void analyse(void) {
     char form[EVD_UUID_TEXT_BYTES + 1];
     struct evd_ids ids = {.project = create(&evd_command_create_project, evd_uuid_nil(), 930001, "{\"name\":\"A\"}")};
@@ -377,6 +405,7 @@ static void analyse(void) {
     view(&evd_command_export_analysis_methods, ids, house.admin);
     view(&evd_command_export_analysis_metafor, ids, house.admin);
     view(&evd_command_export_grade_summary, ids, house.admin);
+    update(ids);
 }
 
 static void expect_running_deletion(const struct evd_command *purge) {

@@ -218,7 +218,7 @@ test('the plot and the methods name each calculated number, and no other', async
   }
 });
 
-test('prisma.csv does not say that a meta-analysis has 0 studies or reports', async () => {
+test('prisma.csv counts the pooled studies, and has no 0 for a number that nobody entered', async () => {
   const review = await extracted([means({ Drug: 30, Placebo: 40 }), means({ Drug: 31, Placebo: 40 })]),
     { admin, path } = review;
   const numbers = async (query = '') =>
@@ -226,13 +226,13 @@ test('prisma.csv does not say that a meta-analysis has 0 studies or reports', as
   const freeze = async () => `?report=${(await body(admin.post(`${path}/prisma/reports`, { name: 'Submitted' }))).id}`;
   const early = await freeze(),
     asOf = `?asOf=${(await archive(review)).manifest.cut.asOf}`;
-  assert.equal(await numbers(), '0,0');
+  assert.equal(await numbers(), 'NA,NA');
   const id = await confirm(review);
-  assert.deepEqual([await numbers(), await numbers(early), await numbers(asOf)], ['NA,NA', '0,0', '0,0']);
+  assert.deepEqual([await numbers(), await numbers(early), await numbers(asOf)], ['2,2', 'NA,NA', 'NA,NA']);
   const late = await freeze();
   await body(admin.post(`${path}/analyses/${id}/delete`, { baseVersion: 1 }));
   await body(admin.post(`${path}/prisma/steps`, { kind: 'metaAnalysisStudies', count: 2 }));
-  assert.deepEqual([await numbers(), await numbers(late)], ['2,NA', 'NA,NA']);
+  assert.deepEqual([await numbers(), await numbers(late)], ['2,NA', '2,2']);
   await verified(review);
 });
 
@@ -486,7 +486,8 @@ test('evidencectl stores and pools an analysis, which the archives and a dump th
     run('export', 'rows', id),
     run('export', 'metafor', id),
   ]);
-  assert.match(execFileSync('unzip', ['-p', zip, '*prisma.csv'], { encoding: 'utf8' }), /^total_studies_ma,.*,NA$/m);
+  // One study alone is no meta-analysis.
+  assert.match(execFileSync('unzip', ['-p', zip, '*prisma.csv'], { encoding: 'utf8' }), /^total_studies_ma,.*,0$/m);
   run('export', 'paper', '--previous', run('prisma', 'freeze', 'First version').trim(), '-o', zip);
   assert.equal(zipped('forest.svg'), forest);
   assert.deepEqual(

@@ -270,7 +270,9 @@ test('evidencectl saves, updates and prints the changes, and the sources say whe
   await search('MEDLINE', '2026-02-20');
   const { items }: Schemas['SearchedSources'] = await published.get('update/sources');
   assert.deepEqual(
-    items.filter((item) => item.lastSearchedOn).map((item) => [item.source, item.lastSearchedOn, item.searchedForUpdate]),
+    items
+      .filter((item) => item.lastSearchedOn)
+      .map((item) => [item.source, item.lastSearchedOn, item.searchedForUpdate]),
     [
       ['Embase', '2025-01-10', false],
       ['MEDLINE', '2026-02-20', true],
@@ -293,7 +295,10 @@ test('evidencectl saves, updates and prints the changes, and the sources say whe
 
 test('the studies of an imported review are included without a search, and are the previous ones of the next', async () => {
   const admin = new Caller(daemon, 'evidenced:create-project');
-  const zinc = { text: readFileSync('tests/fixtures/revman/zinc.rm5'), headers: { 'Content-Type': 'application/octet-stream' } };
+  const zinc = {
+    text: readFileSync('tests/fixtures/revman/zinc.rm5'),
+    headers: { 'Content-Type': 'application/octet-stream' },
+  };
   const { id, report } = await body(admin.ask('POST', '/v1/project-imports?fileName=zinc.rm5', zinc));
   const review = Review.of(daemon, admin, id);
   const get = (path: string) => admin.get(`${review.path}/${path}`);

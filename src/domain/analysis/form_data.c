@@ -319,8 +319,9 @@ static bool holds_any(const struct evd_uuid_map *reports, struct evd_uuids ids) 
 
 static bool is_new(const struct evd_review_data *data, const struct evd_study *study) {
     const struct evd_uuid_map *previous = &data->previous_reports;
-    return study != NULL && previous->arena != NULL && evd_uuid_map_get(previous, study->base.id) == NULL &&
-           !holds_any(previous, study->aliases) && !holds_any(previous, study->linked_reports);
+    return study != NULL && previous->arena != NULL && study->added_at > data->previous_until_ms &&
+           evd_uuid_map_get(previous, study->base.id) == NULL && !holds_any(previous, study->aliases) &&
+           !holds_any(previous, study->linked_reports);
 }
 
 void evd_review_data_add(struct evd_review_data *data, const struct evd_result_form *form,

@@ -99,12 +99,7 @@ type Read = keyof typeof reads;
 async function costOf(review: Review, read: Work): Promise<Cost> {
   const { daemon } = review.admin;
   writeFileSync(`/proc/${daemon.pid}/clear_refs`, '5'); // resets VmHWM
-  const samples = await uncached(review, () =>
-    increase(
-      () => cpuMs(daemon),
-      read,
-    ),
-  );
+  const samples = await uncached(review, () => increase(() => cpuMs(daemon), read));
   const peakKib = Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${daemon.pid}/status`, 'utf8'))![1]);
   return { cpuMs: samples.reduce((sum, sample) => sum + sample) / ROUNDS, peakMib: peakKib / 1024 };
 }

@@ -71,6 +71,7 @@ struct evd_review_data {
     struct evd_uuid_map outcomes;         /* those to keep; without an arena: all */
     struct evd_uuid_map previous_reports; /* that the version being updated included; without an arena: no update */
     struct evd_text previous_name;
+    int64_t previous_until_ms; /* if that version screened nothing in: its end, up to which every record is its own */
     bool keeps_sources;
     size_t item_count; /* past EVD_MOST_ANALYSED_ITEMS nothing more is added, and the data must not be used */
 };
