@@ -99,6 +99,9 @@ void evd_revman_add_judgement(struct evd_revman_builder *builder, struct evd_rev
 /** Add the references of a RIS file, whose tag NS has the id of each one's study. `where` names it in messages. */
 void evd_revman_add_references(struct evd_revman_builder *builder, struct evd_text ris, struct evd_text where);
 
+/** List, once, that references have fields for which a report has no place. */
+void evd_revman_omit_reference_details(struct evd_revman_builder *builder);
+
 /* Analyses, in revman_analysis.c. A number that the file does not give is NAN. */
 
 enum evd_revman_type { EVD_REVMAN_DICHOTOMOUS, EVD_REVMAN_CONTINUOUS, EVD_REVMAN_GENERIC, EVD_REVMAN_O_E };
@@ -129,6 +132,7 @@ struct evd_revman_analysis {
     struct evd_text groups[2], graph_labels[2];
     struct evd_text measure, method, unit, order;
     bool is_log, is_random, is_reml, is_hartung_knapp, swaps_events, has_total, has_subtotals;
+    bool has_plot_settings, has_prediction_interval;
     double level_percent;
     struct evd_imported_total published;
     struct evd_buffer subgroups; /* of struct evd_imported_subgroup */

@@ -424,6 +424,13 @@ static void note_differences(const struct conversion *conversion, const struct e
                         "The labels “" EVD_TEXT_FMT "” and “" EVD_TEXT_FMT
                         "” do not say which arm is favoured. Set the direction in the analysis.",
                         EVD_TEXT_ARG(given->graph_labels[0]), EVD_TEXT_ARG(given->graph_labels[1]));
+    if (given->has_plot_settings || begins(given->order, "USER") || contains(given->order, "bias"))
+        evd_revman_omit(
+            conversion->builder, EVD_TEXT("Settings of plots"),
+            "The scale of the axis, the columns shown, and an order by hand or by risk of bias are not imported.");
+    if (given->has_prediction_interval)
+        evd_revman_omit(conversion->builder, EVD_TEXT("Prediction intervals"),
+                        "The file's are neither imported nor compared.");
     if (given->level_percent != 95 && !isnan(given->level_percent))
         evd_revman_omit(conversion->builder, conversion->where,
                         "The file has %g %% intervals. The plot shows 95 %% intervals, and so does the comparison.",

@@ -2,6 +2,7 @@
 #include "evidenced/domain/analysis/plan.h"
 #include "evidenced/domain/results/measure.h"
 #include "formats/fields.h"
+#include "formats/normal_text.h"
 #include "formats/revman.h"
 
 #include <stdarg.h>
@@ -118,10 +119,11 @@ void evd_revman_omit(struct evd_revman_builder *builder, struct evd_text where, 
     evd_buffer_add(&builder->omissions, &omission, sizeof omission);
 }
 
-/* Case counts, and the kind of space does not. */
+/* Case counts, and the kind of space or the width of a letter does not. */
 static evd_uuid study_key(struct evd_revman_builder *builder, struct evd_text id) {
     const struct evd_arena_mark mark = evd_arena_mark(builder->arena);
-    const evd_uuid key = exact_key("study", 0, evd_revman_name(builder, id));
+    struct evd_buffer normal = {.arena = builder->arena};
+    const evd_uuid key = exact_key("study", 0, evd_revman_name(builder, evd_text_normalise(id, &normal)));
     evd_arena_rewind(builder->arena, mark);
     return key;
 }

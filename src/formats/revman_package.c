@@ -1,6 +1,8 @@
 /* A RevMan data package: a zip archive of CSV and RIS files, which are found by the ends of their names. */
+#include "evidenced/domain/results/measure.h"
 #include "formats/archive.h"
 #include "formats/entities.h"
+#include "formats/normal_text.h"
 #include "formats/revman.h"
 
 #include <math.h>
@@ -12,7 +14,7 @@ struct package {
     struct evd_archive *archive;
     bool *is_read;              /* by entry */
     struct evd_buffer analyses; /* of pointers */
-    struct evd_buffer plain, decoded;
+    struct evd_buffer plain, decoded, normal;
     size_t judgement_count;          /* in the rows of analyses */
     enum evd_imported_status status; /* of the list of studies that is being read */
     /* The table that is being read. */
@@ -191,6 +193,25 @@ static struct evd_text plain_text(struct package *package, struct evd_text html)
     return strip(evd_entities_decode(evd_buffer_text(out), &package->decoded));
 }
 
+static struct evd_text normal_text(struct package *package, struct evd_text text) {
+    const struct evd_text normal = evd_text_normalise(text, &package->normal);
+    return normal.bytes == text.bytes ? text : evd_text_copy(package->builder->arena, normal);
+}
+
+static const struct evd_table_header *normal_header(struct package *package, const struct evd_table_header *given) {
+    struct evd_table_header *header = evd_arena_copy(package->builder->arena, given, sizeof *given);
+    header->names = EVD_NEW_ARRAY(package->builder->arena, struct evd_text, given->count);
+    for (size_t i = 0; i < given->count; i++)
+        header->names[i] = strip(normal_text(package, given->names[i]));
+    return header;
+}
+
+/* HTML stays as it is, because a full-width < in its text would start a tag. */
+static void normalise_row(struct package *package) {
+    for (struct evd_table_cell *each = package->row.cells; each < package->row.cells + package->row.count; each++)
+        if (!begins(strip(each->text), "<")) each->text = normal_text(package, each->text);
+}
+
 static void read_table(struct package *package, const char *end, void (*read_row)(struct package *package)) {
     struct evd_revman_builder *builder = package->builder;
     const struct evd_table_options options = {.is_known = is_key_column};
@@ -200,10 +221,11 @@ static void read_table(struct package *package, const char *end, void (*read_row
     enum evd_table_next next = EVD_TABLE_REFUSED;
     if (strip(content).size_bytes == 0) return;
     if (evd_table_open(content, &options, builder->arena, &table, &refusal)) {
-        package->header = evd_table_header(table);
+        package->header = normal_header(package, evd_table_header(table));
         for (size_t count = 0; (next = evd_table_next(table, &package->row, &refusal)) == EVD_TABLE_ROW &&
                                evd_revman_has_room(builder, count, TABLE_ROWS, "rows in one table");
              count++) {
+            normalise_row(package);
             if (package->row.too_many_cells)
                 omit_row(package, "It has more cells than the table has columns");
             else if (package->row.skipped == NULL)
@@ -259,11 +281,22 @@ static struct evd_text domain_of(struct evd_text heading, const char *part) {
     return has_prefix ? strip(heading) : EVD_TEXT("");
 }
 
+static void omit_stray_judgement(const struct package *package, struct evd_text heading, struct evd_text text) {
+    if (!(ends(text, " risk") || equals(text, "Some concerns")) || contains(heading, "support") ||
+        is_listed(heading, "Subgroup|Analysis name|Footnotes") ||
+        evd_judgement_of(&(struct evd_question_option){.label = text}) == EVD_JUDGEMENT_NONE)
+        return;
+    evd_revman_omit(package->builder, package->file,
+                    "The judgements under “" EVD_TEXT_FMT "”. RevMan's heading has “(judgement)” and the domain.",
+                    EVD_TEXT_ARG(evd_table_shown(heading)));
+}
+
 /* The judgement in this column, if it has one. */
 static bool read_judgement(struct package *package, size_t column, struct evd_revman_judgement *ret_judgement) {
     const struct evd_text domain = domain_of(package->header->names[column], "(judgement)");
     const struct evd_text judgement = strip(package->row.cells[column].text);
     struct evd_text support = EVD_TEXT("");
+    if (domain.size_bytes == 0) omit_stray_judgement(package, package->header->names[column], judgement);
     if (domain.size_bytes == 0 || judgement.size_bytes == 0) return false;
     for (size_t i = 0; i < package->header->count; i++)
         if (evd_text_equal_ignoring_case(domain_of(package->header->names[i], "(support)"), domain))
@@ -320,6 +353,8 @@ static void read_settings(const struct package *package, struct evd_revman_analy
     analysis->method = name_in(package, "Statistical method");
     analysis->unit = name_in(package, "Unit of effect measure");
     analysis->order = name_in(package, "Sort studies by");
+    analysis->has_plot_settings = cell(package, "Graph scale").size_bytes > 0 || is_true(package, "Show risk of bias");
+    analysis->has_prediction_interval = is_true(package, "Prediction interval");
     analysis->is_log = is_true(package, "Log-scale data");
     analysis->is_random = begins(cell(package, "Analysis model"), "Random");
     analysis->is_reml = equals(cell(package, "Heterogeneity estimator"), "REML");
@@ -460,6 +495,7 @@ void evd_revman_read_package(struct evd_revman_builder *builder) {
                               .analyses = evd_revman_list(builder->arena),
                               .file = EVD_TEXT("")};
     evd_buffer_init(&package.plain, builder->arena, EVD_KIB);
+    evd_buffer_init(&package.normal, builder->arena, EVD_KIB);
     evd_buffer_init(&package.decoded, builder->arena, EVD_KIB);
     if (!open_archive(&package)) return;
     read_studies(&package);

@@ -36,9 +36,16 @@ static void add_reference(struct evd_revman_builder *builder, const struct evd_r
     }
 }
 
+void evd_revman_omit_reference_details(struct evd_revman_builder *builder) {
+    evd_revman_omit(builder, EVD_TEXT("Details of references"),
+                    "An edition, a city, a medium and identifiers other than the DOI and PMID are not imported.");
+}
+
 void evd_revman_add_references(struct evd_revman_builder *builder, struct evd_text ris, struct evd_text where) {
     static const struct evd_text study_tag = EVD_TEXT_INIT("NS");
     if (builder->source->failed || strip(ris).size_bytes == 0) return;
+    if (contains(ris, "\nET  - ") || contains(ris, "\nCY  - ") || contains(ris, "\nC3  - CRS"))
+        evd_revman_omit_reference_details(builder);
     const struct evd_reference_options options = {.format = EVD_REFERENCE_RIS,
                                                   .labels = &study_tag,
                                                   .label_count = 1,

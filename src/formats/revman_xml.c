@@ -15,10 +15,18 @@ struct reader {
     size_t reference_count;
 };
 
+/* Any element can have them. */
+static void omit_notes(const struct reader *reader) {
+    if (reader->event.kind == EVD_XML_START && evd_xml_attribute(&reader->event, "NOTES").size_bytes > 0)
+        evd_revman_omit(reader->builder, EVD_TEXT("Editorial notes"), "They are not imported.");
+}
+
 /* The next child of the element at `depth`. Whatever the caller left unread of the previous one is skipped. */
 static bool next_child(struct reader *reader, size_t depth) {
-    while (evd_xml_next_in(reader->xml, depth, &reader->event))
+    while (evd_xml_next_in(reader->xml, depth, &reader->event)) {
+        omit_notes(reader);
         if (reader->event.kind == EVD_XML_START && reader->event.depth == depth + 1) return true;
+    }
     return false;
 }
 
@@ -54,6 +62,7 @@ static struct evd_text read_text(struct reader *reader) {
     const struct evd_xml_event *event = &reader->event;
     out->size_bytes = 0;
     for (const size_t depth = event->depth; evd_xml_next_in(reader->xml, depth, &reader->event);) {
+        omit_notes(reader);
         if (is_at(reader, "DELETED")) {
             evd_xml_skip(reader->xml, event->depth);
         } else if (out->size_bytes > 2 * EVD_LIMIT_TEXT_BYTES) {
@@ -194,9 +203,15 @@ static void read_reference(struct reader *reader, struct evd_text study_id, stru
             tag = is_at(reader, "AU") ? "AU" : "A2";
             add_people(ris, tag, read_text(reader));
         } else if (is_at(reader, "IDENTIFIERS")) {
-            while (next_child(reader, depth + 1))
-                if ((tag = LISTED_VALUE(identifiers, attribute(reader, "TYPE"))) != NULL)
+            while (next_child(reader, depth + 1)) {
+                tag = LISTED_VALUE(identifiers, attribute(reader, "TYPE"));
+                if (tag != NULL)
                     add_tag(ris, tag, attribute(reader, "VALUE"));
+                else if (attribute(reader, "VALUE").size_bytes > 0)
+                    evd_revman_omit_reference_details(reader->builder);
+            }
+        } else if (read_text(reader).size_bytes > 0) {
+            evd_revman_omit_reference_details(reader->builder);
         }
     }
     evd_buffer_add_text(ris, EVD_TEXT("ER  - \n"));
@@ -391,6 +406,7 @@ static void read_settings(const struct reader *reader, struct evd_revman_analysi
     analysis->method = copy_attribute(reader, "METHOD");
     analysis->unit = copy_attribute(reader, "UNITS");
     analysis->order = copy_attribute(reader, "SORT_BY");
+    analysis->has_plot_settings = attribute(reader, "SCALE").size_bytes > 0;
     analysis->is_log = equals(attribute(reader, "LOG_DATA"), "YES");
     analysis->is_random = equals(attribute(reader, "RANDOM"), "YES");
     analysis->swaps_events = equals(attribute(reader, "SWAP_EVENTS"), "YES");

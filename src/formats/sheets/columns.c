@@ -134,14 +134,39 @@ static bool is_support(struct evd_text name) {
            contains(name, "rationale") || contains(name, "comment") || contains(name, "quote");
 }
 
+/* A dash or a question mark can also be a missing value, so `ret_has_plus` says whether any sign is a plus. */
+static bool holds_signs(const struct evd_result_sheet *sheet, const struct evd_sheet_column *column,
+                        bool *ret_has_plus) {
+    size_t signs = 0, others = 0;
+    bool has_plus = false;
+    for (size_t at = sheet->first_data_row; at < sheet->row_count; at++) {
+        const struct evd_text text = evd_sheet_text(&sheet->rows[at], column);
+        if (sheet->rows[at].filled < 2) continue;
+        has_plus |= equals(text, "+");
+        if (evd_sheet_is_sign(text))
+            signs++;
+        else
+            others += !evd_sheet_cell_is_missing(text) && evd_sheet_judgement(text).size_bytes == 0;
+    }
+    *ret_has_plus = has_plus && signs > others;
+    return signs > others;
+}
+
 /* One column of judgements among results is a question about the study, by which subgroups can be formed. */
 static void find_bias(const struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
     bool *judges = EVD_NEW_ARRAY(reader->arena, bool, sheet->column_count);
     size_t count = 0, named = 0, values = 0;
+    bool uses_signs = false;
+    for (size_t i = 0; i < sheet->column_count; i++) {
+        bool has_plus;
+        judges[i] = holds_signs(sheet, &sheet->columns[i], &has_plus) && sheet->columns[i].name.size_bytes > 0;
+        uses_signs |= has_plus;
+    }
     for (size_t i = 0; i < sheet->column_count; i++) {
         const struct evd_sheet_column *column = &sheet->columns[i];
         judges[i] =
-            column->shape == EVD_SHAPE_TEXT && 2 * count_cells(reader, sheet, column, is_judgement) >= column->filled;
+            (judges[i] && uses_signs) ||
+            (column->shape == EVD_SHAPE_TEXT && 2 * count_cells(reader, sheet, column, is_judgement) >= column->filled);
         count += judges[i];
         values += evd_holds_value(column->role);
         named += judges[i] && column->heading.is_about_bias;

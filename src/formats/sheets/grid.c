@@ -1,4 +1,5 @@
 /* Loads every visible sheet into memory, because a column's meaning depends on all its cells. */
+#include "formats/normal_text.h"
 #include "formats/sheets/sheets.h"
 #include "formats/table_private.h"
 
@@ -8,6 +9,7 @@ struct loader {
     struct evd_sheet_reader *reader;
     struct evd_table *table;
     size_t rows, cells, columns, text_bytes;
+    struct evd_buffer normal;
 };
 
 /* The delimiter that gives one row the most known headings, and failing that the most cells. */
@@ -63,7 +65,7 @@ static bool add_row(struct loader *loader, struct evd_result_sheet *sheet) {
     row->count = table->width;
     row->cells = evd_arena_copy(reader->arena, table->cells, row->count * sizeof *row->cells);
     for (size_t i = 0; i < row->count; i++) {
-        struct evd_text text = strip(row->cells[i].text);
+        struct evd_text text = strip(evd_text_normalise(row->cells[i].text, &loader->normal));
         row->cells[i].text = text.size_bytes == 0 ? EVD_TEXT("") : evd_text_copy(reader->arena, text);
         row->filled += text.size_bytes > 0;
     }
@@ -84,6 +86,7 @@ void evd_sheet_load(struct evd_sheet_reader *reader) {
                                               .max_inflated_bytes = EVD_IMPORTED_INFLATED_BYTES};
     struct loader loader = {.reader = reader, .table = evd_table_new(reader->source, &options)};
     if (reader->source->failed) return;
+    evd_buffer_init(&loader.normal, reader->arena, EVD_KIB);
     reader->review.encoding = evd_text_from(reader->source->encoding);
     if (loader.table->workbook == NULL) {
         add_sheet(&loader, choose_delimiter(&loader), EVD_TEXT(""));

@@ -78,19 +78,75 @@ static bool is_lower_row(const struct evd_sheet_reader *reader, const struct evd
            2 * (summary.numbers + summary.sides) >= sheet->rows[at].filled;
 }
 
+static bool is_result(const struct evd_heading *heading) {
+    return heading->numbers != 0 || heading->names_arm || heading->is_percent;
+}
+
+static bool is_named_again(const struct evd_result_sheet *sheet, size_t at, size_t distance) {
+    return at + distance < sheet->column_count && sheet->columns[at].name.size_bytes > 0 &&
+           evd_text_equal_ignoring_case(sheet->columns[at].name, sheet->columns[at + distance].name);
+}
+
+/* Empty unless exactly one of these cells has a text. */
+static struct evd_text only_text(const struct evd_text *cells, size_t count) {
+    struct evd_text found = EVD_TEXT("");
+    for (size_t i = 0; i < count; i++) {
+        if (cells[i].size_bytes == 0) continue;
+        if (found.size_bytes > 0) return EVD_TEXT("");
+        found = cells[i];
+    }
+    return found;
+}
+
+/* Above "Mean, SD, N, Mean, SD, N", the one heading of each repeat covers it, also from its middle or its end. */
+static void spread_over_repeats(const struct evd_result_sheet *sheet, struct evd_text *upper) {
+    enum { WIDEST = 12 };
+    for (size_t from = 0; from < sheet->column_count; from++) {
+        size_t width = 2;
+        while (width <= WIDEST && !is_named_again(sheet, from, width))
+            width++;
+        if (width > WIDEST) continue;
+        size_t end = from + width;
+        while (is_named_again(sheet, end - width, width))
+            end++;
+        bool is_regular = (end - from) % width == 0;
+        for (size_t at = from; at < end && is_regular; at += width)
+            is_regular = only_text(upper + at, width).size_bytes > 0;
+        for (size_t at = from; at < end && is_regular; at += width) {
+            const struct evd_text heading = only_text(upper + at, width);
+            for (size_t i = at; i < at + width; i++)
+                upper[i] = heading;
+        }
+        from = end - 1;
+    }
+}
+
 /* A heading also covers the empty cells to its right, as long as the columns below them are numbers or arms. */
 static void prefix_row(const struct evd_sheet_reader *reader, struct evd_result_sheet *sheet,
                        const struct evd_sheet_row *row) {
-    struct evd_text cover = EVD_TEXT("");
+    struct evd_text cover = EVD_TEXT(""), *upper = EVD_NEW_ARRAY(reader->arena, struct evd_text, sheet->column_count);
+    for (size_t i = 0; i < sheet->column_count; i++)
+        upper[i] = evd_text_cut(text_at(row, i), HEADING_BYTES);
+    spread_over_repeats(sheet, upper);
     for (size_t i = 0; i < sheet->column_count; i++) {
         struct evd_sheet_column *column = &sheet->columns[i];
         const struct evd_heading below = evd_heading_read(column->name, (struct evd_heading_context){0}, reader->arena);
-        bool is_result = below.numbers != 0 || below.names_arm || below.is_percent;
-        if (text_at(row, i).size_bytes > 0 || !is_result) cover = evd_text_cut(text_at(row, i), HEADING_BYTES);
+        if (upper[i].size_bytes > 0 || !is_result(&below)) cover = upper[i];
         if (cover.size_bytes == 0 || below.role != 0 || evd_text_equal(cover, column->name)) continue;
         column->name = strip(evd_text_print(reader->arena, EVD_TEXT_FMT " " EVD_TEXT_FMT, EVD_TEXT_ARG(cover),
                                             EVD_TEXT_ARG(column->name)));
-        if (!is_result && column->name.size_bytes == cover.size_bytes) cover = EVD_TEXT("");
+        if (!is_result(&below) && column->name.size_bytes == cover.size_bytes) cover = EVD_TEXT("");
+    }
+}
+
+/* Two columns "Control N" show that an upper heading was stretched over a column of another arm. */
+static void mark_unclear_columns(struct evd_result_sheet *sheet) {
+    struct evd_sheet_column *end = sheet->columns + sheet->column_count;
+    for (struct evd_sheet_column *column = sheet->columns; column < end; column++) {
+        if (column->heading.numbers == 0 || column->heading.side == EVD_SIDE_NONE || column->heading.is_percent)
+            continue;
+        for (struct evd_sheet_column *other = column + 1; other < end; other++)
+            if (evd_text_equal(column->name, other->name)) column->is_unclear = other->is_unclear = true;
     }
 }
 
@@ -140,6 +196,7 @@ bool evd_sheet_find_header(struct evd_sheet_reader *reader, struct evd_result_sh
     for (size_t at = last; at > first; at--)
         prefix_row(reader, sheet, &sheet->rows[at - 1]);
     read_headings(reader, sheet);
+    if (last > first) mark_unclear_columns(sheet);
     for (size_t i = 0; i < sheet->column_count; i++)
         count_shapes(sheet, &sheet->columns[i]);
     return true;

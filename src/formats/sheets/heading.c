@@ -148,7 +148,7 @@ static bool is_lower(char c) {
 /* Bytes of other scripts count as letters, except in the punctuation and signs that headings have. */
 static size_t separator_bytes(struct evd_text text) {
     if (begins(text, "\xC2")) return 2;
-    if (begins(text, "\xE2\x80") || begins(text, "\xE2\x88") || begins(text, "\xEF\xBC")) return 3;
+    if (begins(text, "\xE2\x80") || begins(text, "\xE2\x88")) return 3;
     char c = char_at(text, 0);
     return !is_letter(c) && !is_digit(c) && (c & 0x80) == 0;
 }

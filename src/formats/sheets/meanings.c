@@ -110,7 +110,7 @@ void evd_sheet_describe(struct evd_sheet_reader *reader, const struct evd_result
         question.id = column_id(reader, sheet, column);
         question.text = evd_text_print(reader->arena, EVD_TEXT_FMT ": what does it hold?",
                                        EVD_TEXT_ARG(evd_sheet_where(reader, sheet, NULL, column)));
-        question.answer = meaning.value;
+        question.answer = column->is_unclear && !column->is_chosen ? EVD_TEXT("") : meaning.value;
         question.is_open = !column->is_chosen && chosen_meaning(reader, sheet, column).size_bytes > 0;
         (void)evd_sheet_ask(reader, question);
         struct evd_imported_column *shown = EVD_SHEET_APPEND(reader, table.columns, table.column_count);

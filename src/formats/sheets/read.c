@@ -1,6 +1,8 @@
 /* Reads a file's sheets in turn, and asks what is still missing at the end. */
 #include "formats/sheets/sheets.h"
 
+#include "formats/normal_text.h"
+
 enum { EXPECTED_NAMES = 16384 };
 
 static bool names_studies(const struct evd_result_sheet *sheet) {
@@ -23,15 +25,19 @@ static bool is_wanted(struct evd_sheet_reader *reader, const struct evd_result_s
 }
 
 /* A row without a value belongs to the one above. */
-static void select_rows(const struct evd_review_file *file, struct evd_result_sheet *sheet) {
-    for (size_t i = 0; i < sheet->column_count && file->only_column.size_bytes > 0; i++) {
-        if (!evd_text_equal_ignoring_case(sheet->columns[i].name, file->only_column)) continue;
-        struct evd_text value = file->only_value;
+static void select_rows(const struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
+    const struct evd_review_file *file = reader->file;
+    struct evd_buffer names[] = {{.arena = reader->arena}, {.arena = reader->arena}};
+    const struct evd_text heading = evd_text_normalise(file->only_column, &names[0]),
+                          wanted = evd_text_normalise(file->only_value, &names[1]);
+    for (size_t i = 0; i < sheet->column_count && heading.size_bytes > 0; i++) {
+        if (!evd_text_equal_ignoring_case(sheet->columns[i].name, heading)) continue;
+        struct evd_text value = wanted;
         size_t kept = sheet->first_data_row;
         for (size_t at = kept; at < sheet->row_count; at++) {
             const struct evd_text own = evd_sheet_text(&sheet->rows[at], &sheet->columns[i]);
             if (own.size_bytes > 0) value = own;
-            if (evd_text_equal_ignoring_case(value, file->only_value)) sheet->rows[kept++] = sheet->rows[at];
+            if (evd_text_equal_ignoring_case(value, wanted)) sheet->rows[kept++] = sheet->rows[at];
         }
         sheet->row_count = kept;
     }
@@ -51,7 +57,7 @@ static void read_layouts(struct evd_sheet_reader *reader) {
             evd_sheet_group_columns(reader, sheet);
             evd_sheet_describe(reader, sheet);
             evd_sheet_find_mark(reader, sheet);
-            select_rows(reader->file, sheet);
+            select_rows(reader, sheet);
             reader->sheets[kept++] = *sheet;
         }
     }

@@ -34,9 +34,10 @@ struct evd_sheet_column {
     size_t filled, shapes[EVD_SHAPES]; /* of its data cells; filled: not missing */
     enum evd_shape shape;              /* the commonest but for missing */
     enum evd_column_role role;
-    size_t group;   /* its arm in the sheet's groups; 0: none */
-    bool is_chosen; /* a person gave its role */
-    size_t item;    /* its characteristic or bias domain in the model, or EVD_IMPORTED_NONE */
+    size_t group;    /* its arm in the sheet's groups; 0: none */
+    bool is_chosen;  /* a person gave its role */
+    bool is_unclear; /* the heading above it may be another arm's, so a person must give its role */
+    size_t item;     /* its characteristic or bias domain in the model, or EVD_IMPORTED_NONE */
 };
 
 /* One of the arms in a row, as the headings name it. */
@@ -235,6 +236,9 @@ void evd_sheet_finish_studies(struct evd_sheet_reader *reader);
 
 /** As the model spells it; empty if the text is no judgement. */
 struct evd_text evd_sheet_judgement(struct evd_text text);
+
+/** Is it a sign that tables use for a judgement, such as + or ? */
+bool evd_sheet_is_sign(struct evd_text text);
 
 /** `parallel`, `cluster`, `crossover` or `other`; empty if the text is none of them. */
 struct evd_text evd_sheet_design(struct evd_text text);

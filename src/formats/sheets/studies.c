@@ -30,6 +30,42 @@ struct evd_text evd_sheet_judgement(struct evd_text text) {
     return evd_text_from(evd_judgement_name(judgement));
 }
 
+/* The id of the question about a sign, or NULL. */
+static const char *sign_id(struct evd_text text) {
+    static const char *const signs[][2] = {{"+", "sign:plus"},
+                                           {"-|−|–|—", "sign:minus"},
+                                           {"?", "sign:question"},
+                                           {"!", "sign:exclamation"},
+                                           {"x|×", "sign:cross"}};
+    for (size_t i = 0; i < sizeof signs / sizeof *signs; i++)
+        if (is_listed(text, signs[i][0])) return signs[i][1];
+    return NULL;
+}
+
+bool evd_sheet_is_sign(struct evd_text text) {
+    return sign_id(text) != NULL;
+}
+
+/* Tools disagree: a minus is a high risk in RevMan, and some concerns in robvis. Empty without a judgement. */
+static struct evd_text ask_about_sign(struct evd_sheet_reader *reader, struct evd_text sign) {
+    static struct evd_imported_option options[] = {
+        {EVD_TEXT_INIT("low"), EVD_TEXT_INIT("Low")},           {EVD_TEXT_INIT("some"), EVD_TEXT_INIT("Some concerns")},
+        {EVD_TEXT_INIT("unclear"), EVD_TEXT_INIT("Unclear")},   {EVD_TEXT_INIT("moderate"), EVD_TEXT_INIT("Moderate")},
+        {EVD_TEXT_INIT("serious"), EVD_TEXT_INIT("Serious")},   {EVD_TEXT_INIT("high"), EVD_TEXT_INIT("High")},
+        {EVD_TEXT_INIT("critical"), EVD_TEXT_INIT("Critical")}, {EVD_TEXT_INIT("NI"), EVD_TEXT_INIT("No information")},
+        {EVD_TEXT_INIT("none"), EVD_TEXT_INIT("Not judged")}};
+    const struct evd_text id = evd_text_from(sign_id(sign)), *asked = evd_sheet_asked(reader, id);
+    if (asked != NULL) return evd_sheet_judgement(*asked);
+    const struct evd_imported_question question = {
+        .id = id,
+        .topic = EVD_IMPORTED_ASKS_OTHER,
+        .text =
+            evd_text_print(reader->arena, "Which risk of bias does “" EVD_TEXT_FMT "” stand for?", EVD_TEXT_ARG(sign)),
+        .options = options,
+        .option_count = sizeof options / sizeof *options};
+    return evd_sheet_judgement(evd_sheet_ask(reader, question));
+}
+
 struct evd_text evd_sheet_design(struct evd_text text) {
     if (is_listed(text, "parallel|parallel group|parallel groups|parallel-group|parallel RCT"))
         return EVD_TEXT("parallel");
@@ -142,12 +178,17 @@ static size_t domain_of(struct evd_sheet_reader *reader, const struct evd_sheet_
 
 static void take_judgement(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                            struct evd_sheet_column *column, struct evd_imported_study *study) {
+    const struct evd_text text = evd_sheet_text(place->row, column);
+    const bool is_sign = evd_sheet_is_sign(text);
+    if (!is_sign && evd_sheet_cell_is_missing(text)) return;
     struct evd_imported_judgement judgement = {.domain = domain_of(reader, place, column),
                                                .outcome = EVD_IMPORTED_NONE,
-                                               .judgement = evd_sheet_judgement(evd_sheet_text(place->row, column)),
+                                               .judgement =
+                                                   is_sign ? ask_about_sign(reader, text) : evd_sheet_judgement(text),
                                                .result = place->outcome};
     if (judgement.judgement.size_bytes == 0) {
-        evd_sheet_reject(reader, place, column, "is no judgement, such as Low, Some concerns, Unclear or High");
+        if (!is_sign)
+            evd_sheet_reject(reader, place, column, "is no judgement, such as Low, Some concerns, Unclear or High");
         return;
     }
     if (reader->source->failed) return;
@@ -182,10 +223,10 @@ void evd_sheet_describe_study(struct evd_sheet_reader *reader, const struct evd_
     for (size_t i = 0; i < place->row->count && !reader->source->failed; i++) {
         struct evd_sheet_column *column = &place->sheet->columns[i];
         const enum evd_column_role role = column->role;
-        if (evd_sheet_cell_is_missing(place->row->cells[i].text)) continue;
-        if (role == EVD_HOLDS_CHARACTERISTIC) take_value(reader, place, column, study);
         if (role == EVD_HOLDS_BIAS_DOMAIN || role == EVD_HOLDS_BIAS_OVERALL)
             take_judgement(reader, place, column, study);
+        if (evd_sheet_cell_is_missing(place->row->cells[i].text)) continue;
+        if (role == EVD_HOLDS_CHARACTERISTIC) take_value(reader, place, column, study);
         if (role >= EVD_HOLDS_DESIGN && role <= EVD_HOLDS_ICC) take_design(reader, place, column, study);
     }
 }

@@ -126,6 +126,58 @@ START_TEST(single_groups_and_risk_of_bias_are_read) {
 }
 END_TEST
 
+START_TEST(full_width_text_is_read_and_a_superscript_is_no_digit) {
+    static const struct example examples[] = {
+        {"Study,D1,D2\nLund 2020,Ｌｏｗ,Ｓｏｍｅ　concerns", "", "Lund 2020: D1:Low D2:Some concerns\n"},
+        {"Ｓｔｕｄｙ,Ｉｎｔｅｒｖｅｎｔｉｏｎ,Control\nLund ２０２０,５／１００,１０/9\u200B0 （１１％）", LOWER,
+         COUNTS},
+        {"Study,Cases,N,BMI (kg/m²),Dose\nMu\u0308ller 2020,1,18,2¹,1½ µg\nMüller 2020,1,18,,", "",
+         "Müller 2020: Outcome proportion n=18 1; BMI (kg/m²)=2¹ Dose=1½ µg\n"
+         "- Row 3: An earlier row has the same numbers.\n"},
+    };
+    EXPECT_ALL(examples);
+}
+END_TEST
+
+START_TEST(an_upper_heading_covers_its_columns_from_any_of_them) {
+    static const struct example examples[] = {
+        {",,Intervention,,,Control,\nStudy,Mean,SD,N,Mean,SD,N\nLund 2020,31.5,10.2,48,38.2,11.1,50", LOWER, MEANS},
+        {",Intervention,,Control,Study\nN,Mean (SD),N,Mean (SD),\n48,31.5 (10.2),50,38.2 (11.1),Lund 2020", LOWER,
+         MEANS},
+        {",,Intervention,,Control,\nStudy,N,Events,N,Events,N\nLund 2020,190,5,100,10,90", LOWER,
+         "Lund 2020: Outcome events Intervention n=100 5; Outcome events Control* n=90 10; N=190\n"},
+    };
+    EXPECT_ALL(examples);
+}
+END_TEST
+
+START_TEST(columns_that_get_one_heading_twice_are_asked_about) {
+    const struct evd_text file = EVD_TEXT(",Intervention,Control,,\nStudy,Events,Events,N,N\nLund 2020,5,10,100,90");
+    struct evd_arena arena;
+    evd_arena_init(&arena, 192 * EVD_MIB);
+    ck_assert_ptr_nonnull(strstr(sheet_text(file, LOWER, &arena), "? column:4\n? column:5\n"));
+    evd_arena_done(&arena);
+    expect_content(file, LOWER "|column:4=participants@treatment|column:5=participants@control", COUNTS);
+}
+END_TEST
+
+#define SIGNS "Study,Randomisation,Blinding,Attrition\nLund 2020,+,-,?\nEk 2018,+,−,NR"
+
+START_TEST(the_meaning_of_signs_for_risk_of_bias_is_asked) {
+    static const struct example examples[] = {
+        {SIGNS, "", "Lund 2020:\nEk 2018:\n? sign:plus\n? sign:minus\n? sign:question\n"},
+        {SIGNS, "sign:plus=low|sign:minus=high|sign:question=unclear",
+         "Lund 2020: Randomisation:Low Blinding:High Attrition:Unclear\nEk 2018: Randomisation:Low Blinding:High\n"},
+        {SIGNS, "sign:plus=critical|sign:minus=some|sign:question=none",
+         "Lund 2020: Randomisation:Critical Blinding:Some concerns\nEk 2018: Randomisation:Critical Blinding:Some "
+         "concerns\n"},
+        {"Study,Cases,N,Blinding,Allocation\nLund 2020,1,18,-,?", "", "Lund 2020: Outcome proportion n=18 1;\n"},
+        {"Study,Cases,N,HIV,HBV\nLund 2020,1,18,+,+", "", "Lund 2020: Outcome proportion n=18 1; HIV=+ HBV=+\n"},
+    };
+    EXPECT_ALL(examples);
+}
+END_TEST
+
 #define ARMS                                                                                                           \
     "Study,Arm,Events,n\nLund 2020,Walking,5,100\nLund 2020,Rest,10,90\nEk 2018,Walking,1,9\nEk 2018,Advice,2,8"
 #define SPREADS "Study,Intervention,n.e,Control,n.c\nLund 2020,31.5 (10.2),48,38.2 (11.1),50"
@@ -285,7 +337,9 @@ END_TEST
 
 EVD_TEST_MAIN("formats: result sheets", arms_side_by_side_are_found_under_any_usual_headings,
               arms_and_outcomes_are_named_by_cells_or_by_headings, estimates_are_stored_as_people_read_them,
-              single_groups_and_risk_of_bias_are_read, what_the_file_does_not_say_is_asked,
+              single_groups_and_risk_of_bias_are_read, full_width_text_is_read_and_a_superscript_is_no_digit,
+              an_upper_heading_covers_its_columns_from_any_of_them, columns_that_get_one_heading_twice_are_asked_about,
+              the_meaning_of_signs_for_risk_of_bias_is_asked, what_the_file_does_not_say_is_asked,
               a_decimal_comma_is_decided_for_the_whole_file, what_is_left_out_is_named_by_row_and_column,
               a_workbook_has_a_sheet_for_each_outcome,
               macros_are_not_read_and_entities_and_oversized_entries_are_refused,

@@ -255,6 +255,42 @@ START_TEST(a_package_that_another_program_saved_is_still_joined) {
 }
 END_TEST
 
+START_TEST(a_package_loses_no_judgement_to_its_headings) {
+    const struct entry entries[] = {
+        {"study-information.csv", EVD_TEXT("Study,Year\nA,２００１\n")},
+        {"risk-of-bias.csv", EVD_TEXT("Study,Domain （judgement）： Blinding,Domain （support）： Blinding,Attrition\n"
+                                      "Ａ,Ｌｏｗ risk,Same taste,High risk\n")}};
+    expect(zipped(entries, 2), STUDIES | OMISSIONS,
+           "A, 2001, included\n"
+           "  Blinding is Low: Same taste\n"
+           "risk-of-bias.csv: The judgements under “Attrition”. RevMan's heading has “(judgement)” and the domain.\n");
+}
+END_TEST
+
+#define DETAILS                                                                                                        \
+    "Details of references: An edition, a city, a medium and identifiers other than the DOI and PMID are not "         \
+    "imported.\n"
+#define SETTINGS                                                                                                       \
+    "Settings of plots: The scale of the axis, the columns shown, and an order by hand or by risk of bias are not "    \
+    "imported.\n"
+
+START_TEST(settings_notes_and_details_of_references_are_listed_once) {
+    expect(EVD_TEXT(REVIEW("<STUDY ID='a' NAME='A' NOTES='Ask'><REFERENCE "
+                           "NOTES='Check'><TI>T</TI><EN>2</EN><CY>Oslo</CY></REFERENCE></STUDY>",
+                           "<ANALYSES_AND_DATA><COMPARISON NO='1'><DICH_OUTCOME EFFECT_MEASURE='RR' SCALE='10'>" ROW
+                           "</DICH_OUTCOME></COMPARISON></ANALYSES_AND_DATA>")),
+           OMISSIONS, "Editorial notes: They are not imported.\n" DETAILS SETTINGS);
+    const struct entry entries[] = {
+        {"overall-estimates-and-settings.csv",
+         EVD_TEXT("Analysis group,Analysis number,Data type,Effect measure,Graph scale,Prediction interval\n"
+                  "1,2,Contrast level,Mean Difference,10,true\n")},
+        {"data-rows.csv", EVD_TEXT("Analysis group,Analysis number,Study,GIV Mean,GIV SE\n1,2,A,3,1\n")},
+        {"included.ris", EVD_TEXT("TY  - BOOK\nNS  - A\nTI  - T\nCY  - Oslo\nER  - \n")}};
+    expect(zipped(entries, 3), OMISSIONS,
+           SETTINGS "Prediction intervals: The file's are neither imported nor compared.\n" DETAILS);
+}
+END_TEST
+
 START_TEST(rows_that_cannot_be_pooled_are_named) {
     expect(EVD_TEXT(ANALYSES_OF(
                RISK_RATIO("<DICH_DATA STUDY_ID='a' EVENTS_1='9' TOTAL_1='8' EVENTS_2='2' TOTAL_2='8'/>"
@@ -385,8 +421,10 @@ END_TEST
 EVD_TEST_MAIN("formats: RevMan", a_revman_5_file_gives_its_studies, a_revman_5_file_gives_its_analyses,
               what_is_not_taken_is_listed, a_package_gives_its_studies_and_analyses,
               a_package_that_another_program_saved_is_still_joined,
-              an_early_package_names_its_subgroups_and_may_lack_its_studies, rows_that_cannot_be_pooled_are_named,
-              equal_names_are_made_distinct, graph_labels_give_the_direction_or_none,
-              the_encoding_is_the_declared_one_unless_the_file_is_utf_8, entities_are_neither_expanded_nor_fetched,
-              other_and_broken_files_are_refused_with_the_cause, an_archive_in_an_archive_is_not_unpacked,
-              an_oversized_entry_is_refused_even_if_it_lies, the_limits_are_named)
+              an_early_package_names_its_subgroups_and_may_lack_its_studies,
+              a_package_loses_no_judgement_to_its_headings, settings_notes_and_details_of_references_are_listed_once,
+              rows_that_cannot_be_pooled_are_named, equal_names_are_made_distinct,
+              graph_labels_give_the_direction_or_none, the_encoding_is_the_declared_one_unless_the_file_is_utf_8,
+              entities_are_neither_expanded_nor_fetched, other_and_broken_files_are_refused_with_the_cause,
+              an_archive_in_an_archive_is_not_unpacked, an_oversized_entry_is_refused_even_if_it_lies,
+              the_limits_are_named)
