@@ -163,6 +163,7 @@ test('a count of the whole project may take minutes, unlike other requests', asy
   const wire = new Wire({ baseUrl: 'https://review.test', token: () => 'token', fetch: slow, timers });
   for (const [method, path, isLost] of [
     ['GET', 'prisma', false], ['GET', 'prisma/studies?limit=1', false], ['POST', 'prisma/reports', false], ['GET', 'prisma/reports', true], ['GET', 'studies', true],
+    ['POST', 'versions', false], ['GET', 'versions/v/changes', false], ['GET', 'versions/v/content', false], ['GET', 'versions', true],
   ] as const)
     assert.equal((await ended(timers, wire.exchange({ method, path: `/v1/projects/p/${path}` }))).lost, isLost, `${method} ${path}`);
 });

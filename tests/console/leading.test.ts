@@ -1,7 +1,7 @@
 // The rules behind a review lead's pages. Their stories are in full/.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { whyNotFinal } from '../../web/src/pages/prisma/not-final.js';
+import { whyNotFinal } from '../../web/src/components/prisma/not-final.js';
 import { failureOf } from '../../web/src/api/project-api.js';
 import { actionOf } from '../../web/src/rules/audit-entries.js';
 import { rayyanNames } from '../../web/src/rules/file-options.js';

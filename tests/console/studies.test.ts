@@ -136,13 +136,9 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await page.getByRole('heading', { name: 'PRISMA', level: 1 }).waitFor();
   await page.getByLabel('As of an earlier day').fill('2999-01-01');
   await sees(page, 'That day has not ended yet');
-  await page.getByLabel('Name of the report').fill('Submitted');
-  await click(page, 'Freeze');
-  await card(page, 'Submitted').waitFor();
-  await page.reload();
-  await card(page, 'Submitted').getByText('The numbers as a table').click();
+  await page.getByText('The numbers as a table').click();
   await sees(page, 'Reports included (other methods)');
-  await page.getByRole('row', { name: 'Total studies included in meta-analysis Not entered' }).waitFor();
+  await page.getByRole('row', { name: 'Total studies included in meta-analysis Not known' }).waitFor();
 
   await visit(page, 'Import');
   await click(page, 'Move in');

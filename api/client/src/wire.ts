@@ -52,7 +52,7 @@ export const lostBy = (cause: unknown): Exchange => ({ lost: true, isSent: !(cau
 const ATTEMPT_MS = 40_000;
 const LONG_READ_MS = 600_000;
 /** The service sets these no deadline, and a retry would only queue behind the first attempt. */
-const LONG_READ = /^(GET .*\/(prisma|prisma\/studies|readiness|link-suggestions|agreement)|POST .*\/prisma\/reports)(\?|$)/;
+const LONG_READ = /^(GET .*\/(prisma|prisma\/studies|readiness|link-suggestions|agreement|versions\/[^/]+\/(changes|content))|POST .*\/(prisma\/reports|versions))(\?|$)/;
 const KEEPALIVE_LENGTH = 20_000; // at most three bytes each; browsers allow 64 KiB for all such requests together
 
 function problemOf(type: string, json: unknown): AnyProblem | null {

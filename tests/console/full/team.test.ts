@@ -313,9 +313,6 @@ async function exportResults() {
 async function drawPrisma() {
   await visit(ada, 'PRISMA');
   await ada.getByAltText('PRISMA flow diagram').evaluate((image: HTMLImageElement) => image.decode());
-  await ada.getByLabel('Name of the report').fill('Submission');
-  await click(ada, 'Freeze');
-  await card(ada, 'Submission').waitFor();
   await audit(ada, 'prisma');
   const lines = (await download(ada, ada, 'Download CSV')).split(/\r?\n/);
   const expected = {

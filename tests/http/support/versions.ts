@@ -62,7 +62,11 @@ export class Published {
 
   /** The default arms are Drug and Placebo. */
   async add(mean: number, arms?: string[]): Promise<string> {
-    const study = await this.record();
+    return this.include(await this.record(), mean, arms);
+  }
+
+  /** Screens and extracts a record. */
+  async include(study: string, mean: number, arms?: string[]): Promise<string> {
     for (const screening of [this.abstracts, this.fullTexts])
       await body(screening.decide(this.reviewer, study, 'include'));
     await complete(this.review, this.reviewer, study, trialWith({ '8 weeks': [mean, PLACEBO] }, arms && { arms })());
@@ -76,7 +80,7 @@ export class Published {
   }
 
   /** A query is accepted, and the reviewer corrects the drug's mean with a quote. */
-  async correct(study: string, mean: number): Promise<void> {
+  async correct(study: string, mean: number, quote = QUOTE): Promise<void> {
     const { admin, stage } = this.review;
     const task = taskPath(this.review, study);
     const isOfDrug = ({ question, value }: { question: string; value: unknown }) =>
@@ -93,7 +97,7 @@ export class Published {
         formVersion: 1,
         baseVersion: session.versionId,
         draft: null,
-        answers: [{ question, path, baseRevision, value: `${mean}`, quotes: [QUOTE] }],
+        answers: [{ question, path, baseRevision, value: `${mean}`, quotes: [quote] }],
       }),
     );
     await reconcile(admin, task, { answers: [] });

@@ -43,7 +43,7 @@ export const POST_LABELS = {
   '/name': 'Rename the project',
   '/operations/{operation}/cancel': 'Cancel a file',
   '/outcome-sorting': 'Sort the outcomes and times',
-  '/prisma/reports': 'Freeze the PRISMA report',
+  '/prisma/reports': 'Save a version of an earlier day',
   '/prisma/steps': 'Change the steps done elsewhere',
   '/profiles/{profile}/draft': 'Save the criteria',
   '/profiles/{profile}/previews': null,
@@ -89,6 +89,9 @@ export const POST_LABELS = {
   '/studies/{study}/tags/remove': 'Remove a tag',
   '/studies/{study}/unlink': 'Unlink a report',
   '/tags': 'Tag a list of studies',
+  '/update': 'Start an update',
+  '/update/stop': 'Stop the update',
+  '/versions': 'Save a version',
 };
 
 export const DELETE_LABELS = {

@@ -14,7 +14,7 @@ import { useLinkRequests } from '../components/account/link-requests';
 import { Banner } from './banner';
 
 /** A paper and a form need the menu's room. */
-const WIDE_PAGES = /^(extract|reconcile|sources)\//;
+const WIDE_PAGES = /^(extract|reconcile|sources|versions\/:id\/changes)\//;
 
 const NotFound = () => (
   <Page title="Not found">

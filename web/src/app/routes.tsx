@@ -46,6 +46,11 @@ import { ScreenListPage } from '../pages/screening/list-page';
 import { MyVotesPage } from '../pages/screening/my-votes';
 import { IncludedPage, StudiesPage } from '../pages/studies/studies-page';
 import { StudyPage } from '../pages/studies/study-page';
+import { ChangesPage } from '../pages/versions/changes/changes-page';
+import { CorrectionPage } from '../pages/versions/changes/correction-page';
+import { SaveVersionPage } from '../pages/versions/save-page';
+import { VersionPage } from '../pages/versions/version-page';
+import { VersionsPage } from '../pages/versions/versions-page';
 
 export type PageProps = { stage: Schemas['StageView']; study: string; id: string };
 
@@ -124,6 +129,11 @@ export const MENU: { group?: string; roles?: Schemas['Role'][]; routes: PageRout
       { path: 'exports', page: ExportsPage, label: 'Exports' },
       { path: 'findings', page: FindingsPage, label: 'Findings' },
       { path: 'manuscript', page: ManuscriptPage, label: 'Manuscript' },
+      { path: 'versions', page: VersionsPage, label: 'Versions' },
+      { path: 'versions/new', page: SaveVersionPage, parent: 'versions', roles: ADMIN },
+      { path: 'versions/:id', page: VersionPage, parent: 'versions' },
+      { path: 'versions/:id/changes', page: ChangesPage, parent: 'versions' },
+      { path: 'versions/:id/changes/:study', page: CorrectionPage, parent: 'versions' },
     ],
   },
   {

@@ -99,6 +99,9 @@ const ACTIONS: Record<string, string | null> = {
   ApproveUnanimous: 'Accepted the extractions that agree',
   ApproveChange: 'Approved a change request',
   FreezeFlow: 'Froze a PRISMA report',
+  SaveVersion: 'Saved a version',
+  StartUpdate: 'Started an update',
+  StopUpdate: 'Stopped an update',
   RecordExternalStep: 'Entered a step done elsewhere',
 };
 

@@ -6,7 +6,7 @@ import { useChecks } from './use-checks';
 /** The number of open findings. It has its size while loading, so that no button moves under the pointer. */
 export function ChecksNote() {
   const { link } = useProject();
-  const { value, error, previous } = useChecks();
+  const { value, error } = useChecks();
   let text = error ? 'The review could not be checked.' : 'Checking the review…';
   if (value)
     text =
@@ -16,7 +16,7 @@ export function ChecksNote() {
   return (
     <Note tone={error || value?.open ? 'warn' : value && 'good'}>
       <span class="grow">{text}</span>
-      <a href={link(previous ? `checks?previous=${previous}` : 'checks')}>See the checks</a>
+      <a href={link('checks')}>See the checks</a>
     </Note>
   );
 }

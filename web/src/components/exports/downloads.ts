@@ -14,7 +14,7 @@ export const filesAsOf = (api: Files, asOf?: string): Files => ({
 });
 
 export type ProjectScope = { api: Files; names: boolean; readable: boolean };
-export type ManuscriptScope = { api: Files; previous?: string };
+export type ManuscriptScope = { api: Files };
 export type FormScope = ProjectScope & { form: string };
 
 /** The button shows `label`, or else the extension of `name`. */
@@ -51,12 +51,20 @@ export const MANUSCRIPT_DOWNLOADS: DownloadRow<ManuscriptScope>[] = [
     files: [
       {
         name: 'excluded.xlsx',
-        load: ({ api, previous }) => api.file('/exports/excluded-studies.xlsx', {}, { previous }),
+        load: ({ api }) => api.file('/exports/excluded-studies.xlsx', {}),
       },
       {
         name: 'excluded.csv',
-        load: ({ api, previous }) => api.file('/exports/excluded-studies.csv', {}, { bom: true, previous }),
+        load: ({ api }) => api.file('/exports/excluded-studies.csv', {}, { bom: true }),
       },
+    ],
+  },
+  {
+    title: 'No longer included',
+    about: 'In an update: the studies of the previous version that left, each with its reason.',
+    files: [
+      { name: 'dropped.xlsx', load: ({ api }) => api.file('/exports/dropped-studies.xlsx', {}) },
+      { name: 'dropped.csv', load: ({ api }) => api.file('/exports/dropped-studies.csv', {}, { bom: true }) },
     ],
   },
   {
@@ -65,7 +73,7 @@ export const MANUSCRIPT_DOWNLOADS: DownloadRow<ManuscriptScope>[] = [
     files: [
       {
         name: 'methods.txt',
-        load: ({ api, previous }) => api.file('/exports/methods.txt', {}, { bom: true, previous }),
+        load: ({ api }) => api.file('/exports/methods.txt', {}, { bom: true }),
       },
     ],
   },

@@ -14,6 +14,14 @@ export async function wordFile(manuscript: Manuscript, drawn = new Map<string, U
   return writeWord(manuscript, images);
 }
 
+/** The figures are where the Markdown's links expect them. */
+export async function markdownArchive(manuscript: Manuscript, markdown: Blob): Promise<Blob> {
+  const files: ArchiveFiles = { 'manuscript.md': await bytesOf(markdown) };
+  for (const { file, svg } of figuresOf(manuscript).flatMap(({ pages }) => pages))
+    files[`figures/${file}`] = new TextEncoder().encode(svg);
+  return zipOf(files);
+}
+
 /** A file for each page of each figure, named by the figure's number. */
 export async function figuresArchive(manuscript: Manuscript, type: ImageType): Promise<Blob> {
   const files: ArchiveFiles = {};

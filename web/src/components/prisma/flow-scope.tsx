@@ -1,28 +1,10 @@
-// Chooses what the PRISMA flow and the exports count: an update of an earlier version, or an earlier day.
+// Chooses what the PRISMA flow and the exports count: today, or an earlier day.
 import { Field } from '../../ui/controls';
 import { Note } from '../../ui/layout';
 import { useQueryState } from '../../ui/location';
-import { useGet } from '../../api/query';
 
 /** Whether `day`, such as 2026-01-31, is over in UTC. */
 const hasEnded = (day: string): boolean => Date.parse(`${day}T23:59:59.999Z`) < Date.now();
-
-function PreviousVersion() {
-  const [{ previous }, change] = useQueryState();
-  const reports = useGet('/prisma/reports', {}, { limit: 200 });
-  return (
-    <Field label="Previous version of the review" hint="Only later searches are counted as new.">
-      <select value={previous ?? ''} onChange={(event) => change({ previous: event.currentTarget.value })}>
-        <option value="">None: count all searches</option>
-        {reports.value?.items.map(({ id, name }) => (
-          <option key={id} value={id}>
-            {name}
-          </option>
-        ))}
-      </select>
-    </Field>
-  );
-}
 
 /** The chosen day, once it has ended. */
 export function useAsOf(): string | undefined {
@@ -34,7 +16,6 @@ export function FlowScope() {
   const [{ asOf }, change] = useQueryState();
   return (
     <div class="row">
-      <PreviousVersion />
       <Field label="As of an earlier day" hint="The end of that day, in UTC.">
         <input type="date" value={asOf ?? ''} onChange={(event) => change({ asOf: event.currentTarget.value })} />
       </Field>

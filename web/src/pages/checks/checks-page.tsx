@@ -4,6 +4,7 @@ import { Card, Loaded, Note, Page } from '../../ui/layout';
 import { FindingRow } from './finding-row';
 import { byKind, type Finding } from '../../rules/findings';
 import { useChecks } from '../../components/checks/use-checks';
+import { UpdateNote } from '../../components/versions/update-note';
 
 export function ChecksPage() {
   const checks = useChecks();
@@ -20,6 +21,7 @@ export function ChecksPage() {
       lead="What is unfinished, doubtful or inconsistent in the review."
       actions={<Button onClick={checks.reload}>Check again</Button>}
     >
+      <UpdateNote />
       <Loaded from={checks}>
         {({ open, findings }) => (
           <>

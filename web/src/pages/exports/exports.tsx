@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { Choice, Download } from '../../ui/controls';
 import { Card, Loaded, Page } from '../../ui/layout';
-import { useQueryState } from '../../ui/location';
+import { UpdateNote } from '../../components/versions/update-note';
 import { useRead, useAll } from '../../api/query';
 import { BiasFigures } from './bias-figures';
 import {
@@ -66,13 +66,13 @@ export function ExportsPage() {
   const forms = useAll('/forms', {});
   const [names, setNames] = useState(false);
   const [readable, setReadable] = useState(true);
-  const previous = useQueryState()[0].previous || undefined;
   const asOf = useAsOf();
   const scope = { api: filesAsOf(api, asOf), names, readable };
   return (
     <Page title="Exports">
+      {!asOf && <UpdateNote />}
       <FlowScope />
-      <PaperCard previous={previous} day={asOf} />
+      <PaperCard day={asOf} />
       <Card
         title="Single files"
         actions={
@@ -88,7 +88,7 @@ export function ExportsPage() {
       >
         <WithheldNote />
         <Fold title="For the manuscript" about="lists of studies, and the methods">
-          <Downloads rows={MANUSCRIPT_DOWNLOADS} scope={{ api: scope.api, previous }} />
+          <Downloads rows={MANUSCRIPT_DOWNLOADS} scope={scope} />
         </Fold>
         <Loaded from={forms}>
           {(items) =>

@@ -5,12 +5,12 @@ import { Download } from '../../ui/controls';
 import { Card, Note } from '../../ui/layout';
 import { completeArchive } from './complete-archive';
 
-export function PaperCard({ previous, day }: { previous?: string; day?: string }) {
+export function PaperCard({ day }: { day?: string }) {
   const { api, link } = useProject();
   const [progress, setProgress] = useState('');
   function load() {
     setProgress('Preparing the files…');
-    return api.file('/exports/paper.zip', {}, { previous, asOf: day }).then(completeArchive);
+    return api.file('/exports/paper.zip', {}, { asOf: day }).then(completeArchive);
   }
   return (
     <Card title="Everything for the paper">

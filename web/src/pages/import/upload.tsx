@@ -18,6 +18,7 @@ import { Badge, Card, ErrorNote, Note, Page, PagedList, Table, Totals } from '..
 import { useUnsent } from '../../ui/unsent';
 import { MissingFiles, type ExpectedFile } from './missing-files';
 import { SearchFields, useSearchDetails } from './search-fields';
+import { SearchedSources } from './searched-sources';
 import { UploadResult } from './upload-result';
 
 export type UploadProps = {
@@ -319,7 +320,12 @@ export function ImportPage() {
         send={send}
         applyLabel={applyLabel}
         Report={ImportReport}
-        beforeHistory={duplicates.status}
+        beforeHistory={
+          <>
+            {duplicates.status}
+            <SearchedSources />
+          </>
+        }
         fileCount={names.length || 1}
         onApplied={onApplied}
       >

@@ -1,30 +1,31 @@
 import { useProject } from '../../api/context';
-import { fileCaveats } from '../../api/project-api';
-import { useRead } from '../../api/query';
+import { madeFrom, unzip, zipOf } from '../../components/exports/archive';
 import { ManuscriptDocument } from '../../components/manuscript/document';
-import type { Manuscript } from '../../components/manuscript/model';
+import { ManuscriptDownloads } from '../../components/manuscript/manuscript-downloads';
 import { Outline } from '../../components/manuscript/outline';
+import { useDraft } from '../../components/manuscript/use-draft';
 import { FlowScope, useAsOf } from '../../components/prisma/flow-scope';
+import { UpdateNote } from '../../components/versions/update-note';
 import { withheldText } from '../../rules/blinding';
 import { Loaded, Note, Page } from '../../ui/layout';
-import { useQueryState } from '../../ui/location';
 import { gapLink } from './gap-links';
 import { GapNote } from './gap-note';
-import { ManuscriptDownloads, type Scope } from './manuscript-downloads';
 
-function Draft({ scope }: { scope: Scope }) {
+function Draft({ asOf }: { asOf?: string }) {
   const project = useProject();
-  // As a download, which has no time limit: the manuscript reads the whole project.
-  const draft = useRead(['manuscript', scope], async () => {
-    const source = await project.api.file('/exports/manuscript.json', {}, scope);
-    const manuscript: Manuscript = JSON.parse(await source.text());
-    return { source, manuscript, withheld: fileCaveats.get(source)?.withheld };
-  });
+  const draft = useDraft(asOf);
+  /** Only the paper's archive has the Markdown and its figures from one moment. */
+  async function markdown() {
+    const archive = await project.api.file('/exports/paper.zip', {}, { asOf });
+    const files = Object.entries(await unzip(archive, 'manuscript/'));
+    if (files.length === 0) throw new Error('The manuscript is too large for Markdown.');
+    return madeFrom(archive, zipOf(Object.fromEntries(files.filter(([path]) => !path.endsWith('.json')))));
+  }
   return (
     <Loaded from={draft}>
       {({ source, manuscript, withheld }) => (
         <>
-          <ManuscriptDownloads manuscript={manuscript} source={source} scope={scope} />
+          <ManuscriptDownloads manuscript={manuscript} source={source} markdown={markdown} />
           {withheld && <Note tone="warn">{withheldText(withheld)}</Note>}
           <GapNote manuscript={manuscript} />
           <div class="manuscript-columns">
@@ -40,14 +41,27 @@ function Draft({ scope }: { scope: Scope }) {
 }
 
 export function ManuscriptPage() {
-  const scope = { previous: useQueryState()[0].previous || undefined, asOf: useAsOf() };
+  const { link, hasRole, archived } = useProject();
+  const asOf = useAsOf();
   return (
-    <Page title="Manuscript" lead="The methods, results, tables and figures, written from the review’s records.">
-      <details open={!!(scope.previous ?? scope.asOf) || undefined}>
-        <summary>An update, or an earlier day</summary>
+    <Page
+      title="Manuscript"
+      lead="The methods, results, tables and figures, written from the review’s records."
+      actions={
+        hasRole('admin') &&
+        !archived && (
+          <a class="button" href={link('versions', 'new')}>
+            Save a version
+          </a>
+        )
+      }
+    >
+      {!asOf && <UpdateNote />}
+      <details open={!!asOf || undefined}>
+        <summary>An earlier day</summary>
         <FlowScope />
       </details>
-      <Draft key={JSON.stringify(scope)} scope={scope} />
+      <Draft key={asOf} asOf={asOf} />
     </Page>
   );
 }

@@ -1,6 +1,7 @@
 import { useProject } from '../../api/context';
 import { PartnerNote } from '../../components/members/partner-note';
 import { useOverview } from '../../components/overview/use-overview';
+import { UpdateNote } from '../../components/versions/update-note';
 import { findingsStep, importedStep, MANUSCRIPT_STEP, protocolStep, stepTitle, type Step } from '../../rules/overview';
 import { Loaded, Note, Page } from '../../ui/layout';
 import { BlindingNote } from './blinding-note';
@@ -73,6 +74,7 @@ export function OverviewPage() {
     <Page title="Overview">
       {hasRole('admin') && !archived && <InvitePartner />}
       <PartnerNote />
+      <UpdateNote />
       {stages.length === 0 && (
         <Note>
           <span class="grow">This project has no stages yet.</span>

@@ -7,6 +7,7 @@ import type { Stage, Study } from '../../components/study/filters';
 import { excerptOf, hitMatcher } from '../../components/study/hits';
 import { furthestStage, OUTSIDE } from '../../components/study/status';
 import { StatusBadge } from '../../components/study/status-badge';
+import { NewBadge } from '../../components/versions/new-badge';
 
 type Props = { study: Study; index: number; stage?: Stage; measure: Ref<HTMLTableRowElement> };
 
@@ -28,6 +29,7 @@ export function StudyRow({ study, index, stage, measure }: Props) {
           </small>
         )}
         <div class="row tight">
+          <NewBadge of={study} />
           {study.journal && (
             <small>
               <Highlighted text={study.journal} matcher={matcher} />

@@ -1,5 +1,6 @@
 import type { Schemas } from '@evidenced/client';
 import type { ComponentChild } from 'preact';
+import { NewBadge } from '../../../components/versions/new-badge';
 import { Table } from '../../../ui/layout';
 import { effectText, intervalText, numbersText, numberText, percentText, pText, sizeText, testText } from '../wording';
 import { Facts } from './facts';
@@ -44,7 +45,7 @@ export function RowTable({ result }: { result: Result }) {
       heading: 'Study',
       cell: (row) => (
         <>
-          <a href={sourceLink(row)}>{row.label}</a> <small>{remarksOf(row)}</small>
+          <a href={sourceLink(row)}>{row.label}</a> <NewBadge of={row} /> <small>{remarksOf(row)}</small>
         </>
       ),
       total: (name, fit) => (fit ? `${name} (${sizeText(fit)})` : name),

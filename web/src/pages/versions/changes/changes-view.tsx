@@ -1,0 +1,68 @@
+import { useProject } from '../../../api/context';
+import { dateTime } from '../../../rules/format';
+import { Card, Loaded, Table, Totals } from '../../../ui/layout';
+import { AnalysisChange } from './analysis-change';
+import { Corrections } from './corrections';
+import { StudyChanges } from './study-changes';
+import { useChanges, type Changes } from './use-changes';
+
+const totalsOf = ({ to, studiesBefore, studiesAfter, added, dropped, corrections }: Changes) => ({
+  'Studies before': studiesBefore,
+  'No longer included': dropped.length,
+  Added: added.length,
+  [to ? 'Studies after' : 'Studies now']: studiesAfter,
+  'Corrected numbers': corrections.length,
+});
+
+export function ChangesView({ version }: { version: string }) {
+  const { link } = useProject();
+  return (
+    <Loaded from={useChanges(version)}>
+      {(changes) => (
+        <>
+          <Card>
+            <Totals values={totalsOf(changes)} />
+            {changes.notes.map((note) => (
+              <p class="muted">{note}</p>
+            ))}
+          </Card>
+          {changes.analyses.map((change) => (
+            <AnalysisChange key={change.analysisId} change={change} changes={changes} />
+          ))}
+          <StudyChanges title="Retracted since" studies={changes.retracted}>
+            <a href={link('retractions')}>See the results without them</a>
+          </StudyChanges>
+          <StudyChanges title="No longer included" studies={changes.dropped} />
+          <StudyChanges title="Added" studies={changes.added} />
+          <StudyChanges title="Merged into another record" studies={changes.merged} />
+          {changes.corrections.length > 0 && <Corrections changes={changes} />}
+          {changes.ratings.length > 0 && (
+            <Card title="Certainty of the evidence">
+              <Table
+                columns={['Comparison', 'Outcome', 'Before', 'After']}
+                rows={changes.ratings.map(({ comparison, outcome, before, after }) => [
+                  comparison,
+                  outcome,
+                  before ?? 'Not in the table',
+                  after ?? 'Not in the table',
+                ])}
+              />
+            </Card>
+          )}
+          {changes.amendments.length > 0 && (
+            <Card title="Amendments" actions={<a href={link('protocol?section=amendments')}>See the protocol</a>}>
+              <Table
+                columns={['Date', 'Amendment', 'Reason']}
+                rows={changes.amendments.map(({ at, summary, reason }) => [
+                  dateTime(at),
+                  summary,
+                  reason ?? 'None given',
+                ])}
+              />
+            </Card>
+          )}
+        </>
+      )}
+    </Loaded>
+  );
+}

@@ -1,0 +1,36 @@
+import { useProject } from '../../../api/context';
+import { useStudy } from '../../../components/study/study-link';
+import { BesideSource } from '../../../components/viewer/beside-source';
+import { Loaded, Page } from '../../../ui/layout';
+import { useQueryState } from '../../../ui/location';
+import { CorrectedNumbers } from './corrected-numbers';
+import { useChanges } from './use-changes';
+
+/** The numbers of a study that were corrected since the version `id`, beside its paper. */
+export function CorrectionPage({ id, study }: { id: string; study: string }) {
+  const { link } = useProject();
+  const [{ to }] = useQueryState();
+  const record = useStudy(study);
+  const changes = useChanges(id);
+  return (
+    <Page
+      title="Corrected numbers"
+      actions={
+        <a class="button" href={link('versions', id, to ? `changes?to=${to}` : 'changes')}>
+          Back to the changes
+        </a>
+      }
+    >
+      <Loaded from={record}>
+        {(view) => (
+          <BesideSource study={view}>
+            <div class="stack source-numbers">
+              <Loaded from={changes}>{(value) => <CorrectedNumbers changes={value} study={study} />}</Loaded>
+              <a href={link('studies', study)}>All of this study’s answers, and its history</a>
+            </div>
+          </BesideSource>
+        )}
+      </Loaded>
+    </Page>
+  );
+}

@@ -1,0 +1,44 @@
+import { useProject } from '../../api/context';
+import { useGet } from '../../api/query';
+import { FlowDiagram } from '../../components/prisma/flow-diagram';
+import { FlowDownloads } from '../../components/prisma/flow-downloads';
+import { Card, Loaded, Note, Page } from '../../ui/layout';
+import { SavedManuscript } from './saved-manuscript';
+import { RECOMPUTED, versionFacts } from './wording';
+
+export function VersionPage({ id }: { id: string }) {
+  const { link } = useProject();
+  const version = useGet('/versions/{version}', { version: id });
+  const report = useGet('/prisma', {}, { report: id, diagram: true });
+  return (
+    <Page
+      title={version.value?.name ?? 'Version'}
+      lead={version.value && `A saved version · ${versionFacts(version.value)}`}
+      actions={
+        <a class="button" href={link('versions', id, 'changes')}>
+          Changes since this version
+        </a>
+      }
+    >
+      <Loaded from={version}>
+        {({ name, recomputed }) => (
+          <>
+            {recomputed && <Note>{RECOMPUTED}</Note>}
+            <Card>
+              <details open={recomputed || undefined}>
+                <summary>PRISMA diagram</summary>
+                <div class="stack">
+                  <FlowDownloads query={{ report: id }} />
+                  <Loaded from={report}>
+                    {({ flow, diagram = '' }) => <FlowDiagram flow={flow} svg={diagram} isFrozenReport={recomputed} />}
+                  </Loaded>
+                </div>
+              </details>
+            </Card>
+            {!recomputed && <SavedManuscript key={id} version={id} name={name} />}
+          </>
+        )}
+      </Loaded>
+    </Page>
+  );
+}
