@@ -201,7 +201,7 @@ test('new arms, merges and changed analyses each come in their own step', async 
   assert.equal(change.after!.measureName, 'Standardised mean difference');
   assert.deepEqual(
     [change.shift, change.warning],
-    ['nowHoldsNoEffect', 'The confidence interval now includes 0, which means no effect.'],
+    ['nowHoldsNoEffect', 'The confidence interval now includes 0, the value of no effect.'],
   );
   assert.ok(changes.amendments.length > 0);
   await expectFlow(review, { previous_studies: 3, dropped_studies: 1, total_studies: 3 }, `?previous=${version}`);

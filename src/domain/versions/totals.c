@@ -163,6 +163,6 @@ struct evd_shift evd_shift_of(const struct evd_pooled_totals *before, const stru
         subgroup == NULL ? "" : evd_text_print(arena, " for “" EVD_TEXT_FMT "”", EVD_TEXT_ARG(*subgroup)).bytes;
     return (struct evd_shift){
         .kind = kind,
-        .warning = evd_text_print(arena, "The confidence interval%s %s " EVD_TEXT_FMT ", which means no effect.", of,
+        .warning = evd_text_print(arena, "The confidence interval%s %s " EVD_TEXT_FMT ", the value of no effect.", of,
                                   verbs[kind], EVD_TEXT_ARG(after->no_effect))};
 }

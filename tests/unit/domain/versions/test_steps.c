@@ -136,10 +136,11 @@ START_TEST(a_shift_is_judged_against_the_value_that_means_no_effect) {
     static const char *const cases[][5] = {
         {"0.5", "0.9", "0.6", "0.99", ""},
         {"0.5", "1.1", "0.9", "2", ""},
-        {"0.5", "0.9", "0.5", "1", "The confidence interval for “Adults” now includes 1, which means no effect."},
-        {"0.5", "1.1", "1.1", "2", "The confidence interval for “Adults” no longer includes 1, which means no effect."},
+        {"0.5", "0.9", "0.5", "1", "The confidence interval for “Adults” now includes 1, the value of no effect."},
+        {"0.5", "1.1", "1.1", "2",
+         "The confidence interval for “Adults” no longer includes 1, the value of no effect."},
         {"0.5", "0.9", "1.1", "2",
-         "The confidence interval for “Adults” now lies on the other side of 1, which means no effect."}};
+         "The confidence interval for “Adults” now lies on the other side of 1, the value of no effect."}};
     (void)begin(true);
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         const struct evd_shift shift =
