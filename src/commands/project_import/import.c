@@ -188,7 +188,7 @@ static void finish(struct evd_call *call, const struct importing *state) {
     evd_project_insert(call, &(struct evd_project){.name = source->name, .origin = &origin},
                        (struct evd_texts){roles, sizeof roles / sizeof *roles});
     EVD_DELETE_RECORD(call, project_deletion, state->deletion);
-    if (origin.kind.value == EVD_ORIGIN_SHEET) {
+    if (!source->project->has_version) {
         EVD_DELETE_RECORD(call, project_load, state->load);
         respond(call, evd_review_source_report(source, false, evd_call_arena(call)), evd_uuid_nil());
         return;

@@ -10,7 +10,7 @@
 #include <assert.h>
 
 enum { MODEL_ARENA, SCRATCH_ARENA, NAMED_QUESTIONS = 5, QUESTION_BYTES = 300 };
-#define MODEL_ARENA_BYTES (192 * EVD_MIB)
+#define MODEL_ARENA_BYTES (256 * EVD_MIB)
 
 const struct evd_parameter evd_parameter_imported_name = {
     .name = "name", .kind = EVD_PARAMETER_TEXT, .max = EVD_LIMIT_NAME_BYTES};

@@ -168,6 +168,25 @@ static void check_plan(struct planning *planning) {
         obstruct(planning, EVD_TEXT(""), EVD_TEXT("The analyses of a project can take at most 1 MiB."));
 }
 
+/* A version is built in memory. It holds every result, and each of its analyses names every included study. */
+static void plan_version(struct planning *planning) {
+    enum { MOST_RESULTS = 2000, MOST_NAMED_STUDIES = 10000 };
+    struct evd_imported_project *project = planning->project;
+    const struct evd_imported_review *review = project->review;
+    const struct evd_imported_omission omission = {
+        .where = EVD_TEXT("The published version"),
+        .reason =
+            EVD_TEXT("The import saves no version of so large a review. Save one before you change the project.")};
+    size_t results = 0, included = 0;
+    if (review->kind == EVD_IMPORTED_SHEET) return;
+    for (size_t i = 0; i < review->study_count; i++) {
+        results += review->studies[i].result_count;
+        included += review->studies[i].status == EVD_IMPORTED_INCLUDED;
+    }
+    project->has_version = results <= MOST_RESULTS && included * project->plan.analyses.count <= MOST_NAMED_STUDIES;
+    if (!project->has_version) evd_imported_project_omit(project, omission, planning->arena);
+}
+
 struct evd_imported_project *evd_imported_project_plan(const struct evd_imported_review *review,
                                                        const struct evd_question *tables, size_t table_count,
                                                        evd_uuid form, struct evd_arena *arena,
@@ -189,6 +208,7 @@ struct evd_imported_project *evd_imported_project_plan(const struct evd_imported
     if (project->obstacle.size_bytes == 0) {
         evd_imported_analyses_plan(project, &planning.data, arena, scratch);
         check_plan(&planning);
+        plan_version(&planning);
     }
     evd_arena_reset(scratch);
     return project;

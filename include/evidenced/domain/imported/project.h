@@ -35,6 +35,7 @@ struct evd_imported_project {
     struct evd_planned_analysis *analyses; /* parallel to the plan's */
     struct evd_imported_omission omissions[EVD_IMPORTED_LISTED_OMISSIONS]; /* the reader's first */
     size_t omission_count;                                                 /* also those that are not listed */
+    bool has_version;         /* the published review is to be saved as a version */
     struct evd_text obstacle; /* why it cannot be imported, apart from open questions; empty: nothing */
 };
 
