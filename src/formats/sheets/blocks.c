@@ -6,6 +6,8 @@
  */
 #include "formats/sheets/sheets.h"
 
+#include "evidenced/base/ascii.h"
+
 #define EACH_COLUMN(column, sheet)                                                                                     \
     for (struct evd_sheet_column *column = (sheet)->columns; (column) < (sheet)->columns + (sheet)->column_count;      \
          (column)++)
@@ -208,9 +210,44 @@ static bool has_several_rows_of_a_study(struct evd_sheet_reader *reader, const s
     return false;
 }
 
+static bool is_numbered_time(const struct evd_sheet_column *column) {
+    const struct evd_text digit = column->heading.digit;
+    if (digit.size_bytes == 0) return false;
+    const size_t at = (size_t)(digit.bytes - column->name.bytes);
+    return evd_ascii_lower(char_at(column->name, at - 1)) == 't' && !is_letter(char_at(column->name, at - 2));
+}
+
+/* With a row for each arm and its one N, the digits in "Mean T1" and "Mean T2" number measurements and not arms. */
+static void name_measurements(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet, bool has_several_rows) {
+    bool has_arm = false, has_size = false;
+    EACH_COLUMN(column, sheet) {
+        const bool has_key = key_of(&column->heading).size_bytes > 0;
+        if (evd_holds_number(column->role) && column->heading.side == EVD_SIDE_CONTROL) return;
+        if (column->role == EVD_HOLDS_PARTICIPANTS && has_key && !is_numbered_time(column)) return;
+        has_arm |= column->role == EVD_HOLDS_ARM && column->heading.digit.size_bytes == 0;
+        has_size |= column->role == EVD_HOLDS_PARTICIPANTS;
+    }
+    EACH_COLUMN(column, sheet) {
+        struct evd_heading *heading = &column->heading;
+        if (!has_arm || !has_size || !has_several_rows || !evd_holds_number(column->role) ||
+            heading->digit.size_bytes == 0)
+            continue;
+        const struct evd_text name = heading->rest.size_bytes > 0 ? heading->rest : heading->event;
+        heading->rest = strip(evd_text_print(reader->arena, EVD_TEXT_FMT " %s" EVD_TEXT_FMT, EVD_TEXT_ARG(name),
+                                             heading->side == EVD_SIDE_TREATMENT ? "T"
+                                             : name.size_bytes > 0               ? ""
+                                                                                 : "Outcome ",
+                                             EVD_TEXT_ARG(heading->digit)));
+        heading->digit = EVD_TEXT("");
+        heading->side = EVD_SIDE_NONE;
+    }
+}
+
 static void find_groups(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
     read_short_names(sheet);
     drop_unnamed_values(sheet);
+    const bool has_several_rows = has_several_rows_of_a_study(reader, sheet);
+    name_measurements(reader, sheet, has_several_rows);
     EACH_COLUMN(column, sheet)
     if (evd_holds_number(column->role) && column->role != EVD_HOLDS_ESTIMATE && key_of(&column->heading).size_bytes > 0)
         column->group = evd_sheet_group(sheet, key_of(&column->heading), reader->arena);
@@ -220,7 +257,7 @@ static void find_groups(struct evd_sheet_reader *reader, struct evd_result_sheet
         count_role(sheet, EVD_HOLDS_EVENTS) + count_role(sheet, EVD_HOLDS_MEAN) + count_role(sheet, EVD_HOLDS_MEDIAN);
     bool has_arm_rows = arm_values > 0 &&
                         count_role(sheet, EVD_HOLDS_ARM) + count_role(sheet, EVD_HOLDS_IS_CONTROL) > 0 &&
-                        has_several_rows_of_a_study(reader, sheet);
+                        has_several_rows;
     if (!has_arm_rows || count_groups_with_values(sheet, NULL) > 0) name_groups(sheet, reader->arena);
     bool is_wide = count_groups_with_values(sheet, NULL) > 1;
     bool names_pair = count_role(sheet, EVD_HOLDS_ARM) == 2 && count_role(sheet, EVD_HOLDS_ESTIMATE) > 0;

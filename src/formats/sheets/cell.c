@@ -3,6 +3,8 @@
 
 #include "formats/scan.h"
 
+#include <stdio.h>
+
 enum { MOST_SYMBOLS = 10, LONGEST_CELL_BYTES = 120, GROUP_DIGITS = 3 };
 
 struct scanner {
@@ -115,6 +117,26 @@ static char take_symbol(struct scanner *scanner) {
     return consume(rest, "%") ? '%' : '?';
 }
 
+/* `30 (NR)` and `30 ± NR` are a number alone. */
+static struct evd_text without_missing_part(struct evd_text text) {
+    const struct evd_text first = head(until(text, "(["), find(text, "±"));
+    struct evd_text rest = tail(text, first.size_bytes);
+    if (first.size_bytes == 0 || !consume_any(&rest, "(|[|±")) return text;
+    if (ends(rest, ")") || ends(rest, "]")) rest.size_bytes--;
+    rest = strip(rest);
+    (void)consume_any(&rest, "SD|SEM|SE|95% CI|CI|IQR");
+    return evd_sheet_cell_is_missing(strip(rest)) ? strip(first) : text;
+}
+
+/* `15% (12)` and `15 (12/80)` are read like `12 (15%)` and `12/80 (15)`. */
+static void move_percent_last(struct scanner *scanner) {
+    const struct evd_text symbols = evd_text_from(scanner->symbols), percent = scanner->cell.numbers[0];
+    if (!is_listed(symbols, "n%(n|n%(n/n|n(n/n")) return;
+    memmove(scanner->cell.numbers, scanner->cell.numbers + 1, (scanner->number_count - 1) * sizeof percent);
+    scanner->cell.numbers[scanner->number_count - 1] = percent;
+    (void)snprintf(scanner->symbols, sizeof scanner->symbols, "%s", contains(symbols, "/") ? "n/n(n%" : "n(n%");
+}
+
 struct evd_sheet_cell evd_sheet_cell_parse(struct evd_text text) {
     static const char *const shapes[EVD_SHAPES] = {[EVD_SHAPE_NUMBER] = "n",
                                                    [EVD_SHAPE_FRACTION] = "n/n|n/n(n%|n/n(n",
@@ -122,14 +144,15 @@ struct evd_sheet_cell evd_sheet_cell_parse(struct evd_text text) {
                                                    [EVD_SHAPE_WITH_SPREAD] = "n(n|n~n|n(~n",
                                                    [EVD_SHAPE_WITH_INTERVAL] = "n(n-n",
                                                    [EVD_SHAPE_INTERVAL] = "n-n|(n-n"};
-    struct scanner scanner = {.rest = text};
-    if (evd_sheet_cell_is_missing(text)) return (struct evd_sheet_cell){.shape = EVD_SHAPE_MISSING};
+    struct scanner scanner = {.rest = without_missing_part(text)};
+    if (evd_sheet_cell_is_missing(scanner.rest)) return (struct evd_sheet_cell){.shape = EVD_SHAPE_MISSING};
     while (scanner.rest.size_bytes > 0) {
         char symbol = take_symbol(&scanner);
         if (symbol == '?' || scanner.symbol_count == MOST_SYMBOLS || text.size_bytes > LONGEST_CELL_BYTES)
             return (struct evd_sheet_cell){.shape = EVD_SHAPE_TEXT};
         if (symbol != ' ') scanner.symbols[scanner.symbol_count++] = symbol;
     }
+    move_percent_last(&scanner);
     for (int shape = EVD_SHAPE_NUMBER; shape < EVD_SHAPES; shape++) {
         scanner.cell.shape = (enum evd_shape)shape;
         if (is_listed(evd_text_from(scanner.symbols), shapes[shape])) return scanner.cell;

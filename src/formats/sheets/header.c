@@ -156,6 +156,7 @@ static void read_headings(const struct evd_sheet_reader *reader, struct evd_resu
         const struct evd_heading heading =
             evd_heading_read(sheet->columns[i].name, (struct evd_heading_context){0}, reader->arena);
         context.has_metafor_table |= equals(sheet->columns[i].name, "ai");
+        context.has_control |= heading.side == EVD_SIDE_CONTROL && heading.numbers != 0;
         context.has_numbered_control |= heading.side == EVD_SIDE_CONTROL && heading.digit.size_bytes > 0;
     }
     for (size_t i = 0; i < sheet->column_count; i++)

@@ -204,10 +204,18 @@ static const struct term *find_term(const struct words *words, size_t from, size
     return NULL;
 }
 
+/* Is the word an I that is set apart from the one before it, as in "SD I" or `nI`? */
+static bool is_lone_i(const struct words *words, size_t at) {
+    const struct evd_text word = words->items[at];
+    return at > 0 && equals(word, "i") && !is_digit(words->items[at - 1].bytes[0]) &&
+           !equals(words->items[at - 1], "c");
+}
+
 /* The longest phrase that starts here. Moves on by one word if there is none. */
-static const struct term *take_term(const struct words *words, size_t *at) {
+static const struct term *take_term(const struct words *words, struct evd_heading_context context, size_t *at) {
     size_t count = words->count - *at < JOINED_WORDS ? words->count - *at : JOINED_WORDS;
     for (; count > 0; count--) {
+        if (count > 1 && context.has_control && is_lone_i(words, *at + count - 1)) continue;
         const struct term *term = find_term(words, *at, count);
         if (term == NULL) continue;
         *at += count;
@@ -251,6 +259,23 @@ static bool is_prose(const struct words *words, size_t at) {
     return at > 0 && at + 1 < words->count && evd_text_equal(word, EVD_TEXT("or")) && word.bytes[-1] == ' ';
 }
 
+/* "Low dose" and "High intensity" name arms, and neither a limit nor the sample. */
+static bool is_in_arm_name(const struct words *words, size_t at) {
+    static const char levels[] = "low|high|lower|higher|medium|mid|moderate|standard|full|half|single|double";
+    const struct evd_text word = words->items[at], next = at + 1 < words->count ? words->items[at + 1] : EVD_TEXT("");
+    if (equals(word, "dose")) return (at > 0 && is_listed(words->items[at - 1], levels)) || span_digits(next) > 0;
+    if (equals(next, "dose")) return is_listed(word, levels);
+    return is_listed(word, "low|high") && span_letters(next) > 2 && !begins(next, "lim") && !begins(next, "val") &&
+           !begins(next, "bound") && !equals(next, "end") && find_term(words, at + 1, 1) == NULL;
+}
+
+static bool has_percent_first(struct evd_text text) {
+    const size_t bracket = find_any(text, "([");
+    const struct evd_text before = head(text, bracket), inside = strip(tail(text, bracket + 1));
+    return (contains(before, "%") || contains(before, "percent")) && !contains(inside, "%") &&
+           is_listed(head(inside, span_letters(inside)), "n|no|number|count|events");
+}
+
 /* As "of" does in "Length of stay". */
 static bool links_phrase(const struct words *words, size_t at, const struct term *term) {
     return term->flags == FILLER && !is_digit(words->items[at].bytes[0]) && at + 1 < words->count &&
@@ -267,15 +292,17 @@ static bool numbers_arm(const struct words *words, size_t at) {
 
 struct evd_heading evd_heading_read(struct evd_text text, struct evd_heading_context context, struct evd_arena *arena) {
     const struct words words = split(text);
-    struct evd_heading heading = {.is_percent = contains(text, "%"), .is_about_bias = is_about_bias(&words)};
+    struct evd_heading heading = {.is_percent = contains(text, "%"),
+                                  .has_percent_first = has_percent_first(text),
+                                  .is_about_bias = is_about_bias(&words)};
     struct evd_buffer rest = {.arena = arena};
     const char *rest_end = NULL;
     for (size_t at = 0; at < words.count;) {
         size_t from = at;
         struct evd_text word = words.items[at];
-        const struct term *term = take_term(&words, &at);
+        const struct term *term = take_term(&words, context, &at);
         if (context.has_metafor_table && equals(text, "ci")) term = &control_events;
-        if (at == from + 1 && is_prose(&words, from)) term = NULL;
+        if (at == from + 1 && (is_prose(&words, from) || is_in_arm_name(&words, from))) term = NULL;
         if (term != NULL) apply(&heading, term, word);
         if (term != NULL && !(rest_end != NULL && links_phrase(&words, from, term))) continue;
         if (is_listed(word, "80|90|99") && (contains(text, "%") || contains(text, "ci"))) {

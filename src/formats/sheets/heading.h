@@ -23,14 +23,16 @@ struct evd_heading {
     bool is_log;
     bool is_analysis_scale; /* metafor's yi or meta's TE, which hold a ratio as its logarithm */
     bool is_percent;
-    bool names_arm;        /* as "Group" and "Drug" do */
-    bool describes_sample; /* as "Mean age" and "Baseline SD" do */
+    bool has_percent_first; /* as in "% (n)" */
+    bool names_arm;         /* as "Group" and "Drug" do */
+    bool describes_sample;  /* as "Mean age" and "Baseline SD" do */
     bool is_about_bias;
 };
 
 /* What the other headings of a sheet decide. */
 struct evd_heading_context {
     bool has_metafor_table;    /* a column `ai`, so that `ci` is no confidence interval */
+    bool has_control;          /* so "N I" is the intervention's N, and not metafor's `ni` */
     bool has_numbered_control; /* so the digits in headings do not number the arms */
 };
 

@@ -207,7 +207,7 @@ static bool take_cell(const struct reading *reading) {
         if (role == EVD_HOLDS_ESTIMATE && named_among(reading, EVD_HOLDS_SE, EVD_HOLDS_SD) == EVD_HOLDS_SE)
             return take(reading, 0, role) && take(reading, 1, EVD_HOLDS_SE);
         if (role != EVD_HOLDS_EVENTS || !reading->column->heading.is_percent) break;
-        return take(reading, 0, role);
+        return take(reading, reading->column->heading.has_percent_first, role);
     case EVD_SHAPE_WITH_INTERVAL:
         if (role == EVD_HOLDS_MEDIAN) return take_median(reading);
         if (role == EVD_HOLDS_MEAN) return take_mean_with_limits(reading);
@@ -218,6 +218,23 @@ static bool take_cell(const struct reading *reading) {
         break;
     }
     return reject(reading, "does not have the numbers that this column is read for");
+}
+
+/* Within what rounding to a whole percentage explains. */
+static bool is_percent_of(double percent, double events, double participants) {
+    return fabs(percent - 100 * events / participants) < 1;
+}
+
+/* Do the two numbers of `5 (10)` fit the participants only in the order that the heading does not give? */
+static bool is_percent_swapped(const struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                               const struct evd_sheet_column *column, struct evd_text participants) {
+    const struct evd_sheet_cell cell = evd_sheet_cell_parse(evd_sheet_text(place->row, column));
+    if (cell.shape != EVD_SHAPE_WITH_SPREAD) return false;
+    const bool is_first = column->heading.has_percent_first;
+    const double count = evd_sheet_double(evd_sheet_plain_number(reader, cell.numbers[is_first])),
+                 other = evd_sheet_double(evd_sheet_plain_number(reader, cell.numbers[!is_first])),
+                 size = evd_sheet_double(participants);
+    return other == floor(other) && !is_percent_of(other, count, size) && is_percent_of(count, other, size);
 }
 
 bool evd_sheet_read_numbers(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
@@ -240,6 +257,11 @@ bool evd_sheet_read_numbers(struct evd_sheet_reader *reader, const struct evd_sh
             is_read = reject(&reading, "is stored as a date or a fraction. Format the cell as Text and type it again");
         else
             is_read &= take_cell(&reading);
+    }
+    if (is_read && is_percent_swapped(reader, place, columns[EVD_HOLDS_EVENTS], numbers.of[EVD_HOLDS_PARTICIPANTS])) {
+        evd_sheet_reject(reader, place, columns[EVD_HOLDS_EVENTS],
+                         "fits the participants only if the count and the percentage change places");
+        return false;
     }
     if (is_read) *ret_numbers = numbers;
     return is_read;

@@ -82,6 +82,30 @@ static void ask_for_columns(struct evd_sheet_reader *reader, const struct evd_re
                             .is_open = true});
 }
 
+/* The numbers of one arm alone suggest that the other arm's headings were not understood. */
+static void ask_about_lone_arm(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet) {
+    static struct evd_imported_option options[] = {{EVD_TEXT_INIT("yes"), EVD_TEXT_INIT("There is no other arm")}};
+    size_t group = 0;
+    for (const struct evd_sheet_column *column = sheet->columns; column < sheet->columns + sheet->column_count;
+         column++) {
+        if (!evd_holds_value(column->role)) continue;
+        if (column->group == 0 || (group != 0 && column->group != group)) return;
+        group = column->group;
+    }
+    if (group == 0) return;
+    const struct evd_text where = evd_sheet_where(reader, sheet, NULL, NULL);
+    (void)evd_sheet_ask(
+        reader, (struct evd_imported_question){
+                    .id = evd_sheet_question_id(reader, "oneArm", sheet->name),
+                    .topic = EVD_IMPORTED_ASKS_OTHER,
+                    .text = evd_text_print(reader->arena,
+                                           EVD_TEXT_FMT ": only the results of “" EVD_TEXT_FMT "” were found. If other "
+                                                        "columns hold another arm’s, correct their meanings.",
+                                           EVD_TEXT_ARG(where), EVD_TEXT_ARG(sheet->groups[group].name)),
+                    .options = options,
+                    .option_count = 1});
+}
+
 /* Sheets of results say which studies there are. Other sheets may list excluded ones too. */
 static void read_sheets(struct evd_sheet_reader *reader) {
     bool has_data = false;
@@ -89,6 +113,7 @@ static void read_sheets(struct evd_sheet_reader *reader) {
         struct evd_result_sheet *sheet = &reader->sheets[at];
         if (sheet->block_count == 0 && !sheet->has_bias) continue;
         has_data = true;
+        ask_about_lone_arm(reader, sheet);
         if (names_studies(sheet))
             evd_sheet_read_rows(reader, sheet, true);
         else

@@ -5,6 +5,8 @@
 
 enum { YEAR_DIGITS = 4, FIRST_YEAR = 1800, LAST_YEAR = 2100 };
 
+static const char IS_TOTAL[] = "The row is a total, which is computed here from the studies.";
+
 static struct evd_text cell_of(const struct evd_sheet_place *place, enum evd_column_role role) {
     return evd_sheet_text(place->row, place->sheet->by_role[role]);
 }
@@ -71,7 +73,7 @@ static const char *skip_reason(const struct evd_result_sheet *sheet, const struc
     const struct evd_sheet_column *study = sheet->by_role[EVD_HOLDS_STUDY];
     if (repeats_header(sheet, row)) return "The row repeats the headings.";
     if (is_total(study != NULL && evd_sheet_text(row, study).size_bytes > 0 ? evd_sheet_text(row, study) : first))
-        return "The row is a total, which is computed here from the studies.";
+        return IS_TOTAL;
     if (row->filled == 1 && (span(first, "-=_*`") == first.size_bytes || begins(first, "#")))
         return "The row is a note.";
     return NULL;
@@ -192,9 +194,32 @@ static void read_row(struct evd_sheet_reader *reader, const struct evd_sheet_pla
     if (subgroup.size_bytes > 0) evd_sheet_add_subgroup(reader, described, subgroup);
 }
 
+/* True also while the question is open. */
+static bool is_taken_as_total(struct evd_sheet_reader *reader, const struct evd_sheet_place *place) {
+    static struct evd_imported_option options[] = {
+        {EVD_TEXT_INIT("total"), EVD_TEXT_INIT("A total: leave it out")},
+        {EVD_TEXT_INIT("data"), EVD_TEXT_INIT("A study or an arm of its own")}};
+    const struct evd_text row =
+        evd_text_print(reader->arena, EVD_TEXT_FMT "%s%lld", EVD_TEXT_ARG(place->sheet->name),
+                       place->sheet->name.size_bytes > 0 ? ":" : "", (long long)place->row->number);
+    const struct evd_text where = evd_sheet_where(reader, place->sheet, place->row, NULL);
+    const struct evd_text answer = evd_sheet_ask(
+        reader, (struct evd_imported_question){
+                    .id = evd_sheet_question_id(reader, "sum", row),
+                    .topic = EVD_IMPORTED_ASKS_OTHER,
+                    .text = evd_text_print(reader->arena,
+                                           EVD_TEXT_FMT ": its counts are the sums of the rows above. What is it?",
+                                           EVD_TEXT_ARG(where)),
+                    .options = options,
+                    .option_count = sizeof options / sizeof *options});
+    if (equals(answer, "total")) evd_sheet_omit(reader, place->sheet, place->row, IS_TOTAL);
+    return !equals(answer, "data");
+}
+
 void evd_sheet_read_rows(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet, bool adds_studies) {
     struct evd_sheet_place place = {.sheet = sheet};
     struct evd_text subgroup = {0};
+    struct evd_sheet_sums all = evd_sheet_sums_new(reader, sheet), section = evd_sheet_sums_new(reader, sheet);
     size_t end = sheet->row_count;
     while (end > sheet->first_data_row &&
            (sheet->rows[end - 1].filled == 1 || skip_reason(sheet, &sheet->rows[end - 1]) != NULL))
@@ -203,12 +228,18 @@ void evd_sheet_read_rows(struct evd_sheet_reader *reader, struct evd_result_shee
         place.row = &sheet->rows[at];
         const char *skipped = at < end || place.row->filled > 1 ? skip_reason(sheet, place.row) : "The row is a note.";
         bool is_lone = place.row->filled == 1 && !has_numbers(&place);
+        if (skipped != NULL || is_lone) evd_sheet_sums_clear(&section, sheet);
         if (skipped != NULL) {
             evd_sheet_omit(reader, sheet, place.row, skipped);
         } else if (is_lone && cell_of(&place, EVD_HOLDS_OUTCOME).size_bytes == 0 &&
                    year_in(label_of(reader, &place)) == 0) {
             take_section(reader, &place, &subgroup);
+        } else if ((evd_sheet_sums_match(&all, &place) || evd_sheet_sums_match(&section, &place)) &&
+                   year_in(label_of(reader, &place)) == 0 && is_taken_as_total(reader, &place)) {
+            evd_sheet_sums_clear(&section, sheet);
         } else if (!is_shifted(reader, &place)) {
+            evd_sheet_sums_add(&all, &place);
+            if (!is_lone) evd_sheet_sums_add(&section, &place);
             advance(reader, &place);
             if (!is_lone) read_row(reader, &place, subgroup, adds_studies);
             if (is_lone && label_of(reader, &place).size_bytes > 0)

@@ -174,6 +174,21 @@ void evd_sheet_describe(struct evd_sheet_reader *reader, const struct evd_result
 /* rows.c */
 void evd_sheet_read_rows(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet, bool adds_studies);
 
+/* sums.c */
+
+/* The counts of some rows, added up by column. */
+struct evd_sheet_sums {
+    double (*columns)[2]; /* a cell such as 12/80 has two */
+    size_t row_count;
+};
+
+struct evd_sheet_sums evd_sheet_sums_new(const struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet);
+void evd_sheet_sums_add(struct evd_sheet_sums *sums, const struct evd_sheet_place *place);
+void evd_sheet_sums_clear(struct evd_sheet_sums *sums, const struct evd_result_sheet *sheet);
+
+/** Is each count of the row the sum of its column, and more surely than by chance? */
+bool evd_sheet_sums_match(const struct evd_sheet_sums *sums, const struct evd_sheet_place *place);
+
 /* numbers.c */
 
 /* The numbers of one arm, or of one estimate, by role. */

@@ -32,11 +32,9 @@ struct evd_text evd_sheet_judgement(struct evd_text text) {
 
 /* The id of the question about a sign, or NULL. */
 static const char *sign_id(struct evd_text text) {
-    static const char *const signs[][2] = {{"+", "sign:plus"},
-                                           {"-|−|–|—", "sign:minus"},
-                                           {"?", "sign:question"},
-                                           {"!", "sign:exclamation"},
-                                           {"x|×", "sign:cross"}};
+    static const char *const signs[][2] = {{"+", "sign:plus"},        {"-|−|–|—", "sign:minus"},
+                                           {"?", "sign:question"},    {"+/-|+/−|±", "sign:plusMinus"},
+                                           {"!", "sign:exclamation"}, {"x|×", "sign:cross"}};
     for (size_t i = 0; i < sizeof signs / sizeof *signs; i++)
         if (is_listed(text, signs[i][0])) return signs[i][1];
     return NULL;

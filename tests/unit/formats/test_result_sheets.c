@@ -165,6 +165,7 @@ END_TEST
 
 START_TEST(the_meaning_of_signs_for_risk_of_bias_is_asked) {
     static const struct example examples[] = {
+        {"Study,D1,D2\nLund 2020,+,+/-", "sign:plus=low|sign:plusMinus=moderate", "Lund 2020: D1:Low D2:Moderate\n"},
         {SIGNS, "", "Lund 2020:\nEk 2018:\n? sign:plus\n? sign:minus\n? sign:question\n"},
         {SIGNS, "sign:plus=low|sign:minus=high|sign:question=unclear",
          "Lund 2020: Randomisation:Low Blinding:High Attrition:Unclear\nEk 2018: Randomisation:Low Blinding:High\n"},
@@ -173,6 +174,59 @@ START_TEST(the_meaning_of_signs_for_risk_of_bias_is_asked) {
          "concerns\n"},
         {"Study,Cases,N,Blinding,Allocation\nLund 2020,1,18,-,?", "", "Lund 2020: Outcome proportion n=18 1;\n"},
         {"Study,Cases,N,HIV,HBV\nLund 2020,1,18,+,+", "", "Lund 2020: Outcome proportion n=18 1; HIV=+ HBV=+\n"},
+    };
+    EXPECT_ALL(examples);
+}
+END_TEST
+
+START_TEST(no_arm_is_lost_to_the_words_of_its_name) {
+    static const struct example examples[] = {
+        {",Low dose,,High dose,,Placebo,\nStudy,Events,Total,Events,Total,Events,Total\nLund 2020,5,80,7,81,10,82",
+         LOWER,
+         "Lund 2020: Outcome events Control* n=82 10; Outcome events Low dose n=80 5; Outcome events High dose n=81 "
+         "7;\n"},
+        {"Study,Low fat events,Low fat N,High fat events,High fat N\nLund 2020,5,80,7,81", LOWER "|control=High fat",
+         "Lund 2020: Outcome events Low fat n=80 5; Outcome events High fat* n=81 7;\n"},
+        {"Study,Events I,N I,Events C,N C\nLund 2020,5,100,10,90", LOWER, COUNTS},
+        {"Study,M I,SD I,N I,M C,SD C,N C\nLund 2020,31.5,10.2,48,38.2,11.1,50", LOWER, MEANS},
+        {"Study,a,b,Control events,Control N\nLund 2020,5,100,10,90", LOWER,
+         "Lund 2020: Outcome events Control* n=90 10; a=5 b=100\n? oneArm\n"},
+        {"Study,Group,N,Mean T1,SD T1,Mean T2,SD T2\nLund 2020,Walking,48,1,2,3,4\nLund 2020,Control,50,5,6,7,8", LOWER,
+         "Lund 2020: T1 meanSd Walking n=48 1 2; T2 meanSd Walking n=48 3 4; T1 meanSd Control* n=50 5 6; "
+         "T2 meanSd Control* n=50 7 8;\n"},
+    };
+    EXPECT_ALL(examples);
+}
+END_TEST
+
+START_TEST(a_percentage_is_no_count_and_a_missing_spread_keeps_its_mean) {
+    static const struct example examples[] = {
+        {"Study,Cases % (n),N\nLund 2020,5 (10),200", "", "Lund 2020: Outcome proportion n=200 10;\n"},
+        {"Study,Cases,N\nLund 2020,5% (10),200", "", "Lund 2020: Outcome proportion n=200 10;\n"},
+        {"Study,Intervention,Control\nLund 2020,5.0 (5/100),11% (10/90)", LOWER, COUNTS},
+        {"Study,Cases n (%),N\nLund 2020,5 (10),200", "",
+         "Lund 2020:\n? unreadable\n- Row 2, column 2 (Cases n (%)): “5 (10)” fits the participants only if the count "
+         "and "
+         "the percentage change places.\n"},
+        {"Study,Arm,Mean (SD),N\nLund 2020,Walking,30 (NR),48\nLund 2020,Control,31 ± 2,50", LOWER,
+         "Lund 2020: Outcome meanSd Walking n=48 30; Outcome meanSd Control* n=50 31 2;\n"},
+    };
+    EXPECT_ALL(examples);
+}
+END_TEST
+
+#define SUMMED      "Study,Cases,N\nLund 2020,1,10\nEk 2018,2,25\n"
+#define SUMMED_READ "Lund 2020: Outcome proportion n=10 1;\nEk 2018: Outcome proportion n=25 2;\n"
+
+START_TEST(a_row_of_sums_is_asked_about_whatever_its_name) {
+    static const struct example examples[] = {
+        {SUMMED "Totalt,3,35", "", SUMMED_READ "? sum:4\n"},
+        {SUMMED ",3,35", "sum=total",
+         SUMMED_READ "- Row 4: The row is a total, which is computed here from the studies.\n"},
+        {SUMMED "ZAP,3,35", "sum:4=data", SUMMED_READ "ZAP: Outcome proportion n=35 3;\n"},
+        {SUMMED "ZAP,4,35", "", SUMMED_READ "ZAP: Outcome proportion n=35 4;\n"},
+        {SUMMED "Summe,3,35\nA,1,7\nB,1,8\nSumme,2,15\nGesamt,5,50", "",
+         SUMMED_READ "A: Outcome proportion n=7 1;\nB: Outcome proportion n=8 1;\n? sum:4\n? sum:7\n? sum:8\n"},
     };
     EXPECT_ALL(examples);
 }
@@ -339,7 +393,9 @@ EVD_TEST_MAIN("formats: result sheets", arms_side_by_side_are_found_under_any_us
               arms_and_outcomes_are_named_by_cells_or_by_headings, estimates_are_stored_as_people_read_them,
               single_groups_and_risk_of_bias_are_read, full_width_text_is_read_and_a_superscript_is_no_digit,
               an_upper_heading_covers_its_columns_from_any_of_them, columns_that_get_one_heading_twice_are_asked_about,
-              the_meaning_of_signs_for_risk_of_bias_is_asked, what_the_file_does_not_say_is_asked,
+              the_meaning_of_signs_for_risk_of_bias_is_asked, no_arm_is_lost_to_the_words_of_its_name,
+              a_percentage_is_no_count_and_a_missing_spread_keeps_its_mean,
+              a_row_of_sums_is_asked_about_whatever_its_name, what_the_file_does_not_say_is_asked,
               a_decimal_comma_is_decided_for_the_whole_file, what_is_left_out_is_named_by_row_and_column,
               a_workbook_has_a_sheet_for_each_outcome,
               macros_are_not_read_and_entities_and_oversized_entries_are_refused,
