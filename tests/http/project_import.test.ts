@@ -74,6 +74,51 @@ test('a sheet becomes a project whose plot has the total of the preview', async 
   await verified(Review.of(daemon, ada, id));
 });
 
+const preview = (content: string) =>
+  body(creator().ask('POST', `/v1/project-imports/preview${answering(ANSWERS)}`, file(content)));
+
+test('the preview tells the comparisons of one outcome apart, and names the studies that are not pooled', async () => {
+  const { analyses, notTaken } = await preview(`Study,Arm,Time,Events,n
+Lund 2020,Yoga,1 year,5,80
+Lund 2020,Walking,1 year,7,80
+Lund 2020,Rest,1 year,10,80
+Ek 2018,Yoga,1 year,5,70
+Ek 2018,Rest,1 year,9,70
+Berg 2019,Yoga,1 week,1,60
+Berg 2019,Rest,1 week,2,60`);
+  assert.deepEqual(
+    analyses.map(({ name }: any) => name),
+    ['Outcome at 1 year: Yoga v Rest', 'Outcome at 1 year: Walking v Rest'],
+  );
+  assert.equal(notTaken[0].where, 'Outcome at 1 year: Yoga v Rest');
+  assert.match(notTaken[0].reason, /^Berg 2019 is imported, but not pooled\. Reports this outcome at other times/);
+});
+
+test('a study with final scores and changes is pooled with the final scores, and the preview says so', async () => {
+  const { analyses, notTaken } = await preview(`Study,Arm,N,Mean change,SD change,Final mean,Final SD
+Lund 2020,Walking,48,-5,3,21,6
+Lund 2020,Rest,50,-2,3,25,7
+Ek 2018,Walking,40,-5,3,20,6
+Ek 2018,Rest,40,-2,3,24,7`);
+  assert.deepEqual([analyses[0].studyCount, analyses[0].totals[0].computed.estimate], [2, '-4']);
+  assert.match(notTaken[0].reason, /the final scores are pooled/);
+});
+
+test('further rows of a trial in one RevMan total raise no warning in its other comparisons', async () => {
+  const row = '<DICH_DATA STUDY_ID="a" EVENTS_1="1" TOTAL_1="9" EVENTS_2="2" TOTAL_2="8"/>';
+  const outcome = (control: string, rows: string) =>
+    `<DICH_OUTCOME EFFECT_MEASURE="RR"><NAME>Death with ${control}</NAME><GROUP_LABEL_1>Drug</GROUP_LABEL_1>
+     <GROUP_LABEL_2>${control}</GROUP_LABEL_2>${rows}</DICH_OUTCOME>`;
+  const review = `<COCHRANE_REVIEW><STUDIES_AND_REFERENCES><STUDIES><INCLUDED_STUDIES><STUDY ID="a" NAME="A"/>
+    </INCLUDED_STUDIES></STUDIES></STUDIES_AND_REFERENCES><ANALYSES_AND_DATA><COMPARISON NO="1">
+    ${outcome('Placebo', row + row)}${outcome('Diet', row)}</COMPARISON></ANALYSES_AND_DATA></COCHRANE_REVIEW>`;
+  const ada = creator();
+  const { id, report } = await body(ada.ask('POST', '/v1/project-imports', file(review)));
+  const { studies } = await body(ada.get(`/v1/projects/${id}/analyses/${report.analyses[1].analysisId}/result`));
+  assert.deepEqual([studies[0].reason, studies[0].needsAttention], [undefined, false]);
+  assert.doesNotMatch(JSON.stringify(studies), /without these arms/);
+});
+
 test('a sheet of judgements names the results that it assesses', async () => {
   const ada = creator();
   const sheet = 'Study,Outcome,D1,D2,Overall\nLund 2020,Pain,Low,High,High\nLund 2020,Falls,Low,Low,Low\n';

@@ -227,6 +227,12 @@ static void describe(struct evd_candidate *candidate, struct evd_arena *arena) {
         candidate->label = evd_names_join(candidate->label, ", ", parts[i], arena);
 }
 
+static bool reports_outcome(const struct search *search, const struct evd_study_arm *arm) {
+    for (size_t i = 0; i < search->study->result_count; i++)
+        if (search->study->results[i].arm == arm && is_of_outcome(search, &search->study->results[i])) return true;
+    return false;
+}
+
 static void find_missing_arms(const struct search *search, struct evd_candidate *candidate) {
     if (candidate->spans_study || candidate->first->comparator != NULL) return;
     for (size_t i = 0; i < search->study->arm_count; i++) {
@@ -234,6 +240,8 @@ static void find_missing_arms(const struct search *search, struct evd_candidate 
         const struct placement *placement = &search->placements[i];
         if (!is_compared(placement) || arm->list != candidate->first->arm->list) continue;
         if (placement->is_elsewhere && !placement->is_apart) continue;
+        /* An experiment with another control is only missed where it has this outcome. */
+        if (placement->is_apart && !placement->is_unlinked && !reports_outcome(search, arm)) continue;
         bool is_missing = placement->is_apart ? placement->side == EVD_SIDE_INTERVENTION || placement->is_unlinked
                                               : placement->stratum == candidate->stratum;
         for (const struct evd_candidate_member *member = candidate->members; member != NULL; member = member->next)

@@ -146,10 +146,12 @@ static struct evd_text place_of(const struct evd_imported_analysis *given, struc
                           given->number.size_bytes > 0 ? given->number : given->definition.name, arena);
 }
 
-/* `given` has no subgroups and no published total for a proposed analysis. */
-static void add_analysis(struct evd_imported_project *project, struct evd_analysis_definition *definition,
-                         const struct evd_imported_analysis *given, const struct evd_review_data *data,
-                         struct evd_arena *arena, struct evd_arena *scratch) {
+/* `given` has no subgroups and no published total for a proposed analysis. The result is in `scratch`. */
+static const struct evd_pooling *add_analysis(struct evd_imported_project *project,
+                                              struct evd_analysis_definition *definition,
+                                              const struct evd_imported_analysis *given,
+                                              const struct evd_review_data *data, struct evd_arena *arena,
+                                              struct evd_arena *scratch) {
     const size_t at = project->plan.analyses.count++;
     struct evd_analysis *analysis = &project->plan.analyses.items[at];
     struct evd_planned_analysis *planned = &project->analyses[at];
@@ -168,7 +170,98 @@ static void add_analysis(struct evd_imported_project *project, struct evd_analys
                                .subgroup = definition->subgroups.items[i].name,
                                .computed = subtotal_of(&pooling->meta, given->subgroups[i].name, scratch),
                                .published = given->subgroups[i].published});
+    return pooling;
 }
+
+/* Proposed analyses. */
+
+static struct evd_text intervention_name(const struct evd_arm_sorting *sorting, struct evd_text id) {
+    for (size_t i = 0; i < sorting->interventions.count; i++)
+        if (evd_text_equal(sorting->interventions.items[i].id, id)) return sorting->interventions.items[i].name;
+    return EVD_TEXT("");
+}
+
+/* Those of one outcome would otherwise have one name. */
+static void name_comparisons(const struct evd_analysis_proposals *proposals, struct evd_arena *arena) {
+    const struct evd_analysis_proposal *items = proposals->proposals.items;
+    bool is_shared[EVD_LIMIT_ANALYSES] = {false};
+    assert(proposals->proposals.count <= EVD_LIMIT_ANALYSES);
+    for (size_t i = 0; i < proposals->proposals.count; i++)
+        for (size_t at = 0; at < i; at++)
+            if (evd_text_equal(items[i].definition->name, items[at].definition->name))
+                is_shared[i] = is_shared[at] = true;
+    for (size_t i = 0; i < proposals->proposals.count; i++) {
+        struct evd_analysis_definition *definition = items[i].definition;
+        if (!is_shared[i]) continue;
+        const struct evd_text arms =
+            evd_names_join(intervention_name(proposals->sorting, definition->intervention), " v ",
+                           intervention_name(proposals->sorting, definition->comparator), arena);
+        definition->name = evd_text_cut(evd_names_join(definition->name, ": ", arms, arena), EVD_LIMIT_NAME_BYTES);
+    }
+}
+
+static bool has_both_scores(const struct evd_imported_review *review, const struct evd_imported_study *study,
+                            struct evd_text outcome) {
+    bool has_change = false, has_other = false;
+    for (size_t i = 0; i < study->result_count; i++) {
+        const struct evd_imported_outcome *each = &review->outcomes[study->results[i].outcome];
+        if (evd_text_equal_ignoring_case(each->name, outcome))
+            *(each->score == EVD_SCORE_CHANGE ? &has_change : &has_other) = true;
+    }
+    return has_change && has_other;
+}
+
+/* Without a preference, each study that has a final score and a change would wait for a choice. */
+static void prefer_score(struct evd_imported_project *project, struct evd_analysis_definition *definition,
+                         struct evd_arena *arena) {
+    const struct evd_imported_review *review = project->review;
+    size_t at = 0;
+    while (at < review->study_count && !has_both_scores(review, &review->studies[at], definition->outcomes.items[0]))
+        at++;
+    if (at == review->study_count) return;
+    if (definition->score.value == 0) definition->score = evd_name_of(EVD_SCORE_FINAL);
+    const struct evd_imported_omission omission = {
+        .where = definition->name,
+        .reason = evd_text_print(arena,
+                                 "Where a study has final scores and changes, both are imported and the %s are "
+                                 "pooled. The analysis can be set to the others.",
+                                 definition->score.value == EVD_SCORE_FINAL ? "final scores" : "changes")};
+    evd_imported_project_omit(project, omission, arena);
+}
+
+/* One line for each reason. */
+static void list_unpooled(struct evd_imported_project *project, struct evd_text name, const struct evd_pooling *pooling,
+                          struct evd_arena *arena, struct evd_arena *scratch) {
+    const struct evd_analysis_study *studies = pooling->view.studies.items;
+    const size_t total = pooling->view.studies.count;
+    bool *is_listed = EVD_NEW_ARRAY(scratch, bool, total);
+    for (size_t first = 0; first < total; first++) {
+        if (is_listed[first] || !studies[first].is_finding || studies[first].reason.size_bytes == 0) continue;
+        size_t count = 0;
+        for (size_t i = first; i < total; i++) {
+            if (!evd_text_equal(studies[i].reason, studies[first].reason)) continue;
+            is_listed[i] = true;
+            count++;
+        }
+        const struct evd_text who =
+            count == 1 ? evd_names_join(studies[first].label, " ", EVD_TEXT("is imported, but not pooled."), scratch)
+                       : evd_text_print(scratch, "%zu studies are imported, but not pooled. One is " EVD_TEXT_FMT ".",
+                                        count, EVD_TEXT_ARG(studies[first].label));
+        const struct evd_imported_omission omission = {
+            .where = name, .reason = evd_names_join(who, " ", studies[first].explanation, scratch)};
+        evd_imported_project_omit(project, omission, arena);
+    }
+}
+
+static void add_proposed(struct evd_imported_project *project, struct evd_analysis_definition *definition,
+                         const struct evd_review_data *data, struct evd_arena *arena, struct evd_arena *scratch) {
+    static const struct evd_imported_analysis nothing_given;
+    prefer_score(project, definition, arena);
+    const struct evd_pooling *pooling = add_analysis(project, definition, &nothing_given, data, arena, scratch);
+    list_unpooled(project, definition->name, pooling, arena, scratch);
+}
+
+/* The file's analyses. */
 
 static void add_given(struct evd_imported_project *project, const struct evd_imported_analysis *given,
                       const struct evd_review_data *data, struct sorter *sorter, struct evd_arena *scratch) {
@@ -185,7 +278,7 @@ static void add_given(struct evd_imported_project *project, const struct evd_imp
     evd_errors_init(&errors, scratch);
     evd_analysis_definition_check(definition, sorter->sorting, &errors);
     if (errors.count == 0) {
-        add_analysis(project, definition, given, data, sorter->arena, scratch);
+        (void)add_analysis(project, definition, given, data, sorter->arena, scratch);
         return;
     }
     omission.reason = evd_names_join(EVD_TEXT("Its results are imported, but its settings cannot be stored."), " ",
@@ -195,7 +288,6 @@ static void add_given(struct evd_imported_project *project, const struct evd_imp
 
 void evd_imported_analyses_plan(struct evd_imported_project *project, const struct evd_review_data *data,
                                 struct evd_arena *arena, struct evd_arena *scratch) {
-    static const struct evd_imported_analysis proposed;
     const struct evd_imported_review *review = project->review;
     struct sorter sorter = sort_arms(project, arena);
     struct evd_analysis_proposals proposals = {0};
@@ -208,10 +300,11 @@ void evd_imported_analyses_plan(struct evd_imported_project *project, const stru
     if (review->analysis_count == 0) {
         proposals = evd_analyses_propose(&project->plan, data, arena);
         project->plan.sorting = proposals.sorting;
+        name_comparisons(&proposals, arena);
     }
     project->plan.sorting->version = 1;
     for (size_t i = 0; i < proposals.proposals.count; i++)
-        add_analysis(project, proposals.proposals.items[i].definition, &proposed, data, arena, scratch);
+        add_proposed(project, proposals.proposals.items[i].definition, data, arena, scratch);
     for (size_t i = 0; i < review->analysis_count; i++)
         add_given(project, &review->analyses[i], data, &sorter, scratch);
 }
