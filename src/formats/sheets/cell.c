@@ -3,8 +3,6 @@
 
 #include "formats/scan.h"
 
-#include <stdio.h>
-
 enum { MOST_SYMBOLS = 10, LONGEST_CELL_BYTES = 120, GROUP_DIGITS = 3 };
 
 struct scanner {
@@ -134,7 +132,8 @@ static void move_percent_last(struct scanner *scanner) {
     if (!is_listed(symbols, "n%(n|n%(n/n|n(n/n")) return;
     memmove(scanner->cell.numbers, scanner->cell.numbers + 1, (scanner->number_count - 1) * sizeof percent);
     scanner->cell.numbers[scanner->number_count - 1] = percent;
-    (void)snprintf(scanner->symbols, sizeof scanner->symbols, "%s", contains(symbols, "/") ? "n/n(n%" : "n(n%");
+    const char *reordered = contains(symbols, "/") ? "n/n(n%" : "n(n%";
+    memcpy(scanner->symbols, reordered, strlen(reordered) + 1);
 }
 
 struct evd_sheet_cell evd_sheet_cell_parse(struct evd_text text) {
