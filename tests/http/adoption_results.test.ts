@@ -74,6 +74,19 @@ test('a row for each arm is loaded once its questions are answered', async () =>
   await verified(review);
 });
 
+test('an answer also counts for a table with a column for each question', async () => {
+  const { review, external, load } = await setUp();
+  const file = [
+    NESTED,
+    'Lund 2020,parallel,Drug,no,Death,events,1 year,Drug,Drug,5,100',
+    'Lund 2020,parallel,Rest,yes,Death,events,1 year,Rest,Rest,10,90',
+  ];
+  await load(file, 'answer=direction=lower');
+  await external.adopt();
+  await approve(review);
+  assert.deepEqual(await columnsOf(review, 'effects.csv', 'control', 'ai', 'n2i', 'better'), ['Rest 5 90 lower']);
+});
+
 test("each reviewer's rows become that reviewer's work", async () => {
   const { review, ada, external } = await setUp({ target: 2 });
   const ben = await review.member('reviewer');

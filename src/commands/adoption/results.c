@@ -87,6 +87,14 @@ static bool has_decisions(const struct evd_load *load) {
     return evd_load_whole_decision(load->call).size_bytes > 0;
 }
 
+/* Only the reader of results would use them. */
+static bool has_answers_about_results(const struct evd_call *call) {
+    const struct evd_argument answers = evd_call_argument(call, &evd_parameter_load_answer);
+    for (size_t i = 0; i < answers.count; i++)
+        if (!evd_cell_is(choice_of(answers.texts[i]).id, "layout")) return true;
+    return false;
+}
+
 static bool may_be_results(const struct evd_load *load) {
     const struct evd_text layout = answer_to(load->call, "layout");
     if (load->form == NULL || evd_cell_is(layout, "questions") || has_decisions(load)) return false;
@@ -95,7 +103,7 @@ static bool may_be_results(const struct evd_load *load) {
     for (size_t i = 0; i < mappings.count; i++)
         if (memmem(mappings.texts[i].bytes, mappings.texts[i].size_bytes, "question:", strlen("question:")) != NULL)
             return false;
-    return takes_results(load->form) && !has_placed_results(load);
+    return takes_results(load->form) && (has_answers_about_results(load->call) || !has_placed_results(load));
 }
 
 /* The request's answers come first, and so win over what follows from its options and from the form. */

@@ -243,11 +243,40 @@ static void name_measurements(struct evd_sheet_reader *reader, struct evd_result
     }
 }
 
+/* Is it one of a pair such as "Pain control" and "Pain treatment", or a control beside an intervention? */
+static bool has_counterpart(const struct evd_result_sheet *sheet, const struct evd_sheet_column *value) {
+    EACH_COLUMN(column, sheet) {
+        if (!is_arm_value(column->role) || key_of(&column->heading).size_bytes == 0 ||
+            evd_text_equal(key_of(&column->heading), key_of(&value->heading)))
+            continue;
+        if (have_same_rest(column, value) ||
+            (column->heading.side == EVD_SIDE_TREATMENT && column->heading.side_after_rest.size_bytes == 0))
+            return true;
+    }
+    return false;
+}
+
+/* Otherwise "Tight control" and "Early treatment" are names, which do not say what the control is. */
+static void restore_arm_names(struct evd_result_sheet *sheet, struct evd_arena *arena) {
+    EACH_COLUMN(column, sheet)
+    if (is_arm_value(column->role) && column->heading.side != EVD_SIDE_NONE && has_counterpart(sheet, column)) return;
+    EACH_COLUMN(column, sheet) {
+        struct evd_heading *heading = &column->heading;
+        if (!evd_holds_number(column->role) || heading->side_after_rest.size_bytes == 0 ||
+            heading->digit.size_bytes > 0)
+            continue;
+        heading->rest = evd_text_print(arena, EVD_TEXT_FMT " " EVD_TEXT_FMT, EVD_TEXT_ARG(heading->rest),
+                                       EVD_TEXT_ARG(heading->side_after_rest));
+        heading->side = EVD_SIDE_NONE;
+    }
+}
+
 static void find_groups(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
     read_short_names(sheet);
     drop_unnamed_values(sheet);
     const bool has_several_rows = has_several_rows_of_a_study(reader, sheet);
     name_measurements(reader, sheet, has_several_rows);
+    restore_arm_names(sheet, reader->arena);
     EACH_COLUMN(column, sheet)
     if (evd_holds_number(column->role) && column->role != EVD_HOLDS_ESTIMATE && key_of(&column->heading).size_bytes > 0)
         column->group = evd_sheet_group(sheet, key_of(&column->heading), reader->arena);
@@ -374,6 +403,17 @@ static bool is_in_block(const struct evd_result_sheet *sheet, const struct evd_s
     return false;
 }
 
+/* Its heading may be misread, so a person should see that it is in no analysis. */
+static void list_unused_value(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
+                              const struct evd_sheet_column *column) {
+    if (sheet->block_count == 0 || !evd_holds_value(column->role) || column->filled == 0) return;
+    const struct evd_text reason = evd_text_print(reader->arena,
+                                                  "The numbers of “" EVD_TEXT_FMT
+                                                  "” complete no result. They are read as a question about the study.",
+                                                  EVD_TEXT_ARG(evd_sheet_name(reader, column->name)));
+    evd_sheet_omit(reader, sheet, NULL, reason.bytes);
+}
+
 void evd_sheet_group_columns(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
     find_groups(reader, sheet);
     evd_sheet_apply_choices(reader, sheet);
@@ -386,6 +426,7 @@ void evd_sheet_group_columns(struct evd_sheet_reader *reader, struct evd_result_
         bool is_spare = is_single ? sheet->by_role[column->role] != NULL && sheet->by_role[column->role] != column
                                   : column->role >= EVD_HOLDS_ARM && !is_in_block(sheet, column);
         if (is_spare && !column->is_chosen) {
+            list_unused_value(reader, sheet, column);
             bool is_copy = equals(column->name, "resultArm");
             column->role = column->filled == 0 || is_copy ? EVD_HOLDS_IGNORE : EVD_HOLDS_CHARACTERISTIC;
             column->group = 0;

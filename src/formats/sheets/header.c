@@ -150,17 +150,39 @@ static void mark_unclear_columns(struct evd_result_sheet *sheet) {
     }
 }
 
-static void read_headings(const struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
+static struct evd_heading_context read_headings(const struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
     struct evd_heading_context context = {0};
     for (size_t i = 0; i < sheet->column_count; i++) {
         const struct evd_heading heading =
             evd_heading_read(sheet->columns[i].name, (struct evd_heading_context){0}, reader->arena);
         context.has_metafor_table |= equals(sheet->columns[i].name, "ai");
+        context.has_arm_b |= heading.numbers != 0 && equals(heading.rest, "b");
         context.has_control |= heading.side == EVD_SIDE_CONTROL && heading.numbers != 0;
         context.has_numbered_control |= heading.side == EVD_SIDE_CONTROL && heading.digit.size_bytes > 0;
     }
     for (size_t i = 0; i < sheet->column_count; i++)
         sheet->columns[i].heading = evd_heading_read(sheet->columns[i].name, context, reader->arena);
+    return context;
+}
+
+/* Under "dead/alive" or "N/events", `5/95` need not be 5 of 95. In brackets, the second word names no outcome. */
+static void mark_unclear_fraction(const struct evd_sheet_reader *reader, struct evd_sheet_column *column,
+                                  struct evd_heading_context context) {
+    size_t slash = column->name.size_bytes;
+    while (slash > 0 && column->name.bytes[slash - 1] != '/')
+        slash--;
+    if (column->shapes[EVD_SHAPE_FRACTION] == 0 || slash == 0 || column->heading.describes_sample) return;
+    const struct evd_text before = head(column->name, slash - 1), second = until(tail(column->name, slash), "()[],");
+    const struct evd_heading total = evd_heading_read(second, context, reader->arena);
+    const bool is_reversed = char_at(strip(before), strip(before).size_bytes - 1) == 'N' &&
+                             evd_text_equal(head(strip(second), span_letters(strip(second))), EVD_TEXT("n"));
+    if (total.numbers == EVD_COLUMN_BIT(EVD_HOLDS_PARTICIPANTS) && !is_reversed) return;
+    column->has_unclear_fraction = true;
+    const struct evd_text after = tail(column->name, slash + second.size_bytes);
+    if (begins(after, ")") || begins(after, "]"))
+        column->heading = evd_heading_read(
+            evd_text_print(reader->arena, EVD_TEXT_FMT EVD_TEXT_FMT, EVD_TEXT_ARG(before), EVD_TEXT_ARG(after)),
+            context, reader->arena);
 }
 
 static void count_shapes(const struct evd_result_sheet *sheet, struct evd_sheet_column *column) {
@@ -196,9 +218,11 @@ bool evd_sheet_find_header(struct evd_sheet_reader *reader, struct evd_result_sh
             .index = i, .name = evd_text_cut(text_at(&sheet->rows[last], i), HEADING_BYTES), .item = EVD_IMPORTED_NONE};
     for (size_t at = last; at > first; at--)
         prefix_row(reader, sheet, &sheet->rows[at - 1]);
-    read_headings(reader, sheet);
+    const struct evd_heading_context context = read_headings(reader, sheet);
     if (last > first) mark_unclear_columns(sheet);
-    for (size_t i = 0; i < sheet->column_count; i++)
+    for (size_t i = 0; i < sheet->column_count; i++) {
         count_shapes(sheet, &sheet->columns[i]);
+        mark_unclear_fraction(reader, &sheet->columns[i], context);
+    }
     return true;
 }

@@ -269,6 +269,18 @@ static bool is_in_arm_name(const struct words *words, size_t at) {
            !begins(next, "bound") && !equals(next, "end") && find_term(words, at + 1, 1) == NULL;
 }
 
+static bool is_arm_letter(const struct words *words, size_t at) {
+    return at < words->count && is_listed(words->items[at], "a|b|c|d|e|i|k|t");
+}
+
+/* The C of "Vitamin C" or "Group C" does not stand for the control. */
+static bool is_in_lettered_name(const struct words *words, size_t at, struct evd_heading_context context) {
+    static const char lettered[] =
+        "vitamin|vit|hepatitis|hep|drug|group|arm|type|protein|factor|regimen|diet|phase|site";
+    if (is_listed(words->items[at], lettered)) return is_arm_letter(words, at + 1);
+    return is_arm_letter(words, at) && (context.has_arm_b || (at > 0 && is_listed(words->items[at - 1], lettered)));
+}
+
 static bool has_percent_first(struct evd_text text) {
     const size_t bracket = find_any(text, "([");
     const struct evd_text before = head(text, bracket), inside = strip(tail(text, bracket + 1));
@@ -302,7 +314,12 @@ struct evd_heading evd_heading_read(struct evd_text text, struct evd_heading_con
         struct evd_text word = words.items[at];
         const struct term *term = take_term(&words, context, &at);
         if (context.has_metafor_table && equals(text, "ci")) term = &control_events;
-        if (at == from + 1 && (is_prose(&words, from) || is_in_arm_name(&words, from))) term = NULL;
+        if (at == from + 1 &&
+            (is_prose(&words, from) || is_in_arm_name(&words, from) || is_in_lettered_name(&words, from, context)))
+            term = NULL;
+        if (term != NULL && term->flags & ARM && term->side != EVD_SIDE_NONE && rest_end != NULL &&
+            word.bytes - rest_end <= 1 && !is_listed(word, "placebo|plac|pbo|sham"))
+            heading.side_after_rest = word;
         if (term != NULL) apply(&heading, term, word);
         if (term != NULL && !(rest_end != NULL && links_phrase(&words, from, term))) continue;
         if (is_listed(word, "80|90|99") && (contains(text, "%") || contains(text, "ci"))) {

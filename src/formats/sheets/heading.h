@@ -14,10 +14,11 @@ struct evd_heading {
     enum evd_column_role role; /* that the whole heading names, such as the study or the year; or 0 */
     uint64_t numbers;          /* the roles of the numbers that its words name */
     enum evd_side side;
-    struct evd_text digit; /* as in `mean1` */
-    struct evd_text rest;  /* its other words */
-    struct evd_text event; /* a word that names both the number and the outcome, as "Deaths" does */
-    struct evd_text level; /* of an interval, unless it is 95 */
+    struct evd_text digit;           /* as in `mean1` */
+    struct evd_text rest;            /* its other words */
+    struct evd_text side_after_rest; /* the word for its side, if that may end a name, as in "Tight control" */
+    struct evd_text event;           /* a word that names both the number and the outcome, as "Deaths" does */
+    struct evd_text level;           /* of an interval, unless it is 95 */
     enum evd_effect_measure measure;
     enum evd_score_type score;
     bool is_log;
@@ -32,6 +33,7 @@ struct evd_heading {
 /* What the other headings of a sheet decide. */
 struct evd_heading_context {
     bool has_metafor_table;    /* a column `ai`, so that `ci` is no confidence interval */
+    bool has_arm_b;            /* so C and E are further letters, and not the control and the experimental arm */
     bool has_control;          /* so "N I" is the intervention's N, and not metafor's `ni` */
     bool has_numbered_control; /* so the digits in headings do not number the arms */
 };

@@ -97,16 +97,32 @@ static void take_examples(const struct evd_result_sheet *sheet, const struct evd
     }
 }
 
+/* The meaning in force also names the further numbers in a cell such as `12/80`. */
+static void name_further_numbers(const struct evd_sheet_reader *reader, const struct evd_sheet_column *column,
+                                 struct evd_imported_option *meaning, struct evd_imported_question *question) {
+    const char *further = column->shape == EVD_SHAPE_FRACTION        ? "the participants"
+                          : column->shape == EVD_SHAPE_WITH_INTERVAL ? "its limits"
+                          : column->shape == EVD_SHAPE_WITH_SPREAD && column->role != EVD_HOLDS_EVENTS ? "its SD or SE"
+                                                                                                       : NULL;
+    if (further == NULL || !evd_holds_value(column->role)) return;
+    meaning->label = evd_text_print(reader->arena, EVD_TEXT_FMT ", with %s", EVD_TEXT_ARG(meaning->label), further);
+    question->options = evd_arena_copy(reader->arena, question->options, question->option_count * sizeof *meaning);
+    for (size_t i = 0; i < question->option_count; i++)
+        if (evd_text_equal(question->options[i].value, meaning->value)) question->options[i] = *meaning;
+}
+
 void evd_sheet_describe(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet) {
-    struct evd_imported_question question = list_meanings(reader, sheet);
+    const struct evd_imported_question common = list_meanings(reader, sheet);
     struct evd_imported_table table = {.name = sheet->name,
                                        .layout = evd_text_from(layout_of(sheet)),
                                        .row_count = sheet->row_count - sheet->first_data_row};
     for (const struct evd_sheet_column *column = sheet->columns; column < sheet->columns + sheet->column_count;
          column++) {
         if (column->name.size_bytes == 0 && column->filled == 0) continue;
-        const struct evd_imported_option meaning =
+        struct evd_imported_question question = common;
+        struct evd_imported_option meaning =
             option_of(reader, column->role, column->group == 0 ? NULL : &sheet->groups[column->group]);
+        name_further_numbers(reader, column, &meaning, &question);
         question.id = column_id(reader, sheet, column);
         question.text = evd_text_print(reader->arena, EVD_TEXT_FMT ": what does it hold?",
                                        EVD_TEXT_ARG(evd_sheet_where(reader, sheet, NULL, column)));

@@ -126,7 +126,7 @@ static enum evd_column_role named_among(const struct reading *reading, enum evd_
 }
 
 static struct evd_text ask_about_outcome(const struct reading *reading, const char *topic, const char *wording,
-                                         struct evd_imported_option options[2]) {
+                                         struct evd_imported_option *options, size_t option_count) {
     struct evd_sheet_reader *reader = reading->reader;
     const struct evd_text id = evd_sheet_question_id(reader, topic, reading->outcome),
                           *asked = evd_sheet_asked(reader, id);
@@ -139,7 +139,7 @@ static struct evd_text ask_about_outcome(const struct reading *reading, const ch
                              .text = evd_text_print(reader->arena, EVD_TEXT_FMT ": %s, as in " EVD_TEXT_FMT "?",
                                                     EVD_TEXT_ARG(reading->outcome), wording, EVD_TEXT_ARG(example)),
                              .options = options,
-                             .option_count = 2});
+                             .option_count = option_count});
 }
 
 static bool take_spread(const struct reading *reading, size_t at) {
@@ -147,7 +147,7 @@ static bool take_spread(const struct reading *reading, size_t at) {
                                                    {EVD_TEXT_INIT("se"), EVD_TEXT_INIT("Standard error (SE)")}};
     enum evd_column_role role = named_among(reading, EVD_HOLDS_SD, EVD_HOLDS_SE);
     if (role != 0) return take(reading, at, role);
-    const struct evd_text answer = ask_about_outcome(reading, "spread", "is the spread an SD or an SE", options);
+    const struct evd_text answer = ask_about_outcome(reading, "spread", "is the spread an SD or an SE", options, 2);
     return answer.size_bytes > 0 && take(reading, at, equals(answer, "sd") ? EVD_HOLDS_SD : EVD_HOLDS_SE);
 }
 
@@ -164,7 +164,7 @@ static bool take_median(const struct reading *reading) {
     enum evd_column_role pair = named_among(reading, EVD_HOLDS_QUARTILES, EVD_HOLDS_RANGE);
     if (pair == 0) {
         const struct evd_text answer =
-            ask_about_outcome(reading, "limits", "are the limits quartiles or the range", options);
+            ask_about_outcome(reading, "limits", "are the limits quartiles or the range", options, 2);
         if (answer.size_bytes == 0) return false;
         pair = equals(answer, "range") ? EVD_HOLDS_RANGE : EVD_HOLDS_QUARTILES;
     }
@@ -181,10 +181,24 @@ static bool take_mean_with_limits(const struct reading *reading) {
                    ? reject(reading, "has quartiles or a range, which do not go with a mean")
                    : take_median(reading);
     if (named_among(reading, EVD_HOLDS_INTERVAL, EVD_HOLDS_IGNORE) == 0) {
-        const struct evd_text answer = ask_about_outcome(reading, "average", "what are the three numbers", options);
+        const struct evd_text answer = ask_about_outcome(reading, "average", "what are the three numbers", options, 2);
         if (!equals(answer, "mean")) return answer.size_bytes > 0 && take_median(reading);
     }
     return take(reading, 0, EVD_HOLDS_MEAN) && take_pair(reading, 1, EVD_HOLDS_INTERVAL);
+}
+
+static bool take_fraction(const struct reading *reading) {
+    static struct evd_imported_option options[] = {
+        {EVD_TEXT_INIT("total"), EVD_TEXT_INIT("Events / all participants")},
+        {EVD_TEXT_INIT("others"), EVD_TEXT_INIT("Events / participants without the event")},
+        {EVD_TEXT_INIT("reversed"), EVD_TEXT_INIT("All participants / events")}};
+    const struct evd_text answer = !reading->column->has_unclear_fraction
+                                       ? options[0].value
+                                       : ask_about_outcome(reading, "fraction", "what are the two numbers", options,
+                                                           sizeof options / sizeof *options);
+    const bool is_reversed = equals(answer, "reversed");
+    return answer.size_bytes > 0 && take(reading, is_reversed, EVD_HOLDS_EVENTS) &&
+           take(reading, !is_reversed, equals(answer, "others") ? EVD_HOLDS_NON_EVENTS : EVD_HOLDS_PARTICIPANTS);
 }
 
 static bool take_cell(const struct reading *reading) {
@@ -198,7 +212,7 @@ static bool take_cell(const struct reading *reading) {
         return role == EVD_HOLDS_SPREAD ? take_spread(reading, 0) : take(reading, 0, role);
     case EVD_SHAPE_FRACTION:
         if (role != EVD_HOLDS_EVENTS) break;
-        return take(reading, 0, role) && take(reading, 1, EVD_HOLDS_PARTICIPANTS);
+        return take_fraction(reading);
     case EVD_SHAPE_WITH_PERCENT:
         if (!is_count(role)) break;
         return take(reading, 0, role);
@@ -237,6 +251,21 @@ static bool is_percent_swapped(const struct evd_sheet_reader *reader, const stru
     return other == floor(other) && !is_percent_of(other, count, size) && is_percent_of(count, other, size);
 }
 
+/* NULL if the events fit the participants, or make no result of their own. */
+static const char *problem_of_events(const struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                                     const struct evd_sheet_column *column, const struct evd_sheet_numbers *numbers) {
+    static const enum evd_column_role others[] = {EVD_HOLDS_PERSON_TIME, EVD_HOLDS_NON_EVENTS, EVD_HOLDS_MEAN,
+                                                  EVD_HOLDS_MEDIAN, EVD_HOLDS_ESTIMATE};
+    const struct evd_text participants = numbers->of[EVD_HOLDS_PARTICIPANTS];
+    if (is_percent_swapped(reader, place, column, participants))
+        return "fits the participants only if the count and the percentage change places";
+    for (size_t i = 0; i < sizeof others / sizeof *others; i++)
+        if (numbers->of[others[i]].size_bytes > 0) return NULL;
+    return evd_sheet_double(numbers->of[EVD_HOLDS_EVENTS]) > evd_sheet_double(participants)
+               ? "has more events than there are participants"
+               : NULL;
+}
+
 bool evd_sheet_read_numbers(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                             const struct evd_sheet_column *const columns[EVD_COLUMN_ROLES], struct evd_text outcome,
                             struct evd_sheet_numbers *ret_numbers) {
@@ -258,11 +287,11 @@ bool evd_sheet_read_numbers(struct evd_sheet_reader *reader, const struct evd_sh
         else
             is_read &= take_cell(&reading);
     }
-    if (is_read && is_percent_swapped(reader, place, columns[EVD_HOLDS_EVENTS], numbers.of[EVD_HOLDS_PARTICIPANTS])) {
-        evd_sheet_reject(reader, place, columns[EVD_HOLDS_EVENTS],
-                         "fits the participants only if the count and the percentage change places");
-        return false;
-    }
-    if (is_read) *ret_numbers = numbers;
-    return is_read;
+    if (!is_read) return false;
+    const char *problem = problem_of_events(reader, place, columns[EVD_HOLDS_EVENTS], &numbers);
+    if (problem != NULL)
+        evd_sheet_reject(reader, place, columns[EVD_HOLDS_EVENTS], problem);
+    else
+        *ret_numbers = numbers;
+    return problem == NULL;
 }

@@ -22,7 +22,10 @@ static struct evd_text outcome_of_sheet(struct evd_sheet_reader *reader, const s
         if (evd_sheet_name(reader, names[i]).size_bytes > 0 && (!is_generic || (i == 0 && reader->sheet_count > 1)))
             name = evd_sheet_name(reader, names[i]);
     }
-    if (in_headings.size_bytes > 0 && reader->sheet_count == 1) name = in_headings;
+    if (reader->sheet_count == 1 &&
+        !is_listed(in_headings,
+                   "|adjusted|adj|unadjusted|crude|fully adjusted|multivariable|multivariate|reported|raw"))
+        name = in_headings;
     const struct evd_text where = evd_sheet_where(reader, sheet, NULL, NULL);
     reader->renamed_from = name.size_bytes > 0 ? name : EVD_TEXT("Outcome");
     reader->renamed_to = evd_sheet_ask(
@@ -175,8 +178,21 @@ static void take_level(const struct evd_sheet_column *const *columns, struct evd
     if (!has_interval || equals(outcome->ci_level, "95")) outcome->ci_level = EVD_TEXT("");
 }
 
+/* A person may name the arms of estimates that come without any. Empty until then. */
+static struct evd_text ask_for_arm(struct evd_sheet_reader *reader, bool is_control) {
+    const struct evd_text unnamed = evd_text_from(is_control ? "Unnamed control" : "Unnamed treatment");
+    const struct evd_imported_question question = {
+        .id = evd_text_from(is_control ? "comparator" : "intervention"),
+        .topic = EVD_IMPORTED_ASKS_OTHER,
+        .text = evd_text_from(is_control ? "What do the estimates compare it with?"
+                                         : "Which intervention are the estimates of?"),
+        .answer = unnamed};
+    const struct evd_text answer = evd_sheet_ask(reader, question);
+    return evd_text_equal(answer, unnamed) ? EVD_TEXT("") : answer;
+}
+
 /* The first of two named arms is the treatment, unless the headings say otherwise. */
-static void name_estimate_arms(const struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+static void name_estimate_arms(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                                const struct evd_sheet_block *block, struct evd_sheet_result *result) {
     struct evd_text names[2] = {{0}};
     size_t count = 0;
@@ -185,6 +201,13 @@ static void name_estimate_arms(const struct evd_sheet_reader *reader, const stru
         if (block->columns[group][EVD_HOLDS_ARM] == NULL) continue;
         is_reversed |= count == 0 && place->sheet->groups[group].side == EVD_SIDE_CONTROL;
         names[count++] = evd_sheet_name(reader, evd_sheet_text(place->row, block->columns[group][EVD_HOLDS_ARM]));
+    }
+    if (count < 2) {
+        is_reversed = false;
+        names[0] = ask_for_arm(reader, false);
+        names[1] = ask_for_arm(reader, true);
+        if (names[0].size_bytes > 0 && names[1].size_bytes == 0) names[1] = EVD_TEXT("Control");
+        if (names[1].size_bytes > 0 && names[0].size_bytes == 0) names[0] = EVD_TEXT("Intervention");
     }
     if (names[0].size_bytes == 0 || names[1].size_bytes == 0 || evd_text_equal_ignoring_case(names[0], names[1]))
         return;

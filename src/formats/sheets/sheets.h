@@ -34,10 +34,11 @@ struct evd_sheet_column {
     size_t filled, shapes[EVD_SHAPES]; /* of its data cells; filled: not missing */
     enum evd_shape shape;              /* the commonest but for missing */
     enum evd_column_role role;
-    size_t group;    /* its arm in the sheet's groups; 0: none */
-    bool is_chosen;  /* a person gave its role */
-    bool is_unclear; /* the heading above it may be another arm's, so a person must give its role */
-    size_t item;     /* its characteristic or bias domain in the model, or EVD_IMPORTED_NONE */
+    size_t group;              /* its arm in the sheet's groups; 0: none */
+    bool is_chosen;            /* a person gave its role */
+    bool has_unclear_fraction; /* its heading does not call the second number of `5/95` the participants */
+    bool is_unclear;           /* the heading above it may be another arm's, so a person must give its role */
+    size_t item;               /* its characteristic or bias domain in the model, or EVD_IMPORTED_NONE */
 };
 
 /* One of the arms in a row, as the headings name it. */

@@ -215,6 +215,17 @@ static void take_design(struct evd_sheet_reader *reader, const struct evd_sheet_
         *(is_design ? &study->design : column->role == EVD_HOLDS_ICC ? &study->icc : &study->cluster_size) = value;
 }
 
+/* A column of designs in the team's own words stays a question, but these two designs change how a trial is pooled. */
+static void notice_design(struct evd_text text, struct evd_imported_study *study) {
+    const bool is_denied =
+        contains(text, "non-cluster") || contains(text, "non cluster") || begins(text, "no ") || contains(text, "not ");
+    if (is_denied || study->design.size_bytes > 0) return;
+    if (contains(text, "crossover") || contains(text, "cross-over") || contains(text, "cross over"))
+        study->design = EVD_TEXT("crossover");
+    else if (contains(text, "cluster") || equals(text, "cRCT"))
+        study->design = EVD_TEXT("cluster");
+}
+
 void evd_sheet_describe_study(struct evd_sheet_reader *reader, const struct evd_sheet_place *place, size_t at) {
     struct evd_imported_study *study = &reader->review.studies[at];
     take_reference(reader, place, study);
@@ -226,7 +237,12 @@ void evd_sheet_describe_study(struct evd_sheet_reader *reader, const struct evd_
         if (evd_sheet_cell_is_missing(place->row->cells[i].text)) continue;
         if (role == EVD_HOLDS_CHARACTERISTIC) take_value(reader, place, column, study);
         if (role >= EVD_HOLDS_DESIGN && role <= EVD_HOLDS_ICC) take_design(reader, place, column, study);
+        if (role == EVD_HOLDS_CHARACTERISTIC && !column->is_chosen &&
+            (contains(column->name, "design") || equals(column->name, "study type")))
+            notice_design(place->row->cells[i].text, study);
     }
+    const bool has_clusters = evd_sheet_double(study->icc) > 0 || evd_sheet_double(study->cluster_size) > 1;
+    if (has_clusters && is_listed(study->design, "|parallel")) study->design = EVD_TEXT("cluster");
 }
 
 /* What a characteristic's values have in common. */

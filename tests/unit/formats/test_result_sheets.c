@@ -105,6 +105,8 @@ START_TEST(estimates_are_stored_as_people_read_them) {
         {"study,N,beta,se_beta\nLund 2020,635.0000,-0.1,0.8", LOWER "|measure=MD",
          "Lund 2020: Outcome estimate MD n=635 0.8 -0.1;\n"},
         {"study,yi,vi\nLund 2020,0,0.04", "measure=ZCOR", "Lund 2020: Outcome correlation n=28 0;\n"},
+        {"Study,Adjusted OR,Lower,Upper\nLund 2020,0.8,0.6,1.1", LOWER "|intervention=Statin",
+         "Lund 2020: Outcome estimate OR Statin vs Control* 0.8 0.6 1.1;\n"},
         {"Study,OR,SE\nLund 2020,2,0.5", LOWER "|error=ratio", "Lund 2020: Outcome estimate OR 0.25 2;\n"},
     };
     EXPECT_ALL(examples);
@@ -187,6 +189,9 @@ START_TEST(no_arm_is_lost_to_the_words_of_its_name) {
          "7;\n"},
         {"Study,Low fat events,Low fat N,High fat events,High fat N\nLund 2020,5,80,7,81", LOWER "|control=High fat",
          "Lund 2020: Outcome events Low fat n=80 5; Outcome events High fat* n=81 7;\n"},
+        {"Study,Crude OR,Adjusted OR,Adjusted lower,Adjusted upper\nLund 2020,0.7,0.8,0.6,1.1", LOWER,
+         "Lund 2020: Outcome estimate OR 0.8 0.6 1.1; Crude OR=0.7\n"
+         "- The file: The numbers of “Crude OR” complete no result. They are read as a question about the study.\n"},
         {"Study,Events I,N I,Events C,N C\nLund 2020,5,100,10,90", LOWER, COUNTS},
         {"Study,M I,SD I,N I,M C,SD C,N C\nLund 2020,31.5,10.2,48,38.2,11.1,50", LOWER, MEANS},
         {"Study,a,b,Control events,Control N\nLund 2020,5,100,10,90", LOWER,
@@ -229,6 +234,63 @@ START_TEST(a_row_of_sums_is_asked_about_whatever_its_name) {
          SUMMED_READ "A: Outcome proportion n=7 1;\nB: Outcome proportion n=8 1;\n? sum:4\n? sum:7\n? sum:8\n"},
     };
     EXPECT_ALL(examples);
+}
+END_TEST
+
+#define TWO_ARMS(first, second)                                                                                        \
+    "Study," first " events," first " N," second " events," second " N\nLund 2020,5,100,10,90"
+#define ASKED(first, second)                                                                                           \
+    "Lund 2020: Outcome events " first " n=100 5; Outcome events " second " n=90 10;\n? control\n"
+
+START_TEST(a_word_in_the_name_of_an_arm_does_not_make_it_the_control) {
+    static const struct example examples[] = {
+        {TWO_ARMS("Tight control", "Usual care"), LOWER, ASKED("Tight control", "Usual care")},
+        {TWO_ARMS("Tight control", "Standard treatment"), LOWER, ASKED("Tight control", "Standard treatment")},
+        {TWO_ARMS("Early treatment", "Late treatment"), LOWER, ASKED("Early treatment", "Late treatment")},
+        {TWO_ARMS("Vitamin C", "Vitamin E"), LOWER, ASKED("Vitamin C", "Vitamin E")},
+        {TWO_ARMS("Group A", "Group C"), LOWER, ASKED("Group A", "Group C")},
+        {TWO_ARMS("B", "C"), LOWER, ASKED("B", "C")},
+        {TWO_ARMS("Glucose control", "Placebo"), LOWER,
+         "Lund 2020: Outcome events Control* n=90 10; Outcome events Glucose control n=100 5;\n"},
+        {TWO_ARMS("Intervention", "Waitlist control"), LOWER,
+         "Lund 2020: Outcome events Intervention n=100 5; Outcome events Waitlist* n=90 10;\n"},
+        {TWO_ARMS("Pain treatment", "Pain control"), LOWER,
+         "Lund 2020: Pain events Intervention n=100 5; Pain events Control* n=90 10;\n"},
+    };
+    EXPECT_ALL(examples);
+}
+END_TEST
+
+#define ALIVE "Study,Intervention (yes/no),Control (yes/no)\nLund 2020,5/95,10/80"
+
+START_TEST(a_fraction_under_other_words_is_asked_about) {
+    static const struct example examples[] = {
+        {"Study,Intervention (dead/alive),Control (dead/alive)\nLund 2020,5/95,10/80", LOWER,
+         "Lund 2020:\n? fraction:dead\n"},
+        {ALIVE, LOWER "|fraction=others|outcome=Outcome", COUNTS},
+        {"Study,Intervention (N/events),Control (N/events)\nLund 2020,100/5,90/10", LOWER "|fraction=reversed", COUNTS},
+        {"Study,Intervention n/N,Control (events/total)\nLund 2020,5/100,10/90", LOWER, COUNTS},
+        {"Study,Cases,N\nLund 2020,100,5", "",
+         "Lund 2020:\n? unreadable\n- Row 2, column 2 (Cases): “100” has more events than there are participants.\n"},
+    };
+    EXPECT_ALL(examples);
+}
+END_TEST
+
+START_TEST(a_cluster_or_crossover_trial_is_found_among_other_designs) {
+    static const char *const designs[] = {"cluster", "", "cluster", "crossover", ""};
+    struct evd_arena arena;
+    struct evd_imported_review review;
+    struct evd_table_refusal refusal;
+    evd_arena_init(&arena, 192 * EVD_MIB);
+    ck_assert(read_sheets(
+        EVD_TEXT("Study,Design,ICC,Cases,N\nA,Stepped-wedge cluster RCT,,1,10\nB,RCT,0,1,20\nC,RCT,0.05,1,40\n"
+                 "D,Cross-over trial,,1,80\nE,Non-cluster RCT,,1,90"),
+        "", &arena, &review, &refusal));
+    ck_assert_uint_eq(review.study_count, sizeof designs / sizeof *designs);
+    for (size_t i = 0; i < review.study_count; i++)
+        ck_assert_msg(evd_text_equal(review.studies[i].design, evd_text_from(designs[i])), "study %zu", i);
+    evd_arena_done(&arena);
 }
 END_TEST
 
@@ -395,8 +457,9 @@ EVD_TEST_MAIN("formats: result sheets", arms_side_by_side_are_found_under_any_us
               an_upper_heading_covers_its_columns_from_any_of_them, columns_that_get_one_heading_twice_are_asked_about,
               the_meaning_of_signs_for_risk_of_bias_is_asked, no_arm_is_lost_to_the_words_of_its_name,
               a_percentage_is_no_count_and_a_missing_spread_keeps_its_mean,
-              a_row_of_sums_is_asked_about_whatever_its_name, what_the_file_does_not_say_is_asked,
-              a_decimal_comma_is_decided_for_the_whole_file, what_is_left_out_is_named_by_row_and_column,
-              a_workbook_has_a_sheet_for_each_outcome,
+              a_row_of_sums_is_asked_about_whatever_its_name, a_word_in_the_name_of_an_arm_does_not_make_it_the_control,
+              a_fraction_under_other_words_is_asked_about, a_cluster_or_crossover_trial_is_found_among_other_designs,
+              what_the_file_does_not_say_is_asked, a_decimal_comma_is_decided_for_the_whole_file,
+              what_is_left_out_is_named_by_row_and_column, a_workbook_has_a_sheet_for_each_outcome,
               macros_are_not_read_and_entities_and_oversized_entries_are_refused,
               too_many_studies_are_refused_with_the_limit)
