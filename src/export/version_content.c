@@ -64,9 +64,24 @@ static struct evd_outcome read_content(struct evd_call *call, const struct evd_r
     return add_analyses(call, report->analyses, content);
 }
 
-static struct evd_text json_of(const struct evd_version_content *content, struct evd_arena *arena) {
+static size_t json_bytes(const struct evd_type *type, const void *view, struct evd_arena *arena) {
+    const struct evd_arena_mark mark = evd_arena_mark(arena);
     struct evd_buffer out;
-    evd_buffer_init(&out, arena, EVD_MIB);
+    evd_buffer_init(&out, arena, 64 * EVD_KIB);
+    evd_json_write(type, view, &out);
+    evd_arena_rewind(arena, mark);
+    return out.size_bytes;
+}
+
+/* The large parts are measured first: a buffer that grows by doubling takes up to four times their size. */
+static struct evd_text json_of(const struct evd_version_content *content, struct evd_arena *arena) {
+    struct evd_version_content rest = *content;
+    rest.analyses.count = 0;
+    size_t size_bytes = json_bytes(&evd_type_version_content, &rest, arena);
+    for (size_t i = 0; i < content->analyses.count; i++)
+        size_bytes += json_bytes(&evd_type_analysis_result, &content->analyses.items[i], arena) + strlen(",");
+    struct evd_buffer out;
+    evd_buffer_init(&out, arena, size_bytes + EVD_KIB);
     evd_json_write(&evd_type_version_content, content, &out);
     return evd_buffer_text(&out);
 }

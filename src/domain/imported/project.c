@@ -170,7 +170,7 @@ static void check_plan(struct planning *planning) {
 
 /* A version is built in memory. It holds every result, and each of its analyses names every included study. */
 static void plan_version(struct planning *planning) {
-    enum { MOST_RESULTS = 2000, MOST_NAMED_STUDIES = 10000 };
+    enum { MOST_RESULTS = 4000, MOST_NAMED_STUDIES = 20000 };
     struct evd_imported_project *project = planning->project;
     const struct evd_imported_review *review = project->review;
     const struct evd_imported_omission omission = {
