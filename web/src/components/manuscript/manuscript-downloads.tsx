@@ -1,3 +1,4 @@
+import { useState } from 'preact/hooks';
 import { madeFrom } from '../exports/archive';
 import { savedName } from '../exports/downloads';
 import { IMAGE_TYPES } from '../exports/figure-files';
@@ -15,12 +16,14 @@ type Props = {
 };
 
 export function ManuscriptDownloads({ manuscript, source, markdown, versionName }: Props) {
+  const [figure, setFigure] = useState<number>();
+  const drawn = async (file: Promise<Blob>) => madeFrom(source, await file.finally(() => setFigure(undefined)));
   return (
     <div class="row">
       <Download
         kind="primary"
         name={savedName([manuscript.title, versionName, 'Manuscript'], 'docx')}
-        load={async () => madeFrom(source, await wordFile(manuscript))}
+        load={() => drawn(wordFile(manuscript, undefined, setFigure))}
       >
         Download Word
       </Download>
@@ -31,11 +34,16 @@ export function ManuscriptDownloads({ manuscript, source, markdown, versionName 
         IMAGE_TYPES.map((type) => (
           <Download
             name={savedName([manuscript.title, versionName, `Figures as ${type.toUpperCase()}`], 'zip')}
-            load={async () => madeFrom(source, await figuresArchive(manuscript, type))}
+            load={() => drawn(figuresArchive(manuscript, type, setFigure))}
           >
             Figures ({type.toUpperCase()})
           </Download>
         ))}
+      {figure && (
+        <small role="status">
+          Drawing figure {figure} of {figuresOf(manuscript).length}…
+        </small>
+      )}
     </div>
   );
 }
