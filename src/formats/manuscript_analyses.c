@@ -141,16 +141,25 @@ static void begin_row(const struct evd_written_analysis *analysis, struct evd_bu
     evd_builder_print(builder, "%s: " EVD_TEXT_FMT, analysis->number.bytes, EVD_TEXT_ARG(analysis->title));
 }
 
+static void set_measure(struct scope *scope, size_t first) {
+    scope->count = 0;
+    for (size_t at = 0; at < scope->total; at++)
+        scope_set(scope, at, evd_text_equal(scope->items[at].measure, scope->items[first].measure));
+}
+
 static void add_measures(struct evd_written_analyses analyses, struct evd_builder *builder) {
     struct scope scope = scope_new(analyses, builder);
     size_t measure_count = 0;
-    evd_prose_section(builder, 2, "measures", "Effect measures");
     for (size_t i = 0; i < analyses.count; i++) {
-        scope.count = 0;
-        for (size_t at = 0; at < analyses.count; at++)
-            scope_set(&scope, at, evd_text_equal(analyses.items[at].measure, analyses.items[i].measure));
+        set_measure(&scope, i);
+        measure_count += starts_at(scope, i);
+    }
+    evd_prose_section(builder, 2, "measures", "Effect measures");
+    evd_builder_print(builder, "Results were expressed as ");
+    for (size_t i = 0, named = 0; i < analyses.count; i++) {
+        set_measure(&scope, i);
         if (!starts_at(scope, i)) continue;
-        evd_builder_print(builder, "%s the " EVD_TEXT_FMT, measure_count++ == 0 ? "Results were expressed as" : " or",
+        evd_builder_print(builder, "%sthe " EVD_TEXT_FMT, evd_prose_separator(named++, measure_count),
                           EVD_TEXT_ARG(analyses.items[i].measure));
         add_scope(scope, builder);
     }
@@ -180,8 +189,10 @@ static void add_reporting_bias_methods(struct evd_written_analyses analyses, str
                       "For each analysis, we counted the included studies that had no result for its outcome. ");
     add_topic(analyses, EVD_META_SMALL_STUDIES, builder);
     if (funnels < analyses.count)
-        evd_builder_print(builder, "%s, because we required a modelled total of at least %d studies. ",
-                          funnels == 0 ? "No funnel plot was drawn" : "The other analyses have no funnel plot",
+        evd_builder_print(builder, "%s, because we required at least %d studies pooled in one model. ",
+                          funnels == 0                    ? "No funnel plot was drawn"
+                          : funnels + 1 == analyses.count ? "The other analysis has no funnel plot"
+                                                          : "The other analyses have no funnel plot",
                           EVD_META_FUNNEL_MIN_STUDIES);
 }
 

@@ -22,6 +22,15 @@ static void add_part(const char *before, struct evd_text text, const char *after
                          after);
 }
 
+/* "Müller, A." for "Müller,A.", which is how RIS files have it. */
+static struct evd_text spaced(struct evd_text name, struct evd_arena *arena) {
+    const char *comma = memchr(name.bytes, ',', name.size_bytes);
+    if (comma == NULL) return name;
+    size_t family_bytes = (size_t)(comma - name.bytes);
+    const struct evd_text given = evd_text_trim((struct evd_text){comma + 1, name.size_bytes - family_bytes - 1});
+    return evd_text_print(arena, "%.*s, " EVD_TEXT_FMT, (int)family_bytes, name.bytes, EVD_TEXT_ARG(given));
+}
+
 static void add_authors(struct evd_text list, struct evd_buffer *out) {
     struct evd_text names[MOST_AUTHORS + 1];
     struct evd_authors authors;
@@ -31,7 +40,14 @@ static void add_authors(struct evd_text list, struct evd_buffer *out) {
     for (; count <= MOST_AUTHORS && (names[count] = evd_authors_next(&authors)).size_bytes > 0; count++)
         if (memchr(names[count].bytes, ',', names[count].size_bytes) != NULL) separator = "; ";
     for (size_t i = 0; i < count; i++)
-        add_part(separator, i < MOST_AUTHORS ? names[i] : EVD_TEXT("et al"), "", out);
+        add_part(separator, i < MOST_AUTHORS ? spaced(names[i], out->arena) : EVD_TEXT("et al"), "", out);
+}
+
+/* A study that has only a name, such as "Berg 2019", needs its year only once. */
+static bool is_name_with_year(const struct evd_study *study, struct evd_text cited, struct evd_arena *arena) {
+    return study->journal.size_bytes == 0 && study->volume.size_bytes == 0 && study->authors.size_bytes == 0 &&
+           strstr(evd_text_copy(arena, cited).bytes, evd_text_print(arena, " %lld", (long long)study->year).bytes) !=
+               NULL;
 }
 
 struct evd_manuscript_reference evd_reference_of_study(const struct evd_study *study, struct evd_text label,
@@ -45,7 +61,8 @@ struct evd_manuscript_reference evd_reference_of_study(const struct evd_study *s
     end_part(&out);
     add_part("", study->journal, "", &out);
     end_part(&out);
-    if (study->year != 0) evd_buffer_print(&out, "%lld", (long long)study->year);
+    if (study->year != 0 && !is_name_with_year(study, evd_buffer_text(&out), arena))
+        evd_buffer_print(&out, "%lld", (long long)study->year);
     add_part(";", study->volume, "", &out);
     add_part("(", study->issue, ")", &out);
     add_part(":", study->pages, "", &out);

@@ -1,9 +1,11 @@
 /* The result of an analysis in words. Its numbers are rounded as in the plots. */
+#include "evidenced/domain/grade/statement.h"
 #include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/formats/manuscript_sections.h"
 #include "formats/meta_sentences.h"
 #include "formats/meta_text.h"
 
+#include <assert.h>
 #include <math.h>
 
 struct writing {
@@ -28,21 +30,83 @@ static const char *effect_of(const struct writing *writing, const struct evd_met
                           fit->has_p ? evd_meta_p(fit->p, arena) : "");
 }
 
-/* "13 studies with 357347 participants". The number is left out where it may not be that of people. */
-static const char *evidence_of(const struct writing *writing, const struct evd_meta_fit *fit) {
+/* " with 357,347 participants". Nothing where the number may not be that of people. */
+static const char *with_participants(const struct writing *writing, double people, bool has_repeated_study) {
     const struct evd_meta_report *report = writing->report;
-    const struct evd_meta_result *result = report->result;
-    const char *count = evd_meta_count(fit->row_count, fit->study_count, writing->out->arena);
-    bool has_two_arms = evd_meta_measure_info(result->settings.measure)->has_comparator;
-    bool counts_all_rows = result->settings.conventions == EVD_META_REVMAN_5 && fit->left_out.row_count > 0;
-    bool may_count_twice = fit->row_count > fit->study_count && evd_meta_has_mark(report, EVD_META_MARK_SHARED);
-    double people = fit->sums.intervention.n + (has_two_arms ? fit->sums.comparator.n : 0);
-    if (fit->sums.intervention.n <= 0 || (has_two_arms && fit->sums.comparator.n <= 0) || counts_all_rows ||
-        may_count_twice || evd_meta_has_mark(report, EVD_META_MARK_CLUSTER) || people > 1e15 ||
-        fabs(people - round(people)) > 1e-6)
-        return count;
-    return EVD_META_PRINT(writing->out->arena, "%s with %s participants", count,
+    bool may_count_twice = has_repeated_study && evd_meta_has_mark(report, EVD_META_MARK_SHARED);
+    if (people <= 0 || people > 1e15 || fabs(people - round(people)) > 1e-6 || may_count_twice ||
+        evd_meta_has_mark(report, EVD_META_MARK_CLUSTER))
+        return "";
+    return EVD_META_PRINT(writing->out->arena, " with %s participants",
                           evd_prose_number((size_t)llround(people), writing->out->arena));
+}
+
+/* "13 studies with 357,347 participants", of the rows that have an estimate. */
+static const char *evidence_of(const struct writing *writing, const struct evd_meta_fit *fit) {
+    const struct evd_meta_settings *settings = &writing->report->result->settings;
+    bool has_two_arms = evd_meta_measure_info(settings->measure)->has_comparator;
+    bool is_known = fit->sums.intervention.n > 0 && (!has_two_arms || fit->sums.comparator.n > 0);
+    double people = fit->sums.intervention.n + (has_two_arms ? fit->sums.comparator.n : 0);
+    if (settings->conventions == EVD_META_REVMAN_5 && fit->left_out.row_count > 0) { /* its sums have all rows */
+        is_known &= fit->left_out.participants > 0;
+        people -= fit->left_out.participants;
+    }
+    return EVD_META_PRINT(writing->out->arena, "%s%s",
+                          evd_meta_count(fit->row_count, fit->study_count, writing->out->arena),
+                          with_participants(writing, is_known ? people : 0, fit->row_count > fit->study_count));
+}
+
+/* The rows of a total or a subtotal that give no estimate. */
+struct unestimated {
+    bool are_eventless;
+    bool are_whole_studies; /* each is the only row of its study */
+};
+
+/* The index after the last subgroup gives the total. */
+static struct unestimated unestimated_of(const struct evd_meta_result *result, size_t index) {
+    bool is_total = index == result->subgroup_count;
+    const struct evd_meta_row *rows = is_total ? result->total_rows : result->rows;
+    const struct evd_meta_row_result *results = is_total ? result->total_row_results : result->row_results;
+    size_t count = is_total ? result->total_row_count : result->row_count;
+    struct unestimated found = {.are_eventless = true, .are_whole_studies = true};
+    for (size_t i = 0; i < count; i++) {
+        if (results[i].effect.estimability == EVD_META_ESTIMABLE || (!is_total && results[i].subgroup != index))
+            continue;
+        found.are_eventless &= results[i].effect.estimability == EVD_META_NO_EVENTS;
+        for (size_t at = 0; found.are_whole_studies && at < count; at++)
+            found.are_whole_studies = at == i || !evd_uuid_equal(rows[at].study_id, rows[i].study_id);
+    }
+    return found;
+}
+
+/* For a total or a subtotal in which no row has an estimate. */
+static void add_no_estimate(const struct writing *writing, size_t index, const char *subject) {
+    const struct evd_meta_result *result = writing->report->result;
+    const struct evd_meta_left_out *rows = &evd_meta_fit_at(result, index)->left_out;
+    if (rows->row_count == 0 || !unestimated_of(result, index).are_eventless)
+        evd_buffer_print(writing->out, "No study gave an estimate%s.", subject);
+    else
+        evd_buffer_print(writing->out, "There is no estimate%s, because no events occurred in %s%s.", subject,
+                         evd_meta_count(rows->row_count, rows->study_count, writing->out->arena),
+                         with_participants(writing, rows->participants, rows->row_count > rows->study_count));
+}
+
+/* A study that also has a row with an estimate is no further study. */
+static void add_left_out(const struct writing *writing) {
+    const struct evd_meta_result *result = writing->report->result;
+    const struct evd_meta_left_out *rows = &result->overall.left_out;
+    const struct unestimated found = unestimated_of(result, result->subgroup_count);
+    if (rows->row_count == 1)
+        evd_buffer_print(writing->out, " One other %s", found.are_whole_studies ? "study" : "comparison");
+    else
+        evd_buffer_print(writing->out, " Another %zu %s", rows->row_count,
+                         found.are_whole_studies ? "studies" : "comparisons");
+    evd_buffer_print(writing->out, "%s %s.", with_participants(writing, rows->participants, !found.are_whole_studies),
+                     found.are_eventless ? "had no events, and gave no estimate" : "gave no estimate");
+}
+
+static const char *no_effect_of(const struct writing *writing) {
+    return evd_meta_to_natural(writing->format.measure, 0) == 0 ? "0" : "1";
 }
 
 static bool includes_no_difference(const struct writing *writing, const struct evd_meta_fit *fit) {
@@ -56,14 +120,15 @@ static void add_direction(const struct writing *writing, const struct evd_meta_f
     double none = evd_meta_to_natural(writing->format.measure, 0);
     if (!info->has_comparator) return;
     if (includes_no_difference(writing, fit)) {
-        evd_meta_add("The interval includes no difference.", writing->out);
+        evd_buffer_print(writing->out, " The interval includes %s, the value of no effect.", no_effect_of(writing));
         return;
     }
     if (report->direction == EVD_META_DIRECTION_UNKNOWN) return;
     bool is_better = (fit->shown.upper < none) == (report->direction == EVD_META_LOWER_IS_BETTER);
-    evd_buffer_print(writing->out, " This favours %s.",
-                     is_better ? evd_meta_name(report->intervention, "the intervention", writing->out->arena)
-                               : evd_meta_name(report->comparator, "the comparator", writing->out->arena));
+    const char *name = is_better ? evd_meta_name(report->intervention, "the intervention", writing->out->arena)
+                                 : evd_meta_name(report->comparator, "the comparator", writing->out->arena);
+    const struct evd_text favoured = evd_name_in_sentence(evd_text_from(name), writing->out->arena);
+    evd_buffer_print(writing->out, " This favours " EVD_TEXT_FMT ".", EVD_TEXT_ARG(favoured));
 }
 
 static void add_heterogeneity(const struct writing *writing, const struct evd_meta_fit *fit) {
@@ -95,24 +160,34 @@ static void add_total(const struct writing *writing) {
         add_direction(writing, fit);
         add_heterogeneity(writing, fit);
     } else if (fit->row_count == 0)
-        evd_buffer_print(writing->out, "No study gave an estimate.");
+        add_no_estimate(writing, result->subgroup_count, "");
     else
         evd_buffer_print(writing->out, "The %s was estimated in %s, %s.", name, count,
                          fit->status == EVD_META_NOT_POOLED ? "and no overall total was calculated"
                                                             : "but the model gave no total");
-    if (fit->left_out.row_count > 0 && fit->row_count > 0)
-        evd_buffer_print(writing->out, " A further %s had data that gave no estimate.",
-                         evd_meta_count(fit->left_out.row_count, fit->left_out.study_count, writing->out->arena));
+    if (fit->left_out.row_count > 0 && fit->row_count > 0) add_left_out(writing);
 }
 
+/* Of the results with an estimate, so that the counts add up to those of the total. */
 static void add_risks(const struct writing *writing, const struct evd_analysis_result *view) {
-    size_t counts[EVD_JUDGEMENTS] = {0}, kinds = 0;
-    for (size_t i = 0; i < view->rows.count; i++)
-        for (enum evd_judgement each = EVD_JUDGEMENT_NONE; (int)each < EVD_JUDGEMENTS; each++)
-            if (evd_text_equal(view->rows.items[i].risk, evd_text_from(evd_judgement_name(each))))
-                kinds += counts[each]++ == 0 && each != EVD_JUDGEMENT_NONE;
+    const struct evd_meta_result *result = writing->report->result;
+    size_t counts[EVD_JUDGEMENTS] = {0}, kinds = 0, total = 0;
+    assert(view->rows.count == result->row_count);
+    for (size_t i = 0; i < result->row_count; i++) {
+        if (result->row_results[i].effect.estimability != EVD_META_ESTIMABLE) continue;
+        enum evd_judgement risk = EVD_JUDGEMENT_NONE;
+        for (enum evd_judgement each = EVD_JUDGEMENT_LOW; (int)each < EVD_JUDGEMENTS; each++)
+            if (evd_text_equal(view->rows.items[i].risk, evd_text_from(evd_judgement_name(each)))) risk = each;
+        kinds += counts[risk]++ == 0 && risk != EVD_JUDGEMENT_NONE;
+        total++;
+    }
     if (kinds == 0) return;
-    evd_buffer_print(writing->out, " The risk of bias was ");
+    if (total != result->overall.row_count)
+        evd_buffer_print(writing->out, " Among the %zu estimates in the plot, the risk of bias was ", total);
+    else if (result->overall.left_out.row_count > 0)
+        evd_buffer_print(writing->out, " Among the results with an estimate, the risk of bias was ");
+    else
+        evd_buffer_print(writing->out, " The risk of bias was ");
     for (size_t each = EVD_JUDGEMENT_LOW, at = 0; each < EVD_JUDGEMENTS; each++) {
         if (counts[each] == 0) continue;
         evd_buffer_print(writing->out, "%s“%s” for %zu", evd_prose_separator(at, kinds),
@@ -144,6 +219,13 @@ static void add_subgroups(const struct writing *writing) {
                          evidence_of(writing, &subgroup->fit));
     }
     if (shown > 0) evd_buffer_print(writing->out, ".");
+    for (size_t i = 0; shown > 0 && i < result->subgroup_count; i++) {
+        const struct evd_meta_subgroup *subgroup = &result->subgroups[order[i]];
+        if (subgroup->fit.row_count > 0) continue;
+        evd_buffer_print(writing->out, " ");
+        add_no_estimate(writing, order[i],
+                        EVD_META_PRINT(arena, " for “%s”", evd_meta_name(subgroup->name, "Not stated", arena)));
+    }
     if (result->subgroup_test.df > 0)
         evd_buffer_print(writing->out, " The test for differences between the subgroups gave %s.",
                          evd_meta_test("Q", result->subgroup_test, arena));
@@ -172,8 +254,9 @@ static void add_range(const struct writing *writing, size_t index, const char *u
     evd_buffer_print(writing->out, " With one %s left out at a time, the estimate%s ranged from %s to %s.", unit, of,
                      value_of(writing, least), value_of(writing, most));
     if (changes > 0 && evd_meta_measure_info(writing->format.measure)->has_comparator)
-        evd_buffer_print(writing->out, " In %zu of these analyses, the interval %s no difference.", changes,
-                         includes_no_difference(writing, whole) ? "no longer included" : "then included");
+        evd_buffer_print(writing->out, " In %zu of these analyses, the interval %s %s.", changes,
+                         includes_no_difference(writing, whole) ? "no longer included" : "then included",
+                         no_effect_of(writing));
 }
 
 static void add_leave_one_out(const struct writing *writing) {
@@ -238,12 +321,13 @@ static void keep_subject(struct keeping keeping, const struct evd_meta_report *r
     struct evd_written_analysis *written = keeping.written;
     struct evd_arena *scratch = keeping.scratch;
     enum evd_meta_measure measure = report->result->settings.measure;
-    const char *times = evd_meta_pooled_times(report, scratch);
+    const char *times = report->result->overall.row_count > 0 ? evd_meta_pooled_times(report, scratch)
+                                                              : evd_meta_shown_times(report, scratch);
     written->title = keep(keeping, evd_text_from(evd_meta_title(report, scratch)));
     written->outcome = keep(keeping, evd_text_print(scratch, "%s%s%s", evd_meta_name(report->outcome, "", scratch),
                                                     times[0] != '\0' ? " at " : "", times));
     written->measure = keep(keeping, evd_text_print(scratch, "%s%s", evd_meta_measure_info(measure)->name,
-                                                    measure == EVD_META_SMD ? " (Hedges' g)" : ""));
+                                                    measure == EVD_META_SMD ? " as Hedges' g" : ""));
     if (evd_meta_measure_info(measure)->has_comparator)
         written->comparison = keep(keeping, evd_text_print(scratch, "%s versus %s",
                                                            evd_meta_name(report->intervention, "Intervention", scratch),

@@ -13,6 +13,9 @@ const char *evd_meta_name(struct evd_text text, const char *fallback, struct evd
  */
 const char *evd_meta_pooled_times(const struct evd_meta_report *report, struct evd_arena *arena);
 
+/** The same for all rows. */
+const char *evd_meta_shown_times(const struct evd_meta_report *report, struct evd_arena *arena);
+
 /** The same for one row. */
 const char *evd_meta_row_times(const struct evd_meta_report *report, size_t row, struct evd_arena *arena);
 

@@ -83,6 +83,11 @@ const char *evd_meta_pooled_times(const struct evd_meta_report *report, struct e
     return describe(&set, arena);
 }
 
+const char *evd_meta_shown_times(const struct evd_meta_report *report, struct evd_arena *arena) {
+    const struct time_set set = times_of(report, false);
+    return describe(&set, arena);
+}
+
 const char *evd_meta_row_times(const struct evd_meta_report *report, size_t row, struct evd_arena *arena) {
     assert(row < report->result->row_count);
     struct time_set set = {0};

@@ -7,7 +7,7 @@ import { confirm, pooled } from './support/analyses.js';
 import { Caller, type Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { importCsv } from './support/flow.js';
-import { approve } from './support/gold.js';
+import { approve, choose, reconcile, taskPath } from './support/gold.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { itemsWith, manuscriptOf, textOf, type Manuscript } from './support/manuscript.js';
 import { add, reviewOf } from './support/outcome-form.js';
@@ -74,7 +74,7 @@ test('an analysis is reported with the numbers of its result, and shared methods
   assert.ok(forestSvg.includes(estimate!));
   for (const sentence of [
     `In 10 studies with 2,000 participants, the pooled mean difference was ${estimate} VAS (95% CI ${lower} to ${upper};`,
-    'This favours Drug.',
+    'This favours drug.',
     `I² was ${Math.round(Number(total!.i2))}%`,
     'was “Low” for 9 results and “High” for 1.',
     `ranged from ${twoPlaces(`${Math.min(...without)}`)} to ${twoPlaces(`${Math.max(...without)}`)}.`,
@@ -92,7 +92,7 @@ test('an analysis is reported with the numbers of its result, and shared methods
   assert.equal(synthesis.split('We repeated the analysis without each study in turn.').length, 2);
   assert.match(
     textOf(manuscript, 'reporting-bias-methods'),
-    /a funnel plot, .* undefined \[\d+\] \(analyses 1 and 3\)\. The other analyses/,
+    /a funnel plot, .* undefined \[\d+\] \(analyses 1 and 3\)\. The other analysis has/,
   );
   assert.match(textOf(manuscript, 'reporting-bias'), /\n2: Sound \| 9 \| 0 \| 1 \| Not done\n/);
 
@@ -116,7 +116,10 @@ test('a result of only the men says so, and one study is not called pooled', asy
   const sentence = /One result is for only a subgroup of its study's participants: S0 n\.d\., Men\./;
   assert.match(textOf(manuscript, 'analysis-'), sentence);
   assert.match((await pooled(review, id)).methods, sentence);
-  assert.match(textOf(manuscript, 'analysis-'), /^In 1 study .*, the mean difference was .* includes no difference/);
+  assert.match(
+    textOf(manuscript, 'analysis-'),
+    /^In 1 study .*, the mean difference was .* includes 0, the value of no effect/,
+  );
   assert.match(textOf(manuscript, 'characteristics'), /\nS0 n\.d\. \[1\] \|/, 'cited, although nobody screened it');
   assert.match(textOf(manuscript, 'synthesis'), /Only one study gave an estimate, so nothing was pooled\./);
   assert.match(textOf(manuscript, 'reporting-bias-methods'), /No funnel plot was drawn/);
@@ -135,6 +138,74 @@ test('times that share participants get subtotals, and no total', async () => {
   assert.match(textOf(manuscript, 'synthesis'), /neither added up nor tested for differences/);
 });
 
+const deaths = (events: number[][], children: boolean, biasOverall = 'Low') =>
+  trialWith(
+    { '1 year': events.map((each, at) => ({ events: each, subgroup: events.length > 1 ? ['Men', 'Women'][at] : '' })) },
+    { outcome: { outcome: 'Death', format: 'events', direction: 'lower' }, study: { biasOverall, children } },
+  );
+
+test('trials without events are counted once, apart from the pooled ones', async () => {
+  const trials = [deaths([[5, 9]], false), deaths([[2, 4]], false, 'High'), deaths([[0, 0]], true, 'High')];
+  for (const conventions of [undefined, 'revman5'] as const) {
+    const review = await reviewOf(daemon, trials, TRIAL_QUESTIONS);
+    await confirm(review, { conventions, biasFormId: review.form, subgroupQuestionId: 'children' });
+    const result = textOf(await checked(review), 'analysis-');
+    assert.match(result, /^In 2 studies with 400 participants, .* includes 1, the value of no effect\./);
+    assert.match(result, /One other study with 200 participants had no events, and gave no estimate\./);
+    assert.match(result, /with an estimate, the risk of bias was “Low” for 1 result and “High” for 1\./);
+    assert.match(result, /no estimate for “Yes”, because no events occurred in 1 study with 200 participants\./);
+  }
+});
+
+test('a pooled study is no further study because one of its results has no events', async () => {
+  const both = deaths(
+    [
+      [3, 6],
+      [0, 0],
+    ],
+    false,
+  );
+  const review = await reviewOf(
+    daemon,
+    [
+      both,
+      deaths(
+        [
+          [5, 9],
+          [2, 4],
+        ],
+        false,
+      ),
+    ],
+    TRIAL_QUESTIONS,
+  );
+  await confirm(review, { subgroupsWithin: 'participants' });
+  const result = textOf(await checked(review), 'analysis-');
+  assert.match(result, /^In 3 comparisons from 2 studies .* One other comparison with 200 participants had no events/);
+});
+
+test('an analysis without any event says so, and keeps its time', async () => {
+  const review = await reviewOf(daemon, [deaths([[0, 0]], false), deaths([[0, 0]], false)], TRIAL_QUESTIONS);
+  await confirm(review);
+  const manuscript = await checked(review);
+  assert.match(
+    textOf(manuscript, 'analysis-'),
+    /^There is no estimate, because no events occurred in 2 studies with 400/,
+  );
+  assert.match(textOf(manuscript, 'measures'), /\| Death at 1 year \| risk ratio/);
+});
+
+test('a reviewer who reopens agreed answers has revised them', async () => {
+  const review = await Review.ready(daemon, 1, { target: 2 });
+  const [ada, ben] = [await review.member('reviewer', 'reconciler'), await review.member('reviewer')];
+  for (const each of [ada, ben])
+    await body(each.post(`${review.session()}/complete`, review.body({ randomised: false })));
+  await approve(review);
+  await body(review.admin.post(`${review.path}/forms/${review.form}/consensus`, { consensus: true }));
+  await reconcile(ada, taskPath(review), choose({ randomised: false }));
+  assert.match(textOf(await checked(review), 'collection'), /were revised later by a reviewer who .* \(1 study\)\./);
+});
+
 /** Three records, of which one is included and described, one is excluded at full text, and one awaits screening. */
 async function scopingReview(text = 'Ghana'): Promise<Review> {
   const review = await Review.create(daemon);
@@ -142,7 +213,7 @@ async function scopingReview(text = 'Ghana'): Promise<Review> {
   const cell = `"${text.replaceAll('"', '""')}"`;
   await importCsv(
     review,
-    `title,authors,year,journal,volume,pages,doi\n${cell},Lee A; Öz B,2020,BMJ,3,1-9,10.1/a\nOut,Moss C,2019,,,,\nLate,Roy D,2018,,,,\n`,
+    `title,authors,year,journal,volume,pages,doi\n${cell},Lee A; Öz B,2020,BMJ,3,1-9,10.1/a\nOut,"Moss,C.",2019,,,,\nLate,Roy D,2018,,,,\n`,
     '?source=Embase',
   );
   const { items }: Schemas['StudyPage'] = await read(review, '/studies');
@@ -183,6 +254,7 @@ test('a scoping review has fewer sections, and shows what is unfinished', async 
     [manuscript.references[0]!.text, manuscript.references[0]!.doi],
     ['Lee A, Öz B. Ghana. BMJ. 2020;3:1-9.', '10.1/a'],
   );
+  assert.equal(manuscript.references[1]!.text, 'Moss, C. Out. 2019.');
   assert.deepEqual(itemsWith(manuscript, 'authors'), [1, 2, 3, 23]);
   assert.deepEqual(itemsWith(manuscript, 'filled'), [5, 10]);
   assert.deepEqual(itemsWith(manuscript, 'missing'), [4, 7, 13, 25, 26, 27]);
@@ -229,12 +301,20 @@ test('a review from a sheet is called imported, and nobody screened or extracted
     textOf(manuscript, 'sources'),
     /^Studies were imported on .* from a spreadsheet\. It held .*\(n = 2\)\. \[/,
   );
-  assert.match(textOf(manuscript, 'selection'), /^The decisions .* came with the file \(2 records\)\./);
+  assert.match(textOf(manuscript, 'selection'), /^The studies in .* were taken as included \(2 records\)\./);
   assert.match(textOf(manuscript, 'collection'), /used without a second extraction \(2 studies\)\./);
   assert.match(textOf(manuscript, 'flow'), /The review included 2 studies\./);
   assert.match(textOf(manuscript, 'characteristics'), /\nBerg 2019 \[\d\] \|/);
   assert.match(textOf(manuscript, 'analysis-'), /^In 2 studies with 400 participants, the pooled risk ratio/);
-  assert.doesNotMatch(textOf(manuscript), /reviewer|identified|records screened|assessed for|judged for/);
+  assert.match(textOf(manuscript, 'flow'), /Every included study was in a meta-analysis\./);
+  assert.deepEqual(
+    manuscript.references
+      .slice(0, 2)
+      .map(({ text }) => text)
+      .sort(),
+    ['Berg 2019.', 'Lund 2020.'],
+  );
+  assert.doesNotMatch(textOf(manuscript), /asked for|reviewer|identified|records screened|assessed for|judged for/);
 
   await importCsv(review, 'title\nA new trial\n');
   const { items }: Schemas['StudyPage'] = await read(review, '/studies');
@@ -243,6 +323,8 @@ test('a review from a sheet is called imported, and nobody screened or extracted
   const updated = await checked(review);
   assert.match(textOf(updated, 'sources'), /identified from \[name the source\] \(n = 1.*carried over .* \(n = 1\)/);
   assert.match(textOf(updated, 'flow'), /included 1 study\..* no longer included \(n = 1\)\./);
+  assert.match(textOf(updated, 'flow'), /does not say how many records.*Studies came from the imported spreadsheet/);
+  assert.doesNotMatch(textOf(updated, 'sources') + textOf(updated, 'flow'), /earlier version/);
 });
 
 test('a review with too many studies is refused, and its archive says what it lacks', async () => {

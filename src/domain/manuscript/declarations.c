@@ -34,7 +34,8 @@ static void add_location(const struct evd_protocol_statements *statements, struc
 static void add_wording(const char *name, struct evd_text lines, struct evd_builder *builder) {
     if (evd_prose_is_blank(lines)) return;
     evd_builder_print(builder, "\n");
-    evd_builder_emphasis(builder, "%s: ", name);
+    evd_builder_emphasis(builder, "%s:", name);
+    evd_builder_print(builder, "\n"); /* its lines have labels of their own */
     evd_builder_text(builder, evd_text_trim(lines));
 }
 

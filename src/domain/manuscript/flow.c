@@ -20,7 +20,9 @@ static void add_identification(const struct evd_methods *methods, struct evd_bui
         {"with the help of automation", evd_flow_n(methods->flow, EVD_FLOW_AUTOMATION)},
         {"for other reasons",
          evd_flow_n(methods->flow, EVD_FLOW_REMOVED) + evd_flow_n(methods->flow, EVD_FLOW_OTHER_REMOVED)}};
-    if (searched + other == 0 && methods->imported_records > 0)
+    bool has_sheet_apart =
+        evd_methods_continue_sheet(methods) && methods->flow->counts.count > EVD_FLOW_DROPPED_STUDIES;
+    if (has_sheet_apart || (searched + other == 0 && methods->imported_records > 0))
         evd_builder_gap(builder, EVD_PLACE_FLOW,
                         "The imported file does not say how many records were found and screened. Add those numbers. ");
     if (searched + other == 0) return;
@@ -74,9 +76,11 @@ static void add_inclusion(const struct evd_methods *methods, struct evd_builder 
     int64_t studies = evd_flow_n(methods->flow, EVD_FLOW_TOTAL_STUDIES),
             reports = evd_flow_n(methods->flow, EVD_FLOW_TOTAL_REPORTS),
             pooled = evd_flow_n(methods->flow, EVD_FLOW_POOLED_STUDIES);
+    bool is_of_sheet = evd_methods_continue_sheet(methods);
     const struct evd_share origins[] = {
-        {"from the earlier version", studies - evd_flow_n(methods->flow, EVD_FLOW_NEW_STUDIES)},
-        {"from this update", evd_flow_n(methods->flow, EVD_FLOW_NEW_STUDIES)}};
+        {is_of_sheet ? "from the imported spreadsheet" : "from the earlier version",
+         studies - evd_flow_n(methods->flow, EVD_FLOW_NEW_STUDIES)},
+        {is_of_sheet ? "from later searches" : "from this update", evd_flow_n(methods->flow, EVD_FLOW_NEW_STUDIES)}};
     if (studies == 0) {
         if (evd_flow_n(methods->flow, EVD_FLOW_SCREENED) > 0 && evd_methods_awaiting(methods) == 0)
             evd_builder_print(builder, "No study was included. ");
@@ -90,9 +94,13 @@ static void add_inclusion(const struct evd_methods *methods, struct evd_builder 
     evd_builder_print(builder, ". ");
     if (origins[0].n > 0 && methods->flow->counts.count > EVD_FLOW_DROPPED_STUDIES)
         evd_prose_shares(builder, "Studies came", origins, COUNT(origins));
-    evd_prose_counted(builder, "Studies of the earlier version are no longer included",
+    evd_prose_counted(builder,
+                      is_of_sheet ? "Studies of the spreadsheet are no longer included"
+                                  : "Studies of the earlier version are no longer included",
                       evd_flow_n(methods->flow, EVD_FLOW_DROPPED_STUDIES), "");
-    if (pooled > 0)
+    if (pooled == studies)
+        evd_builder_print(builder, "Every included study was in a meta-analysis. ");
+    else if (pooled > 0)
         evd_builder_print(builder, "Of the included studies, %s in a meta-analysis. ", how_many_were(pooled, builder));
 }
 

@@ -7,7 +7,8 @@ void evd_methods_add_extraction(const struct evd_methods_form *form, struct evd_
     const struct evd_share settled[] = {
         {"approved without changes", form->approved},
         {"settled by a person who had not filled in the form", form->by_reconciler},
-        {"settled by a consensus that one of the reviewers recorded", form->by_consensus}};
+        {"settled by a consensus that one of the reviewers recorded", form->by_consensus},
+        {"revised later by a reviewer who had filled in the form", form->revised}};
     const struct evd_text name = form->results->name;
     int64_t imported = form->imported + form->imported_and_extracted;
     if (imported > 0) {
@@ -52,7 +53,9 @@ static void add_outcome(const struct evd_question_option *option, struct evd_bui
     evd_builder_print(builder, ")");
 }
 
-static void add_outcomes(const struct evd_result_form *form, struct evd_builder *builder) {
+/* An import lists each outcome with the unit of its first result, which other studies need not share. */
+static void add_outcomes(const struct evd_methods_form *counts, const char *start, struct evd_builder *builder) {
+    const struct evd_result_form *form = counts->results;
     const struct evd_form_version *version = evd_definition_version(form->definition);
     size_t count = 0;
     for (size_t i = 0; i < version->questions.count; i++) {
@@ -60,9 +63,11 @@ static void add_outcomes(const struct evd_result_form *form, struct evd_builder 
         for (size_t at = 0; at < question->options.count; at++) {
             const struct evd_question_option *option = &question->options.items[at];
             if (evd_question_measure(question) != EVD_MEASURE_LISTED_OUTCOME || option->outcome == NULL) continue;
-            evd_builder_print(builder, "%s",
-                              count++ == 0 ? "It collected numerical results for these outcomes: " : "; ");
-            add_outcome(option, builder);
+            evd_builder_print(builder, "%s", count++ == 0 ? start : "; ");
+            if (counts->imported + counts->imported_and_extracted > 0)
+                evd_builder_text(builder, option->label);
+            else
+                add_outcome(option, builder);
         }
     }
     if (count > 0)
@@ -80,10 +85,30 @@ static bool is_item(const struct evd_result_form *form, const struct evd_questio
            !(question->kind.value == EVD_QUESTION_UNIT && evd_question_within(form->definition, question) != NULL);
 }
 
+/* Nobody was asked for them. An import adds the questions on the design and the arms even if its file has neither. */
+static void add_imported_items(const struct evd_methods_form *form, struct evd_builder *builder) {
+    const struct evd_form_version *version = evd_definition_version(form->results->definition);
+    size_t count = 0;
+    evd_builder_print(builder, "The imported data are held in the form “" EVD_TEXT_FMT "”",
+                      EVD_TEXT_ARG(form->results->name));
+    for (size_t i = 0; i < version->questions.count; i++) {
+        const struct evd_question *question = &version->questions.items[i];
+        if (is_item(form->results, question) && question->measures.value == EVD_NONE_OF_measure)
+            evd_builder_print(builder, "%s" EVD_TEXT_FMT, count++ == 0 ? ", whose items include: " : "; ",
+                              EVD_TEXT_ARG(question->label));
+    }
+    evd_builder_print(builder, ". ");
+    add_outcomes(form, "It lists these outcomes: ", builder);
+}
+
 void evd_methods_add_items(const struct evd_methods_form *form, struct evd_builder *builder) {
     const struct evd_result_form *results = form->results;
     const struct evd_form_version *version = evd_definition_version(results->definition);
     size_t count = 0;
+    if (form->imported > 0 && form->imported_and_extracted == 0 && form->team.reviewers.count == 0) {
+        add_imported_items(form, builder);
+        return;
+    }
     evd_builder_print(builder, "The form “" EVD_TEXT_FMT "” asked for ", EVD_TEXT_ARG(results->name));
     for (size_t i = 0; i < version->questions.count; i++)
         if (is_item(results, &version->questions.items[i]))
@@ -92,7 +117,7 @@ void evd_methods_add_items(const struct evd_methods_form *form, struct evd_build
     if (count == 0)
         evd_builder_print(builder, "%s", results->bias.count > 0 ? "judgements of the risk of bias" : "study results");
     evd_builder_print(builder, ". ");
-    add_outcomes(results, builder);
+    add_outcomes(form, "It collected numerical results for these outcomes: ", builder);
 }
 
 void evd_methods_write_collection(const struct evd_methods *methods, struct evd_builder *builder) {
@@ -168,6 +193,10 @@ static void add_domains(const struct evd_bias_form *bias, struct evd_builder *bu
         evd_builder_print(builder, "%s" EVD_TEXT_FMT, i == 0 ? ": " : "; ", EVD_TEXT_ARG(bias->columns[i]->label));
     evd_builder_print(builder, ". ");
     if (bias->has_overall && domain_count > 0) evd_builder_print(builder, "Each also had an overall judgement. ");
+    if (!bias->has_overall && domain_count > 1)
+        evd_builder_print(builder,
+                          "No overall judgement was recorded. Where a result is given one risk of bias, that is "
+                          "the worst judgement in any domain. ");
     if (tool == NULL) evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Name the tool, or say that none was used. ");
 }
 

@@ -202,7 +202,10 @@ void evd_methods_add_sources(const struct evd_methods *methods, bool asks_for_st
     add_gaps(sources, asks_for_strategies, builder);
     evd_prose_counted(builder, "Duplicates were removed",
                       counts[EVD_FLOW_DUPLICATES].n + counts[EVD_FLOW_OTHER_DUPLICATES].n, "");
-    evd_prose_counted(builder, "Included studies were carried over from the earlier version of the review",
+    evd_prose_counted(builder,
+                      evd_methods_continue_sheet(methods)
+                          ? "Included studies were carried over from the spreadsheet"
+                          : "Included studies were carried over from the earlier version of the review",
                       counts[EVD_FLOW_PREVIOUS_STUDIES].n - evd_flow_n(methods->flow, EVD_FLOW_DROPPED_STUDIES), "");
     evd_prose_counted(builder, "Additional reports of an included study were counted as part of that study",
                       counts[EVD_FLOW_ADDITIONAL_REPORTS].n, "");

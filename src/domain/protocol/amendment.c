@@ -267,7 +267,7 @@ static struct evd_text setting_lines(const struct evd_analysis_definition *defin
         add_line(&out, "Time: ", definition->times.items[i]);
     add_line(&out, "Measure: ", evd_name_text(&evd_names_effect_measure, definition->measure));
     add_line(&out, "Model: ", evd_text_from(model_name(definition)));
-    if (definition->hartung_knapp) add_line(&out, "", EVD_TEXT("Hartung-Knapp interval"));
+    add_line(&out, "Interval: ", definition->hartung_knapp ? EVD_TEXT("Hartung-Knapp") : EVD_TEXT("Wald"));
     if (definition->peto) add_line(&out, "", EVD_TEXT("Peto's method"));
     if (definition->without_high_risk) add_line(&out, "", EVD_TEXT("Without studies at high risk of bias"));
     for (size_t i = 0; i < definition->exclusions.count; i++)

@@ -95,6 +95,8 @@ void evd_methods_add_gold(struct evd_methods_form *form, const struct evd_gold_s
     form->by_class[authors.worst_class] += authors.ids.count > 1;
     if (evd_uuid_is_nil(gold->saved))
         form->approved++;
+    else if (gold->by_consensus && (authors.is_revision || authors.ids.count == 1))
+        form->revised++;
     else if (gold->by_consensus)
         form->by_consensus++;
     else
@@ -115,6 +117,11 @@ void evd_methods_add_import(struct evd_methods *methods, struct evd_text source,
     const struct evd_methods_import first = {
         .source = evd_text_copy(arena, source), .first_day = day, .last_day = day, .is_ignored = is_ignored};
     EVD_LIST_PUT(arena, methods->imports, NULL, &first);
+}
+
+bool evd_methods_continue_sheet(const struct evd_methods *methods) {
+    return methods->origin != NULL && methods->origin->kind.value == EVD_ORIGIN_SHEET &&
+           evd_uuid_is_nil(methods->flow->previous);
 }
 
 int64_t evd_methods_awaiting(const struct evd_methods *methods) {

@@ -38,6 +38,7 @@ struct evd_methods_form {
     struct evd_methods_team team; /* of the studies whose data were not imported */
     int64_t imported, imported_and_extracted;
     int64_t approved, by_reconciler, by_consensus, unfinished, in_doubt;
+    int64_t revised;                             /* by one of the reviewers, where there was nothing to agree on */
     int64_t by_class[EVD_END_OF_exposure_class]; /* studies with several reviewers, by the worst class among them */
 };
 
@@ -85,7 +86,8 @@ void evd_methods_add_votes(struct evd_methods_screening *screening, const struct
 struct evd_methods_authors {
     struct evd_uuids ids;
     enum evd_exposure_class worst_class;
-    bool has_import; /* it also rests on answers from the imported file, whose importer is not among `ids` */
+    bool has_import;  /* it also rests on answers from the imported file, whose importer is not among `ids` */
+    bool is_revision; /* the snapshot before it rests on the same versions */
 };
 
 /** Count one study of the form. `gold` is NULL if it has none. */
@@ -95,6 +97,10 @@ void evd_methods_add_gold(struct evd_methods_form *form, const struct evd_gold_s
 /** Imports arrive oldest first. An ignored one dates its source only if no other does. */
 void evd_methods_add_import(struct evd_methods *methods, struct evd_text source, struct evd_text day, bool is_ignored,
                             struct evd_arena *arena);
+
+/** Whether the flow's previous studies are those of an imported spreadsheet, which is no earlier version of a review.
+ */
+bool evd_methods_continue_sheet(const struct evd_methods *methods);
 
 /** How many records await a decision. */
 int64_t evd_methods_awaiting(const struct evd_methods *methods);

@@ -264,6 +264,8 @@ START_TEST(each_way_of_settling_has_its_words) {
     adds("approved without changes (7 studies) and settled by a person who had not filled in the form (3 studies).");
     review.form.by_consensus = 1;
     adds("The answers were settled by a consensus that one of the reviewers recorded (1 study).");
+    review.form.revised = 1;
+    adds("The answers were revised later by a reviewer who had filled in the form (1 study).");
     review.form.unfinished = 1;
     adds("[Some studies have no final answers yet (n = 1).");
     review.form.in_doubt = 1;
@@ -314,6 +316,19 @@ START_TEST(imported_data_are_called_imported) {
     expect("came with the file (10 records). Those records were not screened again.", true);
     adds("were imported for 10 studies. Imported data were used without a second extraction (10 studies).");
     import_review();
+    review.origin.excluded = 0;
+    expect("The studies in the imported spreadsheet were taken as included (10 records).", true);
+    expect("The imported data are held in the form “Data”, whose items include: Setting.", true);
+    removes("asked for");
+    import_review();
+    set_questions("[{'id':'d','label':'Design','kind':'choice','measures':'design'},"
+                  "{'id':'o','kind':'choice','measures':'listedOutcome','options':["
+                  "{'id':'q','label':'Quality of life','outcome':{'type':'meanSd','unit':'SF-36'}}]}]");
+    adds("held in the form “Data”. It lists these outcomes: Quality of life.");
+    import_review();
+    count_of(EVD_FLOW_PREVIOUS_STUDIES)->n = 4;
+    adds("Included studies were carried over from the spreadsheet (n = 4).");
+    import_review();
     review.origin.kind.value = EVD_ORIGIN_REVMAN_5;
     review.origin.title = EVD_TEXT("Honey");
     review.origin.searched_on = EVD_TEXT("2018-02");
@@ -346,7 +361,12 @@ START_TEST(the_items_and_the_tool_are_those_of_the_form) {
     set_questions("[" ROB_2 "," DOMAIN("more") "]");
     review.form.has_judgements = true;
     ck_assert_ptr_null(strstr(text_now(), "RoB 2"));
-    adds("more. [Name the tool");
+    adds("more. No overall judgement was recorded. Where a result is given one risk of bias, that is the worst "
+         "judgement in any domain. [Name the tool");
+    set_questions("[" ROB_2 ",{'id':'all','kind':'choice','measures':'biasOverall'}]");
+    review.form.has_judgements = true;
+    ck_assert_ptr_null(strstr(text_now(), "worst judgement"));
+    adds("Each also had an overall judgement.");
     review.statements.author_contact = EVD_TEXT("We wrote to all authors.");
     expect("[Say whether and how the authors", false);
     adds("We wrote to all authors.");

@@ -98,6 +98,9 @@ START_TEST(an_analysis_changes_with_its_method_and_not_with_its_name_or_layout) 
     ck_assert_str_eq(string(change.summary),
                      "The analysis “Ache” was changed in its effect measure and statistical model.");
     ck_assert_str_eq(string(change.before), "Measure: MD\nModel: random effects (REML)");
+    is = was;
+    is.hartung_knapp = true;
+    ck_assert_str_eq(string(analysis_change(&was, &is).amendment.before), "Interval: Wald");
 }
 END_TEST
 
