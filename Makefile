@@ -128,14 +128,16 @@ $(O)/flags.stamp: FORCE
 $(O)/%.o: %.c $(O)/flags.stamp
 	@mkdir -p $(@D) && echo '  CC $(PROFILE) $<' && $(CCACHE) $(CC) $(CPPFLAGS) $(ALL_CFLAGS) -MMD -MP -c -o $@ $<
 
-# The daemon serves analysis.R and the form templates from its own binary.
+# The daemon serves analysis.R, the form templates and the style of the reader's page from its own binary.
 $(O)/gen/analysis_script.inc: src/export/analysis.R
 $(O)/gen/form_templates.inc: src/commands/project/templates.json
-$(O)/gen/analysis_script.inc $(O)/gen/form_templates.inc:
+$(O)/gen/reader_page_style.inc: src/formats/reader/page.css
+$(O)/gen/analysis_script.inc $(O)/gen/form_templates.inc $(O)/gen/reader_page_style.inc:
 	@mkdir -p $(@D)
 	@od -An -v -tu1 $< | sed 's/[0-9][0-9]*/&,/g' > $@
 $(O)/src/export/results_script.o $(patsubst %,$(LINT)/%/src/export/results_script.ok,tidy clang-analyzer): $(O)/gen/analysis_script.inc
 $(O)/src/commands/project/templates.o $(patsubst %,$(LINT)/%/src/commands/project/templates.ok,tidy clang-analyzer): $(O)/gen/form_templates.inc
+$(O)/src/formats/reader/page.o $(patsubst %,$(LINT)/%/src/formats/reader/page.ok,tidy clang-analyzer): $(O)/gen/reader_page_style.inc
 
 # Optimising a test case takes longer than running it. The two warnings give false alarms without optimisation.
 $(TESTS:=.o) $(PROGRAM_TESTS:=.o): private CFLAGS += -O0 -U_FORTIFY_SOURCE -Wno-clobbered -Wno-format-nonliteral

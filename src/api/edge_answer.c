@@ -137,6 +137,14 @@ void evd_edge_consistency_headers(struct evd_edge_request *request, struct evd_e
     evd_edge_reply_header(reply, "Read-Consistency", evd_text_from(consistency));
 }
 
+void evd_edge_attachment_headers(const struct evd_edge_request *request, struct evd_edge_reply *reply) {
+    const struct evd_text type = evd_text_from(evd_edge_content_type(request->call.command));
+    if (!evd_text_starts_with(type, EVD_TEXT("text/html"))) return;
+    evd_edge_reply_header(reply, "Content-Disposition", EVD_TEXT("attachment"));
+    evd_edge_reply_header(reply, "X-Content-Type-Options", EVD_TEXT("nosniff"));
+    evd_edge_reply_header(reply, "Content-Security-Policy", EVD_TEXT("default-src 'none'; sandbox"));
+}
+
 static struct evd_edge_reply *view_reply(struct evd_edge_request *request) {
     const struct evd_call *call = &request->call;
     struct evd_text etag = etag_of(request);
@@ -148,6 +156,7 @@ static struct evd_edge_reply *view_reply(struct evd_edge_request *request) {
                                                    : EVD_TEXT("no-store"));
     if (call->progress == EVD_PROGRESS_UNDER_WAY) evd_edge_reply_header(reply, "Retry-After", EVD_TEXT("1"));
     evd_edge_consistency_headers(request, reply);
+    evd_edge_attachment_headers(request, reply);
     if (!same) reply->response.body = call->receipt;
     return reply;
 }

@@ -112,6 +112,9 @@ struct evd_edge_reply *evd_edge_unauthenticated(struct evd_edge_request *request
 /** Of the answer of a call that went well. */
 const char *evd_edge_content_type(const struct evd_command *command);
 
+/** If the response is HTML: have browsers save it, so that it is never shown in the console's origin. */
+void evd_edge_attachment_headers(const struct evd_edge_request *request, struct evd_edge_reply *reply);
+
 /** Does If-None-Match name this ETag? */
 bool evd_edge_is_cached(const struct evd_edge_request *request, struct evd_text etag);
 

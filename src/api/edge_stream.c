@@ -76,6 +76,7 @@ static void make_head(void *self) {
     beginning->reply = evd_edge_mark_end(beginning->request, evd_edge_reply_new(beginning->request, 200));
     evd_edge_reply_header(beginning->reply, "Cache-Control", EVD_TEXT("no-store"));
     evd_edge_consistency_headers(beginning->request, beginning->reply);
+    evd_edge_attachment_headers(beginning->request, beginning->reply);
     if (beginning->request->call.command->endless)
         evd_edge_reply_header(beginning->reply, "X-Accel-Buffering", EVD_TEXT("no"));
 }

@@ -14,8 +14,8 @@
 #include <unistd.h>
 
 static const char *with_options(struct evd_ctl *ctl, const char *path, const char *query) {
-    static const enum evd_ctl_option of_flow[] = {EVD_CTL_OPTION_SCREENING, EVD_CTL_OPTION_ELIGIBILITY,
-                                                  EVD_CTL_OPTION_PREVIOUS};
+    static const enum evd_ctl_option passed[] = {EVD_CTL_OPTION_SCREENING, EVD_CTL_OPTION_ELIGIBILITY,
+                                                 EVD_CTL_OPTION_PREVIOUS, EVD_CTL_OPTION_AUTHORS};
     const char *as_of = evd_ctl_value(ctl, EVD_CTL_OPTION_AS_OF);
     const char *format_version = evd_ctl_value(ctl, EVD_CTL_OPTION_FORMAT_VERSION);
     struct evd_buffer target;
@@ -27,9 +27,9 @@ static const char *with_options(struct evd_ctl *ctl, const char *path, const cha
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_ALL_FIELDS)) evd_ctl_query(&target, "allFields", EVD_TEXT("true"));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_FILES)) evd_ctl_query(&target, "files", EVD_TEXT("true"));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_IDS_ONLY)) evd_ctl_query(&target, "idsOnly", EVD_TEXT("true"));
-    for (size_t i = 0; i < sizeof of_flow / sizeof *of_flow; i++)
-        if (evd_ctl_has(ctl, of_flow[i]))
-            evd_ctl_query(&target, evd_ctl_options[of_flow[i]].name, evd_text_from(evd_ctl_value(ctl, of_flow[i])));
+    for (size_t i = 0; i < sizeof passed / sizeof *passed; i++)
+        if (evd_ctl_has(ctl, passed[i]))
+            evd_ctl_query(&target, evd_ctl_options[passed[i]].name, evd_text_from(evd_ctl_value(ctl, passed[i])));
     evd_ctl_study_filters_add(ctl, &target);
     if (as_of != NULL) evd_ctl_query(&target, "asOf", evd_text_from(as_of));
     if (format_version != NULL) evd_ctl_query(&target, "formatVersion", evd_text_from(format_version));
@@ -346,6 +346,28 @@ const struct evd_ctl_verb evd_ctl_verb_export_manuscript = {
     .details = "The JSON holds the figures. The Markdown links to their files, which `export paper` has.",
     .example = "evidencectl export manuscript -o manuscript.md",
     .run = manuscript,
+};
+
+static enum evd_ctl_exit reader_page(struct evd_ctl *ctl) {
+    return stream(ctl, ctl->verb->least > 0 ? EVD_CTL_PATH_VERSION_READER_PAGE : EVD_CTL_PATH_READER_PAGE, "");
+}
+
+const struct evd_ctl_verb evd_ctl_verb_export_reader_page = {
+    .name = "export reader-page",
+    .operands = "",
+    .takes = DRAWING | PROFILES | EVD_CTL_TAKES(PREVIOUS) | EVD_CTL_TAKES(AUTHORS),
+    .needs = EVD_CTL_TAKES(PROJECT),
+    .summary = "Export the review for its readers, as one HTML file.",
+    .example = "evidencectl export reader-page -o review.html",
+    .run = reader_page,
+};
+
+const struct evd_ctl_verb evd_ctl_verb_version_reader_page = {
+    EVD_CTL_PROJECT_VERB("version reader-page", "VERSION", ID, 1,
+                         EVD_CTL_ASKING | EVD_CTL_TAKES(OUTPUT) | EVD_CTL_TAKES(AUTHORS), 0),
+    .summary = "Export a version for its readers, as one HTML file.",
+    .example = "evidencectl version reader-page $VERSION --authors 'A Lee, B Roy' -o review.html",
+    .run = reader_page,
 };
 
 #define TABLE_VERB(table, path, more_options, text)                                                                    \

@@ -1,4 +1,5 @@
 queries:
+  authors: The authors' line of the page. Without it, the page names nobody.
   asOf: |
     Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
     includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
@@ -268,6 +269,23 @@ operations:
       `manuscript.json` in the dialect that pandoc reads. It links each page of a figure as a file in `figures/`, and
       `paper.zip` has those files.
     response: "% Honey for coughs\n\n# Methods {#methods}\n"
+  ExportReaderPage:
+    tag: Exports
+    summary: Export the reader's page
+    description: |
+      One HTML file that works offline, sent as an attachment. It has the findings, the manuscript, each analysed number
+      with its quote, and the data as CSV. It names no member, and holds no abstract, private note or query.
+      `docs/api/reader-page.md` lists its contents.
+
+      It has the limits of the manuscript, and at most 64 MiB.
+    response: "<!doctype html>\n"
+  ExportVersionReaderPage:
+    tag: Versions
+    summary: Export a version's reader's page
+    description: |
+      The page of ExportReaderPage, from what the version stored. It also marks the reports that were retracted since.
+      A recomputed version's page has no manuscript. The limit is 64 MiB.
+    response: "<!doctype html>\n"
   ExportPaper:
     tag: Exports
     summary: Export everything for a paper

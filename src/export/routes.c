@@ -2,6 +2,7 @@
 #include "export/analyses.h"
 #include "export/export.h"
 #include "export/manuscript.h"
+#include "export/reader_page.h"
 #include "export/results.h"
 #include "export/retractions.h"
 #include "export/versions.h"
@@ -122,3 +123,9 @@ EXPORT(version_markdown, "ExportVersionManuscript", VERSION("manuscript.md"), ve
 EXPORT(changes, "GetChanges", VERSION("changes"), changes, .query = EVD_QUERY(CHANGES),
        .answer = &evd_type_review_changes);
 EXPORT(change_steps, "ExportChangeSteps", VERSION("analyses/{analysis}/steps.svg"), change_steps, SVG(CHANGES));
+
+#define HTML(...) .content_type = "text/html; charset=utf-8", .query = EVD_QUERY(__VA_ARGS__)
+
+EXPORT(reader_page, "ExportReaderPage", "exports/review.html", reader_page, HTML(UPDATE, &evd_parameter_authors));
+EXPORT(version_reader_page, "ExportVersionReaderPage", VERSION("review.html"), version_reader_page,
+       HTML(&evd_parameter_authors));

@@ -1,5 +1,6 @@
 import { useProject } from '../../api/context';
 import { madeFrom, unzip, zipOf } from '../../components/exports/archive';
+import { ReaderPageDownload } from '../../components/exports/reader-page-download';
 import { ManuscriptDocument } from '../../components/manuscript/document';
 import { ManuscriptDownloads } from '../../components/manuscript/manuscript-downloads';
 import { Outline } from '../../components/manuscript/outline';
@@ -26,6 +27,10 @@ function Draft({ asOf }: { asOf?: string }) {
       {({ source, manuscript, withheld }) => (
         <>
           <ManuscriptDownloads manuscript={manuscript} source={source} markdown={markdown} />
+          <details>
+            <summary>A page for readers</summary>
+            <ReaderPageDownload title={manuscript.title} asOf={asOf} />
+          </details>
           {withheld && <Note tone="warn">{withheldText(withheld)}</Note>}
           <GapNote manuscript={manuscript} />
           <div class="manuscript-columns">

@@ -1,0 +1,116 @@
+/* The frame of the reader's page: its head, notices, contents and the order of its parts. */
+#include "evidenced/domain/manuscript/prose.h"
+#include "formats/reader/writer.h"
+
+#include <assert.h>
+
+/* The Makefile turns page.css into a list of bytes. */
+static const unsigned char style[] = {
+#include "reader_page_style.inc"
+};
+
+static void write_head(const struct evd_page_writer *writer) {
+    evd_html_markup(writer->out, "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
+                                 "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; "
+                                 "style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'\">\n"
+                                 "<meta http-equiv=\"X-DNS-Prefetch-Control\" content=\"off\">\n"
+                                 "<meta name=\"referrer\" content=\"no-referrer\">\n"
+                                 "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n");
+    evd_html_text(writer->out, "<title>", writer->manuscript->title, "</title>\n<style>\n");
+    evd_buffer_add(writer->out, style, sizeof style);
+    evd_html_markup(writer->out, "</style>\n</head>\n<body>\n");
+}
+
+static void write_retractions(const struct evd_page_writer *writer) {
+    size_t count = 0;
+    for (size_t i = 0; i < writer->content->studies.count; i++) {
+        const struct evd_version_study *study = &writer->content->studies.items[i];
+        if (!evd_page_reports_of(writer, study->id)->is_retracted) continue;
+        evd_html_markup(writer->out, count++ > 0 ? "; "
+                                                 : "<p class=\"notice alert\"><strong>This review includes "
+                                                   "retracted work:</strong> ");
+        evd_html_text(writer->out, "<bdi>", study->label,
+                      study->is_retracted ? "</bdi>" : "</bdi> (marked after this version was saved)");
+    }
+    if (count > 0) evd_html_markup(writer->out, ". No result was adjusted for it.</p>\n");
+}
+
+static void write_header(const struct evd_page_writer *writer, struct evd_text authors) {
+    const struct evd_version_content *content = writer->content;
+    struct evd_buffer *out = writer->out;
+    evd_html_text(out, "<header>\n<p class=\"kind\">Systematic review: results, methods and sources</p>\n<h1><bdi>",
+                  writer->manuscript->title, "</bdi></h1>\n");
+    if (authors.size_bytes > 0) evd_html_text(out, "<p class=\"authors\"><bdi>", authors, "</bdi></p>\n");
+    evd_html_markup(out, "<p class=\"note\">");
+    if (content->name.size_bytes > 0)
+        evd_html_text(out, "Version “<bdi>", content->name, "</bdi>”");
+    else
+        evd_html_markup(out, "Working copy, not a saved version");
+    evd_html_text(out, " · As of ", evd_prose_day(content->as_of, writer->arena), "</p>\n");
+    write_retractions(writer);
+    if (evd_page_is_unfinished(writer->manuscript))
+        evd_html_markup(out, "<p class=\"notice\"><strong>This review is not finished.</strong> Some of its work or "
+                             "checks were still open, so its results may change.</p>\n");
+    if (content->is_recomputed)
+        evd_html_markup(out, "<p class=\"notice\"><strong>These results were recomputed.</strong> Only this version's "
+                             "flow diagram was stored. The rest comes from the data of that time and the software "
+                             "named below, and may differ from what was published.</p>\n");
+    evd_html_markup(out, "</header>\n");
+}
+
+static void write_contents(const struct evd_page_writer *writer) {
+    const bool has_analyses = writer->content->analyses.count > 0;
+    struct evd_buffer *out = writer->out;
+    evd_html_markup(out, "<nav aria-label=\"Contents\"><ul>\n");
+    if (has_analyses || writer->content->findings.count > 0)
+        evd_html_markup(out, "<li><a href=\"#page_findings\">Findings</a></li>\n");
+    for (size_t i = 0; i < writer->manuscript->sections.count; i++) {
+        const struct evd_manuscript_section *section = &writer->manuscript->sections.items[i];
+        if (section->level > 2 || !evd_page_section_is_shown(section)) continue;
+        evd_html_text(out, section->level == 1 ? "<li><a href=\"#" : "<li class=\"minor\"><a href=\"#", section->id,
+                      "\">");
+        evd_html_text(out, "", section->title, "</a></li>\n");
+    }
+    if (has_analyses)
+        evd_html_markup(out, "<li><a href=\"#page_sources\">Numbers and their sources</a></li>\n"
+                             "<li><a href=\"#page_data\">Data</a></li>\n");
+    evd_html_markup(out, "</ul></nav>\n");
+}
+
+static void write_main(const struct evd_page_writer *writer) {
+    const bool has_analyses = writer->content->analyses.count > 0;
+    evd_html_markup(writer->out, "<main>\n");
+    if (has_analyses || writer->content->findings.count > 0) {
+        evd_html_markup(writer->out, "<h2 id=\"page_findings\">Findings</h2>\n");
+        evd_page_write_findings(writer);
+    }
+    evd_page_write_manuscript(writer);
+    if (has_analyses) {
+        evd_html_markup(writer->out, "<h2 id=\"page_sources\">Numbers and their sources</h2>\n");
+        evd_page_write_sources(writer);
+        evd_html_markup(writer->out, "<h2 id=\"page_data\">Data</h2>\n");
+        evd_page_write_data(writer);
+    }
+    evd_html_markup(writer->out, "</main>\n");
+}
+
+static void write_footer(const struct evd_page_writer *writer) {
+    struct evd_buffer *out = writer->out;
+    evd_html_text(out, "<footer><p class=\"note\">The text and results were made by evidenced ",
+                  writer->content->software_version, "");
+    evd_html_text(out, " from the review's records of ", evd_prose_day(writer->content->as_of, writer->arena),
+                  " (UTC). Grey text in square brackets marks what those records lack. This file works offline.</p>"
+                  "</footer>\n</body>\n</html>\n");
+}
+
+bool evd_reader_page_write(const struct evd_reader_page *page, struct evd_buffer *out) {
+    assert(out->size_bytes == 0);
+    struct evd_page_writer writer;
+    evd_page_writer_init(&writer, page, out);
+    write_head(&writer);
+    write_header(&writer, page->authors);
+    write_contents(&writer);
+    write_main(&writer);
+    write_footer(&writer);
+    return !evd_page_is_too_large(&writer);
+}
