@@ -51,13 +51,19 @@ test('the example’s page works offline, and leads from a finding to a quote in
   assert.doesNotMatch(await page.content(), /\bAda\b/);
   await audit(page, 'reader-page');
 
-  await page.locator('.findings').getByRole('link', { name: /^Asthma control/ }).click();
+  await page
+    .locator('.findings')
+    .getByRole('link', { name: /^Asthma control/ })
+    .click();
   await page.locator('figure:target svg').getByText('Elstowe 2021', { exact: true }).first().click();
   const quote = page.locator('.source:target p:has(q)').filter({ hasText: '1.18 (SE 0.11)' }).first();
   assert.match(await quote.innerText(), /page \d+$/);
   const box = (await quote.boundingBox())!;
   assert.ok(box.y > 0 && box.y + box.height < page.viewportSize()!.height, 'the quote is on the screen');
-  assert.deepEqual(requests.filter((url) => !url.startsWith(pathToFileURL(file).href)), []);
+  assert.deepEqual(
+    requests.filter((url) => !url.startsWith(pathToFileURL(file).href)),
+    [],
+  );
 
   const table = await savedFile(page, 'extracted-numbers.csv');
   assert.match(table.bytes.toString(), /Elstowe 2021,.*,quote,\d+,.*1\.18 \(SE 0\.11\)/);

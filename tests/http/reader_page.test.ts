@@ -40,7 +40,10 @@ function assertLinksResolve(html: string) {
 async function rate({ review, post }: Published) {
   const table = await post('grade-tables', { definition: (await summaryOf(review)).proposals[0]!.definition });
   const row = (await summaryOf(review)).tables[0]!.rows[0]!;
-  await post(`grade-tables/${table.id}/rate`, { ...seen(row), judgement: judgement({ imprecision: [1, 'Few took part'] }) });
+  await post(`grade-tables/${table.id}/rate`, {
+    ...seen(row),
+    judgement: judgement({ imprecision: [1, 'Few took part'] }),
+  });
 }
 
 test('the page of an update has the changes, the quotes, the data and an outdated rating', async () => {
@@ -65,7 +68,9 @@ test('the page of an update has the changes, the quotes, the data and an outdate
   assert.doesNotMatch(words, /To settle before submission|PRISMA 2020 checklist|confirm or change it/);
   const numbers = parseRecords(csvOf(html, 'extracted-numbers.csv'));
   assert.deepEqual(
-    numbers.filter(({ source }) => source !== 'none').map(({ study, arm, value, page, quote }) => [study, arm, value, page, quote]),
+    numbers
+      .filter(({ source }) => source !== 'none')
+      .map(({ study, arm, value, page, quote }) => [study, arm, value, page, quote]),
     [['Author1 2001', 'Drug', '31', '4', QUOTE.text]],
   );
   assert.deepEqual(
@@ -102,7 +107,12 @@ test('the page holds nothing private or blinded, and no member', async () => {
   for (const member of members) await body(member.ask('PUT', '/v1/me', { body: { name: 'SECRET name' } }));
   await post('invitations', { email: 'secret@example.org', roles: ['reviewer'] });
   const final = await include('Final');
-  await body(reviewer.post(`${review.session(final)}/complete`, extraction(35, { notes: 'SECRET note', quotes: quotes('Public') })));
+  await body(
+    reviewer.post(
+      `${review.session(final)}/complete`,
+      extraction(35, { notes: 'SECRET note', quotes: quotes('Public') }),
+    ),
+  );
   await approve(review);
   await rate(published);
   await post('update', { versionId: await published.save('First') });
@@ -113,14 +123,27 @@ test('the page holds nothing private or blinded, and no member', async () => {
   const gold = await body(admin.get(`${task}/gold`));
   await body(admin.post(`${task}/queries`, { revision: gold.answers[0].revision, message: 'SECRET open query' }));
   const withdrawn = taskPath(review, review.studies[1]);
-  await body(admin.post(`${withdrawn}/gold/retract`, { baseGold: (await body(admin.get(`${withdrawn}/gold`))).id, reason: 'SECRET withdrawal' }));
+  await body(
+    admin.post(`${withdrawn}/gold/retract`, {
+      baseGold: (await body(admin.get(`${withdrawn}/gold`))).id,
+      reason: 'SECRET withdrawal',
+    }),
+  );
 
   const unreconciled = await include('Unreconciled');
-  await body(reviewer.post(`${review.session(unreconciled)}/complete`, extraction(987654, { quotes: quotes('SECRET quote') })));
+  await body(
+    reviewer.post(`${review.session(unreconciled)}/complete`, extraction(987654, { quotes: quotes('SECRET quote') })),
+  );
   await new Tab(review, colleague, await include('Drafted')).put({ age: '987654' });
   const excluded = await published.record();
   await body(abstracts.decide(reviewer, excluded, 'include'));
-  await body(fullTexts.decide(reviewer, excluded, 'exclude', { reason: 'design', notes: 'SECRET why', quotes: quotes('SECRET passage') }));
+  await body(
+    fullTexts.decide(reviewer, excluded, 'exclude', {
+      reason: 'design',
+      notes: 'SECRET why',
+      quotes: quotes('SECRET passage'),
+    }),
+  );
   const second = await published.save('Second');
   const dual = await Screening.add(review, { agreement: { mode: 'dual' } }, { requiresInclude: fullTexts.profile });
   await body(dual.decide(colleague, final, 'exclude', { notes: 'SECRET blinded vote' }));
@@ -129,7 +152,8 @@ test('the page holds nothing private or blinded, and no member', async () => {
   assert.match(textOf(await manuscriptOf(review, profiles), 'changes'), /Table 2 differs\. Reply: A typo\./);
   for (const html of [await text(NOW + profiles), await text(of(second))]) {
     const all = html + csvOf(html, 'extracted-numbers.csv') + csvOf(html, 'analysis-rows.csv');
-    for (const shown of ['Mean pain at 8 weeks', 'Not randomised', 'Unreconciled']) assert.ok(all.includes(shown), shown);
+    for (const shown of ['Mean pain at 8 weeks', 'Not randomised', 'Unreconciled'])
+      assert.ok(all.includes(shown), shown);
     assert.deepEqual(all.match(/.{0,40}(secret|987654|Table 2 differs|A typo|a{64}).{0,40}/gi), null);
     for (const { id } of members) assert.ok(!all.includes(id));
   }
@@ -152,7 +176,10 @@ test('a version’s page marks a later retraction, and a frozen report has a pag
 
   const recomputed = await text(of(frozen.id));
   assertLinksResolve(recomputed);
-  assert.match(wordsOf(recomputed), /These results were recomputed.*Forest plot.*Summary of findings.*No quote recorded/s);
+  assert.match(
+    wordsOf(recomputed),
+    /These results were recomputed.*Forest plot.*Summary of findings.*No quote recorded/s,
+  );
   await review.admin.refused('NotFound', 'GET', `${review.path}/${of(newKey())}`);
 });
 
@@ -168,7 +195,10 @@ test('the page is an attachment, and evidencectl adds the authors', async () => 
   const [token, file] = [`${dataOf(daemon)}/admin.token`, `${dataOf(daemon)}/review.html`];
   writeFileSync(token, review.admin.token, { mode: 0o600 });
   const options = ['--project', review.project, '--server', daemon.api, '--token-file', token, '-o', file];
-  for (const verb of [['export', 'reader-page'], ['version', 'reader-page', version]]) {
+  for (const verb of [
+    ['export', 'reader-page'],
+    ['version', 'reader-page', version],
+  ]) {
     ctl([...verb, '--authors', 'Lee & <Roy>', ...options], 0);
     assert.match(readFileSync(file, 'utf8'), /Lee &amp; &lt;Roy&gt;/);
   }

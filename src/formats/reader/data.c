@@ -68,18 +68,18 @@ static void write_numbers(const struct evd_page_writer *writer, const struct evd
 static const struct file {
     const char *name, *about, *header;
     row_writer *write;
-} files[] = {
-    {.name = "analysis-rows.csv",
-     .about = "each row of each forest plot, as it was analysed",
-     .header = STUDY_HEADER "time,change_from_baseline,reversed,intervention_events,intervention_mean,intervention_sd,"
-                            "intervention_person_time,intervention_n,comparator_events,comparator_mean,comparator_sd,"
-                            "comparator_person_time,comparator_n,measure,estimate,ci_lower,ci_upper,weight_percent,"
-                            "risk_of_bias",
-     .write = write_result},
-    {.name = "extracted-numbers.csv",
-     .about = "each extracted number, with its quote and page",
-     .header = STUDY_HEADER "part,arm,result,number,value,source,page,quote",
-     .write = write_numbers}};
+} files[] = {{.name = "analysis-rows.csv",
+              .about = "each row of each forest plot, as it was analysed",
+              .header = STUDY_HEADER
+              "time,change_from_baseline,reversed,intervention_events,intervention_mean,intervention_sd,"
+              "intervention_person_time,intervention_n,comparator_events,comparator_mean,comparator_sd,"
+              "comparator_person_time,comparator_n,measure,estimate,ci_lower,ci_upper,weight_percent,"
+              "risk_of_bias",
+              .write = write_result},
+             {.name = "extracted-numbers.csv",
+              .about = "each extracted number, with its quote and page",
+              .header = STUDY_HEADER "part,arm,result,number,value,source,page,quote",
+              .write = write_numbers}};
 
 static void write_file(const struct evd_page_writer *writer, const struct file *file) {
     struct evd_buffer lines;

@@ -66,7 +66,8 @@ static bool is_drawing(struct evd_text piece) {
 static size_t row_of(struct evd_text piece) {
     const struct evd_text start = EVD_TEXT("<g data-row=\"");
     if (!evd_text_starts_with(piece, start)) return SIZE_MAX;
-    const char *digits = piece.bytes + start.size_bytes, *end = memchr(digits, '"', piece.size_bytes - start.size_bytes);
+    const char *digits = piece.bytes + start.size_bytes,
+               *end = memchr(digits, '"', piece.size_bytes - start.size_bytes);
     uint64_t row = 0;
     return end != NULL && evd_text_to_u64((struct evd_text){digits, (size_t)(end - digits)}, &row) ? row : SIZE_MAX;
 }

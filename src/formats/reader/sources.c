@@ -80,7 +80,8 @@ static void write_arm(struct evd_buffer *out, const struct evd_analysis_row *row
     const struct {
         const char *name;
         struct evd_text value;
-    } numbers[] = {{"events", arm->events}, {"mean", arm->mean}, {"SD", arm->sd}, {"person-time", arm->time}, {"n", arm->n}};
+    } numbers[] = {
+        {"events", arm->events}, {"mean", arm->mean}, {"SD", arm->sd}, {"person-time", arm->time}, {"n", arm->n}};
     const char *separator = "";
     evd_buffer_print(out, "<div><dt>%s</dt><dd>", name);
     for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++) {
