@@ -388,6 +388,7 @@ function answerHeaders(command) {
   if (command.method === 'get') headers['Read-Consistency'] = ref('headers', 'ReadConsistency');
   if (isDownload(command)) headers['Preference-Applied'] = ref('headers', 'PreferenceApplied');
   if (command.path.includes('/exports/')) Object.assign(headers, { 'As-Of': ref('headers', 'AsOf'), Withheld: ref('headers', 'Withheld') });
+  if (command.contentType?.startsWith('text/html')) headers['Content-Disposition'] = { description: '`attachment`.', schema: { type: 'string' } };
   if (command.idempotencyKey) headers['Idempotency-Replayed'] = ref('headers', 'IdempotencyReplayed');
   if (command.path === operationPath && command.method === 'get') headers['Retry-After'] = ref('headers', 'AskAgain');
   return headers;

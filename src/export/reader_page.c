@@ -6,8 +6,11 @@
 #include "evidenced/records/json_load.h"
 #include "evidenced/workflow/batch.h"
 #include "evidenced/workflow/merge.h"
+#include "export/analysis_report.h"
+#include "export/grade.h"
 #include "export/manuscript.h"
 #include "export/version_parts.h"
+#include "export/versions.h"
 
 #include <jansson.h>
 
@@ -27,6 +30,30 @@ static struct evd_outcome write_page(struct evd_call *call, struct evd_reader_pa
 
 /* The review at the request's cut. */
 
+/* What the page needs of a version's content besides the manuscript, whose limit bounds the plots. */
+static struct evd_outcome read_results(struct evd_call *call, const struct evd_report *report,
+                                       struct evd_version_content *content) {
+    const struct evd_report_analyses *analyses = report->analyses;
+    struct evd_arena *arena = evd_call_arena(call);
+    const struct evd_uuids included = evd_flow_studies_of(report->counted.entries, EVD_FLOW_TOTAL_REPORTS, arena);
+    struct evd_version_summary summary = {0};
+    struct evd_grade_summary findings;
+    struct evd_outcome outcome = evd_version_studies_read(call, report, included, report->totals, &summary);
+    if (outcome.code == EVD_OK) outcome = evd_report_grade(call, report, &findings);
+    if (outcome.code != EVD_OK) return outcome;
+    *content = (struct evd_version_content){
+        .as_of = evd_stamp_ms(report->request.stamp),
+        .software_version = EVD_TEXT(EVD_VERSION),
+        .studies = {summary.studies.items, summary.studies.count},
+        .analyses = {EVD_NEW_ARRAY(arena, struct evd_analysis_result, analyses->count), analyses->count},
+        .findings = {findings.tables.items, findings.tables.count},
+        .manuscript = content->manuscript};
+    for (size_t i = 0; i < analyses->count; i++)
+        content->analyses.items[i] = *evd_analysis_result_of(
+            evd_analysis_pool(&analyses->items[i], analyses->plan, &analyses->data, arena), arena);
+    return outcome;
+}
+
 static struct evd_outcome read_present(struct evd_call *call, struct evd_text *ret_html) {
     struct evd_version_content content = {0};
     struct evd_report *report = NULL;
@@ -34,9 +61,16 @@ static struct evd_outcome read_present(struct evd_call *call, struct evd_text *r
     if (outcome.code != EVD_OK) return outcome;
     report->analyses->data.keeps_sources = true;
     outcome = evd_manuscript_read(call, report, &content.manuscript);
-    if (outcome.code == EVD_OK) outcome = evd_version_content_fill(call, report, &content);
+    if (outcome.code == EVD_OK) outcome = read_results(call, report, &content);
     if (outcome.code != EVD_OK) return outcome;
     return write_page(call, (struct evd_reader_page){.content = &content}, ret_html);
+}
+
+static void present_read(struct evd_call *call, const struct evd_export_stream *stream) {
+    struct evd_whole_file *file = EVD_CALL_STATE(call, evd_whole_file);
+    (void)stream;
+    evd_call_arena(call)->cap_bytes = EVD_LIMIT_DRIVEN_ARENA_BYTES;
+    file->outcome = read_present(call, &file->content);
 }
 
 /* A saved version. */
@@ -73,32 +107,25 @@ static struct evd_uuids read_retracted(struct evd_call *call, const struct evd_v
     return retracted;
 }
 
-static struct evd_outcome read_version(struct evd_call *call, struct evd_text *ret_html) {
-    const struct evd_flow_report *version = NULL;
+/* Reads the file of GetVersionContent, and replaces it with the page. */
+static void version_read(struct evd_call *call, const struct evd_export_stream *stream) {
     const struct evd_project *project = NULL;
     struct evd_version_content content = {0};
-    struct evd_text json = {0};
+    evd_call_arena(call)->cap_bytes = EVD_LIMIT_DRIVEN_ARENA_BYTES;
     EVD_WANT(call, PROJECT, call->ids.project, &project);
-    struct evd_outcome outcome = evd_path_version_read(call, &version);
-    if (outcome.code == EVD_OK && project == NULL) outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT);
-    if (outcome.code == EVD_OK) outcome = evd_version_content_read(call, version, &json);
-    if (outcome.code == EVD_OK) outcome = parse_content(json, evd_call_arena(call), &content);
-    if (outcome.code != EVD_OK) return outcome;
+    evd_source_version_content.read(call, stream);
+    struct evd_whole_file *file = call->state;
+    if (file->outcome.code == EVD_OK && project == NULL) file->outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT);
+    if (file->outcome.code == EVD_OK) file->outcome = parse_content(file->content, evd_call_arena(call), &content);
+    if (file->outcome.code != EVD_OK) return;
     const struct evd_reader_page page = {
         .content = &content, .title = project->name, .retracted_now = read_retracted(call, &content)};
-    return write_page(call, page, ret_html);
+    file->outcome = write_page(call, page, &file->content);
 }
 
-static void page_read(struct evd_call *call, const struct evd_export_stream *stream) {
-    struct evd_whole_file *file = EVD_CALL_STATE(call, evd_whole_file);
-    evd_call_arena(call)->cap_bytes = EVD_LIMIT_DRIVEN_ARENA_BYTES;
-    file->outcome = stream->part.source == &evd_source_reader_page ? read_present(call, &file->content)
-                                                                   : read_version(call, &file->content);
-}
+const struct evd_export_source evd_source_version_reader_page = EVD_WHOLE_FILE_SOURCE(version_read);
 
-const struct evd_export_source evd_source_version_reader_page = EVD_WHOLE_FILE_SOURCE(page_read);
-
-const struct evd_export_source evd_source_reader_page = {.read = page_read,
+const struct evd_export_source evd_source_reader_page = {.read = present_read,
                                                          .refuse = evd_whole_file_refuse,
                                                          .write = evd_whole_file_write,
                                                          .is_report = true,

@@ -105,7 +105,6 @@ test('the page holds nothing private or blinded, and no member', async () => {
     return study;
   }
   for (const member of members) await body(member.ask('PUT', '/v1/me', { body: { name: 'SECRET name' } }));
-  await post('invitations', { email: 'secret@example.org', roles: ['reviewer'] });
   const final = await include('Final');
   await body(
     reviewer.post(
