@@ -101,7 +101,8 @@ static struct evd_ctl_download *download_of(struct exchange *exchange) {
     if (exchange->call->sink == NULL || status < 200 || status > 299) return NULL;
     if (exchange->download.sink != NULL) return &exchange->download;
     bool is_marked = strcmp(response_header(exchange, "Preference-Applied"), EVD_END_MARK_PREFERENCE) == 0;
-    bool is_file = response_header(exchange, "Content-Disposition")[0] != '\0';
+    /* Only a stored file has a name, and its digest as the ETag. */
+    bool is_file = strstr(response_header(exchange, "Content-Disposition"), "filename") != NULL;
     evd_ctl_download_init(&exchange->download, exchange->call->sink, is_marked,
                           is_file ? response_header(exchange, "ETag") : "");
     return &exchange->download;

@@ -62,7 +62,6 @@ test('the page of an update has the changes, the quotes, the data and an outdate
   assert.match(words, /Working copy, not a saved version/);
   assert.match(words, /This review is not finished/);
   assert.match(words, /The rating of certainty is outdated/);
-  assert.match(words, /Few took part/);
   assert.match(words, /1 study is new: Author3 2003/);
   assert.match(words, /3331“Mean pain at 8 weeks” \(p\. 4\)/);
   assert.doesNotMatch(words, /To settle before submission|PRISMA 2020 checklist|confirm or change it/);
@@ -79,8 +78,8 @@ test('the page of an update has the changes, the quotes, the data and an outdate
   );
 
   assert.equal(await text(of(first)), saved);
-  assert.match(wordsOf(saved), /Version “First”/);
-  assert.doesNotMatch(saved, /outdated|Author3|not finished/);
+  assert.match(wordsOf(saved), /Version “First”.*Few took part/s);
+  assert.doesNotMatch(saved, /outdated|Author3/);
   assertLinksResolve(saved);
 });
 

@@ -57,5 +57,5 @@ export class Exports {
   }
 }
 
-/** A network that wants one to sign in answers with a page. */
-const isPage = (response: Response) => (response.headers.get('content-type') ?? '').startsWith('text/html');
+/** A network that wants one to sign in answers with a page. The daemon sends HTML only as an attachment. */
+const isPage = ({ headers }: Response) => (headers.get('content-type') ?? '').startsWith('text/html') && headers.get('content-disposition') !== 'attachment';

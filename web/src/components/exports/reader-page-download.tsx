@@ -3,17 +3,17 @@ import { useProject } from '../../api/context';
 import { Download, Field } from '../../ui/controls';
 import { savedName } from './downloads';
 
-/** Without `version`, the page shows the review as it is now, or within `scope`. */
-type Props = { title: string; version?: { id: string; name: string }; scope?: { previous?: string; asOf?: string } };
+/** Without `version`, the page shows the review as it is now, or was at `asOf`. */
+type Props = { title: string; version?: { id: string; name: string }; asOf?: string };
 
-export function ReaderPageDownload({ title, version, scope }: Props) {
+export function ReaderPageDownload({ title, version, asOf }: Props) {
   const { api } = useProject();
   const [typed, setTyped] = useState('');
   const authors = typed.trim() || undefined;
   const load = () =>
     version
       ? api.file('/versions/{version}/review.html', { version: version.id }, { authors })
-      : api.file('/exports/review.html', {}, { ...scope, authors });
+      : api.file('/exports/review.html', {}, { asOf, authors });
   return (
     <div class="stack">
       <p>
