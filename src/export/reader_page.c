@@ -3,7 +3,6 @@
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/formats/reader_page.h"
 #include "evidenced/records/json.h"
-#include "evidenced/records/json_load.h"
 #include "evidenced/workflow/batch.h"
 #include "evidenced/workflow/merge.h"
 #include "export/analysis_report.h"
@@ -11,8 +10,6 @@
 #include "export/manuscript.h"
 #include "export/version_parts.h"
 #include "export/versions.h"
-
-#include <jansson.h>
 
 const struct evd_parameter evd_parameter_authors = {
     .name = "authors", .kind = EVD_PARAMETER_TEXT, .max = EVD_READER_AUTHORS_BYTES};
@@ -75,18 +72,6 @@ static void present_read(struct evd_call *call, const struct evd_export_stream *
 
 /* A saved version. */
 
-static struct evd_outcome parse_content(struct evd_text text, struct evd_arena *arena,
-                                        struct evd_version_content *content) {
-    struct evd_json_fault fault;
-    json_error_t error;
-    bool no_memory = false;
-    /* evd_json_parse has the bounds of a request's body. */
-    const struct json_t *json = evd_json_load(text, arena, &error, &no_memory);
-    if (no_memory) evd_arena_exhausted(arena);
-    bool is_read = json != NULL && evd_json_read(&evd_type_version_content, json, arena, content, &fault);
-    return evd_outcome_of(is_read ? EVD_OK : EVD_STORE_IS_CORRUPT);
-}
-
 static struct evd_uuids read_retracted(struct evd_call *call, const struct evd_version_content *content) {
     const size_t count = content->studies.count;
     struct evd_uuids retracted = {.items = EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, count)};
@@ -115,9 +100,12 @@ static void version_read(struct evd_call *call, const struct evd_export_stream *
     EVD_WANT(call, PROJECT, call->ids.project, &project);
     evd_source_version_content.read(call, stream);
     struct evd_whole_file *file = call->state;
-    if (file->outcome.code == EVD_OK && project == NULL) file->outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT);
-    if (file->outcome.code == EVD_OK) file->outcome = parse_content(file->content, evd_call_arena(call), &content);
     if (file->outcome.code != EVD_OK) return;
+    if (project == NULL ||
+        !evd_json_read_stored(&evd_type_version_content, file->content, evd_call_arena(call), &content)) {
+        file->outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT);
+        return;
+    }
     const struct evd_reader_page page = {
         .content = &content, .title = project->name, .retracted_now = read_retracted(call, &content)};
     file->outcome = write_page(call, page, &file->content);

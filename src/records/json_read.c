@@ -9,12 +9,15 @@
 #include "evidenced/records/json_load.h"
 
 #include <jansson.h>
+#include <stdlib.h>
+#include <time.h>
 
 static const int64_t largest_exact = (INT64_C(1) << 53) - 1; /* what every JSON reader holds exactly */
 
 struct reading {
     struct evd_arena *arena;
     struct evd_json_fault *fault;
+    bool is_stored; /* see evd_json_read_stored */
 };
 
 /* Where a value stands: a chain on the stack, made into a pointer only when something is wrong. */
@@ -46,7 +49,7 @@ static bool read_string(const struct reading *reading, const struct place *place
                         struct evd_text *ret_text) {
     if (!json_is_string(json)) return REFUSE(reading, place, "A string is expected here.");
     struct evd_text text = string_of(json);
-    if (text.size_bytes > max)
+    if (text.size_bytes > max && !reading->is_stored)
         return REFUSE(reading, place, "This text has %zu bytes; the limit is %u.", text.size_bytes, max);
     *ret_text = evd_text_copy(reading->arena, text);
     return true;
@@ -62,7 +65,7 @@ static bool read_number(const struct reading *reading, const struct place *place
                         const struct evd_field *field, int64_t *ret_number) {
     if (!json_is_integer(json)) return REFUSE(reading, place, "A whole number is expected here.");
     int64_t number = json_integer_value(json);
-    if (number < field->least || number > field->most)
+    if ((number < field->least || number > field->most) && !reading->is_stored)
         return REFUSE(reading, place, "A number from %lld to %lld is expected here.", (long long)field->least,
                       (long long)field->most);
     *ret_number = number;
@@ -72,6 +75,15 @@ static bool read_number(const struct reading *reading, const struct place *place
 static bool read_stamp(const struct reading *reading, const struct place *place, const json_t *json, evd_stamp *ret) {
     if (!json_is_string(json) || !evd_text_to_u64(string_of(json), ret))
         return REFUSE(reading, place, "A stamp, a decimal number in a string, is expected here.");
+    return true;
+}
+
+/* As evd_json_write gives it: 2026-03-01T09:30:00.000Z. */
+static bool read_time(const struct reading *reading, const struct place *place, const json_t *json, int64_t *ret_ms) {
+    struct tm parts = {0};
+    const char *rest = json_is_string(json) ? strptime(json_string_value(json), "%Y-%m-%dT%H:%M:%S.", &parts) : NULL;
+    if (rest == NULL || strspn(rest, "0123456789") != 3) return REFUSE(reading, place, "A time is expected here.");
+    *ret_ms = (int64_t)timegm(&parts) * 1000 + strtol(rest, NULL, 10);
     return true;
 }
 
@@ -86,7 +98,7 @@ static bool read_name(const struct reading *reading, const struct place *place, 
 
 static bool open_array(const struct reading *reading, const struct place *place, const json_t *json, uint32_t max) {
     if (!json_is_array(json)) return REFUSE(reading, place, "A list is expected here.");
-    if (json_array_size(json) > max)
+    if (json_array_size(json) > max && !reading->is_stored)
         return REFUSE(reading, place, "This list has %zu elements; the limit is %u.", json_array_size(json), max);
     return true;
 }
@@ -194,6 +206,8 @@ static bool read_member(const struct reading *reading, const struct place *place
     case EVD_KIND_UUIDS: return read_uuids(reading, place, json, field->max, to);
     case EVD_KIND_VALUE: return read_value(reading, place, json, to);
     case EVD_KIND_TIME:
+        if (reading->is_stored) return read_time(reading, place, json, to);
+        break;
     case EVD_KIND_BYTES:
     case EVD_KIND_MEMBERS: break; /* only ever shown */
     }
@@ -231,7 +245,7 @@ static bool read_object(const struct reading *reading, const struct place *place
         if (found == NULL || (json_is_null(found) && field->need != EVD_REQUIRED)) continue;
         if (!read_member(reading, &member, field, found, (uint8_t *)to + field->offset)) return false;
     }
-    if (used == json_object_size(json)) return true;
+    if (used == json_object_size(json) || reading->is_stored) return true;
     json_object_foreach((json_t *)(uintptr_t)json, key, value) { /* the macro only reads */
         if (field_named(type, key) == NULL) return refuse_unknown(reading, place, key);
     }
@@ -242,6 +256,17 @@ bool evd_json_read(const struct evd_type *type, const struct json_t *from, struc
                    struct evd_json_fault *ret_fault) {
     struct reading reading = {.arena = arena, .fault = ret_fault};
     return read_object(&reading, NULL, type, from, ret_struct);
+}
+
+bool evd_json_read_stored(const struct evd_type *type, struct evd_text text, struct evd_arena *arena,
+                          void *ret_struct) {
+    struct evd_json_fault fault;
+    const struct reading reading = {.arena = arena, .fault = &fault, .is_stored = true};
+    json_error_t error;
+    bool no_memory = false;
+    const json_t *json = evd_json_load(text, arena, &error, &no_memory);
+    if (json == NULL && no_memory) evd_arena_exhausted(arena);
+    return json != NULL && read_object(&reading, NULL, type, json, ret_struct);
 }
 
 static bool is_between_values(char c) {

@@ -123,7 +123,7 @@ test('the page holds nothing private or blinded, and no member', async () => {
   const withdrawn = taskPath(review, review.studies[1]);
   await body(
     admin.post(`${withdrawn}/gold/retract`, {
-      baseGold: (await body(admin.get(`${withdrawn}/gold`))).id,
+      baseGold: (await body(admin.get(`${withdrawn}/gold`))).goldId,
       reason: 'SECRET withdrawal',
     }),
   );
@@ -155,7 +155,7 @@ test('the page holds nothing private or blinded, and no member', async () => {
     assert.deepEqual(all.match(/.{0,40}(secret|987654|Table 2 differs|A typo|a{64}).{0,40}/gi), null);
     for (const { id } of members) assert.ok(!all.includes(id));
   }
-  await reviewer.refused('Forbidden', 'GET', `${path}/${of(second)}`);
+  await reviewer.refused('Refused', 'GET', `${path}/${of(second)}`);
 });
 
 test('a version’s page marks a later retraction, and a frozen report has a page too', async () => {

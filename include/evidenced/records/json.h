@@ -33,6 +33,12 @@ const struct json_t *evd_json_parse(struct evd_text text, struct evd_arena *aren
 bool evd_json_read(const struct evd_type *type, const struct json_t *from, struct evd_arena *arena, void *ret_struct,
                    struct evd_json_fault *ret_fault);
 
+/**
+ * The same for text that evd_json_write wrote and that was stored. It reads times too, skips the members of later
+ * releases, and checks no bounds, because the writer checks none.
+ */
+bool evd_json_read_stored(const struct evd_type *type, struct evd_text text, struct evd_arena *arena, void *ret_struct);
+
 /** Render a struct as an object. Zero: optional members are left out, nullable ones are null, but lists are empty. */
 void evd_json_write(const struct evd_type *type, const void *from, struct evd_buffer *to);
 

@@ -1,5 +1,4 @@
 /* The top of the reader's page: each finding and each other analysis, with a link to its plot. */
-#include "evidenced/domain/grade/certainty.h"
 #include "evidenced/domain/versions/totals.h"
 #include "formats/reader/writer.h"
 
@@ -36,7 +35,7 @@ static void write_finding(const struct evd_page_writer *writer, const struct evd
     else if (row->statement.size_bytes > 0)
         evd_html_text(out, "<p>", row->statement, "</p>");
     evd_html_markup(out, "<dl>");
-    write_cell(out, "Relative effect (95% CI)", row, EVD_GRADE_COLUMN_RELATIVE);
+    write_cell(out, "Effect (95% CI)", row, EVD_GRADE_COLUMN_RELATIVE);
     write_cell(out, "Difference (95% CI)", row, EVD_GRADE_COLUMN_DIFFERENCE);
     write_cell(out, "Participants (studies)", row, EVD_GRADE_COLUMN_PARTICIPANTS);
     evd_html_text(out, "<div><dt>Certainty</dt><dd>", row->certainty_text, "</dd></div></dl></li>\n");
@@ -77,7 +76,7 @@ void evd_page_write_findings(const struct evd_page_writer *writer) {
                              "plot to see its numbers and the passages they come from.</p>\n");
     for (size_t i = 0; i < content->findings.count; i++) {
         const struct evd_grade_table_view *table = &content->findings.items[i];
-        evd_html_text(out, "<h3>", evd_grade_sentence(table->title, writer->arena), "</h3>\n<ul class=\"findings\">\n");
+        evd_html_text(out, "<h3>", table->title, "</h3>\n<ul class=\"findings\">\n");
         for (size_t at = 0; at < table->rows.count; at++)
             write_finding(writer, &table->rows.items[at]);
         evd_html_markup(out, "</ul>\n");
