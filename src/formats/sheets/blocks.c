@@ -168,9 +168,13 @@ static void name_groups(struct evd_result_sheet *sheet, struct evd_arena *arena)
     EACH_COLUMN(value, sheet) {
         if (!is_free(value) || !is_arm_value(value->role) || !has_own_size(sheet, value)) continue;
         const struct evd_text rest = value->heading.rest;
-        if (rest.size_bytes == 0 && known == 0) continue;
+        const bool is_drug = rest.size_bytes == 0 && known == 0 && contains(value->name, "drug");
+        if (rest.size_bytes == 0 && known == 0 && !is_drug) continue;
         bool faces_control = known == 1 && sheet->groups[1].side == EVD_SIDE_CONTROL;
-        struct evd_text key = rest.size_bytes > 0 ? rest : evd_text_from(faces_control ? "treatment" : "0");
+        struct evd_text key = rest.size_bytes > 0 ? rest
+                                                  : evd_text_from(is_drug         ? "Drug"
+                                                                  : faces_control ? "treatment"
+                                                                                  : "0");
         size_t group = evd_sheet_group(sheet, evd_text_cut(key, EVD_SHEET_NAME_BYTES), arena);
         EACH_COLUMN(column, sheet) {
             if (!is_free(column) || !evd_text_equal_ignoring_case(column->heading.rest, rest)) continue;

@@ -174,6 +174,9 @@ static void find_bias(const struct evd_sheet_reader *reader, struct evd_result_s
     for (size_t i = 0; i < sheet->column_count && (named > (values > 0) || 2 * count > sheet->column_count); i++) {
         struct evd_sheet_column *column = &sheet->columns[i];
         bool follows = i > 0 && (column[-1].role == EVD_HOLDS_BIAS_DOMAIN || column[-1].role == EVD_HOLDS_BIAS_OVERALL);
+        /* Among other domains, a column with a few judgements has mistyped ones, which must not pass unseen. */
+        judges[i] |= named > 1 && column->heading.is_about_bias && !is_support(column->name) &&
+                     count_cells(reader, sheet, column, is_judgement) > 0;
         if (judges[i] && (column->heading.is_about_bias || follows || 2 * count > sheet->column_count))
             column->role = contains(column->name, "overall") ? EVD_HOLDS_BIAS_OVERALL : EVD_HOLDS_BIAS_DOMAIN;
         else if (follows && is_support(column->name))

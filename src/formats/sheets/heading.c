@@ -259,11 +259,12 @@ static bool is_prose(const struct words *words, size_t at) {
     return at > 0 && at + 1 < words->count && evd_text_equal(word, EVD_TEXT("or")) && word.bytes[-1] == ' ';
 }
 
-/* "Low dose" and "High intensity" name arms, and neither a limit nor the sample. */
+/* "Low dose" and "Control of glucose" name arms, and not a limit, the sample or the control. */
 static bool is_in_arm_name(const struct words *words, size_t at) {
     static const char levels[] = "low|high|lower|higher|medium|mid|moderate|standard|full|half|single|double";
     const struct evd_text word = words->items[at], next = at + 1 < words->count ? words->items[at + 1] : EVD_TEXT("");
     if (equals(word, "dose")) return (at > 0 && is_listed(words->items[at - 1], levels)) || span_digits(next) > 0;
+    if (equals(word, "control")) return equals(next, "of");
     if (equals(next, "dose")) return is_listed(word, levels);
     return is_listed(word, "low|high") && span_letters(next) > 2 && !begins(next, "lim") && !begins(next, "val") &&
            !begins(next, "bound") && !equals(next, "end") && find_term(words, at + 1, 1) == NULL;
@@ -296,7 +297,7 @@ static bool links_phrase(const struct words *words, size_t at, const struct term
 
 static bool numbers_arm(const struct words *words, size_t at) {
     struct evd_text word = words->items[at];
-    return word.size_bytes == 1 && is_digit(word.bytes[0]) && at > 0 &&
+    return word.size_bytes == 1 && is_digit(word.bytes[0]) && at > 0 && !equals(words->items[at - 1], "dose") &&
            (at + 1 == words->count ||
             !is_listed(words->items[at + 1],
                        "h|hours|d|day|days|w|wk|wks|week|weeks|mo|month|months|y|yr|year|years|mg|c"));

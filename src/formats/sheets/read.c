@@ -89,21 +89,24 @@ static void ask_about_lone_arm(struct evd_sheet_reader *reader, const struct evd
     for (const struct evd_sheet_column *column = sheet->columns; column < sheet->columns + sheet->column_count;
          column++) {
         if (!evd_holds_value(column->role)) continue;
-        if (column->group == 0 || (group != 0 && column->group != group)) return;
+        if (column->role == EVD_HOLDS_ESTIMATE) return;
+        if (column->group == 0) continue;
+        if (group != 0 && column->group != group) return;
         group = column->group;
     }
     if (group == 0) return;
     const struct evd_text where = evd_sheet_where(reader, sheet, NULL, NULL);
     (void)evd_sheet_ask(
-        reader, (struct evd_imported_question){
-                    .id = evd_sheet_question_id(reader, "oneArm", sheet->name),
-                    .topic = EVD_IMPORTED_ASKS_OTHER,
-                    .text = evd_text_print(reader->arena,
-                                           EVD_TEXT_FMT ": only the results of “" EVD_TEXT_FMT "” were found. If other "
-                                                        "columns hold another arm’s, correct their meanings.",
-                                           EVD_TEXT_ARG(where), EVD_TEXT_ARG(sheet->groups[group].name)),
-                    .options = options,
-                    .option_count = 1});
+        reader,
+        (struct evd_imported_question){
+            .id = evd_sheet_question_id(reader, "oneArm", sheet->name),
+            .topic = EVD_IMPORTED_ASKS_OTHER,
+            .text = evd_text_print(reader->arena,
+                                   EVD_TEXT_FMT ": “" EVD_TEXT_FMT "” is the only arm that was found. If other columns "
+                                                "hold another arm’s results, correct their meanings.",
+                                   EVD_TEXT_ARG(where), EVD_TEXT_ARG(sheet->groups[group].name)),
+            .options = options,
+            .option_count = 1});
 }
 
 /* Sheets of results say which studies there are. Other sheets may list excluded ones too. */

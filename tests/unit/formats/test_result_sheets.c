@@ -121,6 +121,10 @@ START_TEST(single_groups_and_risk_of_bias_are_read) {
         {"Study,TP,FP,FN,TN\nLund 2020,1,2,3,4", "", "Lund 2020: Outcome diagnostic 1 2 3 4;\n"},
         {"Study,D1,Support,D2,Overall\nLund 2020,Low risk,Sealed,some concerns,HIGH\nEk 2018,High,,Low.,High", "",
          "Lund 2020: D1:Low because Sealed D2:Some concerns Overall:High\nEk 2018: D1:High D2:Low Overall:High\n"},
+        {"Study,D1,D2,D3\nA,Low,Low,Lo\nB,Low,Low,Hi\nC,Low,Low,High", "",
+         "A: D1:Low D2:Low\nB: D1:Low D2:Low\nC: D1:Low D2:Low D3:High\n? unreadable\n"
+         "- Row 2, column 4 (D3): “Lo” is no judgement, such as Low, Some concerns, Unclear or High.\n"
+         "- Row 3, column 4 (D3): “Hi” is no judgement, such as Low, Some concerns, Unclear or High.\n"},
         {"Study,Cases,N,Dose,Risk of bias\nLund 2020,1,18,High,Low", "",
          "Lund 2020: Outcome proportion n=18 1; Dose=High Risk of bias=Low\n"},
     };
@@ -192,6 +196,9 @@ START_TEST(no_arm_is_lost_to_the_words_of_its_name) {
         {"Study,Crude OR,Adjusted OR,Adjusted lower,Adjusted upper\nLund 2020,0.7,0.8,0.6,1.1", LOWER,
          "Lund 2020: Outcome estimate OR 0.8 0.6 1.1; Crude OR=0.7\n"
          "- The file: The numbers of “Crude OR” complete no result. They are read as a question about the study.\n"},
+        {"Study,Walking mean (SD) at home,Walking N,Control mean (SD),Control N\nLund 2020,1 (2),48,3 (4),50", LOWER,
+         "Lund 2020: Walking at home meanSd All participants 1 2; Outcome meanSd Control* n=50 3 4; Walking N=48\n? "
+         "oneArm\n"},
         {"Study,Events I,N I,Events C,N C\nLund 2020,5,100,10,90", LOWER, COUNTS},
         {"Study,M I,SD I,N I,M C,SD C,N C\nLund 2020,31.5,10.2,48,38.2,11.1,50", LOWER, MEANS},
         {"Study,a,b,Control events,Control N\nLund 2020,5,100,10,90", LOWER,
@@ -249,6 +256,9 @@ START_TEST(a_word_in_the_name_of_an_arm_does_not_make_it_the_control) {
         {TWO_ARMS("Early treatment", "Late treatment"), LOWER, ASKED("Early treatment", "Late treatment")},
         {TWO_ARMS("Vitamin C", "Vitamin E"), LOWER, ASKED("Vitamin C", "Vitamin E")},
         {TWO_ARMS("Group A", "Group C"), LOWER, ASKED("Group A", "Group C")},
+        {TWO_ARMS("Control of glucose", "Usual care"), LOWER, ASKED("Control of glucose", "Usual care")},
+        {TWO_ARMS("Drug", "No treatment"), LOWER, ASKED("Drug", "No treatment")},
+        {TWO_ARMS("Dose 1", "Dose 2"), LOWER, ASKED("Dose 1", "Dose 2")},
         {TWO_ARMS("B", "C"), LOWER, ASKED("B", "C")},
         {TWO_ARMS("Glucose control", "Placebo"), LOWER,
          "Lund 2020: Outcome events Control* n=90 10; Outcome events Glucose control n=100 5;\n"},
