@@ -103,7 +103,8 @@ test('the page holds nothing private or blinded, and no member', async () => {
       await body(admin.post(`${path}/studies/${study}/tags`, { name: `SECRET tag ${shared}`, shared }));
     return study;
   }
-  for (const member of members) await body(member.ask('PUT', '/v1/me', { body: { name: 'SECRET name' } }));
+  for (const member of members)
+    await body(member.ask('PUT', '/v1/me', { body: { name: 'SECRET name, secret@example.org' } }));
   const final = await include('Final');
   await body(
     reviewer.post(

@@ -73,7 +73,7 @@ void evd_page_write_findings(const struct evd_page_writer *writer) {
     size_t others = 0;
     if (content->analyses.count > 0)
         evd_html_markup(out, "<p class=\"note screen\">Select a finding to see its plot. Then select a study in the "
-                             "plot to see its numbers and the passages they come from.</p>\n");
+                             "plot to see its numbers and any quotes.</p>\n");
     for (size_t i = 0; i < content->findings.count; i++) {
         const struct evd_grade_table_view *table = &content->findings.items[i];
         evd_html_text(out, "<h3>", table->title, "</h3>\n<ul class=\"findings\">\n");

@@ -11,13 +11,13 @@ bool evd_page_section_is_shown(const struct evd_manuscript_section *section) {
 /* Other gaps are statements that the records lack, and that the paper may well have. */
 static bool is_open_work(const struct evd_manuscript_run *run) {
     const int place = run->place.value;
-    return run->kind.value == EVD_RUN_GAP &&
-           (place == EVD_PLACE_ANALYSES || place == EVD_PLACE_CHECKS || place == EVD_PLACE_CONFLICTS ||
-            place == EVD_PLACE_FLOW || place == EVD_PLACE_OVERVIEW);
+    return run->kind.value == EVD_RUN_GAP && (place == EVD_PLACE_ANALYSES || place == EVD_PLACE_CHECKS ||
+                                              place == EVD_PLACE_CONFLICTS || place == EVD_PLACE_OVERVIEW);
 }
 
 static const char *gap_text(const struct evd_manuscript_run *run) {
     if (is_open_work(run)) return "[unfinished: this may change]";
+    if (run->place.value == EVD_PLACE_FLOW) return "[the flow's counts are incomplete or not fully explained]";
     return run->place.value == EVD_PLACE_FINDINGS ? "[no current rating of certainty]" : "[details not recorded]";
 }
 

@@ -63,6 +63,13 @@ static void write_source(struct evd_buffer *out, const struct evd_analysis_sourc
     evd_html_markup(out, "</tbody>");
 }
 
+static void write_sources(const struct evd_page_writer *writer, const struct evd_analysis_row *row,
+                          bool of_comparator) {
+    for (size_t i = 0; i < row->sources.count && !evd_page_is_too_large(writer); i++)
+        if (evd_text_equal(row->sources.items[i].part, EVD_TEXT("comparator")) == of_comparator)
+            write_source(writer->out, &row->sources.items[i]);
+}
+
 /* As analysed. */
 
 static bool is_extracted(const struct evd_analysis_row *row, const char *part, struct evd_text value) {
@@ -140,8 +147,8 @@ static void write_row(const struct evd_page_writer *writer, const struct evd_pag
     write_reports(writer, row->study);
     evd_html_markup(out, "<table><thead><tr><th scope=\"col\">Extracted</th><th scope=\"col\">Value</th>"
                          "<th scope=\"col\">Source</th></tr></thead>\n");
-    for (size_t i = 0; i < row->sources.count && !evd_page_is_too_large(writer); i++)
-        write_source(out, &row->sources.items[i]);
+    write_sources(writer, row, false);
+    write_sources(writer, row, true);
     evd_html_markup(out, "</table>\n");
     write_analysed(writer, analysis->result, row);
     evd_html_markup(out, "</div>\n");
