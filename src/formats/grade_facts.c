@@ -239,7 +239,7 @@ static void add_publication_bias(struct facts *facts) {
     }
     if (silent.count + unused.count == 0)
         ADD(facts, "Every included study that makes this comparison is in the analysis.");
-    add_names(facts, "Included studies that do not report this outcome", &silent);
+    add_names(facts, "Included studies without a result for this outcome", &silent);
     add_names(facts, "Included studies that the analysis lacks for another reason", &unused);
 }
 

@@ -192,6 +192,10 @@ static evd_uuid cause_of(const struct evd_study_update *update, const struct evd
         if (earlier == NULL || !evd_uuid_equal(earlier->decision, now->decision)) return now->decision;
     }
     if (before->adjudication != NULL && entry->adjudication == NULL) return update->decision;
+    /* The import of a project decides on several profiles in one update. */
+    if (update->study->origin != NULL && before->outcome == NULL && entry->adjudication != NULL &&
+        entry->votes.count == 0)
+        return entry->adjudication->decision;
     bool is_applied = evd_uuids_contain(entry->outcome->inputs, update->decision) ||
                       evd_uuid_equal(entry->outcome->adjudication, update->decision);
     return is_applied ? update->decision : evd_uuid_nil();

@@ -44,6 +44,7 @@ story('a sheet leads to its plot in five clicks, and a double click makes one pr
   const create = page.getByRole('button', { name: 'Create project' });
   await sees(page, 'Answer 2 more questions above.');
   assert.ok(await create.isDisabled());
+  assert.match(await page.locator('main').innerText(), /Questions about the file[^]*How the table was read/);
   await page.getByRole('radio', { name: 'Usual care' }).check();
   await page.getByRole('radio', { name: /lower/i }).check();
   // Both risk ratios are 0.5, and their logarithms have the variances 0.28 and 0.13.
@@ -53,6 +54,8 @@ story('a sheet leads to its plot in five clicks, and a double click makes one pr
   await create.dblclick();
   await pooled(page, '0.50 (95% CI 0.28 to 0.90), 2 studies');
   assert.deepEqual(await projects(), ['Walking']);
+  await page.getByRole('link', { name: 'Overview' }).click();
+  await sees(page, 'To have the imported data verified');
 });
 
 story('a column’s meaning is corrected with the keyboard', async () => {
@@ -91,4 +94,30 @@ story('a RevMan file shows what differs and what is not taken, and a reload make
   await pooled(page, '0.54 (95% CI 0.32 to 0.89)');
   assert.deepEqual(await projects(), ['Zinc, updated']);
   await audit(page, 'start-plots');
+});
+
+story('after a correction of imported data, the next page says that the study must be finalised', async () => {
+  const lead = new Caller(daemon, 'evidenced:create-project');
+  await lead.ask('PUT', '/v1/me', { body: { name: 'Ada' } });
+  const answers = JSON.stringify([
+    { id: 'control', value: 'Usual care' },
+    { id: 'direction', value: 'lower' },
+  ]);
+  const file = { text: DEATHS, headers: { 'Content-Type': 'text/csv' } };
+  const { id } = (await lead.ask('POST', `/v1/project-imports?answers=${encodeURIComponent(answers)}`, file)).json;
+  const get = async (path: string) => (await lead.get(`/v1/projects/${id}${path}`)).json;
+  const stage = (await get('/stages')).items.find(({ formId }: any) => formId);
+  const session = `/studies/${(await get('/studies')).items[0].id}/forms/${stage.formId}/session`;
+  const { versionId, answers: given } = await get(session);
+  const { path, revision } = given.find(({ question }: any) => question === 'events');
+  await lead.post(`/v1/projects/${id}${session}/complete`, {
+    stage: stage.id,
+    formVersion: 1,
+    draft: null,
+    baseVersion: versionId,
+    answers: [{ question: 'events', path, value: 13, baseRevision: revision }],
+  });
+  const page = await open(lead, `/projects/${id}/next/${stage.id}`);
+  await sees(page, 'Still to finalise: 1 study.');
+  await audit(page, 'start-corrected');
 });

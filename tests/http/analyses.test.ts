@@ -476,7 +476,7 @@ test('evidencectl stores and pools an analysis, which the archives and a dump th
   const id = run('analysis', 'create', file).trim();
   writeFileSync(file, JSON.stringify({ baseVersion: 1, definition: { ...draft.definition, name: '../Pain' } }));
   run('analysis', 'update', id, file);
-  assert.match(run('analysis', 'show', id), /estimate +-10\n.*S1 n\.d\.: Does not make this comparison/s);
+  assert.match(run('analysis', 'show', id), /estimate +-10\n.*S1 n\.d\.: Has no result for this comparison/s);
   const forest = run('export', 'forest', id);
   run('export', 'paper', '-o', zip);
   const zipped = (name: string) =>

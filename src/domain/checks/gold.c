@@ -149,6 +149,14 @@ static void note_omission(const struct evd_form_checks *results, const struct ev
     bool is_unclear = reason == EVD_OMITTED_SEVERAL_CONTROLS || reason == EVD_OMITTED_NO_CONTROL ||
                       reason == EVD_OMITTED_UNKNOWN_ROLE || reason == EVD_OMITTED_REVERSED ||
                       reason == EVD_OMITTED_NOT_COMPARED;
+    if (reason == EVD_OMITTED_NO_JUDGEMENT && study->study != NULL && study->study->origin != NULL &&
+        study->study->origin->has_answers) {
+        note(results, study,
+             (struct evd_checklist_case){.kind = EVD_CHECKLIST_IMPORTED_UNJUDGED,
+                                         .facts = study->gold->base.id,
+                                         .detail = EVD_TEXT("At least one domain is not judged.")});
+        return;
+    }
     /* An analysis says what is compared, and has its own finding for what it lacks. */
     if (is_unclear && is_analysed(results, &omission->subject)) return;
     note_result(results, study, lacks_gold ? EVD_CHECKLIST_NO_GOLD : EVD_CHECKLIST_LEFT_OUT, &omission->subject,

@@ -1,6 +1,7 @@
 #include "evidenced/domain/checks/slips.h"
 
 #include "evidenced/base/buffer.h"
+#include "evidenced/domain/imported/answers.h"
 #include "evidenced/domain/results/arm_name.h"
 #include "evidenced/domain/results/hints.h"
 #include "evidenced/records/keys.h"
@@ -13,7 +14,9 @@ enum { SHOWN_NAME_BYTES = 100, MOST_ROWS = 20000 };
 struct evd_slip_row {
     struct evd_hint_row numbers;
     evd_uuid study;
-    struct evd_text label, description;
+    struct evd_text label, subject, results;
+    bool may_repeat; /* an imported review has a copy of a result for each of its analyses */
+    bool is_repeat;
     struct evd_slip_row *previous;
 };
 
@@ -98,14 +101,20 @@ static void add_result(struct evd_buffer *out, const struct evd_result *result) 
              evd_result_reported(result, EVD_MEASURE_PARTICIPANTS));
 }
 
-static struct evd_text description_of(const struct evd_effect *effect, struct evd_arena *scratch) {
-    const struct evd_result_subject *subject = &effect->treatment->subject;
+static struct evd_text subject_of(const struct evd_result_subject *subject, bool is_imported,
+                                  struct evd_arena *scratch) {
     struct evd_buffer out;
     evd_buffer_init(&out, scratch, SHOWN_NAME_BYTES);
     add_part(&out, "", subject->outcome);
-    add_part(&out, ", ", subject->time);
+    if (!is_imported || !evd_text_equal(subject->time, EVD_TEXT(EVD_IMPORTED_NO_TIME)))
+        add_part(&out, ", ", subject->time);
     add_part(&out, ", ", subject->subgroup);
-    evd_buffer_print(&out, ":");
+    return evd_buffer_text(&out);
+}
+
+static struct evd_text results_of(const struct evd_effect *effect, struct evd_arena *scratch) {
+    struct evd_buffer out;
+    evd_buffer_init(&out, scratch, SHOWN_NAME_BYTES);
     add_result(&out, effect->treatment);
     if (effect->control != NULL) {
         evd_buffer_print(&out, ";");
@@ -119,6 +128,7 @@ struct addition {
     struct evd_checks *checks;
     const struct evd_analysed *analysed;
     const struct evd_labelled_study *study;
+    const struct evd_study_origin *origin; /* NULL unless the study was imported */
 };
 
 static evd_uuid kind_of(const struct addition *to, struct evd_text arm) {
@@ -142,11 +152,15 @@ static void add_row(const struct addition *to, const struct evd_effect *effect, 
     }
     struct evd_slip_row *row = EVD_NEW(checks->arena, struct evd_slip_row), *last = slips->last;
     bool is_same_study = last != NULL && evd_uuid_equal(last->study, study->id);
-    *row = (struct evd_slip_row){.numbers = numbers_of(effect, scale, checks->scratch),
-                                 .study = study->id,
-                                 .label = is_same_study ? last->label : evd_text_copy(checks->arena, study->label),
-                                 .description = evd_text_copy(checks->arena, description_of(effect, checks->scratch)),
-                                 .previous = last};
+    *row = (struct evd_slip_row){
+        .numbers = numbers_of(effect, scale, checks->scratch),
+        .study = study->id,
+        .label = is_same_study ? last->label : evd_text_copy(checks->arena, study->label),
+        .subject =
+            evd_text_copy(checks->arena, subject_of(&effect->treatment->subject, to->origin != NULL, checks->scratch)),
+        .results = evd_text_copy(checks->arena, results_of(effect, checks->scratch)),
+        .may_repeat = to->origin != NULL && to->origin->has_analyses,
+        .previous = last};
     row->numbers.study = is_same_study ? last->numbers.study : slips->count; /* the number of its first row */
     const struct evd_text arms[] = {effect->treatment->subject.arm,
                                     effect->control != NULL
@@ -188,7 +202,11 @@ static void add_unpaired(const struct addition *to, struct evd_usable_result *gr
 
 void evd_slip_checks_add(struct evd_slip_checks *slips, struct evd_checks *checks, const struct evd_analysed *analysed,
                          const struct evd_result_study *study) {
-    const struct addition to = {.slips = slips, .checks = checks, .analysed = analysed, .study = study->labelled};
+    const struct addition to = {.slips = slips,
+                                .checks = checks,
+                                .analysed = analysed,
+                                .study = study->labelled,
+                                .origin = study->study == NULL ? NULL : study->study->origin};
     const struct evd_effect_table *table = &study->effects;
     for (size_t i = 0; i < table->effect_count; i++)
         add_row(&to, &table->effects[i], false);
@@ -200,6 +218,18 @@ void evd_slip_checks_add(struct evd_slip_checks *slips, struct evd_checks *check
         if (lacks_row)
             add_unpaired(&to, evd_arena_copy(checks->scratch, group, (end - first) * sizeof *group), end - first);
     }
+}
+
+/* Marks the later rows of the first one's study that have its numbers and its hint. Returns how many there are. */
+static size_t mark_repeats(struct evd_slip_row **rows, size_t count) {
+    size_t repeats = 0;
+    for (size_t i = 1; rows[0]->may_repeat && i < count && evd_uuid_equal(rows[i]->study, rows[0]->study); i++) {
+        if (rows[i]->numbers.hint != rows[0]->numbers.hint || !evd_text_equal(rows[i]->results, rows[0]->results))
+            continue;
+        rows[i]->is_repeat = true;
+        repeats++;
+    }
+    return repeats;
 }
 
 void evd_slip_checks_finish(const struct evd_slip_checks *slips, struct evd_checks *checks, evd_uuid form) {
@@ -221,10 +251,15 @@ void evd_slip_checks_finish(const struct evd_slip_checks *slips, struct evd_chec
     evd_hints_find(numbers, slips->count, checks->scratch);
     for (size_t i = 0; i < slips->count; i++) {
         const struct evd_hint_row *twin = numbers[i]->twin;
-        if (numbers[i]->hint == EVD_NO_HINT) continue;
-        const struct evd_text detail = evd_text_print(
-            checks->scratch, "%s%s%s. %s", rows[i]->description.bytes, twin == NULL ? "" : ". The same numbers are in ",
-            twin == NULL ? "" : rows[twin->study]->label.bytes, evd_hint_sentence(numbers[i]->hint));
+        if (numbers[i]->hint == EVD_NO_HINT || rows[i]->is_repeat) continue;
+        const size_t repeats = mark_repeats(rows + i, slips->count - i);
+        const char *copies =
+            repeats == 0 ? ""
+                         : evd_text_print(checks->scratch, " (entered %zu times in this study)", repeats + 1).bytes;
+        const struct evd_text detail =
+            evd_text_print(checks->scratch, EVD_TEXT_FMT ":" EVD_TEXT_FMT "%s%s%s. %s", EVD_TEXT_ARG(rows[i]->subject),
+                           EVD_TEXT_ARG(rows[i]->results), copies, twin == NULL ? "" : ". The same numbers are in ",
+                           twin == NULL ? "" : rows[twin->study]->label.bytes, evd_hint_sentence(numbers[i]->hint));
         evd_checklist_add(checks->checklist, (struct evd_checklist_case){.kind = EVD_CHECKLIST_LIKELY_SLIP,
                                                                          .form = form,
                                                                          .study = rows[i]->study,

@@ -47,6 +47,13 @@ static void add_choice(struct draft *draft, struct column *column, struct evd_uu
     column->option_count++;
 }
 
+/* A later study may fit none of the file's values. */
+static void add_other(struct draft *draft, struct column *column, struct evd_uuid_map *seen, size_t characteristic) {
+    if (column->option_count > 0 && column->option_count < EVD_LIMIT_OPTIONS && !column->is_text)
+        add_choice(draft, column, seen,
+                   &(struct evd_imported_value){.characteristic = characteristic, .text = EVD_TEXT("Other")});
+}
+
 static void add_characteristics(struct draft *draft) {
     const struct evd_imported_review *review = draft->review;
     struct column *columns = EVD_NEW_ARRAY(draft->arena, struct column, review->characteristic_count);
@@ -66,6 +73,7 @@ static void add_characteristics(struct draft *draft) {
     draft->section = EVD_TEXT("The study");
     for (size_t i = 0; i < review->characteristic_count; i++) {
         if (!columns[i].is_used) continue;
+        add_other(draft, &columns[i], &seen, i);
         struct evd_question question = {.id = evd_text_print(draft->arena, "characteristic%zu", i + 1),
                                         .label = label_of(review->characteristics[i].label),
                                         .kind = evd_name_of(review->characteristics[i].kind),
@@ -88,17 +96,21 @@ static void list_outcomes(const struct draft *draft, struct evd_question *list) 
     for (size_t i = 0; i < review->outcome_count && count + list->options.count < EVD_LIMIT_OPTIONS; i++) {
         const struct evd_imported_outcome *each = &review->outcomes[i];
         const struct evd_term term = evd_term_of(each->name, draft->arena);
-        if (evd_term_is_empty(term) || term.name.size_bytes > EVD_LIMIT_NAME_BYTES || each->format == 0 ||
-            evd_uuid_map_get(&seen, term.key) != NULL)
+        if (evd_term_is_empty(term) || term.name.size_bytes > EVD_LIMIT_NAME_BYTES || each->format == 0) continue;
+        const struct evd_text unit = evd_text_cut(evd_text_trim(each->unit), EVD_LIMIT_NAME_BYTES);
+        struct evd_listed_outcome *listed = evd_uuid_map_get(&seen, term.key);
+        if (listed != NULL) {
+            /* Of several scales, none is the review's. */
+            if (unit.size_bytes > 0 && !evd_text_equal_ignoring_case(unit, listed->unit))
+                listed->unit = (struct evd_text){0};
             continue;
-        const struct evd_listed_outcome listed = {.type = evd_name_of(each->format),
-                                                  .unit = evd_text_cut(evd_text_trim(each->unit), EVD_LIMIT_NAME_BYTES),
-                                                  .direction = evd_name_of(each->better)};
-        evd_uuid_map_put(&seen, term.key, options);
-        options[count++] =
-            (struct evd_question_option){.id = evd_text_print(draft->arena, "outcome%zu", i + 1),
-                                         .label = term.name,
-                                         .outcome = evd_arena_copy(draft->arena, &listed, sizeof listed)};
+        }
+        listed = EVD_NEW(draft->arena, struct evd_listed_outcome);
+        *listed = (struct evd_listed_outcome){
+            .type = evd_name_of(each->format), .unit = unit, .direction = evd_name_of(each->better)};
+        evd_uuid_map_put(&seen, term.key, listed);
+        options[count++] = (struct evd_question_option){
+            .id = evd_text_print(draft->arena, "outcome%zu", i + 1), .label = term.name, .outcome = listed};
     }
     for (size_t i = 0; i < list->options.count; i++)
         options[count++] = list->options.items[i];

@@ -14,3 +14,7 @@ bool evd_study_is_as_imported(const struct evd_study *study) {
     }
     return is_excluded == (study->origin->status.value == EVD_ORIGIN_EXCLUDED);
 }
+
+bool evd_study_has_only_name(const struct evd_study *study) {
+    return study->origin != NULL && evd_text_equal(study->title, study->origin->label);
+}

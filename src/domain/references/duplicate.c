@@ -58,6 +58,7 @@ static const struct rule {
     ASK (SEARCH,         SIMILAR,   LONG_TITLE,                                       ANY_AUTHOR | PERIOD),
     ASK (SEARCH,         SIMILAR,   SOURCE | LONG_TITLE,                              0),
     ASK (SEARCH,         RELATED,   AUTHORS,                                          IDS | LOCATION | YEAR | JOURNAL),
+    ASK (SEARCH,         ANY,       NAME | FIRST_AUTHOR | YEAR,                       CITATION),
     /* A doubtful row holds up its whole file. */
     ASK (ROWS,           SAME,      ONE_SLIP,                                         0),
     ASK (ROWS,           RELATED,   ONE_SLIP,                                         IDS | VOLUME | PAGES | NUMBERS),

@@ -1,5 +1,8 @@
 #include "evidenced/domain/references/duplicate_index.h"
 
+#include "evidenced/domain/imported/origin.h"
+#include "evidenced/domain/studies/finder.h"
+
 enum { KEYS = 10, BUCKETS = 1 << 19, MAX_BLOCK = 64, AFFIX_BYTES = 20 };
 
 struct posting {
@@ -8,8 +11,13 @@ struct posting {
     const struct posting *next;
 };
 
-struct entry {
+struct record {
     struct evd_reference_features features;
+    bool is_imported, has_only_name;
+};
+
+struct entry {
+    struct record record;
     evd_uuid study;
     int64_t random_key;
     uint64_t compared_in; /* the latest lookup */
@@ -58,21 +66,40 @@ static void keys_of(const struct evd_reference_features *record, uint64_t ret_ke
                           : evd_key_hash(i + 1, (struct evd_text){(const char *)parts[i], sizeof parts[i]});
 }
 
-static void compare(const struct evd_reference_features *record, const struct entry *other,
-                    struct evd_duplicate_matches *matches) {
-    if (matches->count == EVD_DUPLICATE_MATCHES || !evd_references_may_match(record, &other->features)) return;
-    enum evd_duplicate_verdict verdict = evd_duplicate_verdict_of(
-        evd_references_compare(record, &other->features, (struct evd_facts){0}), EVD_MATCH_SEARCH);
+static struct record record_of(const struct evd_study *given, struct evd_arena *scratch) {
+    struct record record = {.is_imported = given->origin != NULL, .has_only_name = evd_study_has_only_name(given)};
+    struct evd_study study = *given;
+    if (record.has_only_name) {
+        (void)evd_finder_read_name(&study, scratch);
+        if (study.authors.size_bytes == 0) study.authors = study.title; /* a name without a year */
+        study.title = EVD_TEXT("");
+    }
+    record.features = evd_reference_features_of(&study, scratch);
+    return record;
+}
+
+/* The imported file itself tells "Lund 2020a" from "Lund 2020b". */
+static bool may_name(const struct record *named, const struct record *other) {
+    return named->has_only_name && !other->is_imported;
+}
+
+static void compare(const struct record *record, const struct entry *other, struct evd_duplicate_matches *matches) {
+    const struct evd_reference_features *a = &record->features, *b = &other->record.features;
+    if (matches->count == EVD_DUPLICATE_MATCHES || !evd_references_may_match(a, b)) return;
+    const struct evd_facts known = {
+        .agree = may_name(record, &other->record) || may_name(&other->record, record) ? EVD_FACT_NAME : 0};
+    enum evd_duplicate_verdict verdict =
+        evd_duplicate_verdict_of(evd_references_compare(a, b, known), EVD_MATCH_SEARCH);
     if (verdict == EVD_DUPLICATE_NO) return;
     if (verdict == EVD_DUPLICATE_CERTAIN || matches->probable_count++ < EVD_DUPLICATE_MATCHES / 2)
         matches->items[matches->count++] = (struct evd_duplicate_match){other->study, verdict == EVD_DUPLICATE_CERTAIN};
 }
 
-static void insert(struct evd_duplicate_index *index, const struct evd_study *study,
-                   const struct evd_reference_features *record, const uint64_t keys[KEYS]) {
+static void insert(struct evd_duplicate_index *index, const struct evd_study *study, const struct record *record,
+                   const uint64_t keys[KEYS]) {
     struct entry *entry = EVD_NEW(index->arena, struct entry);
-    *entry = (struct entry){.features = *record, .study = study->base.id, .random_key = study->random_key};
-    evd_reference_features_keep(&entry->features, index->arena);
+    *entry = (struct entry){.record = *record, .study = study->base.id, .random_key = study->random_key};
+    evd_reference_features_keep(&entry->record.features, index->arena);
     for (size_t i = 0; i < KEYS; i++) {
         if (keys[i] == 0) continue;
         entry->postings[i] = (struct posting){keys[i], entry, index->buckets[keys[i] % BUCKETS]};
@@ -83,10 +110,10 @@ static void insert(struct evd_duplicate_index *index, const struct evd_study *st
 
 struct evd_duplicate_matches evd_duplicate_index_add(struct evd_duplicate_index *index, const struct evd_study *study,
                                                      struct evd_arena *scratch) {
-    const struct evd_reference_features record = evd_reference_features_of(study, scratch);
+    const struct record record = record_of(study, scratch);
     struct evd_duplicate_matches matches = {.count = 0};
     uint64_t keys[KEYS];
-    keys_of(&record, keys);
+    keys_of(&record.features, keys);
     index->lookup++;
     for (size_t i = 0; i < KEYS; i++) {
         size_t seen = 0;

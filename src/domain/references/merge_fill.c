@@ -1,4 +1,5 @@
 /* The fields and the retrieval status that a primary takes from its aliases. */
+#include "evidenced/domain/imported/origin.h"
 #include "evidenced/domain/references/merge.h"
 #include "evidenced/domain/references/study_fields.h"
 #include "evidenced/records/list.h"
@@ -11,7 +12,9 @@ static unsigned shared_fields(const struct evd_study *primary, const struct evd_
 
 static unsigned take_fields(const struct evd_merge *merge, const struct evd_study *from, unsigned wanted) {
     const struct evd_study_row own = evd_study_row_of(merge->primary), offered = evd_study_row_of(from);
-    unsigned fields = wanted & evd_study_row_fields(&offered) & ~evd_study_row_fields(&own) & ~merge->withheld;
+    unsigned blank = ~evd_study_row_fields(&own);
+    if (evd_study_has_only_name(merge->primary) && !evd_study_has_only_name(from)) blank |= EVD_FIELDS_TITLE;
+    unsigned fields = wanted & evd_study_row_fields(&offered) & blank & ~merge->withheld;
     evd_study_set_fields(merge->primary, &offered, fields);
     return fields;
 }
@@ -25,10 +28,13 @@ static unsigned return_fields(const struct evd_merge *merge, unsigned filled) {
     const struct evd_study_row own = evd_study_row_of(merge->primary);
     const unsigned naming = EVD_FIELDS_TITLE | EVD_FIELDS_IDENTIFIERS;
     unsigned returned = filled & shared_fields(merge->primary, merge->duplicate);
-    if (!(evd_study_row_fields(&own) & ~returned & naming)) returned &= ~naming; /* a correction cleared the others */
+    const struct evd_study_origin *origin = merge->primary->origin;
+    if (origin == NULL && !(evd_study_row_fields(&own) & ~returned & naming))
+        returned &= ~naming; /* a correction cleared the others */
     for (size_t i = 0; i < merge->alias_count; i++)
         if (remains(merge, merge->aliases[i])) returned &= ~shared_fields(merge->primary, merge->aliases[i]);
     evd_study_set_fields(merge->primary, NULL, returned);
+    if (origin != NULL && (returned & EVD_FIELDS_TITLE)) merge->primary->title = origin->label;
     filled &= ~returned;
     for (size_t i = 0; i < merge->alias_count; i++)
         if (remains(merge, merge->aliases[i])) filled |= take_fields(merge, merge->aliases[i], returned);

@@ -93,6 +93,7 @@ struct evd_flow_tally {
         int64_t reopened;                     /* its records that are counted again */
     } previous;
     bool has_imported;   /* studies came with the project */
+    bool is_from_review; /* whose file had analyses, so it is an earlier version and no mere sheet */
     bool lacks_search;   /* and nothing says how they were found */
     int64_t unreported;  /* of those, the ones that await a decision which was begun here */
     int64_t unextracted; /* included studies whose main report is not included */
@@ -365,6 +366,7 @@ void evd_flow_add_study(struct evd_flow_tally *tally, const struct evd_study *st
     if ((counted->past & WAS_INCLUDED) != 0) counted->name = evd_study_label(study, tally->arena);
     counted->is_as_imported = evd_study_is_as_imported(study);
     tally->has_imported |= study->origin != NULL;
+    tally->is_from_review |= study->origin != NULL && study->origin->has_analyses;
     tally->studies = counted;
     tally->study_count++;
     tally->still_extracted += result.is_still_extracted;
@@ -524,6 +526,10 @@ static void place_imported(struct evd_flow_tally *tally) {
     bool is_update = identified(tally, true) > 0;
     struct evd_uuids *studies = &tally->previous.studies, *reports = &tally->previous.reports;
     tally->lacks_search = !is_update && identified(tally, false) == 0;
+    if (is_update && !tally->is_from_review && tally->counts[EVD_FLOW_PREVIOUS_STUDIES].unlisted == 0) {
+        tally->counts[EVD_FLOW_PREVIOUS_STUDIES].label = EVD_TEXT("Studies included from the imported file");
+        tally->counts[EVD_FLOW_PREVIOUS_REPORTS].label = EVD_TEXT("Reports of studies included from the imported file");
+    }
     studies->items = EVD_NEW_ARRAY(tally->arena, evd_uuid, tally->study_count);
     reports->items = EVD_NEW_ARRAY(tally->arena, evd_uuid, tally->study_count);
     for (struct counted_study *study = tally->studies; study != NULL; study = study->next) {

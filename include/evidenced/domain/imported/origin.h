@@ -7,4 +7,7 @@
 /** Did the study come with its project, and has nobody voted on it or overruled the file since? */
 bool evd_study_is_as_imported(const struct evd_study *study);
 
+/** Did its file give only a name, such as "Lund 2020", which therefore stands in for the title? */
+bool evd_study_has_only_name(const struct evd_study *study);
+
 #endif

@@ -17,11 +17,12 @@ export function nameOf(id: string, members: Member[]): string {
 }
 
 /** The options of a `select`: the members who have one of `roles`, or else any role. */
-export function MemberOptions({ roles }: { roles?: Schemas['Role'][] }) {
+export function MemberOptions({ roles, except }: { roles?: Schemas['Role'][]; except?: string }) {
   const members = useMembers();
   return (
     <>
       {members
+        .filter((member) => member.investigatorId !== except)
         .filter((member) => member.roles.some((role) => !roles || roles.includes(role)))
         .map(({ investigatorId }) => (
           <option key={investigatorId} value={investigatorId}>

@@ -8,7 +8,7 @@ export function FindingStudies({ finding: { studies, studyCount } }: { finding: 
   const { link } = useProject();
   const lines = studies.map(({ id, label, title }) => (
     <p key={id}>
-      <a href={link('studies', id)}>{label}</a> <span class="muted">{title}</span>
+      <a href={link('studies', id)}>{label}</a> {title !== label && <span class="muted">{title}</span>}
     </p>
   ));
   if (studyCount <= UNFOLDED) return <>{lines}</>;

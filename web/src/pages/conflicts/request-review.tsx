@@ -1,6 +1,7 @@
 // Asks a reviewer to look at their form again, or one more reviewer to extract the study.
 import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
+import { useProject } from '../../api/context';
 import { MemberOptions } from '../../components/members/members';
 import { Field, Form, textOf } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
@@ -11,6 +12,7 @@ export type ReviewRequest = Omit<Schemas['RequestReviewRequest'], 'generation'>;
 type Props = { differences: Differences; onRequest: (request: ReviewRequest) => Promise<void> };
 
 export function RequestReview({ differences, onRequest }: Props) {
+  const { me } = useProject();
   const [isOpen, setOpen] = useState(false);
   const labels = differences.candidates;
   function send(data: FormData) {
@@ -34,7 +36,7 @@ export function RequestReview({ differences, onRequest }: Props) {
                   ))}
                 </optgroup>
                 <optgroup label="As one more reviewer">
-                  <MemberOptions roles={['reviewer']} />
+                  <MemberOptions roles={['reviewer']} except={differences.own && me} />
                 </optgroup>
               </select>
             </Field>

@@ -10,7 +10,7 @@ import { Button } from '../../ui/controls';
 import { Note } from '../../ui/layout';
 
 /** For the lead of a pair, until somebody has joined. */
-export function InvitePartner() {
+export function InvitePartner({ isImported }: { isImported: boolean }) {
   const { api } = useProject();
   const [url, setUrl] = useState<string>();
   const isAlone = useMembers().length === 1;
@@ -26,12 +26,13 @@ export function InvitePartner() {
       />
     );
   const isInvited = invitations.some(({ state }) => state === 'pending');
+  const purpose = isImported
+    ? 'To have the imported data verified, or to screen a new search, you need a partner.'
+    : 'This review is for two. Your partner will screen, extract and settle differences, as you do.';
   return (
     <Note>
       <span class="grow">
-        {isInvited
-          ? 'Your partner has not joined yet. If the link is lost, create another.'
-          : 'This review is for two. Your partner will screen, extract and settle differences, as you do.'}
+        {isInvited ? 'Your partner has not joined yet. If the link is lost, create another.' : purpose}
       </span>
       <Button onClick={async () => setUrl(await createInvitationLink(api, PARTNER_ROLES))}>Invite your partner</Button>
     </Note>

@@ -72,7 +72,7 @@ export function OverviewPage() {
   const plain = usePlainStepFacts();
   return (
     <Page title="Overview">
-      {hasRole('admin') && !archived && <InvitePartner />}
+      {hasRole('admin') && !archived && plain.value && <InvitePartner isImported={Boolean(plain.value.origin)} />}
       <PartnerNote />
       <UpdateNote />
       {stages.length === 0 && (

@@ -7,6 +7,7 @@ import { QueuePage } from './queue-page';
 import { useLoad, useNavigate } from '../../ui/hooks';
 import { Loaded, Page } from '../../ui/layout';
 import { NothingLeft } from './nothing-left';
+import { UnfinalisedNote } from './unfinalised-note';
 
 function NextFormPage({ stage }: { stage: Schemas['StageView'] }) {
   const { api, link } = useProject();
@@ -25,6 +26,7 @@ function NextFormPage({ stage }: { stage: Schemas['StageView'] }) {
   );
   return (
     <Page title={stage.name}>
+      {next.value?.reason && <UnfinalisedNote stageId={stage.id} />}
       <Loaded from={next}>
         {(receipt) => <NothingLeft receipt={receipt} onCheck={next.reload} onSkipped={() => setIncludeSkipped(true)} />}
       </Loaded>

@@ -56,10 +56,10 @@ export function Preview({ client, me, file, creation, onConfirm }: Props) {
           <Totals values={countsOf(report)} />
         </Card>
       )}
+      <QuestionsCard report={report} answers={answers} onAnswer={onAnswer} />
       {report.tables.map((table) => (
         <TableCard key={table.name} table={table} report={report} answers={answers} onAnswer={onAnswer} />
       ))}
-      <QuestionsCard report={report} answers={answers} onAnswer={onAnswer} />
       <TotalsCard report={report} />
       <NotTakenCard report={report} />
       {failure}

@@ -1,3 +1,4 @@
+import { useRef } from 'preact/hooks';
 import { Card } from '../../ui/layout';
 import { QuestionField } from './question-field';
 import { generalQuestions, type Answers, type OnAnswer, type Report } from './report';
@@ -5,7 +6,10 @@ import { generalQuestions, type Answers, type OnAnswer, type Report } from './re
 type Props = { report: Report; answers: Answers; onAnswer: OnAnswer };
 
 export function QuestionsCard({ report, answers, onAnswer }: Props) {
-  const questions = generalQuestions(report);
+  // A question keeps its place once it is answered, so that nothing moves under the pointer.
+  const asked = useRef(new Set<string>()).current;
+  for (const { id, open } of report.questions) if (open) asked.add(id);
+  const questions = generalQuestions(report).sort((a, b) => Number(asked.has(b.id)) - Number(asked.has(a.id)));
   if (questions.length === 0) return null;
   const directions = questions.filter(({ topic, open }) => open && topic === 'direction');
   return (

@@ -1,0 +1,142 @@
+// What becomes of imported studies afterwards: their history, their checks and a new search.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { Caller } from './support/caller.js';
+import { Daemon } from './support/daemon.js';
+import { Review } from './support/review.js';
+import { body } from './support/screening.js';
+import { verified } from './support/upgrade.js';
+
+const SHEET = `Study,Arm,Outcome,Events,n,Country
+Lund 2020a,Walking,Death,5,100,Norway
+Lund 2020a,Rest,Death,10,100,Norway
+Lund 2020b,Walking,Death,6,90,Norway
+Lund 2020b,Rest,Death,11,90,Norway
+Berg 2019,Walking,Death,10,200,Sweden
+Berg 2019,Rest,Death,20,200,Sweden
+`;
+const SEARCH = `Title,Authors,Year
+Walking after hip surgery,"Berg, A; Moe, B",2019
+Rest after hip surgery,"Berg, A",2012
+Swimming after a fall,"Nyberg, K; Berg, A",2019
+`;
+const ANSWERS = [
+  { id: 'control', value: 'Rest' },
+  { id: 'direction', value: 'lower' },
+];
+
+let daemon: Daemon;
+before(async () => (daemon = await Daemon.start()));
+after(() => daemon.done());
+
+async function imported(text: string, answers = ANSWERS) {
+  const admin = new Caller(daemon, 'evidenced:create-project');
+  const path = `/v1/project-imports?answers=${encodeURIComponent(JSON.stringify(answers))}`;
+  const { id } = await body(admin.ask('POST', path, { text, headers: { 'Content-Type': 'text/csv' } }));
+  const review = Review.of(daemon, admin, id);
+  const get = (path: string) => body(admin.get(review.path + path));
+  const finish = (path: string, content = {}) => body(admin.finish(review.path + path, { body: content }));
+  const search = () =>
+    body(admin.finish(`${review.path}/imports`, { text: SEARCH, headers: { 'Content-Type': 'text/csv' } }));
+  const findings = async (kind: string) => (await get('/checks')).findings.filter((one: any) => one.kind === kind);
+  return { review, get, finish, search, findings };
+}
+
+/** Each outcome is a list of rows for the studies A to D. */
+const revman = (outcomes: string[]) =>
+  `<COCHRANE_REVIEW><STUDIES_AND_REFERENCES><STUDIES><INCLUDED_STUDIES><STUDY ID="a" NAME="A"/><STUDY ID="b" NAME="B"/>
+  <STUDY ID="c" NAME="C"/><STUDY ID="d" NAME="D"/></INCLUDED_STUDIES></STUDIES></STUDIES_AND_REFERENCES><ANALYSES_AND_DATA><COMPARISON NO="1">${outcomes
+    .map(
+      (rows, at) => `<CONT_OUTCOME NO="${at + 1}" EFFECT_MEASURE="MD"><NAME>Pain ${at + 1}</NAME>
+      <GROUP_LABEL_1>Drug</GROUP_LABEL_1><GROUP_LABEL_2>Placebo</GROUP_LABEL_2>${rows}</CONT_OUTCOME>`,
+    )
+    .join('')}</COMPARISON></ANALYSES_AND_DATA></COCHRANE_REVIEW>`;
+const row = (study: string, sd: number) =>
+  `<CONT_DATA STUDY_ID="${study}" MEAN_1="20" SD_1="${sd}" TOTAL_1="100" MEAN_2="30" SD_2="${sd}" TOTAL_2="100"/>`;
+
+test('the paper of a study that has only a name is queued as its duplicate, and lends its title', async () => {
+  const { review, get, finish, search } = await imported(SHEET);
+  await search();
+  await finish('/duplicates/find');
+  const { items } = await get('/duplicates');
+  assert.deepEqual(
+    items.map(({ primary, duplicate }: any) => [primary.record.title, duplicate.record.title]),
+    [['Berg 2019', 'Walking after hip surgery']],
+  );
+  const [{ primary, duplicate }] = items;
+  await finish(`/studies/${duplicate.id}/merge`, { into: primary.id });
+  assert.equal((await get(`/studies/${primary.id}`)).title, 'Walking after hip surgery');
+  await verified(review);
+  await finish(`/studies/${duplicate.id}/split`);
+  assert.equal((await get(`/studies/${primary.id}`)).title, 'Berg 2019');
+  await verified(review);
+});
+
+test('the history gives the import as the cause of both decisions', async () => {
+  const { get } = await imported(SHEET);
+  const [study] = (await get('/studies')).items;
+  const causes = [];
+  for (const { profileId } of (await get('/stages')).items.filter((stage: any) => stage.profileId))
+    for (const { cause } of (await get(`/studies/${study.id}/profiles/${profileId}/history`)).items)
+      causes.push(cause?.overruleReason);
+  assert.deepEqual(causes, ['Imported with the project.', 'Imported with the project.']);
+});
+
+test('after a search, the flow does not call a sheet a previous version', async () => {
+  const { get, search } = await imported(SHEET);
+  await search();
+  const { label, n } = (await get('/prisma')).flow.counts.find(({ key }: any) => key === 'previous_studies');
+  assert.deepEqual([label, n], ['Studies included from the imported file', 3]);
+});
+
+test('a column that became a choice has room for a later study', async () => {
+  const { get } = await imported(SHEET);
+  const [form] = (await get('/forms')).items;
+  const { questions } = await get(`/forms/${form.id}/versions/${form.publishedVersionId}`);
+  assert.deepEqual(
+    questions[0].options.map(({ label }: any) => label),
+    ['Norway', 'Sweden', 'Other'],
+  );
+});
+
+test('a doubtful result that several analyses repeat is one finding', async () => {
+  const rows = row('a', 0.9) + row('b', 9) + row('c', 10) + row('d', 11);
+  const { findings } = await imported(revman([rows, rows, rows]), []);
+  const slips = await findings('likelySlip');
+  assert.equal(slips.length, 1);
+  assert.match(slips[0].detail, /^Pain \d: Drug 20, SD 0\.9, .*\(entered 3 times in this study\)\./);
+});
+
+test('judgements that the file lacks are one finding, which does not call the results left out', async () => {
+  const { findings } = await imported(
+    'Study,D1,D2,Overall\nLund 2020,Low,,\nEk 2018,,High,\nBerg 2019,Low,Low,Low\n',
+    [],
+  );
+  assert.doesNotMatch(JSON.stringify(await findings('leftOut')), /judgement is missing/);
+  assert.deepEqual(
+    (await findings('importedUnjudged')).map(({ studyCount }: any) => studyCount),
+    [2],
+  );
+});
+
+test('a study that an analysis of the file omits is not said to have left the outcome unreported', async () => {
+  const { get } = await imported(revman([row('a', 9), row('b', 9)]), []);
+  const [{ id }] = (await get('/analyses')).items;
+  const { studies } = await get(`/analyses/${id}/result`);
+  assert.equal(studies.find(({ label }: any) => label === 'B').explanation, 'Has no result for this outcome.');
+});
+
+test('an outcome that the studies measure on different scales is listed without a unit', async () => {
+  const { get } = await imported(`Study,Arm,Outcome,Unit,Mean,SD,n
+Lund 2020,Walking,Fatigue,FSS,4,1,50
+Lund 2020,Rest,Fatigue,FSS,5,1,50
+Berg 2019,Walking,Fatigue,MFIS,30,9,50
+Berg 2019,Rest,Fatigue,MFIS,39,9,50
+`);
+  const [form] = (await get('/forms')).items;
+  const { questions } = await get(`/forms/${form.id}/versions/${form.publishedVersionId}`);
+  const [{ label, outcome }] = questions.find(({ measures }: any) => measures === 'listedOutcome').options;
+  assert.deepEqual([label, outcome.unit], ['Fatigue', undefined]);
+  const [{ id }] = (await get('/analyses')).items;
+  assert.match((await get(`/analyses/${id}/result`)).pooled.estimate, /^-0\.99/);
+});
