@@ -94,6 +94,7 @@ story('an update shows what moved the result, and a correction leads to its quot
   await seeTheUpdateEverywhere(page);
 
   await visit(page, 'Overview');
+  await sees(page, `${(await published.get('checks')).open} findings to settle`);
   await click(page, 'See the changes');
   await sees(card(page, 'No longer included'), 'Not randomised');
   await sees(card(page, 'Added'), 'Newman 2026');
@@ -149,4 +150,5 @@ story('a frozen report is a version that says it is recomputed, and its bookmark
   await page.getByRole('textbox', { name: /^Name/ }).fill('Earlier');
   const [request] = await Promise.all([page.waitForRequest(/prisma\/reports/), click(page, 'Save this version')]);
   assert.match(request.url(), /asOf=2020-01-01/);
+  await page.getByRole('heading', { name: 'Earlier', level: 1 }).waitFor();
 });
