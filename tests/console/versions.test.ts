@@ -84,6 +84,8 @@ story('an update shows what moved the result, and a correction leads to its quot
   const page = await open(review.admin, `/projects/${review.project}/manuscript`);
   await save(page, NAME);
   await downloadManuscript(page);
+  await page.getByText('A page for readers').click();
+  assert.match(await download(page, page, 'Download the reader’s page'), new RegExp(NAME));
   await audit(page, 'version');
 
   await startAndImport(page);

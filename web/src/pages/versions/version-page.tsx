@@ -1,5 +1,6 @@
 import { useProject } from '../../api/context';
 import { useGet } from '../../api/query';
+import { ReaderPageDownload } from '../../components/exports/reader-page-download';
 import { FlowDiagram } from '../../components/prisma/flow-diagram';
 import { FlowDownloads } from '../../components/prisma/flow-downloads';
 import { Card, Loaded, Note, Page } from '../../ui/layout';
@@ -9,6 +10,7 @@ import { RECOMPUTED, versionFacts } from './wording';
 export function VersionPage({ id }: { id: string }) {
   const { link } = useProject();
   const version = useGet('/versions/{version}', { version: id });
+  const project = useGet('', {});
   const report = useGet('/prisma', {}, { report: id, diagram: true });
   return (
     <Page
@@ -33,6 +35,10 @@ export function VersionPage({ id }: { id: string }) {
                     {({ flow, diagram = '' }) => <FlowDiagram flow={flow} svg={diagram} isFrozenReport={recomputed} />}
                   </Loaded>
                 </div>
+              </details>
+              <details>
+                <summary>A page for readers</summary>
+                <ReaderPageDownload title={project.value?.name ?? ''} version={{ id, name }} />
               </details>
             </Card>
             {!recomputed && <SavedManuscript key={id} version={id} name={name} />}
