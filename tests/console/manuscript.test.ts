@@ -47,7 +47,9 @@ story('the manuscript leads to its gaps, and downloads with its figures', async 
   await sees(page, 'Download Word');
 
   assert.deepEqual(scripts, []);
-  const word = await savedFile(page, 'Download Word');
+  const [word] = await Promise.all([savedFile(page, 'Download Word'), sees(page, 'Drawing figure')]);
+  const pictures = Object.entries(unzipSync(word.bytes)).filter(([name]) => name.endsWith('.png'));
+  assert.deepEqual(new Set(pictures.map(([, png]) => pngResolution(png).dpi)), new Set([300]));
   assert.deepEqual(scripts, ['word.js']);
   assert.equal(word.name, 'Ibuprofen for knee pain - Manuscript.docx');
   const paragraphs = paragraphsOf(word.bytes);

@@ -13,8 +13,8 @@ function crc32(bytes: Uint8Array): number {
   return ~crc >>> 0;
 }
 
-function resolutionChunk(): Uint8Array<ArrayBuffer> {
-  const perMetre = Math.ceil((DPI * 1000) / MM_PER_INCH);
+function resolutionChunk(dpi: number): Uint8Array<ArrayBuffer> {
+  const perMetre = Math.ceil((dpi * 1000) / MM_PER_INCH);
   const chunk = new Uint8Array(CHUNK_FRAME_BYTES + 9);
   const view = new DataView(chunk.buffer);
   view.setUint32(0, 9);
@@ -27,21 +27,21 @@ function resolutionChunk(): Uint8Array<ArrayBuffer> {
 }
 
 /** A canvas states no resolution, or that of a screen. */
-function withResolution(png: ArrayBuffer): Blob {
+function withResolution(png: ArrayBuffer, dpi: number): Blob {
   const parts: BlobPart[] = [png.slice(0, SIGNATURE_BYTES)];
   for (let at = SIGNATURE_BYTES; at < png.byteLength; ) {
     const chunk = new Uint8Array(png, at, CHUNK_FRAME_BYTES + new DataView(png).getUint32(at));
     const type = String.fromCharCode(...chunk.subarray(4, 8));
     if (type !== 'pHYs') parts.push(chunk);
-    if (type === 'IHDR') parts.push(resolutionChunk());
+    if (type === 'IHDR') parts.push(resolutionChunk(dpi));
     at += chunk.length;
   }
   return new Blob(parts, { type: 'image/png' });
 }
 
-export async function pngOf(svg: string): Promise<Blob> {
-  const { canvas } = await draw(svg);
+export async function pngOf(svg: string, dpi = DPI): Promise<Blob> {
+  const { canvas } = await draw(svg, dpi);
   const png = await canvas.convertToBlob({ type: 'image/png' });
   canvas.width = 0; // Safari limits the memory of all canvases, and frees it late
-  return withResolution(await png.arrayBuffer());
+  return withResolution(await png.arrayBuffer(), dpi);
 }

@@ -22,13 +22,13 @@ export function sizeOf(svg: string): { width: number; height: number } {
 export const pagesOf = (svg: string): string[] => svg.match(/<svg [^>]*data-page=.*?<\/svg>/gs) ?? [svg];
 
 /** On white. */
-export async function draw(svg: string): Promise<OffscreenCanvasRenderingContext2D> {
+export async function draw(svg: string, dpi = DPI): Promise<OffscreenCanvasRenderingContext2D> {
   const image = new Image();
   image.src = svgUrl(svg);
   await image.decode();
   const { width, height } = sizeOf(svg);
   const scale = Math.min(
-    (DPI * MM_PER_SVG_PIXEL) / MM_PER_INCH,
+    (dpi * MM_PER_SVG_PIXEL) / MM_PER_INCH,
     Math.sqrt(MOST_PIXELS / (width * height)),
     LONGEST_SIDE / Math.max(width, height),
   );

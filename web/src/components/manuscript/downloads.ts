@@ -5,6 +5,9 @@ import { imageOf, type ImageType } from '../exports/figure-files';
 import { pngOf } from '../exports/png';
 import { figuresOf, type Manuscript } from './model';
 
+/** The least that journals accept. More makes a long review too large to send by mail. */
+const WORD_DPI = 300;
+
 /** Told the number of the figure that is being drawn, from 1. */
 type Progress = (figure: number) => void;
 
@@ -21,7 +24,7 @@ export async function wordFile(
   const images = new Map(drawn);
   for (const { file, svg, figure } of pagesOf(manuscript)) {
     onProgress?.(figure);
-    if (!images.has(file)) images.set(file, await bytesOf(await pngOf(svg)));
+    if (!images.has(file)) images.set(file, await bytesOf(await pngOf(svg, WORD_DPI)));
   }
   return writeWord(manuscript, images);
 }
