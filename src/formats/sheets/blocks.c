@@ -413,7 +413,7 @@ static void list_unused_value(struct evd_sheet_reader *reader, const struct evd_
     if (sheet->block_count == 0 || !evd_holds_value(column->role) || column->filled == 0) return;
     const struct evd_text reason = evd_text_print(reader->arena,
                                                   "The numbers of “" EVD_TEXT_FMT
-                                                  "” complete no result. They are read as a question about the study.",
+                                                  "” are in no result. They are read as a question about the study.",
                                                   EVD_TEXT_ARG(evd_sheet_name(reader, column->name)));
     evd_sheet_omit(reader, sheet, NULL, reason.bytes);
 }

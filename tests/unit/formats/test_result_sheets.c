@@ -195,7 +195,7 @@ START_TEST(no_arm_is_lost_to_the_words_of_its_name) {
          "Lund 2020: Outcome events Low fat n=80 5; Outcome events High fat* n=81 7;\n"},
         {"Study,Crude OR,Adjusted OR,Adjusted lower,Adjusted upper\nLund 2020,0.7,0.8,0.6,1.1", LOWER,
          "Lund 2020: Outcome estimate OR 0.8 0.6 1.1; Crude OR=0.7\n"
-         "- The file: The numbers of “Crude OR” complete no result. They are read as a question about the study.\n"},
+         "- The file: The numbers of “Crude OR” are in no result. They are read as a question about the study.\n"},
         {"Study,Walking mean (SD) at home,Walking N,Control mean (SD),Control N\nLund 2020,1 (2),48,3 (4),50", LOWER,
          "Lund 2020: Walking at home meanSd All participants 1 2; Outcome meanSd Control* n=50 3 4; Walking N=48\n? "
          "oneArm\n"},
