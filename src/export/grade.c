@@ -22,6 +22,7 @@ static struct evd_outcome summarise(struct evd_call *call, const struct evd_repo
     struct evd_grade_sources sources = sources_of(report);
     sources.set = evd_grade_set_read(call, report->request.stamp);
     sources.protocol = protocol;
+    if (report->request.parts & EVD_REPORT_LISTS) sources.included_count = &report->included.studies.count;
     if (sources.set == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     *ret_summary = evd_grade_summary_of(sources, evd_call_arena(call));
     return evd_ok();

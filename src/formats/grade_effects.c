@@ -16,7 +16,7 @@ static struct evd_grade_estimate *estimate_of(struct evd_meta_shown shown, doubl
 static struct evd_grade_effect view_of(const struct evd_assumed_effect *effect, struct evd_arena *arena) {
     const struct evd_absolute_effect *absolute = &effect->absolute;
     double factor = absolute->per == 0 ? 1 : absolute->per;
-    struct evd_grade_effect view = {.per = absolute->per};
+    struct evd_grade_effect view = {.per = absolute->per, .is_overall_risk = effect->is_overall_risk};
     if (effect->label.size_bytes > 0) view.label = effect->label;
     if (absolute->has_comparator) view.comparator = printed(absolute->comparator * factor, arena);
     if (absolute->has_intervention) view.intervention = estimate_of(absolute->intervention, factor, arena);
@@ -34,7 +34,10 @@ static void add_pooled(struct evd_grade_cells *cells, const struct evd_grade_for
     const struct evd_evidence *evidence = format->evidence;
     struct evd_arena *arena = cells->arena;
     int better = evidence->pooling->better;
-    add_phrase(cells, EVD_GRADE_COLUMN_RELATIVE, "", evd_grade_pooled(format, evidence->fit->shown));
+    struct evd_grade_phrase pooled = evd_grade_pooled(format, evidence->fit->shown);
+    if (evidence->measure == EVD_META_MD && evidence->unit.size_bytes > 0)
+        pooled.estimate = EVD_META_PRINT(arena, "%s %s", pooled.estimate, evd_meta_name(evidence->unit, "", arena));
+    add_phrase(cells, EVD_GRADE_COLUMN_RELATIVE, "", pooled);
     if (evidence->measure == EVD_META_RATE && evidence->pooling->unit.size_bytes > 0)
         evd_grade_line(cells, EVD_GRADE_COLUMN_RELATIVE, evd_meta_name(evidence->pooling->unit, "", arena));
     if (evidence->is_event_free)
@@ -54,12 +57,15 @@ static void add_comparator(struct evd_grade_cells *cells, const struct evd_grade
     struct evd_arena *arena = cells->arena;
     const struct evd_meta_shown level = {.estimate = absolute->comparator};
     const struct evd_text source = evd_grade_sentence(effect->source, arena);
+    const char *computed = effect->is_overall_risk
+                               ? "The risk in all control arms together, because their median is 0 or 100%."
+                               : "The median of the control arms.";
     evd_grade_line(cells, EVD_GRADE_COLUMN_COMPARATOR,
                    EVD_META_PRINT(arena, "%s%s", evd_grade_label(effect, arena),
                                   evd_grade_level(format, absolute->per, level).estimate));
     evd_grade_footnote(cells, EVD_GRADE_COLUMN_COMPARATOR,
                        source.size_bytes == 0
-                           ? EVD_META_PRINT(arena, "%sThe median of the control arms.", evd_grade_label(effect, arena))
+                           ? EVD_META_PRINT(arena, "%s%s", evd_grade_label(effect, arena), computed)
                            : EVD_META_PRINT(arena, "%sSource: %s", evd_grade_label(effect, arena), source.bytes));
 }
 
@@ -94,13 +100,37 @@ static void note_difference(struct evd_grade_cells *cells, const struct evd_evid
                             const struct evd_assumed_effect *effect) {
     if (effect->absolute.is_capped)
         evd_grade_footnote(cells, EVD_GRADE_COLUMN_DIFFERENCE,
-                           "The risk with the intervention and its limits are kept between nobody and everybody.");
+                           "The confidence interval is truncated where the risk would be below 0 or above 100%.");
     if (effect->obstacle != EVD_ABSOLUTE_GIVEN)
         evd_grade_footnote(cells, EVD_GRADE_COLUMN_DIFFERENCE,
                            EVD_META_PRINT(cells->arena, "%s%s", evd_grade_label(effect, cells->arena),
                                           evd_grade_obstacle(effect->obstacle)));
     else if (evidence->measure == EVD_META_SMD)
         note_conversion(cells, evidence);
+}
+
+static void note_important(struct evd_grade_cells *cells, const struct evd_grade_format *format) {
+    const struct evd_evidence *evidence = format->evidence;
+    bool has_difference = false;
+    for (size_t i = 0; i < evidence->effect_count; i++)
+        has_difference |= evd_evidence_difference(evidence, i) != NULL;
+    if (!has_difference || evidence->important == 0) return;
+    cells->row->important = evd_text_from(evd_grade_important(format));
+    evd_grade_footnote(
+        cells, EVD_GRADE_COLUMN_DIFFERENCE,
+        EVD_META_PRINT(cells->arena, "The smallest important effect was taken to be %s.", cells->row->important.bytes));
+}
+
+/* Only where the authors would expect the control arms to give an absolute effect, or stated a risk in vain. */
+static struct evd_text request_of(const struct evd_evidence *evidence) {
+    for (size_t i = 0; i < evidence->effect_count; i++) {
+        enum evd_absolute_obstacle obstacle = evidence->effects[i].obstacle;
+        if (obstacle == EVD_ABSOLUTE_UNSUITABLE_RISK)
+            return EVD_TEXT("State another assumed risk, because the pooled effect does not suit this one.");
+        if (obstacle == EVD_ABSOLUTE_NO_RISK || obstacle == EVD_ABSOLUTE_EXTREME_RISK)
+            return EVD_TEXT("State an assumed risk, which the absolute effect needs.");
+    }
+    return (struct evd_text){0};
 }
 
 void evd_grade_show_effects(struct evd_grade_cells *cells, const struct evd_grade_format *format) {
@@ -117,4 +147,6 @@ void evd_grade_show_effects(struct evd_grade_cells *cells, const struct evd_grad
         add_effect(cells, format, i);
     for (size_t i = 0; i < evidence->effect_count; i++)
         note_difference(cells, evidence, &evidence->effects[i]);
+    note_important(cells, format);
+    cells->row->request = request_of(evidence);
 }

@@ -1,11 +1,31 @@
 /* The methods of the summary of findings. Each sentence needs a row that makes it true. */
+#include "evidenced/domain/grade/statement.h"
 #include "formats/grade_text.h"
 
+#include <string.h>
+
+enum { MOST_THRESHOLD_BYTES = 600 };
+
 struct survey {
-    size_t row_count, confirmed_count;
+    size_t row_count, rated_count, confirmed_count;
     bool has_design[EVD_END_OF_grade_design];
-    bool has_median_risk, has_stated_risk, has_converted_smd;
+    bool has_median_risk, has_stated_risk, has_overall_risk, has_converted_smd;
+    const char *thresholds; /* "; 5 mm for pain; 30 per 1,000 for death" */
 };
+
+static void add_threshold(struct survey *survey, const struct evd_grade_row_view *row, struct evd_arena *arena) {
+    if (row->important.size_bytes == 0 || strlen(survey->thresholds) > MOST_THRESHOLD_BYTES) return;
+    const struct evd_text outcome = evd_name_in_sentence(row->outcome, arena);
+    survey->thresholds = EVD_META_PRINT(arena, "%s; " EVD_TEXT_FMT " for " EVD_TEXT_FMT, survey->thresholds,
+                                        EVD_TEXT_ARG(row->important), EVD_TEXT_ARG(outcome));
+}
+
+static const char *thresholds(const char *listed, size_t table_count, struct evd_arena *arena) {
+    if (listed[0] == '\0') return "";
+    if (table_count > 1 || strlen(listed) > MOST_THRESHOLD_BYTES)
+        return "The smallest effects that we took to be important are given with the table.";
+    return EVD_META_PRINT(arena, "We took the smallest important effect to be %s.", listed + 2);
+}
 
 static void add_row(struct survey *survey, const struct evd_grade_row *stored, const struct evd_grade_row_view *row) {
     survey->row_count++;
@@ -21,8 +41,10 @@ static void add_row(struct survey *survey, const struct evd_grade_row *stored, c
                          evd_text_equal(evd_text_trim(stored->risks.items[at].label), effect->label);
         survey->has_stated_risk |= is_stated;
         survey->has_median_risk |= !is_stated;
+        survey->has_overall_risk |= effect->is_overall_risk;
     }
-    if (row->state.value != EVD_GRADE_STATE_CURRENT) return;
+    if (row->rating == NULL) return; /* an outdated one was made in the same way */
+    survey->rated_count++;
     survey->has_design[row->rating->judgement->design.value] = true;
     survey->confirmed_count += !evd_uuid_is_nil(row->rating->confirmer);
 }
@@ -35,13 +57,15 @@ static const char *confirmation(size_t confirmed_count, size_t rated_count, stru
 }
 
 void evd_grade_show_methods(struct evd_grade_summary *summary, struct evd_arena *arena) {
-    struct survey survey = {0};
+    struct survey survey = {.thresholds = ""};
     for (size_t i = 0; i < summary->tables.count; i++) {
         const struct evd_grade_table_view *table = &summary->tables.items[i];
-        for (size_t at = 0; at < table->rows.count; at++)
+        for (size_t at = 0; at < table->rows.count; at++) {
             add_row(&survey, &table->definition->rows.items[at], &table->rows.items[at]);
+            add_threshold(&survey, &table->rows.items[at], arena);
+        }
     }
-    size_t rated_count = (size_t)summary->current_count;
+    size_t rated_count = survey.rated_count;
     const char *rated = rated_count == survey.row_count
                             ? "each outcome"
                             : EVD_META_PRINT(arena, "%zu of the %zu outcomes", rated_count, survey.row_count);
@@ -74,6 +98,8 @@ void evd_grade_show_methods(struct evd_grade_summary *summary, struct evd_arena 
         {survey.has_stated_risk && survey.has_median_risk,
          "For absolute effects, we applied the pooled effect to the median risk of the control arms, or to an assumed "
          "risk whose source is given with the table."},
+        {survey.has_overall_risk, "Where that median was 0 or 100%, we used the risk in all control arms together."},
+        {survey.thresholds[0] != '\0', thresholds(survey.thresholds, summary->tables.count, arena)},
         {survey.has_converted_smd, "To express a standardised mean difference on a familiar scale, we multiplied it by "
                                    "that scale's standard deviation."},
     };

@@ -238,6 +238,8 @@ static void show_row(struct run *run, const struct evd_grade_table *table, struc
                        EVD_META_PRINT(arena, "Follow-up: %s", evd_meta_name(stored->follow_up, "", arena)));
     if (evd_uuid_is_nil(stored->analysis)) {
         show_narrative(&cells, stored);
+        if (run->sources.included_count != NULL && (size_t)stored->study_count > *run->sources.included_count)
+            row->request = EVD_TEXT("Correct the number of studies, which is more than the review includes.");
     } else {
         const struct evd_evidence evidence = evidence_of(run, table->definition, stored);
         if (evidence.problem == NULL) {
@@ -336,10 +338,12 @@ static void count_ratings(struct evd_grade_summary *summary, const struct evd_gr
 static void add_proposals(struct run *run, struct evd_grade_summary *summary) {
     const struct evd_analysis_plan *plan = run->sources.plan;
     if (evd_review_data_refuse(run->sources.data, run->arena).code != EVD_OK) return;
+    struct evd_uuid_map totals;
+    evd_uuid_map_init(&totals, run->arena, plan->analyses.count + 1);
     summary->proposals.items = EVD_NEW_ARRAY(run->arena, struct evd_grade_proposal, plan->analyses.count);
     for (size_t i = 0; i < plan->analyses.count; i++)
         if (evd_grade_lacks_table(run->sources.set, plan->analyses.items[i].definition))
-            evd_grade_propose(summary, pooling_of(run, &plan->analyses.items[i]), run->arena);
+            evd_grade_propose(summary, pooling_of(run, &plan->analyses.items[i]), &totals, run->arena);
     for (size_t i = 0; i < summary->proposals.count; i++)
         summary->proposals.items[i].title = title_of(run, summary->proposals.items[i].definition);
 }

@@ -51,7 +51,9 @@ static int decimals_of_means(const struct evd_grade_format *format) {
 
 static const char *amount(const struct evd_grade_format *format, int per, double number) {
     if (per == 0) return evd_meta_fixed(number, decimals_of_means(format), format->arena);
-    return number > 1e-12 && evd_round(number * per, 0) == 0 ? "under 1" : evd_grade_count(number * per, format->arena);
+    double scaled = number * per;
+    if (number <= 1e-12 || evd_round(scaled, 0) > 0) return evd_grade_count(scaled, format->arena);
+    return evd_meta_fixed(scaled, (int)-floor(log10(scaled)), format->arena); /* one significant digit */
 }
 
 static const char *unit_of(const struct evd_grade_format *format, int per) {
@@ -103,8 +105,10 @@ const char *evd_grade_obstacle(enum evd_absolute_obstacle obstacle) {
     case EVD_ABSOLUTE_ONE_GROUP: return "There is no absolute effect, because this measure compares no groups.";
     case EVD_ABSOLUTE_NO_RISK:
         return "There is no absolute effect, because no control arm has counts and no risk is stated.";
-    case EVD_ABSOLUTE_EXTREME_RISK:
-        return "There is no absolute effect, because the assumed risk is that of nobody or of everybody.";
+    case EVD_ABSOLUTE_EXTREME_RISK: return "There is no absolute effect, because the assumed risk is 0 or 100%.";
+    case EVD_ABSOLUTE_UNSUITABLE_RISK:
+        return "The risk with the intervention is not given, because the pooled effect would take the assumed risk "
+               "below 0 or above 100%.";
     case EVD_ABSOLUTE_NO_TIME:
         return "There is no absolute effect, because a hazard ratio needs a stated risk and its follow-up time.";
     case EVD_ABSOLUTE_NO_RATE: return "There is no absolute effect, because no rate with the comparator is stated.";

@@ -1,8 +1,9 @@
 // From the analyses to a rated summary of findings, with a result that changes on the way.
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
-import { deaths, gradedReview } from '../http/support/grade.js';
+import { deaths, gradedReview, judgement, seen, summaryOf } from '../http/support/grade.js';
 import { add } from '../http/support/outcome-form.js';
+import { body } from '../http/support/screening.js';
 import { audit, click, MARKUP, question, sees, textbox, visit } from './browser.js';
 import { press, tabTo } from './keyboard.js';
 import { daemon, open, story } from './stories.js';
@@ -50,11 +51,14 @@ story('a table takes one click, typed reasons outlast a changed result, and the 
   await page.locator('button:focus', { hasText: 'Review' }).waitFor();
 
   await add(review, [deaths(18, 30)]);
+  await visit(page, 'Overview');
+  await sees(page, '1 rating is outdated');
   await visit(page, 'Checks');
   await click(page, 'Open the summary of findings');
   await sees(row(page, 'Death'), 'Moderate (outdated)');
   await audit(page, 'findings-outdated');
   await click(page, 'Review Death at 12 weeks');
+  await sees(page, 'Joined the analysis:');
   await click(page, 'Confirm it for this result');
   await sees(row(page, 'Death'), 'Drug probably reduces');
 
@@ -77,4 +81,49 @@ story('a table takes one click, typed reasons outlast a changed result, and the 
   await audit(page, 'findings');
   await click(page, 'Go to the manuscript');
   assert.match(page.url(), /\/manuscript$/);
+});
+
+story("a kept draft takes in a colleague's newer rating, and asks where both changed one domain", async () => {
+  const review = await gradedReview(daemon);
+  const colleague = await review.member('reconciler');
+  const { definition } = (await summaryOf(review)).proposals[0]!;
+  const { id } = await body(review.admin.post(`${review.path}/grade-tables`, { definition }));
+  const death = async () => (await summaryOf(review)).tables[0]!.rows[0]!;
+  const rate = async (steps: Parameters<typeof judgement>[0]) =>
+    body(
+      colleague.post(`${review.path}/grade-tables/${id}/rate`, { ...seen(await death()), judgement: judgement(steps) }),
+    );
+  await rate({});
+  const page = await open(review.admin, `/projects/${review.project}/findings`);
+  await click(page, 'Review Death at 12 weeks');
+  await question(page, 'Imprecision').getByRole('radio', { name: 'Down 1' }).check();
+  await question(page, 'Imprecision').getByRole('textbox').fill('Few events: 12');
+  await click(page, 'Close');
+
+  await rate({ indirectness: [1, 'Only men'] });
+  await page.reload();
+  await sees(row(page, 'Death'), 'You have unsaved changes');
+  await click(page, 'Review Death at 12 weeks');
+  assert.equal(await question(page, 'Indirectness').getByRole('textbox').inputValue(), 'Only men');
+
+  await rate({ indirectness: [1, 'Only old men'], imprecision: [2, 'Very wide'] });
+  await click(page, 'Save the rating');
+  await sees(question(page, 'Imprecision'), 'saved this: Down 2: Very wide');
+  await click(page, 'Save the rating');
+  await sees(page, 'First choose “Keep mine” or “Take that”');
+  await audit(page, 'findings-conflict');
+  await click(page, 'Keep mine');
+  await click(page, 'Save the rating');
+  await sees(page, 'Rated down one level for imprecision: Few events: 12.');
+  await sees(page, 'Rated down one level for indirectness: Only old men.');
+
+  await click(page, 'Edit Death at 12 weeks');
+  await page.getByLabel('Smallest important effect').fill('10');
+  definition.rows[0]!.followUp = '12 weeks';
+  await body(colleague.post(`${review.path}/grade-tables/${id}`, { baseVersion: 1, definition }));
+  await click(page, 'Save the outcome');
+  await sees(page, 'somebody made another change first');
+  await click(page, 'Save the outcome');
+  await sees(page, 'The smallest important effect was taken to be 10 per 1,000.');
+  await sees(row(page, 'Death'), 'Follow-up: 12 weeks');
 });

@@ -98,7 +98,7 @@ test('a proposed table is rated and confirmed, and a new trial outdates its rati
   await add(review, [deaths(50, 30)]);
   const outdated = await row();
   assert.deepEqual([outdated.certaintyText, outdated.statement], ['Moderate (outdated)', undefined]);
-  assert.doesNotMatch((await summaryOf(review)).methods.join(' '), /GRADE/);
+  assert.match(await certaintyText(review), /\[Confirm the outdated ratings of certainty\..*We used GRADE/);
   assert.match(await certaintyText(review), /\[The rating for death at 12 weeks is outdated.*Moderate \(outdated\)/);
   assert.doesNotMatch(await certaintyText(review), /probably reduces|not blinded/);
   assert.equal(await refusal(rate(earlier)), 'StaleBase result');
@@ -115,7 +115,7 @@ test('a proposed table is rated and confirmed, and a new trial outdates its rati
   await body(confirm(second, outdated));
   const { state, rating, statement } = await row();
   assert.deepEqual([state, rating!.actorId, rating!.confirmedBy], ['current', second.id, undefined]);
-  assert.match(statement!, /^Drug probably makes no clear difference/);
+  assert.match(statement!, /^The evidence shows no clear effect of drug on death/);
   assert.deepEqual(await findings(review), []);
   await verified(review);
 
@@ -142,6 +142,10 @@ test('a row outlives its analysis, and keeps its rating through edits that chang
   assert.equal(await states(), 'current current');
   await body(edit((rows) => (rows[1]!.importantDifference = '15')));
   assert.equal(await states(), 'current outdated');
+  assert.match(
+    await certaintyText(review),
+    /important effect to be 15[^.]* for pain at 12 weeks\..*was taken to be 15/,
+  );
   await body(
     review.admin.post(`${path}/withdraw-rating`, { rowId: 'row2', baseVersion: (await row(1)).rating!.version }),
   );
@@ -188,6 +192,8 @@ test('a review without analyses rates a narrative, and has at most 50 tables', a
     'Sleep|1,200 (3 non-randomised studies)|Not pooled|–|–|–|Moderate^a^b|All three found longer sleep.',
   );
   assert.deepEqual([(await row(1)).certaintyText, (await summaryOf(review)).unratedCount], ['No evidence', 0]);
+  assert.match(await certaintyText(review), /\[Sleep: Correct the number of studies/);
+  assert.doesNotMatch(await certaintyText(review), /With the comparator/);
   const create = () => review.admin.post(`${review.path}/grade-tables`, { definition: { rows } });
   for (let count = 1; count < 50; count++) await body(create());
   assert.equal(await refusal(create()), 'SizeLimitExceeded');

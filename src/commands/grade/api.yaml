@@ -180,6 +180,7 @@ types:
   grade_effect:
     description: An absolute effect.
     members:
+      overallRisk: "`comparator` is the risk of all control arms together, because their median is 0 or 1."
       label: The name of its assumed risk.
       per: The numbers are per this many people or person-years. Absent for means.
       comparator: The assumed risk, rate or mean.
@@ -207,6 +208,8 @@ types:
       cells: One for each of the table's columns.
       result: What a rating names. Absent if there is nothing to rate.
       problem: Why its analysis gives no result.
+      importantEffect: The smallest important effect with its unit, if the row has a difference to compare it with.
+      request: What the authors should state in this row. It is a gap in the manuscript.
       measure: The measure's name, such as "risk ratio".
       pooled: The pooled effect.
       studyCount: The studies, with those that gave no estimate.

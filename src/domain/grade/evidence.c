@@ -107,6 +107,19 @@ static double control_median(const struct evd_evidence *evidence, struct evd_are
     return (values[(count - 1) / 2] + values[count / 2]) / 2;
 }
 
+/* Of all control arms together. A divided arm's parts add up to it. Some row must have counts. */
+static double control_overall_risk(const struct evd_evidence *evidence) {
+    double events = 0, participants = 0;
+    for (size_t i = 0; i < evidence->row_count; i++) {
+        const struct evd_meta_row *row = evidence->rows[i].row;
+        if (isnan(control_value(row))) continue;
+        events += row->data.comparator.events;
+        participants += row->data.comparator.n;
+    }
+    assert(participants > 0);
+    return events / participants;
+}
+
 static bool has_changes(const struct evd_evidence *evidence) {
     for (size_t i = 0; i < evidence->row_count; i++)
         if (evidence->rows[i].row->data.is_change) return true;
@@ -126,10 +139,27 @@ static struct evd_assumed_effect effect_at(const struct evd_evidence *evidence, 
                                                                            : absolute};
 }
 
+static bool is_unsuitable(const struct evd_evidence *evidence, double risk) {
+    double estimate = evidence->fit->shown.estimate;
+    const struct evd_meta_shown alone = {.estimate = estimate, .lower = estimate, .upper = estimate};
+    return evd_absolute_effect_of(evidence->measure, alone, risk).is_capped;
+}
+
+/* A cut estimate would look exact, so only the assumed risk is kept, and a risk difference as it was pooled. */
+static struct evd_assumed_effect effect_at_unsuitable(const struct evd_evidence *evidence, double risk) {
+    struct evd_absolute_effect absolute = evd_absolute_effect_of(evidence->measure, evidence->fit->shown, NAN);
+    absolute.has_comparator = true;
+    absolute.comparator = risk;
+    absolute.per = evd_absolute_effect_of(evidence->measure, evidence->fit->shown, risk).per;
+    return (struct evd_assumed_effect){.obstacle = EVD_ABSOLUTE_UNSUITABLE_RISK,
+                                       .absolute = evidence->is_event_free ? evd_absolute_effect_complement(absolute)
+                                                                           : absolute};
+}
+
 /* A hazard ratio has no control risk. The studies of a rate ratio may count person-time in different units. */
 static struct evd_assumed_effect effect_on_risk(const struct evd_evidence *evidence,
                                                 const struct evd_assumed_risk *risk, struct evd_arena *arena) {
-    bool is_stated = risk->per_1000.size_bytes > 0;
+    bool is_stated = risk->per_1000.size_bytes > 0, is_overall_risk = false;
     double assumed = stated(risk->per_1000, arena) / 1000;
     enum evd_absolute_obstacle otherwise = EVD_ABSOLUTE_NO_RATE;
     if (evidence->measure == EVD_META_HR) {
@@ -137,9 +167,13 @@ static struct evd_assumed_effect effect_on_risk(const struct evd_evidence *evide
         otherwise = isnan(assumed) ? EVD_ABSOLUTE_NO_TIME : EVD_ABSOLUTE_EXTREME_RISK;
     } else if (evidence->measure != EVD_META_IRR) {
         if (!is_stated) assumed = control_median(evidence, arena);
+        is_overall_risk = !is_stated && (assumed == 0 || assumed == 1) && control_overall_risk(evidence) != assumed;
+        if (is_overall_risk) assumed = control_overall_risk(evidence);
         otherwise = isnan(assumed) ? EVD_ABSOLUTE_NO_RISK : EVD_ABSOLUTE_EXTREME_RISK;
     }
-    struct evd_assumed_effect effect = effect_at(evidence, assumed, otherwise);
+    struct evd_assumed_effect effect = is_unsuitable(evidence, assumed) ? effect_at_unsuitable(evidence, assumed)
+                                                                        : effect_at(evidence, assumed, otherwise);
+    effect.is_overall_risk = is_overall_risk;
     effect.label = evd_text_trim(risk->label);
     if (is_stated) effect.source = risk->source;
     return effect;

@@ -6,7 +6,7 @@
 #include <assert.h>
 
 void evd_grade_write_methods(const struct evd_grade_summary *summary, struct evd_builder *builder) {
-    if (summary->current_count == 0)
+    if (summary->current_count == 0 || summary->outdated_count > 0)
         evd_builder_gap(builder, EVD_PLACE_FINDINGS, "%s ",
                         summary->outdated_count > 0
                             ? "Confirm the outdated ratings of certainty."
@@ -17,6 +17,13 @@ void evd_grade_write_methods(const struct evd_grade_summary *summary, struct evd
 
 static struct evd_text level_of(const struct evd_grade_row_view *row, struct evd_builder *builder) {
     return evd_name_in_sentence(evd_text_from(evd_certainty_name(row->certainty.value)), evd_builder_arena(builder));
+}
+
+/* A reported estimate without arms gets these names. */
+static bool has_unnamed_arm(const struct evd_grade_table_view *table) {
+    return evd_text_starts_with(table->columns.items[EVD_GRADE_COLUMN_COMPARATOR], EVD_TEXT("With unnamed control")) ||
+           evd_text_starts_with(table->columns.items[EVD_GRADE_COLUMN_INTERVENTION],
+                                EVD_TEXT("With unnamed treatment"));
 }
 
 static void write_row_summary(const struct evd_grade_row_view *row, struct evd_builder *builder) {
@@ -37,6 +44,9 @@ static void write_row_summary(const struct evd_grade_row_view *row, struct evd_b
         evd_builder_gap(builder, EVD_PLACE_FINDINGS, "Rate the certainty for " EVD_TEXT_FMT ". ",
                         EVD_TEXT_ARG(outcome));
     }
+    if (row->request.size_bytes > 0)
+        evd_builder_gap(builder, EVD_PLACE_FINDINGS, EVD_TEXT_FMT ": " EVD_TEXT_FMT " ", EVD_TEXT_ARG(row->outcome),
+                        EVD_TEXT_ARG(row->request));
 }
 
 static void write_cell(const struct evd_grade_table_view *table, const struct evd_grade_cell *cell,
@@ -53,18 +63,27 @@ static void write_cell(const struct evd_grade_table_view *table, const struct ev
     }
 }
 
+/* A table of results in words has no absolute effects. */
+static bool shows_column(const struct evd_grade_table_view *table, size_t column) {
+    for (size_t i = 0; i < table->rows.count; i++)
+        if (!evd_uuid_is_nil(table->rows.items[i].analysis)) return true;
+    return column < EVD_GRADE_COLUMN_COMPARATOR || column > EVD_GRADE_COLUMN_DIFFERENCE;
+}
+
 static void write_table(const struct evd_grade_table_view *table, struct evd_builder *builder) {
     const char *id = evd_builder_id(builder, "findings", table->id);
     const struct evd_text title = evd_grade_sentence(table->title, evd_builder_arena(builder));
     evd_builder_paragraph(builder);
     evd_builder_refer(builder, id);
     evd_builder_print(builder, " summarises the findings. ");
+    if (has_unnamed_arm(table)) evd_builder_gap(builder, EVD_PLACE_ANALYSES, "Name the treatment and the control. ");
     for (size_t i = 0; i < table->rows.count; i++)
         write_row_summary(&table->rows.items[i], builder);
     evd_builder_table(builder, id)->is_wide = true;
     evd_builder_print(builder, "Summary of findings: " EVD_TEXT_FMT, EVD_TEXT_ARG(title));
     evd_builder_head(builder);
     for (size_t i = 0; i < table->columns.count; i++) {
+        if (!shows_column(table, i)) continue;
         evd_builder_cell(builder);
         evd_builder_text(builder, table->columns.items[i]);
     }
@@ -72,7 +91,7 @@ static void write_table(const struct evd_grade_table_view *table, struct evd_bui
         struct evd_manuscript_row *written = evd_builder_row(builder);
         if (row->result != NULL) written->analysis = row->analysis;
         for (size_t i = 0; i < row->cells.count; i++)
-            write_cell(table, &row->cells.items[i], builder);
+            if (shows_column(table, i)) write_cell(table, &row->cells.items[i], builder);
     }
     evd_builder_table_note(builder);
     evd_builder_text(builder, table->legend);

@@ -21,26 +21,54 @@ static struct evd_grade_definition *table_for(struct evd_grade_summary *summary,
     return table;
 }
 
+/* "Pain" for RevMan's "1.2 Pain". A dose, as in "2.5 mg", is followed by no capital. */
+static struct evd_text without_number(struct evd_text name) {
+    size_t at = 0, points = 0;
+    while (at < name.size_bytes && (name.bytes[at] == '.' || (name.bytes[at] >= '0' && name.bytes[at] <= '9')))
+        points += name.bytes[at++] == '.';
+    bool is_numbered = points == 1 && at + 2 < name.size_bytes && name.bytes[at] == ' ' && name.bytes[at + 1] >= 'A' &&
+                       name.bytes[at + 1] <= 'Z';
+    return is_numbered ? ((struct evd_text){name.bytes + at + 1, name.size_bytes - at - 1}) : name;
+}
+
+/* Adds the total to `totals`. An analysis by subgroups often has the same total as an earlier one. */
+static bool repeats_total(struct evd_uuid_map *totals, const struct evd_evidence *evidence, struct evd_arena *arena) {
+    if (evidence->row->subgroup.size_bytes > 0 || evidence->fit->study_count < 2) return false;
+    const struct evd_analysis_definition *analysis = evidence->pooling->view.analysis->definition;
+    const struct evd_meta_shown *shown = &evidence->fit->shown;
+    const struct evd_text parts[] = {analysis->intervention, analysis->comparator,
+                                     evd_text_print(arena, "%d %.6g %.6g %.6g %.0f", (int)evidence->measure,
+                                                    shown->estimate, shown->lower, shown->upper,
+                                                    evidence->participants)};
+    const evd_uuid key = evd_uuid_derive("total", parts, sizeof parts / sizeof *parts);
+    if (evd_uuid_map_get(totals, key) != NULL) return evidence->pooling->meta.settings.has_subgroups;
+    evd_uuid_map_put(totals, key, totals);
+    return false;
+}
+
 static void add_row(struct evd_grade_summary *summary, const struct evd_pooling *pooling, struct evd_text subgroup,
-                    struct evd_arena *arena) {
+                    struct evd_uuid_map *totals, struct evd_arena *arena) {
     const struct evd_analysis *analysis = pooling->view.analysis;
-    const struct evd_text name =
-        evd_text_trim(analysis->definition->name).size_bytes > 0 ? analysis->definition->name : pooling->outcome;
+    const struct evd_text name = evd_text_trim(analysis->definition->name).size_bytes > 0
+                                     ? without_number(analysis->definition->name)
+                                     : pooling->outcome;
     struct evd_grade_row row = {.outcome =
                                     evd_text_cut(evd_names_join(name, ": ", subgroup, arena), EVD_LIMIT_NAME_BYTES),
                                 .analysis = analysis->id,
                                 .subgroup = subgroup};
-    if (evd_evidence_of(&row, pooling, arena).problem != NULL) return;
+    const struct evd_evidence evidence = evd_evidence_of(&row, pooling, arena);
+    if (evidence.problem != NULL || repeats_total(totals, &evidence, arena)) return;
     struct evd_grade_definition *table = table_for(summary, analysis->definition, arena);
     if (table->rows.count == EVD_MOST_GRADE_ROWS) return;
     row.id = evd_text_print(arena, "row%zu", table->rows.count + 1);
     table->rows.items[table->rows.count++] = row;
 }
 
-void evd_grade_propose(struct evd_grade_summary *summary, const struct evd_pooling *pooling, struct evd_arena *arena) {
+void evd_grade_propose(struct evd_grade_summary *summary, const struct evd_pooling *pooling,
+                       struct evd_uuid_map *totals, struct evd_arena *arena) {
     if (pooling->meta.settings.totals == EVD_META_ALL_TOTALS)
-        add_row(summary, pooling, (struct evd_text){0}, arena);
+        add_row(summary, pooling, (struct evd_text){0}, totals, arena);
     else
         for (size_t i = 0; i < pooling->subgroup_order.count; i++)
-            add_row(summary, pooling, pooling->subgroup_order.items[i], arena);
+            add_row(summary, pooling, pooling->subgroup_order.items[i], totals, arena);
 }

@@ -8,7 +8,7 @@ static struct evd_familiar_scale
     scale = {.unit = TEXT("mm"), .sd = TEXT("20"), .mean = TEXT("50"), .source = TEXT("Lee")},
     turned = {.unit = TEXT("points"), .sd = TEXT("20"), .source = TEXT("Lee"), .better.value = EVD_BENEFIT_HIGHER};
 
-/* The cells from the pooled effect to the difference, and then the last footnote. */
+/* The cells from the pooled effect to the difference, then the last footnote, and any request in brackets. */
 static const char *cells_of(const struct evd_grade_row *stored, const struct evd_pooling *pooling) {
     struct evd_arena *arena = test_arena();
     struct evd_grade_footnote notes[EVD_GRADE_ROW_FOOTNOTES];
@@ -24,8 +24,9 @@ static const char *cells_of(const struct evd_grade_row *stored, const struct evd
             text = EVD_META_PRINT(arena, "%s%s%s", text, i == 0 ? "" : " ", items[column].lines.items[i].bytes);
         text = EVD_META_PRINT(arena, "%s|", text);
     }
-    return EVD_META_PRINT(arena, "%s%s", text,
-                          table.footnotes.count == 0 ? "" : notes[table.footnotes.count - 1].text.bytes);
+    if (table.footnotes.count > 0)
+        text = EVD_META_PRINT(arena, "%s%s", text, notes[table.footnotes.count - 1].text.bytes);
+    return row.request.size_bytes == 0 ? text : EVD_META_PRINT(arena, "%s [%s]", text, row.request.bytes);
 }
 
 START_TEST(each_measure_has_its_absolute_effect_or_says_why_not) {
@@ -48,7 +49,7 @@ START_TEST(each_measure_has_its_absolute_effect_or_says_why_not) {
         {EVD_META_RR,
          {0.9, 0.5, 2},
          {.risks = {&rare, 1}},
-         "RR 0.90 (0.50 to 2.00)|2 per 10,000|2 per 10,000 (1 to 4)|under 1 fewer per 10,000 (1 fewer to 2 "
+         "RR 0.90 (0.50 to 2.00)|2 per 10,000|2 per 10,000 (1 to 4)|0.2 fewer per 10,000 (1 fewer to 2 "
          "more)|Source: A registry."},
         {EVD_META_OR,
          {0.73, 0.54, 1},
@@ -59,7 +60,7 @@ START_TEST(each_measure_has_its_absolute_effect_or_says_why_not) {
          {-0.2, -0.35, -0.05},
          {.is_event_free = false},
          "RD −0.20 (−0.35 to −0.05)|300 per 1,000|100 per 1,000 (0 to 250)|200 fewer per 1,000 (300 fewer to 50 "
-         "fewer)|The risk with the intervention and its limits are kept between nobody and everybody."},
+         "fewer)|The confidence interval is truncated where the risk would be below 0 or above 100%."},
         {EVD_META_HR,
          {0.7, 0.5, 1.2},
          {.risks = {&stated, 1}, .follow_up = TEXT("5 years")},
@@ -120,10 +121,37 @@ START_TEST(each_measure_has_its_absolute_effect_or_says_why_not) {
 }
 END_TEST
 
-START_TEST(a_median_risk_of_zero_gives_no_absolute_effect) {
-    const struct evd_meta_data trial = counts(3, 50, 0, 50);
-    ck_assert_ptr_nonnull(strstr(cells_of(&(struct evd_grade_row){0}, pooling_of(EVD_META_RR, &trial, 1)),
-                                 "||||There is no absolute effect, because the assumed risk is that of nobody"));
+START_TEST(a_median_risk_of_zero_gives_way_to_the_overall_risk_or_asks_for_one) {
+    const struct evd_meta_data trials[] = {counts(3, 50, 0, 50), counts(0, 50, 0, 50), counts(2, 100, 8, 100)};
+    struct evd_pooling *pooling = pooling_of(EVD_META_RR, trials, 3);
+    pooling->meta.overall.shown = (struct evd_meta_shown){.estimate = 0.5, .lower = 0.25, .upper = 0.75};
+    ck_assert_str_eq(cells_of(&(struct evd_grade_row){0}, pooling),
+                     "RR 0.50 (0.25 to 0.75)|40 per 1,000|20 per 1,000 (10 to 30)|20 fewer per 1,000 (30 fewer to 10 "
+                     "fewer)|The risk in all control arms together, because their median is 0 or 100%.");
+    ck_assert_ptr_nonnull(
+        strstr(cells_of(&(struct evd_grade_row){0}, pooling_of(EVD_META_RR, trials, 1)),
+               "||||There is no absolute effect, because the assumed risk is 0 or 100%. [State an assumed risk"));
+}
+END_TEST
+
+START_TEST(an_estimate_that_takes_the_risk_past_its_bounds_is_not_cut) {
+    const struct evd_grade_row row = {.risks = {&stated, 1}};
+    ck_assert_ptr_nonnull(strstr(cells_of(&row, pooled_as(EVD_META_RR, (double[]){3, 2, 4})),
+                                 "|400 per 1,000|||The risk with the intervention is not given"));
+    ck_assert_str_eq(
+        cells_of(&row, pooled_as(EVD_META_RD, (double[]){-0.5, -0.6, -0.45})),
+        "RD −0.50 (−0.60 to −0.45)|400 per 1,000||500 fewer per 1,000 (600 fewer to 450 fewer)|The risk with the "
+        "intervention is not given, because the pooled effect would take the assumed risk below 0 or above 100%. "
+        "[State another assumed risk, because the pooled effect does not suit this one.]");
+}
+END_TEST
+
+START_TEST(a_mean_difference_has_its_unit_and_a_footnote_gives_the_smallest_important_effect) {
+    struct evd_pooling *pooling = pooled_as(EVD_META_MD, (double[]){-2, -5, 1});
+    pooling->unit = EVD_TEXT("mm");
+    ck_assert_str_eq(cells_of(&(struct evd_grade_row){.important_difference = TEXT("5")}, pooling),
+                     "MD −2.00 mm (−5.00 to 1.00)|40.00 mm||2.00 mm lower (5.00 lower to 1.00 higher)|The smallest "
+                     "important effect was taken to be 5 mm.");
 }
 END_TEST
 
@@ -158,20 +186,20 @@ static const char *methods_of(const char *letters, struct evd_grade_effect *effe
     return text;
 }
 
-START_TEST(each_sentence_of_the_methods_needs_a_current_rating_that_makes_it_true) {
+START_TEST(each_sentence_of_the_methods_needs_a_rating_that_makes_it_true) {
     static const struct {
         const char *phrase, *with, *without;
-    } cases[] = {{"We used GRADE", "r", "o-"},
+    } cases[] = {{"We used GRADE", "o-", "--"},
                  {"for each outcome", "rr", "r-"},
-                 {"for 1 of the 3 outcomes", "ro-", "rrr"},
-                 {"from randomised trials started at high", "rn", "no"},
+                 {"for 1 of the 3 outcomes", "r--", "ro-"},
+                 {"from randomised trials started at high", "rn", "n-"},
                  {"from non-randomised studies started at low", "n", "ni"},
                  {"from other non-randomised studies started at low", "ni", "i"},
                  {"ROBINS-I started at high", "i", "rn"},
                  {"could be rated up", "i", "r"},
-                 {"no second author confirmed", "ro", "R"},
+                 {"no second author confirmed", "r-", "R"},
                  {"and a second author confirmed it", "RN", "Rn"},
-                 {"confirmed 1 of the 2", "Rro", "RR"}};
+                 {"confirmed 1 of the 2", "Rr-", "RR"}};
     for (size_t i = 0; i < COUNT(cases); i++) {
         const struct evd_grade_row none = {0};
         ck_assert_msg(strstr(methods_of(cases[i].with, NULL, none), cases[i].phrase) != NULL, "%s", cases[i].phrase);
@@ -192,9 +220,14 @@ START_TEST(the_methods_say_what_was_assumed) {
     ck_assert_str_eq(methods_of("-", &effect, (struct evd_grade_row){.risks = {&stated, 1}}),
                      "For absolute effects, we applied the pooled effect to assumed risks, whose sources are given "
                      "with the table. ");
+    effect.is_overall_risk = true;
+    ck_assert_ptr_nonnull(
+        strstr(methods_of("-", &effect, (struct evd_grade_row){0}), "Where that median was 0 or 100%"));
 }
 END_TEST
 
 EVD_TEST_MAIN("formats: the summary of findings", each_measure_has_its_absolute_effect_or_says_why_not,
-              a_median_risk_of_zero_gives_no_absolute_effect,
-              each_sentence_of_the_methods_needs_a_current_rating_that_makes_it_true, the_methods_say_what_was_assumed)
+              a_median_risk_of_zero_gives_way_to_the_overall_risk_or_asks_for_one,
+              an_estimate_that_takes_the_risk_past_its_bounds_is_not_cut,
+              a_mean_difference_has_its_unit_and_a_footnote_gives_the_smallest_important_effect,
+              each_sentence_of_the_methods_needs_a_rating_that_makes_it_true, the_methods_say_what_was_assumed)

@@ -195,17 +195,28 @@ export function importedStep(origin: Schemas['ProjectOrigin'], mayImport: boolea
   };
 }
 
-/** Only the checks know whether a rating is outdated, so it is done only while they are clean. */
-export function findingsStep(tables: Schemas['GradeTable'][], areChecksClean: boolean): PlainStep {
+/** An outdated rating is a finding, so this is done only while the checks are clean. */
+export function findingsStep(tables: Schemas['GradeTable'][], areChecksClean: boolean, outdatedCount = 0): PlainStep {
   const rows = tables.flatMap(({ definition, ratings }) =>
     definition.rows.map(({ id }) => ratings.some(({ rowId }) => rowId === id)),
   );
   const rated = rows.filter(Boolean).length;
   const isRated = rated > 0 && rated === rows.length;
   const isDone = isRated && areChecksClean;
+  const progress = rows.length > 0 ? `${rated} of ${count(rows.length, 'outcome')} rated` : '';
+  if (outdatedCount > 0) {
+    const text = `${count(outdatedCount, 'rating is', 'ratings are')} outdated`;
+    return {
+      title: 'Findings',
+      progress,
+      text,
+      isDone: false,
+      action: { label: 'Review the ratings', path: 'findings' },
+    };
+  }
   return {
     title: 'Findings',
-    progress: rows.length > 0 ? `${rated} of ${count(rows.length, 'outcome')} rated` : '',
+    progress,
     text: isDone
       ? 'Done'
       : isRated

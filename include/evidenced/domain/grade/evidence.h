@@ -8,10 +8,11 @@
 /* Why an effect has no absolute form. */
 enum evd_absolute_obstacle {
     EVD_ABSOLUTE_GIVEN,
-    EVD_ABSOLUTE_ONE_GROUP,    /* a rate or a correlation */
-    EVD_ABSOLUTE_NO_RISK,      /* none is stated, and no control arm has counts */
-    EVD_ABSOLUTE_EXTREME_RISK, /* the ratio cannot change it */
-    EVD_ABSOLUTE_NO_TIME,      /* a hazard ratio needs a stated risk and the follow-up */
+    EVD_ABSOLUTE_ONE_GROUP,       /* a rate or a correlation */
+    EVD_ABSOLUTE_NO_RISK,         /* none is stated, and no control arm has counts */
+    EVD_ABSOLUTE_EXTREME_RISK,    /* the ratio cannot change it */
+    EVD_ABSOLUTE_UNSUITABLE_RISK, /* the estimate would take it below 0 or above 1 */
+    EVD_ABSOLUTE_NO_TIME,         /* a hazard ratio needs a stated risk and the follow-up */
     EVD_ABSOLUTE_NO_RATE,
     EVD_ABSOLUTE_NO_SD,
     EVD_ABSOLUTE_NO_MEAN,
@@ -21,6 +22,7 @@ enum evd_absolute_obstacle {
 struct evd_assumed_effect {
     struct evd_text label;
     struct evd_text source; /* of what was stated; empty: the control arms gave it */
+    bool is_overall_risk;   /* of all control arms together, because their median is 0 or 1 */
     enum evd_absolute_obstacle obstacle;
     struct evd_absolute_effect absolute;
 };

@@ -6,7 +6,7 @@
 #include "evidenced/domain/grade/views.h"
 #include "evidenced/domain/manuscript/builder.h"
 
-/** Sentences for the methods. A gap if no outcome has a current rating. */
+/** Sentences for the methods. A gap if no outcome is rated, or if a rating is outdated. */
 void evd_grade_write_methods(const struct evd_grade_summary *summary, struct evd_builder *builder);
 
 /** Each table with a paragraph before it. A gap if there is none. A new paragraph follows. */

@@ -13,7 +13,9 @@ bool evd_grade_lacks_table(const struct evd_grade_set *set, const struct evd_ana
  * analysis that pools nothing adds none, and a full table takes no more.
  *
  * summary    its `proposals` have room for one more. They get no title
+ * totals     empty at first, and then kept for the next call. An analysis by subgroups adds no total that is there
  */
-void evd_grade_propose(struct evd_grade_summary *summary, const struct evd_pooling *pooling, struct evd_arena *arena);
+void evd_grade_propose(struct evd_grade_summary *summary, const struct evd_pooling *pooling,
+                       struct evd_uuid_map *totals, struct evd_arena *arena);
 
 #endif

@@ -1,4 +1,5 @@
 #include "evidence.h"
+#include "evidenced/domain/grade/proposals.h"
 #include "evidenced/domain/grade/statement.h"
 
 static const struct evd_grade_row plain = {.outcome = TEXT("Pain")};
@@ -95,9 +96,21 @@ START_TEST(the_sentence_is_true_to_direction_size_and_certainty) {
         double effect[3];
         const char *important, *sentence;
     } cases[] = {
-        {EVD_META_RR, HIGH, 0, false, {0.5, 0.4, 0.6}, "", "Exercise reduces pain."},
-        {EVD_META_RR, MODERATE, 0, false, {1.5, 1.4, 1.6}, "", "Exercise probably increases pain."},
-        {EVD_META_RR, LOW, 0, false, {0.5, 0.4, 0.6}, "150", "Exercise may reduce pain."},
+        {EVD_META_RR, HIGH, 0, false, {0.5, 0.4, 0.6}, "", "Exercise affects pain, with fewer events."},
+        {EVD_META_RR,
+         MODERATE,
+         EVD_BENEFIT_LOWER,
+         false,
+         {1.5, 1.4, 1.6},
+         "",
+         "Exercise probably has a harmful effect on pain, with more events."},
+        {EVD_META_RR,
+         LOW,
+         EVD_BENEFIT_LOWER,
+         false,
+         {0.5, 0.4, 0.6},
+         "150",
+         "Exercise may have a beneficial effect on pain, with fewer events."},
         {EVD_META_RR,
          EVD_CERTAINTY_VERY_LOW,
          0,
@@ -105,7 +118,7 @@ START_TEST(the_sentence_is_true_to_direction_size_and_certainty) {
          {0.5, 0.4, 0.6},
          "",
          "The evidence is very uncertain about the effect of exercise on pain."},
-        {EVD_META_RR, HIGH, 0, true, {0.5, 0.4, 0.6}, "", "Exercise increases pain."},
+        {EVD_META_RR, HIGH, 0, true, {0.5, 0.4, 0.6}, "", "Exercise affects pain, with fewer events."},
         {EVD_META_RR, HIGH, 0, false, {0.95, 0.92, 0.98}, "30", "Exercise makes little or no difference to pain."},
         {EVD_META_RR,
          LOW,
@@ -121,24 +134,33 @@ START_TEST(the_sentence_is_true_to_direction_size_and_certainty) {
          false,
          {0.7, 0.4, 1.05},
          "30",
-         "Exercise probably reduces pain, but the confidence interval includes no effect."},
+         "Exercise probably affects pain, with fewer events, but the confidence interval is also compatible with no "
+         "effect."},
         {EVD_META_RR,
          HIGH,
          0,
          false,
          {0.7, 0.4, 1.05},
          "30",
-         "Exercise makes no clear difference to pain: the confidence interval includes effects in both directions."},
+         "The evidence shows no clear effect of exercise on pain: the confidence interval includes effects in both "
+         "directions."},
         {EVD_META_OR,
          LOW,
          0,
          false,
          {1, 0.5, 2},
          "",
-         "Exercise may make no clear difference to pain: the confidence interval includes effects in both directions."},
-        {EVD_META_HR, HIGH, 0, false, {0.7, 0.6, 0.8}, "500", "Exercise reduces the hazard for pain."},
+         "The evidence shows no clear effect of exercise on pain: the confidence interval includes effects in both "
+         "directions."},
+        {EVD_META_HR,
+         HIGH,
+         0,
+         false,
+         {0.7, 0.6, 0.8},
+         "500",
+         "Exercise affects pain, with a lower hazard of the event."},
         {EVD_META_MD, HIGH, EVD_BENEFIT_HIGHER, false, {6, 4, 8}, "", "Exercise improves pain."},
-        {EVD_META_MD, HIGH, 0, false, {-6, -8, -4}, "5", "Exercise reduces pain."},
+        {EVD_META_MD, HIGH, 0, false, {-6, -8, -4}, "5", "Exercise affects pain, with lower values."},
         {EVD_META_MD,
          MODERATE,
          0,
@@ -186,15 +208,74 @@ END_TEST
 
 START_TEST(a_change_of_unknown_direction_and_a_missing_estimate_claim_no_direction) {
     const struct evd_meta_data change = {.kind = EVD_META_ESTIMATE, .estimate = 5, .se = 1, .is_change = true};
-    const struct evd_meta_data empty = counts(0, 9, 0, 9);
+    const struct evd_meta_data empty = counts(0, 9, 0, 9), full = counts(9, 9, 9, 9);
     ck_assert_str_eq(statement_of(&plain, pooling_of(EVD_META_MD, &change, 1), HIGH), "Exercise affects pain.");
-    ck_assert_str_eq(statement_of(&plain, pooling_of(EVD_META_RR, &empty, 1), LOW), "");
+    ck_assert_str_eq(statement_of(&plain, pooling_of(EVD_META_RR, &empty, 1), LOW),
+                     "No events occurred in 1 study with 18 participants.");
+    ck_assert_str_eq(statement_of(&plain, pooling_of(EVD_META_RD, &empty, 1), LOW),
+                     "No events occurred in 1 study with 18 participants.");
+    ck_assert_str_eq(statement_of(&plain, pooling_of(EVD_META_OR, &full, 1), LOW), "");
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: the evidence of a row", trials_without_events_count_and_give_their_control_risk,
-              a_divided_control_arm_counts_once, a_row_takes_the_total_or_one_subtotal,
-              the_digest_follows_the_numbers_and_not_their_names_or_order, the_digest_is_that_which_stored_ratings_have,
-              the_sentence_is_true_to_direction_size_and_certainty,
+START_TEST(the_sentence_is_true_whatever_the_names_are) {
+    static const struct {
+        enum evd_meta_measure measure;
+        const char *intervention, *outcome, *sentence;
+    } cases[] = {
+        {EVD_META_RR, "Aspirin", "Death at 30 days", "Aspirin probably reduces death at 30 days."},
+        {EVD_META_RR, "Antibiotics", "Serious adverse events",
+         "The use of antibiotics probably reduces serious adverse events."},
+        {EVD_META_RR, "Diet and exercise", "Stroke", "The use of diet and exercise probably reduces stroke."},
+        {EVD_META_RR, "Steroids (inhaled)", "Relapse", "The use of steroids (inhaled) probably reduces relapse."},
+        {EVD_META_HR, "Aspirin", "All-cause mortality", "Aspirin probably reduces all-cause mortality."},
+        {EVD_META_HR, "Aspirin", "Overall survival",
+         "Aspirin probably has a beneficial effect on overall survival, with a lower hazard of the event."},
+        {EVD_META_HR, "Aspirin", "Time to relapse",
+         "Aspirin probably has a beneficial effect on time to relapse, with a lower hazard of the event."},
+        {EVD_META_RR, "Aspirin", "Acceptability",
+         "Aspirin probably has a beneficial effect on acceptability, with fewer events."},
+        {EVD_META_RR, "Aspirin", "Infection control",
+         "Aspirin probably has a beneficial effect on infection control, with fewer events."},
+        {EVD_META_MD, "Aspirin", "Function", "Aspirin probably improves function."},
+    };
+    for (size_t i = 0; i < COUNT(cases); i++) {
+        bool is_ratio = cases[i].measure != EVD_META_MD;
+        struct evd_pooling *pooling =
+            pooled_as(cases[i].measure, is_ratio ? (double[]){0.5, 0.4, 0.6} : (double[]){-6, -8, -4});
+        struct evd_grade_row row = {.outcome = evd_text_from(cases[i].outcome)};
+        pooling->better = EVD_BENEFIT_LOWER;
+        pooling->view.intervention = evd_text_from(cases[i].intervention);
+        ck_assert_str_eq(statement_of(&row, pooling, MODERATE), cases[i].sentence);
+        row.is_event_free = true;
+        ck_assert_str_eq(statement_of(&row, pooling, MODERATE), cases[i].sentence);
+    }
+}
+END_TEST
+
+START_TEST(a_proposal_drops_the_numbers_of_analyses_and_totals_that_subgroups_repeat) {
+    const struct evd_meta_data trials[] = {counts(5, 50, 10, 50), counts(9, 100, 40, 100)};
+    const char *const names[] = {"1.1 Pain", "1.2 Pain by blinding", "2.5 mg or more"};
+    struct evd_grade_proposal proposal;
+    struct evd_grade_summary summary = {.proposals.items = &proposal};
+    struct evd_uuid_map totals;
+    evd_uuid_map_init(&totals, test_arena(), COUNT(names));
+    for (size_t i = 0; i < COUNT(names); i++) {
+        struct evd_pooling *pooling = pooling_of(EVD_META_RR, trials, 2);
+        pooling->view.analysis->definition->name = evd_text_from(names[i]);
+        pooling->meta.settings.has_subgroups = i == 1;
+        evd_grade_propose(&summary, pooling, &totals, test_arena());
+    }
+    ck_assert_uint_eq(proposal.definition->rows.count, 2);
+    ck_assert_str_eq(string_of(proposal.definition->rows.items[0].outcome), "Pain");
+    ck_assert_str_eq(string_of(proposal.definition->rows.items[1].outcome), "2.5 mg or more");
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: the evidence of a row", the_sentence_is_true_whatever_the_names_are,
+              a_proposal_drops_the_numbers_of_analyses_and_totals_that_subgroups_repeat,
+              trials_without_events_count_and_give_their_control_risk, a_divided_control_arm_counts_once,
+              a_row_takes_the_total_or_one_subtotal, the_digest_follows_the_numbers_and_not_their_names_or_order,
+              the_digest_is_that_which_stored_ratings_have, the_sentence_is_true_to_direction_size_and_certainty,
               the_sentence_names_its_risk_if_another_would_give_another_size,
               a_change_of_unknown_direction_and_a_missing_estimate_claim_no_direction)

@@ -7,11 +7,13 @@ type Props = {
   step?: Partial<Step>;
   facts?: string[];
   onChange: (change: Partial<Step>) => void;
+  /** A colleague's other judgement. */
+  conflict?: ComponentChildren;
   /** More beside the facts. */
   children?: ComponentChildren;
 };
 
-export function DomainFields({ domain, step, facts = [], onChange, children }: Props) {
+export function DomainFields({ domain, step, facts = [], onChange, conflict, children }: Props) {
   const levels = step?.levels ?? (domain.raises ? 0 : undefined);
   return (
     <fieldset class="grade-domain">
@@ -42,6 +44,7 @@ export function DomainFields({ domain, step, facts = [], onChange, children }: P
               onInput={(event) => onChange({ reason: event.currentTarget.value })}
             />
           </Field>
+          {conflict}
         </div>
         {facts.length > 0 && (
           <div class="grade-facts">

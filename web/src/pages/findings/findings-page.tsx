@@ -1,7 +1,6 @@
-import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
-import { useRead } from '../../api/query';
+import { useGradeSummary } from '../../components/grade/use-summary';
 import { Button } from '../../ui/controls';
 import { Card, Empty, Loaded, Page } from '../../ui/layout';
 import { ProgressNote } from './progress-note';
@@ -11,10 +10,7 @@ import { TableCard } from './table-card';
 export function FindingsPage() {
   const { api, link, archived } = useProject();
   const [isStarting, setStarting] = useState(false);
-  // As a download, which has no time limit: it pools every analysis.
-  const summary = useRead<Schemas['GradeSummary']>(['summary-of-findings'], async () =>
-    JSON.parse(await (await api.file('/summary-of-findings', {})).text()),
-  );
+  const summary = useGradeSummary();
   return (
     <Page
       title="Summary of findings"

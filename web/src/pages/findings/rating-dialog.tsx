@@ -2,39 +2,57 @@ import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { problemOf } from '../../api/project-api';
+import { nameOf, useMembers } from '../../components/members/members';
+import { edited, isContested, storedValue, withEdit, type Edits } from '../../rules/protocol';
 import { Button, Field, Form } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
 import { Note } from '../../ui/layout';
 import { useUnsent } from '../../ui/unsent';
+import { ChangedStudies } from './changed-studies';
+import { ConflictNote } from './conflict-note';
 import { DomainFields } from './domain-fields';
-import { certaintyOf, DESIGNS, domainsFor, type Judgement, type Step } from './domains';
+import { certaintyOf, DESIGNS, domainsFor, type Step } from './domains';
 import { Funnel } from './funnel';
+import { judgementOf, partsOf, partText, stepValue, unsentName } from './rating-edits';
 
 type Row = Schemas['GradeRowView'];
-type Props = { table: string; row: Row; onClose: () => void };
+type Props = { table: string; row: Row; subgroup?: string; onClose: () => void };
 
 const STALE = {
   result:
     'Not saved, because the result changed while you were rating. Your reasons are kept. Check them against the new facts, and save again.',
-  rating: 'Not saved, because somebody changed this rating first. Your reasons are kept. Save again to replace theirs.',
+  rating:
+    'Not saved, because somebody changed this rating first. The form now has their changes and yours. Check it, and save again.',
 };
 
-export function RatingDialog({ table, row: latest, onClose }: Props) {
+export function RatingDialog({ table, row: latest, subgroup, onClose }: Props) {
   const { api } = useProject();
   // What the user saw is what the rating names. Only a refusal moves it on to the latest.
   const [opened, setOpened] = useState<Row | undefined>(latest);
   const row = opened ?? latest;
-  const [unsent, setUnsent] = useUnsent<Partial<Judgement>>(`rating ${table} ${row.id}`);
-  const draft = unsent ?? row.rating?.judgement ?? {};
+  const [unsent, setUnsent] = useUnsent<Edits>(unsentName(table, row.id));
+  const edits = unsent ?? {};
+  const stored = partsOf(row.rating?.judgement);
+  const draft = judgementOf(edited(stored, edits));
+  const members = useMembers();
+  const author = row.rating ? nameOf(row.rating.actorId, members) : 'A member';
   const { design, steps = [], statement } = draft;
   const certainty = certaintyOf(draft);
   const suggestion = row.suggestions.find((each) => each.certainty === certainty?.[0])?.statement;
   const stepOf = (id: Step['domain']) => steps.find(({ domain }) => domain === id);
 
-  function changeStep(domain: Step['domain'], change: Partial<Step>) {
-    const next = { ...stepOf(domain), domain, ...change } as Step;
-    setUnsent({ ...draft, steps: [...steps.filter((step) => step.domain !== domain), next] });
-  }
+  const change = (part: string, value: string) => setUnsent(withEdit(edits, stored, part, value));
+  const settle = (part: string, value: string | boolean) =>
+    setUnsent({ ...edits, [part]: { seen: storedValue(stored, part), value } });
+  const conflictOf = (part: string) =>
+    isContested(edits, stored, part) && (
+      <ConflictNote
+        author={author}
+        theirs={partText(row.rating?.judgement, part)}
+        onKeep={() => settle(part, edits[part]!.value)}
+        onTake={() => settle(part, storedValue(stored, part))}
+      />
+    );
 
   async function finish(request: Promise<unknown>) {
     try {
@@ -42,7 +60,6 @@ export function RatingDialog({ table, row: latest, onClose }: Props) {
     } catch (error) {
       const stale = problemOf(error, 'StaleBase');
       if (!stale) throw error;
-      setUnsent(draft);
       setOpened(undefined);
       throw new Error(stale.base === 'result' ? STALE.result : STALE.rating, { cause: error });
     }
@@ -56,6 +73,9 @@ export function RatingDialog({ table, row: latest, onClose }: Props) {
       return finish(api.post('/grade-tables/{table}/confirm', { table }, { ...base, resultId }));
     // Saving an unchanged rating would take it from its author, and drop its confirmation.
     if (row.rating && !unsent) return onClose();
+    const parts = ['design', 'statement', ...domainsFor(design).map(({ id }) => id)];
+    if (parts.some((part) => isContested(edits, stored, part)))
+      throw new Error(`${author} changed what you changed. First choose “Keep mine” or “Take that” above.`);
     const judged = domainsFor(design).map(({ id }) => ({ levels: 0, ...stepOf(id), domain: id }));
     const judgement = { design: design!, steps: judged, statement: statement?.trim() || undefined };
     return finish(api.post('/grade-tables/{table}/rate', { table }, { ...base, resultId, judgement }));
@@ -64,19 +84,27 @@ export function RatingDialog({ table, row: latest, onClose }: Props) {
   return (
     <Dialog title={`Certainty: ${row.outcome}`} onClose={onClose}>
       <p>{row.result?.text ?? row.problem ?? 'There are no studies to rate.'}</p>
-      {row.change && <Note tone="warn">This rating is outdated. {row.change}</Note>}
-      {unsent && row.rating && <p>The saved rating is {row.certaintyText}. Saving yours replaces it.</p>}
+      {row.change && (
+        <Note tone="warn">
+          This rating is outdated. {row.change} Confirming it puts its reasons back in the paper, so check that they
+          still hold.
+        </Note>
+      )}
+      {row.change && row.analysisId && row.result && (
+        <ChangedStudies analysis={row.analysisId} subgroup={subgroup} ratedAt={row.rating!.at} />
+      )}
+      {unsent && row.rating && (
+        <p>
+          The saved rating, by {author}, is {row.certaintyText}. The form shows it with your unsaved changes.
+        </p>
+      )}
       {row.result && (
         <Form
           submit={row.state === 'outdated' && !unsent ? 'Confirm it for this result' : 'Save the rating'}
           onSubmit={() => save(row.result!.id)}
         >
           <Field label="Study design">
-            <select
-              required
-              value={design ?? ''}
-              onChange={(event) => setUnsent({ ...draft, design: event.currentTarget.value as Judgement['design'] })}
-            >
+            <select required value={design ?? ''} onChange={(event) => change('design', event.currentTarget.value)}>
               <option value="">Choose…</option>
               {DESIGNS.map(([id, label]) => (
                 <option key={id} value={id}>
@@ -85,13 +113,15 @@ export function RatingDialog({ table, row: latest, onClose }: Props) {
               ))}
             </select>
           </Field>
+          {conflictOf('design')}
           {domainsFor(design).map((domain) => (
             <DomainFields
+              conflict={conflictOf(domain.id)}
               key={domain.id}
               domain={domain}
               step={stepOf(domain.id)}
               facts={row.domains.find((each) => each.domain === domain.id)?.facts}
-              onChange={(change) => changeStep(domain.id, change)}
+              onChange={(next) => change(domain.id, stepValue({ ...stepOf(domain.id), ...next }))}
             >
               {domain.id === 'publicationBias' && row.hasFunnel && <Funnel analysis={row.analysisId!} />}
             </DomainFields>
@@ -113,9 +143,10 @@ export function RatingDialog({ table, row: latest, onClose }: Props) {
               rows={2}
               maxLength={600}
               value={statement ?? ''}
-              onInput={(event) => setUnsent({ ...draft, statement: event.currentTarget.value })}
+              onInput={(event) => change('statement', event.currentTarget.value)}
             />
           </Field>
+          {conflictOf('statement')}
         </Form>
       )}
       <div class="row">

@@ -29,14 +29,16 @@ function firstDraft(stored?: StoredRow): StoredRow {
 export function RowDialog({ table: latest, rowId, onClose }: Props) {
   const { api } = useProject();
   const list = useGet('/analyses', {});
-  // After a refusal the row is applied to the latest table, so that a colleague's other changes stay.
+  // After a refusal only what was changed here is applied to the latest table, so that a colleague's other changes stay.
   const [opened, setOpened] = useState(latest);
   const table = opened ?? latest;
   const rows = table?.definition.rows ?? [];
   const stored = rows.find(({ id }) => id === rowId);
-  const [row, setRow] = useState(() => firstDraft(stored));
+  const [first] = useState(() => firstDraft(stored));
+  const [changes, setChanges] = useState<Partial<StoredRow>>({});
+  const row = { ...(stored ? firstDraft(stored) : first), ...changes };
   const [index, setIndex] = useState(stored ? rows.indexOf(stored) : rows.length);
-  const change = (next: Partial<StoredRow>) => setRow({ ...row, ...next });
+  const change = (next: Partial<StoredRow>) => setChanges({ ...changes, ...next });
   const analyses = (list.value?.items ?? []).filter(
     ({ definition: { interventionId, comparatorId } }) =>
       !table || (interventionId === table.definition.interventionId && comparatorId === table.definition.comparatorId),
@@ -77,7 +79,7 @@ export function RowDialog({ table: latest, rowId, onClose }: Props) {
             />
             <TextField
               label="Outcome"
-              hint="As it reads in a sentence: the treatment reduces…"
+              hint="As it reads in a sentence: the effect on…"
               required
               maxLength={130}
               value={row.outcome}

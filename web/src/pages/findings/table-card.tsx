@@ -9,6 +9,7 @@ import { RatingActions } from './rating-actions';
 import { RatingDialog } from './rating-dialog';
 import { RowDialog } from './row-dialog';
 import { TitleDialog } from './title-dialog';
+import { UnsavedMark } from './unsaved-mark';
 
 type Open = { dialog: 'rating' | 'row' | 'title'; rowId?: string; opener: Element | null };
 
@@ -26,8 +27,9 @@ export function TableCard({ table }: { table: Schemas['GradeTableView'] }) {
 
   const remove = () =>
     api.post('/grade-tables/{table}/delete', { table: table.id }, { baseVersion: table.version }).catch(explainStale);
-  const rowActions = ({ id, outcome, analysisId, result }: Schemas['GradeRowView']) => (
+  const rowActions = ({ id, outcome, analysisId, result, request }: Schemas['GradeRowView']) => (
     <div class="row tight">
+      {request && !archived && <small>{request}</small>}
       {analysisId && result && (
         <a href={link('analyses', analysisId)} aria-label={`Plot of ${outcome}`}>
           Plot
@@ -45,7 +47,12 @@ export function TableCard({ table }: { table: Schemas['GradeTableView'] }) {
       <GradeTable
         table={table}
         rowActions={rowActions}
-        ratingActions={(row) => <RatingActions table={table.id} row={row} onRate={() => show('rating', row.id)} />}
+        ratingActions={(row) => (
+          <>
+            <RatingActions table={table.id} row={row} onRate={() => show('rating', row.id)} />
+            {!open && <UnsavedMark table={table.id} row={row.id} />}
+          </>
+        )}
       />
       {!archived && (
         <div class="row">
@@ -58,7 +65,14 @@ export function TableCard({ table }: { table: Schemas['GradeTableView'] }) {
           </Button>
         </div>
       )}
-      {open?.dialog === 'rating' && rated && <RatingDialog table={table.id} row={rated} onClose={close} />}
+      {open?.dialog === 'rating' && rated && (
+        <RatingDialog
+          table={table.id}
+          row={rated}
+          subgroup={table.definition.rows.find(({ id }) => id === rated.id)?.subgroup}
+          onClose={close}
+        />
+      )}
       {open?.dialog === 'row' && <RowDialog table={table} rowId={open.rowId} onClose={close} />}
       {open?.dialog === 'title' && <TitleDialog table={table} onClose={close} />}
     </Card>

@@ -1,4 +1,5 @@
 import { useProject } from '../../api/context';
+import { useGradeSummary } from '../../components/grade/use-summary';
 import { PartnerNote } from '../../components/members/partner-note';
 import { useOverview } from '../../components/overview/use-overview';
 import { UpdateNote } from '../../components/versions/update-note';
@@ -28,11 +29,14 @@ function Steps({ steps, ownForms, facts: { statements, origin, tables } }: Props
   const mayExport = hasRole('admin', 'reconciler');
   const mayEdit = hasRole('admin') && !archived;
   const isFinished = ownForms.length === 0 && steps.some(({ kind, state }) => kind === 'checks' && state === 'done');
+  const mayBeOutdated = !isFinished && tables.some(({ ratings }) => ratings.length > 0);
+  const summary = useGradeSummary(mayBeOutdated).value;
+  const outdatedCount = mayBeOutdated ? summary?.outdatedCount : 0;
   const rows = [
     ...(mayEdit || statements.question ? [protocolStep(statements, mayEdit)] : []),
     ...(imported ? [importedStep(imported, mayEdit)] : []),
     ...shown,
-    ...(mayExport && (!poolsNothing || tables.length > 0) ? [findingsStep(tables, isFinished)] : []),
+    ...(mayExport && (!poolsNothing || tables.length > 0) ? [findingsStep(tables, isFinished, outdatedCount)] : []),
     ...(mayExport ? [MANUSCRIPT_STEP] : []),
   ];
   return (

@@ -1,0 +1,8 @@
+import { useUnsent } from '../../ui/unsent';
+import { unsentName } from './rating-edits';
+
+/** It reads the kept edits when it is mounted. */
+export function UnsavedMark({ table, row }: { table: string; row: string }) {
+  const [edits] = useUnsent(unsentName(table, row));
+  return edits ? <strong>You have unsaved changes</strong> : null;
+}
