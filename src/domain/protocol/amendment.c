@@ -268,8 +268,9 @@ static struct evd_text setting_lines(const struct evd_analysis_definition *defin
     add_line(&out, "Measure: ", evd_name_text(&evd_names_effect_measure, definition->measure));
     add_line(&out, "Model: ", evd_text_from(model_name(definition)));
     add_line(&out, "Interval: ", definition->hartung_knapp ? EVD_TEXT("Hartung-Knapp") : EVD_TEXT("Wald"));
-    if (definition->peto) add_line(&out, "", EVD_TEXT("Peto's method"));
-    if (definition->without_high_risk) add_line(&out, "", EVD_TEXT("Without studies at high risk of bias"));
+    add_line(&out, "Peto's method: ", evd_text_from(definition->peto ? "used" : "not used"));
+    add_line(&out,
+             "Studies at high risk of bias: ", evd_text_from(definition->without_high_risk ? "left out" : "included"));
     for (size_t i = 0; i < definition->exclusions.count; i++)
         add_line(&out, "A study is left out: ", definition->exclusions.items[i].reason);
     return evd_buffer_text(&out);

@@ -101,6 +101,9 @@ START_TEST(an_analysis_changes_with_its_method_and_not_with_its_name_or_layout) 
     is = was;
     is.hartung_knapp = true;
     ck_assert_str_eq(string(analysis_change(&was, &is).amendment.before), "Interval: Wald");
+    is = was;
+    is.without_high_risk = true;
+    ck_assert_str_eq(string(analysis_change(&was, &is).amendment.before), "Studies at high risk of bias: included");
 }
 END_TEST
 
