@@ -161,11 +161,11 @@ static void run_reports(struct run *run) {
     step(run, &evd_command_set_retrieval, 1, 14, screening_body(&evd_command_set_retrieval));
     step(run, &evd_command_record_external_step, 0, 4, json_of("{'kind':'duplicates','count':1}"));
     step(run, &evd_command_list_external_steps, 0, 3, NULL);
-    step(run, &evd_command_get_flow, 0, 21, NULL);
-    step(run, &evd_command_get_flow_svg, 0, 7, NULL); /* these three reuse the count */
+    step(run, &evd_command_get_flow, 0, 24, NULL);
+    step(run, &evd_command_get_flow_svg, 0, 8, NULL); /* these three reuse the count */
     step(run, &evd_command_get_flow_csv, 0, 8, NULL);
-    step(run, &evd_command_list_flow_studies, 0, 7, NULL);
-    step(run, &evd_command_freeze_flow, 0, 28, json_of("{'name':'R'}"));
+    step(run, &evd_command_list_flow_studies, 0, 8, NULL);
+    step(run, &evd_command_freeze_flow, 0, 30, json_of("{'name':'R'}"));
     step(run, &evd_command_list_flow_reports, 0, 2, NULL);
     step(run, &evd_command_get_profile_agreement, 0, 15, NULL);
     step(run, &evd_command_get_form_agreement, 0, 15, NULL);
