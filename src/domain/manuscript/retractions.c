@@ -19,10 +19,15 @@ static bool was_compared(const struct evd_retraction_facts *facts) {
 }
 
 void evd_retractions_write_methods(const struct evd_retraction_facts *facts, struct evd_builder *builder) {
-    if (!was_compared(facts)) return;
     struct evd_arena *arena = evd_builder_arena(builder);
     const struct evd_retraction_check *check = facts->check;
+    if (check == NULL || facts->reports == 0) return;
     evd_builder_paragraph(builder);
+    if (!was_compared(facts)) {
+        evd_builder_print(builder, "No included report had a DOI or PubMed identifier in our records, so none could be "
+                                   "looked up in the Retraction Watch database. ");
+        return;
+    }
     evd_builder_print(builder,
                       "We looked up the included reports by DOI or PubMed identifier in a copy of the Retraction Watch "
                       "database (%s, loaded on " EVD_TEXT_FMT,

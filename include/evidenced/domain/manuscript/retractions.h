@@ -15,7 +15,7 @@ struct evd_retraction_facts {
 void evd_retraction_facts_add(struct evd_retraction_facts *facts, const struct evd_study *report,
                               struct evd_arena *arena);
 
-/** For the methods: a paragraph on the comparison with the list, if there was one. */
+/** For the methods: a paragraph on the comparison with the list. Nothing without a list. */
 void evd_retractions_write_methods(const struct evd_retraction_facts *facts, struct evd_builder *builder);
 
 /** For the results: a paragraph that cites the marked reports, whatever marked them. */

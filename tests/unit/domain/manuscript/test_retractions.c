@@ -37,7 +37,8 @@ START_TEST(a_check_is_claimed_only_of_a_list_and_of_reports_with_identifiers) {
                                   {.pmid = EVD_TEXT("8"), .concern = EVD_TEXT("From PubMed")}};
     evd_arena_init(&arena, 16 * EVD_MIB);
     ck_assert_str_eq(text_of(NULL, reports, 2), "");
-    ck_assert_str_eq(text_of(&check, reports, 1), "");
+    ck_assert_str_eq(text_of(&check, reports, 1), "No included report had a DOI or PubMed identifier in our records, "
+                                                  "so none could be looked up in the Retraction Watch database.\n");
     ck_assert_str_eq(
         text_of(&check, reports, 2),
         "We looked up the included reports by DOI or PubMed identifier in a copy of the Retraction Watch "

@@ -30,7 +30,7 @@ function Impact({ impact: { version, analyses } }: { impact: Schemas['StudyImpac
 }
 
 export function RetractionsPage() {
-  const { api } = useProject();
+  const { api, link } = useProject();
   // As a download, which has no time limit: it reads the whole project and its versions.
   const retractions = useRead(
     ['retractions'],
@@ -54,6 +54,12 @@ export function RetractionsPage() {
               </Note>
             )}
             {studies.length === 0 && <Empty>No study of this review is marked as retracted.</Empty>}
+            {studies.some(({ retracted }) => retracted) && (
+              <p>
+                To exclude a study, change its full-text decision on its page. If none of your reasons is true of it,
+                first add “Retracted” to the reasons for exclusion, under <a href={link('protocol')}>Protocol</a>.
+              </p>
+            )}
             {studies.map(({ studyId, retracted, mark, impacts }) => (
               <Card key={studyId} title={`${impacts[0]!.label}: ${retracted ? 'retracted' : 'expression of concern'}`}>
                 <p>
