@@ -61,7 +61,7 @@ struct evd_outcome evd_grade_result_read(struct evd_call *call, const struct evd
     return evd_ok();
 }
 
-/* The route. */
+/* The source of the route. */
 
 struct summarised {
     struct evd_outcome outcome;
@@ -95,19 +95,3 @@ static bool summary_write(struct evd_call *call, struct evd_export_stream *strea
 
 const struct evd_export_source evd_source_grade_summary = {
     .read = summary_read, .refuse = summary_refuse, .write = summary_write, .is_report = true};
-
-static void route_read(struct evd_call *call) {
-    evd_export_stream_read(call, &evd_source_grade_summary);
-}
-
-const struct evd_command evd_command_export_grade_summary = {
-    EVD_VIEW("GetSummaryOfFindings", "/v1/projects/{project}/summary-of-findings", EVD_CAN_EXPORT),
-    .streamed = true,
-    .query = EVD_QUERY(&evd_parameter_as_of),
-    .answer = &evd_type_grade_summary,
-    .outcomes = EVD_OUTCOMES(EVD_SIZE_LIMIT_EXCEEDED, EVD_AS_OF_TOO_RECENT),
-    .parse = evd_cut_parse,
-    .read = route_read,
-    .refuse = evd_export_stream_refuse,
-    .derive = evd_export_stream_derive,
-};

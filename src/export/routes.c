@@ -1,6 +1,7 @@
 /* The export routes. Each differs only in its source, content type and parameters. */
 #include "export/analyses.h"
 #include "export/export.h"
+#include "export/grade.h"
 #include "export/manuscript.h"
 #include "export/reader_page.h"
 #include "export/results.h"
@@ -111,6 +112,9 @@ EXPORT(analysis_methods, "ExportAnalysisMethods", ANALYSIS("methods.txt"), analy
        .query = EVD_QUERY(&evd_parameter_bom, &evd_parameter_as_of));
 EXPORT(analysis_metafor, "ExportAnalysisMetafor", ANALYSIS("metafor.R"), analysis_metafor, .content_type = PLAIN_TEXT,
        .query = EVD_QUERY(&evd_parameter_as_of));
+
+EXPORT(grade_summary, "GetSummaryOfFindings", "summary-of-findings", grade_summary,
+       .query = EVD_QUERY(&evd_parameter_as_of), .answer = &evd_type_grade_summary);
 
 EXPORT(retractions, "GetRetractions", "retractions", retractions, .answer = &evd_type_project_retractions);
 
