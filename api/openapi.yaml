@@ -53326,6 +53326,9 @@ components:
           maxLength: 40
           x-max-bytes: 40
           description: The assumed risk, rate or mean.
+        overallRisk:
+          type: boolean
+          description: "`comparator` is the risk of all control arms together, because their median is 0 or 1."
         intervention:
           $ref: "#/components/schemas/GradeEstimate"
           description: The same with the intervention.
@@ -53749,6 +53752,16 @@ components:
           items:
             $ref: "#/components/schemas/GradeEffect"
           description: The absolute effects. Empty if there is none, and a footnote then says why.
+        importantEffect:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The smallest important effect with its unit, if the row has a difference to compare it with.
+        request:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: What the authors should state in this row. It is a gap in the manuscript.
         rating:
           $ref: "#/components/schemas/GradeRating"
           description: The stored rating.
