@@ -200,7 +200,7 @@ static void add_imprecision(struct facts *facts) {
     if (is_fitted(facts) && info->has_null) {
         double null = evd_meta_to_natural(evidence->measure, 0);
         bool holds_null = evidence->fit->shown.lower <= null && null <= evidence->fit->shown.upper;
-        ADD(facts, "The confidence interval %s no effect.", holds_null ? "includes" : "excludes");
+        ADD(facts, "The confidence interval %s the value of no effect.", holds_null ? "includes" : "excludes");
     }
     if (evidence->important > 0)
         ADD(facts, "The smallest important effect is %s.", evd_grade_important(facts->format));

@@ -128,6 +128,14 @@ async function readResults(get: (path: string) => Promise<string>, asOf: string)
     const analysis = analyses.find(({ title }) => heading.endsWith(`: ${title}`));
     if (analysis) return analysisNumbers(analysis);
     if (heading === 'Study selection') return counts;
+    if (heading === 'Assessment of certainty')
+      return [
+        ...findings.tables.flatMap(({ rows }) => [
+          rows.length,
+          ...rows.flatMap((row) => numbersIn(row.importantEffect ?? '')),
+        ]),
+        findings.currentCount,
+      ];
     if (heading === 'Certainty of the evidence') return numbersIn(findings.tables as unknown as Json);
     if (heading === 'Risk of bias in the studies')
       return [

@@ -1,11 +1,12 @@
 // The summary of findings, from a proposal to an outdated rating. Its arithmetic and words are in tests/unit.
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { pooled } from './support/analyses.js';
 import { archive } from './support/archive.js';
-import type { Caller, Schemas } from './support/caller.js';
+import { Caller, type Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
+import { testData } from './support/data.js';
 import { deleteProject, dump, load } from './support/dump.js';
 import { deaths, gradedReview, judgement, seen, summaryOf, type Row } from './support/grade.js';
 import { ctl, dataOf } from './support/integrity.js';
@@ -197,6 +198,35 @@ test('a review without analyses rates a narrative, and has at most 50 tables', a
   const create = () => review.admin.post(`${review.path}/grade-tables`, { definition: { rows } });
   for (let count = 1; count < 50; count++) await body(create());
   assert.equal(await refusal(create()), 'SizeLimitExceeded');
+});
+
+async function imported(text: string | Uint8Array, answers: object[] = []): Promise<Review> {
+  const admin = new Caller(daemon, 'evidenced:create-project');
+  const path = `/v1/project-imports?answers=${encodeURIComponent(JSON.stringify(answers))}`;
+  const { id } = await body(admin.ask('POST', path, { text, headers: { 'Content-Type': 'application/octet-stream' } }));
+  return Review.of(daemon, admin, id);
+}
+
+test('hazard ratios without arms get a true sentence on survival, and a gap for the names', async () => {
+  const sheet =
+    'Study,Outcome,Measure,Estimate,Lower,Upper\nLund 2020,Overall survival,HR,0.70,0.50,0.98\nBerg 2019,Overall survival,HR,0.80,0.60,1.07\n';
+  const review = await imported(sheet, [{ id: 'direction', value: 'lower' }]);
+  const { row, rate } = await tabled(review);
+  await body(rate(await row()));
+  assert.match((await row()).statement!, /has a beneficial effect on overall survival, with a lower hazard/);
+  assert.match(await certaintyText(review), /\[Name the treatment and the control/);
+});
+
+const { path: soreThroat, skip } = testData('reviews/sore-throat.rm5');
+test('a published review gets each total once, and an absolute effect for its rare harm', { skip }, async () => {
+  const { table } = await tabled(await imported(readFileSync(soreThroat)));
+  const { rows } = await table();
+  assert.deepEqual(
+    rows.filter(({ outcome }) => /^\d|day 3: blind/.test(outcome)),
+    [],
+  );
+  const fever = rows.find(({ participants }) => participants === 10101)!;
+  assert.equal(fever.effects[0]!.overallRisk, true);
 });
 
 test('evidencectl stores, shows, changes and deletes a table', async () => {
