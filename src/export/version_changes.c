@@ -30,6 +30,7 @@ struct side {
 
 struct comparison {
     struct evd_call *call;
+    bool has_reasons;        /* of corrections: internal messages, which no manuscript may have */
     struct evd_arena *arena; /* outlasts the reports */
     struct side before, after;
     struct evd_flow_time flow_time; /* of the present */
@@ -194,7 +195,8 @@ static struct evd_outcome compare(struct comparison *comparison, struct evd_revi
         .after = &comparison->after.summary};
     struct evd_review_changes *changes = EVD_NEW(arena, struct evd_review_changes);
     *changes = evd_review_changes_of(&inputs, arena, &call->parts.arenas[EVD_ARENA_OF_SCRATCH]);
-    evd_correction_reasons_read(call, comparison->before.stamp, comparison->after.stamp, changes, arena);
+    if (comparison->has_reasons)
+        evd_correction_reasons_read(call, comparison->before.stamp, comparison->after.stamp, changes, arena);
     outcome = read_amendments(comparison, changes);
     if (outcome.code == EVD_OK) *ret_changes = changes;
     return outcome;
@@ -220,6 +222,7 @@ static struct evd_outcome read_requested(struct evd_call *call, struct evd_revie
     const struct evd_argument to = evd_call_argument(call, &evd_parameter_to);
     struct comparison comparison = {
         .call = call,
+        .has_reasons = true,
         .after.stamp = call->cut.stamp,
         .flow_time = {.studies = evd_export_shows_revision(call) ? UINT64_MAX : call->cut.stamp,
                       .searches = UINT64_MAX}};

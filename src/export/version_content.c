@@ -164,8 +164,7 @@ struct evd_outcome evd_version_draft_read(struct evd_call *call, struct evd_text
 const struct evd_flow_report *evd_version_write(struct evd_call *call, const struct evd_version_draft *draft) {
     struct evd_flow_report *version = EVD_NEW(evd_call_arena(call), struct evd_flow_report);
     *version = (struct evd_flow_report){.base.id = evd_made_id("flowReport", call->ids.project, call->command_id, 0),
-                                        .name = draft->name,
-                                        .software_version = EVD_TEXT(EVD_VERSION)};
+                                        .name = draft->name};
     evd_version_file_write(call, version, EVD_VERSION_CONTENT, draft->content);
     evd_version_file_write(call, version, EVD_VERSION_SUMMARY, draft->summary);
     evd_version_file_write(call, version, EVD_VERSION_MARKDOWN, draft->markdown);

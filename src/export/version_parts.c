@@ -132,7 +132,8 @@ void evd_version_ratings_add(const struct evd_grade_summary *findings, struct ev
                                             .row = row->id,
                                             .comparison = evd_text_cut(table->title, EVD_LIMIT_TEXT_BYTES),
                                             .outcome = evd_text_cut(row->outcome, EVD_LIMIT_NAME_BYTES),
-                                            .certainty = row->certainty_text};
+                                            .certainty = row->certainty_text,
+                                            .is_outdated = row->state.value == EVD_GRADE_STATE_OUTDATED};
     }
 }
 

@@ -102,6 +102,7 @@ void evd_flow_report_write(struct evd_call *call, struct evd_flow_report *report
                            const struct evd_flow_reads *counted) {
     report->flow = counted->flow;
     report->fits_wide_fonts = true;
+    report->software_version = EVD_TEXT(EVD_VERSION);
     report->digest = evd_flow_digest(counted->flow, evd_call_arena(call));
     report->actor = call->caller;
     report->at = call->now_ms;

@@ -143,6 +143,8 @@ story('a frozen report is a version that says it is recomputed, and its bookmark
   await sees(page, 'Only the PRISMA numbers of this version were stored');
   await page.getByAltText('PRISMA flow diagram').waitFor();
   await audit(page, 'version-recomputed');
+  await page.getByText('The numbers as a table').click();
+  await page.getByRole('row', { name: 'Total studies included in meta-analysis 0' }).waitFor();
 
   await visit(page, 'Versions');
   await click(page, 'Save a version');

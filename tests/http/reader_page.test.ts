@@ -62,7 +62,7 @@ test('the page of an update has the changes, the quotes, the data and an outdate
   assert.match(words, /Working copy, not a saved version/);
   assert.match(words, /This review is not finished/);
   assert.match(words, /The rating of certainty is outdated/);
-  assert.match(words, /1 study is new: Author3 2003/);
+  assert.match(words, /One study is new: Author3 2003/);
   assert.match(words, /3331“Mean pain at 8 weeks” \(p\. 4\)/);
   assert.doesNotMatch(words, /To settle before submission|PRISMA 2020 checklist|confirm or change it/);
   const numbers = parseRecords(csvOf(html, 'extracted-numbers.csv'));
@@ -148,7 +148,7 @@ test('the page holds nothing private or blinded, and no member', async () => {
   await body(dual.decide(colleague, final, 'exclude', { notes: 'SECRET blinded vote' }));
   const profiles = `?screening=${abstracts.profile}&eligibility=${fullTexts.profile}`;
 
-  assert.match(textOf(await manuscriptOf(review, profiles), 'changes'), /Table 2 differs\. Reply: A typo\./);
+  assert.match(textOf(await manuscriptOf(review, profiles), 'changes'), /1 extracted number has changed/);
   for (const html of [await text(NOW + profiles), await text(of(second))]) {
     const all = html + csvOf(html, 'extracted-numbers.csv') + csvOf(html, 'analysis-rows.csv');
     for (const shown of ['Mean pain at 8 weeks', 'Not randomised', 'Unreconciled'])

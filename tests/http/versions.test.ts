@@ -56,7 +56,7 @@ test('an update keeps the published count, names the trial that left, and shows 
   await body(review.admin.get(`${review.path}/exports/dropped-studies.xlsx`));
 
   const checks: Schemas['ReviewChecks'] = await get('checks');
-  assert.ok(checks.findings.some(({ detail }) => detail === flow.warnings![0]));
+  assert.equal(checks.findings.find(({ detail }) => detail === flow.warnings![0])!.kind, 'previousChanged');
   const overview: Schemas['Overview'] = await get('overview?complete=true');
   const waiting = overview.steps.flatMap((step) => step.waiting).find(({ kind }) => kind === 'findings')!;
   assert.equal(waiting.forYou + waiting.forOthers, checks.open);
@@ -84,8 +84,9 @@ test('an update keeps the published count, names the trial that left, and shows 
   );
 
   const section = textOf(await manuscriptOf(review), 'changes');
+  assert.doesNotMatch(textOf(await manuscriptOf(review), 'selection'), /has warnings/);
   assert.match(section, /included 12 studies, and this one includes 12\./);
-  assert.match(section, /1 study is no longer included: Author0 2000 \[\d+\] \(Not randomised\)\./);
+  assert.match(section, /One study is no longer included: Author0 2000 \[\d+\] \(Not randomised\)\./);
   assert.match(section, /^Previous version \| Mean difference: −3\.00 .*^This version \| Mean difference: −3\.83 /ms);
   const archive = await fetch(`${daemon.api}${review.path}/exports/paper.zip`, {
     headers: { Authorization: `Bearer ${review.admin.token}` },
@@ -134,6 +135,11 @@ test('a version holds the whole review without a name, and keeps its bytes throu
   assert.equal((await published.changes(id)).analyses[0]!.status, 'unchanged');
 
   await published.correct(review.studies[1]!, 31);
+  await post('update', { versionId: id });
+  const unrated = textOf(await manuscriptOf(review), 'changes');
+  assert.match(unrated, /One analysis has changed\..*Some ratings of certainty are outdated \(n = 1\)/s);
+  assert.doesNotMatch(unrated, /certainty of the evidence differs/);
+  await post('update/stop');
   await rate({ imprecision: [1, 'Few participants'] });
   const second = await published.save('Revision');
   await published.add(20);
@@ -159,6 +165,22 @@ test('a version holds the whole review without a name, and keeps its bytes throu
   );
   assert.equal((await get('update')).version.id, second);
   assert.deepEqual(await published.changes(id, `?to=${second}`), changes);
+});
+
+test('a query and its reply are in the changes, but in no manuscript or version', async () => {
+  const published = await Published.of(daemon, [30, 33]);
+  const { review, post, text } = published;
+  const first = await published.save('Published');
+  await post('update', { versionId: first });
+  await published.correct(review.studies[1]!, 31);
+  const second = await published.save('Update');
+
+  assert.equal((await published.changes(first)).corrections[0]!.reason, 'Table 2 differs. Reply: A typo.');
+  for (const path of ['exports/manuscript.md', `versions/${second}/content`, `versions/${second}/manuscript.md`]) {
+    const file = await text(path);
+    assert.match(file, /1 extracted number has changed/, path);
+    assert.doesNotMatch(file, /Table 2 differs|A typo/, path);
+  }
 });
 
 test('new arms, merges and changed analyses each come in their own step', async () => {

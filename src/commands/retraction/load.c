@@ -116,13 +116,13 @@ static struct evd_outcome refuse_misfit(struct evd_call *call, const struct evd_
         refusal.message =
             evd_text_print(evd_call_arena(call),
                            "The file has fewer notices than the loaded list (%lld against %lld), so it may be cut. "
-                           "Download it again, or use `force` to add its notices to the list.",
+                           "Download it again, or force the load to add its notices to the list.",
                            (long long)file->rows, (long long)list->rows);
         break;
     case EVD_RETRACTIONS_OLDER:
         refusal.message = evd_text_print(evd_call_arena(call),
                                          "The file is older than the loaded list, which has notices up to " EVD_TEXT_FMT
-                                         ". Download it again, or use `force` to add its notices to the list.",
+                                         ". Download it again, or force the load to add its notices to the list.",
                                          EVD_TEXT_ARG(list->newest_date));
         break;
     }

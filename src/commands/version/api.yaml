@@ -126,7 +126,7 @@ types:
       studyCount: Its included studies.
       reportCount: Their reports.
       previousId: The version that it updated.
-      softwareVersion: The release that saved it.
+      softwareVersion: The release that saved it. Absent before 0.6.0.
       digest: SHA-256 of its content.
       bytes: The size of its content.
   review_version_page:
@@ -181,7 +181,7 @@ types:
       reason: The accepted query on it with its reply, or else the reason for withdrawing the study's final answers.
   rating_change:
     description: A row of the summary of findings whose certainty differs.
-    members: {tableId: Its table., rowId: The row., comparison: The table's title., outcome: The row's outcome., before: The earlier certainty in words. Absent if the row is new., after: The later one. Absent if the row was removed.}
+    members: {tableId: Its table., rowId: The row., comparison: The table's title., outcome: The row's outcome., before: The earlier certainty in words. Absent if the row is new., after: The later one. Absent if the row was removed., outdated: The later rating is of another result and awaits confirmation.}
   pooled_totals:
     description: An analysis's total and subtotals.
     members:

@@ -16,9 +16,13 @@ void evd_check_flow(struct evd_checks *checks, const struct evd_flow *flow) {
              EVD_TEXT("The stages do not put screening in one order, so PRISMA was not compared with the results."));
         return;
     }
-    for (size_t i = 0; i < flow->warnings.count; i++)
-        warn(checks, flow->warnings.items[i]);
-    if (!flow->complete && counts[EVD_CHECKLIST_UNDECIDED] + counts[EVD_CHECKLIST_CONFLICT] + flow->warnings.count == 0)
+    for (size_t i = 0; i < flow->warnings.count; i++) {
+        struct evd_checklist_case observed = {.kind = EVD_CHECKLIST_FLOW_WARNING, .detail = flow->warnings.items[i]};
+        if (evd_flow_warning_is_of_update(observed.detail)) observed.kind = EVD_CHECKLIST_PREVIOUS_CHANGED;
+        evd_checklist_add(checks->checklist, observed);
+    }
+    if (!flow->complete &&
+        counts[EVD_CHECKLIST_UNDECIDED] + counts[EVD_CHECKLIST_CONFLICT] + counts[EVD_CHECKLIST_FLOW_WARNING] == 0)
         warn(checks, EVD_TEXT("The diagram is not final. An import may still be running."));
 }
 

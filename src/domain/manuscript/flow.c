@@ -78,7 +78,7 @@ static void add_inclusion(const struct evd_methods *methods, struct evd_builder 
             pooled = evd_flow_n(methods->flow, EVD_FLOW_POOLED_STUDIES);
     bool is_of_sheet = evd_methods_continue_sheet(methods);
     const struct evd_share origins[] = {
-        {is_of_sheet ? "from the imported spreadsheet" : "from the earlier version",
+        {is_of_sheet ? "from the imported spreadsheet" : "from the previous version",
          studies - evd_flow_n(methods->flow, EVD_FLOW_NEW_STUDIES)},
         {is_of_sheet ? "from later searches" : "from this update", evd_flow_n(methods->flow, EVD_FLOW_NEW_STUDIES)}};
     if (studies == 0) {
@@ -96,7 +96,7 @@ static void add_inclusion(const struct evd_methods *methods, struct evd_builder 
         evd_prose_shares(builder, "Studies came", origins, COUNT(origins));
     evd_prose_counted(builder,
                       is_of_sheet ? "Studies of the spreadsheet are no longer included"
-                                  : "Studies of the earlier version are no longer included",
+                                  : "Studies of the previous version are no longer included",
                       evd_flow_n(methods->flow, EVD_FLOW_DROPPED_STUDIES), "");
     if (pooled == studies)
         evd_builder_print(builder, "Every included study was in a meta-analysis. ");

@@ -137,8 +137,10 @@ void evd_methods_add_selection_gaps(const struct evd_methods *methods, struct ev
                           methods->removed, "The agreement leaves them out. Say why they were removed.");
     evd_prose_counted_gap(builder, EVD_PLACE_OVERVIEW, "Records still await a decision", evd_methods_awaiting(methods),
                           "These numbers will change.");
-    if (methods->flow->warnings.count > 0)
-        evd_builder_gap(builder, EVD_PLACE_FLOW, "The flow diagram has warnings. Resolve them. ");
+    bool needs_repair = false;
+    for (size_t i = 0; i < methods->flow->warnings.count; i++)
+        needs_repair |= !evd_flow_warning_is_of_update(methods->flow->warnings.items[i]);
+    if (needs_repair) evd_builder_gap(builder, EVD_PLACE_FLOW, "The flow diagram has warnings. Resolve them. ");
 }
 
 void evd_methods_write_selection(const struct evd_methods *methods, struct evd_builder *builder) {

@@ -42,6 +42,9 @@ static const struct evd_flow_result duplicate = {.key = EVD_FLOW_DUPLICATES, .re
                                     unusable = {.key = EVD_FLOW_REMOVED,
                                                 .reason = EVD_TEXT_INIT("Incomplete or unreadable")};
 
+/* How the warnings about an update begin. */
+#define CHANGED_WARNING   "Decisions, merges or links have changed since the previous version."
+#define RECOUNTED_WARNING "Records of earlier searches that are counted again"
 #define FOUND_AGAIN_LABEL "Set aside, but also found by other methods"
 
 struct source {
@@ -631,7 +634,8 @@ static void finish_previous(struct evd_flow_tally *tally, struct drops drops) {
         evd_buffer_print(&drops.names, "; and %lld more", (long long)(drops.count - MAX_NAMED_STUDIES));
     if (now[EVD_FLOW_DROPPED_STUDIES].n > 0 || now[EVD_FLOW_DROPPED_REPORTS].n > 0)
         warn(tally, evd_text_print(tally->arena,
-                                   "Decisions, merges or links have changed since the previous version. Its studies: "
+                                   CHANGED_WARNING
+                                   " Its studies: "
                                    "%lld then, %lld still included. Its reports: %lld then, %lld still included."
                                    "%s" EVD_TEXT_FMT "%s",
                                    (long long)studies.n, (long long)(studies.n - now[EVD_FLOW_DROPPED_STUDIES].n),
@@ -640,9 +644,14 @@ static void finish_previous(struct evd_flow_tally *tally, struct drops drops) {
                                    EVD_TEXT_ARG(evd_buffer_text(&drops.names)), drops.count > 0 ? "." : ""));
     if (tally->previous.reopened > 0)
         warn(tally, evd_text_print(tally->arena,
-                                   "Records of earlier searches that are counted again, because the previous version "
-                                   "had not decided on them or the decision has changed: %lld.",
+                                   RECOUNTED_WARNING ", because the previous version "
+                                                     "had not decided on them or the decision has changed: %lld.",
                                    (long long)tally->previous.reopened));
+}
+
+bool evd_flow_warning_is_of_update(struct evd_text warning) {
+    return evd_text_starts_with(warning, EVD_TEXT(CHANGED_WARNING)) ||
+           evd_text_starts_with(warning, EVD_TEXT(RECOUNTED_WARNING));
 }
 
 /* The whole flow. */

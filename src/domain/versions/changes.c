@@ -118,12 +118,14 @@ static const struct evd_version_rating *find_rating(const struct evd_version_sum
 static void add_rating(struct evd_review_changes *changes, const struct evd_version_rating *row, struct evd_text before,
                        struct evd_text after) {
     if (evd_text_equal(before, after)) return;
-    changes->ratings.items[changes->ratings.count++] = (struct evd_rating_change){.table = row->table,
-                                                                                  .row = row->row,
-                                                                                  .comparison = row->comparison,
-                                                                                  .outcome = row->outcome,
-                                                                                  .before = before,
-                                                                                  .after = after};
+    changes->ratings.items[changes->ratings.count++] =
+        (struct evd_rating_change){.table = row->table,
+                                   .row = row->row,
+                                   .comparison = row->comparison,
+                                   .outcome = row->outcome,
+                                   .before = before,
+                                   .after = after,
+                                   .is_outdated = row->is_outdated && after.size_bytes > 0};
 }
 
 static void compare_ratings(const struct evd_version_summary *before, const struct evd_version_summary *after,

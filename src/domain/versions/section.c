@@ -2,13 +2,26 @@
 #include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/domain/versions/changes.h"
 
+#include <assert.h>
+
 enum { MOST_NAMED = 50 };
+
+/* "One study is new" or "Two studies are new", so that no sentence begins with a digit. */
+static void write_count(struct evd_builder *builder, size_t count, const char *one, const char *many) {
+    static const char *const words[] = {"One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine"};
+    assert(count > 0);
+    if (count <= sizeof words / sizeof *words)
+        evd_builder_print(builder, "%s %s", words[count - 1], count == 1 ? one : many);
+    else
+        evd_builder_print(builder, "A total of %s", evd_prose_count(builder, (int64_t)count, one, many));
+}
 
 static void write_studies(struct evd_builder *builder, const struct evd_changed_study *studies, size_t count,
                           const char *one, const char *many) {
     size_t named = count < MOST_NAMED ? count : MOST_NAMED;
     if (count == 0) return;
-    evd_builder_print(builder, "%s: ", evd_prose_count(builder, (int64_t)count, one, many));
+    write_count(builder, count, one, many);
+    evd_builder_print(builder, ": ");
     for (size_t i = 0; i < named; i++) {
         evd_builder_print(builder, "%s" EVD_TEXT_FMT, evd_prose_separator(i, count), EVD_TEXT_ARG(studies[i].label));
         evd_builder_cite_study(builder, studies[i].id);
@@ -66,17 +79,23 @@ static void write_steps(const struct evd_analysis_change *change, struct evd_bui
     if (change->after != NULL) write_result(builder, change, EVD_TEXT("This version"), change->after);
 }
 
+static void write_status(struct evd_builder *builder, size_t count, const char *one, const char *many) {
+    if (count == 0) return;
+    write_count(builder, count, one, many);
+    evd_builder_print(builder, ". ");
+}
+
 static void write_analyses(const struct evd_review_changes *changes, struct evd_builder *builder) {
-    int64_t counts[EVD_END_OF_analysis_change_status] = {0};
+    size_t counts[EVD_END_OF_analysis_change_status] = {0};
     if (changes->analyses.count == 0) return;
     for (size_t i = 0; i < changes->analyses.count; i++)
         counts[changes->analyses.items[i].status.value]++;
-    const struct evd_share shares[] = {{"unchanged", counts[EVD_ANALYSIS_UNCHANGED]},
-                                       {"changed", counts[EVD_ANALYSIS_CHANGED]},
-                                       {"added", counts[EVD_ANALYSIS_ADDED]},
-                                       {"no longer reported", counts[EVD_ANALYSIS_DELETED]}};
     evd_builder_paragraph(builder);
-    evd_prose_shares(builder, "Analyses are", shares, sizeof shares / sizeof *shares);
+    write_status(builder, counts[EVD_ANALYSIS_UNCHANGED], "analysis is unchanged", "analyses are unchanged");
+    write_status(builder, counts[EVD_ANALYSIS_CHANGED], "analysis has changed", "analyses have changed");
+    write_status(builder, counts[EVD_ANALYSIS_ADDED], "analysis is new", "analyses are new");
+    write_status(builder, counts[EVD_ANALYSIS_DELETED], "analysis is no longer reported",
+                 "analyses are no longer reported");
     for (size_t i = 0; i < changes->analyses.count; i++) {
         const struct evd_analysis_change *change = &changes->analyses.items[i];
         if (change->warning.size_bytes > 0)
@@ -85,7 +104,7 @@ static void write_analyses(const struct evd_review_changes *changes, struct evd_
     }
     for (size_t i = 0; i < changes->notes.count; i++)
         evd_prose_sentence(builder, changes->notes.items[i]);
-    if ((size_t)counts[EVD_ANALYSIS_UNCHANGED] == changes->analyses.count) return;
+    if (counts[EVD_ANALYSIS_UNCHANGED] == changes->analyses.count) return;
     evd_builder_refer(builder, "change-steps");
     evd_builder_print(builder, " shows how each result changed. ");
     evd_builder_table(builder, "change-steps");
@@ -103,6 +122,7 @@ static void write_cell(struct evd_builder *builder, struct evd_text text, const 
     evd_builder_text(builder, text.size_bytes > 0 ? text : evd_text_from(absent));
 }
 
+/* Without its reason, which is a message within the team and may name members. A version stores this section. */
 static void write_correction(const struct evd_number_correction *correction, struct evd_builder *builder) {
     static const struct evd_analysis_number none;
     const struct evd_analysis_number *before = correction->before == NULL ? &none : correction->before,
@@ -114,7 +134,6 @@ static void write_correction(const struct evd_number_correction *correction, str
     write_cell(builder, evd_names_join(subject, ": ", after == &none ? before->label : after->label, arena), "");
     write_cell(builder, before->value, "None");
     write_cell(builder, after->value, "None");
-    write_cell(builder, correction->reason, "No reason was recorded.");
     evd_builder_cell(builder);
     for (size_t i = 0; i < after->quotes.count; i++)
         evd_builder_print(builder, "“" EVD_TEXT_FMT "” (p. %lld) ", EVD_TEXT_ARG(after->quotes.items[i].text),
@@ -131,25 +150,34 @@ static void write_corrections(const struct evd_review_changes *changes, struct e
     evd_builder_print(builder, "). ");
     evd_builder_table(builder, "corrections")->is_wide = true;
     evd_builder_print(builder, "Numbers that changed since the previous version.");
-    evd_builder_headings(builder, (const char *const[]){"Study", "Number", "Before", "Now", "Reason", "Source", NULL});
+    evd_builder_headings(builder, (const char *const[]){"Study", "Number", "Before", "Now", "Source", NULL});
     for (size_t i = 0; i < changes->corrections.count; i++)
         write_correction(&changes->corrections.items[i], builder);
 }
 
-static void write_ratings(const struct evd_review_changes *changes, struct evd_builder *builder) {
+static void write_rating(const struct evd_rating_change *rating, struct evd_builder *builder) {
     static const struct evd_text absent = EVD_TEXT_INIT("Not in the table");
+    const struct evd_text before = rating->before.size_bytes > 0 ? rating->before : absent,
+                          after = rating->after.size_bytes > 0 ? rating->after : absent;
+    evd_builder_list_item(builder);
+    evd_builder_print(builder, EVD_TEXT_FMT " (" EVD_TEXT_FMT "). Before: " EVD_TEXT_FMT ". Now: " EVD_TEXT_FMT ".",
+                      EVD_TEXT_ARG(rating->outcome), EVD_TEXT_ARG(rating->comparison), EVD_TEXT_ARG(before),
+                      EVD_TEXT_ARG(after));
+}
+
+/* Nobody knows yet whether the certainty of an outdated rating differs. */
+static void write_ratings(const struct evd_review_changes *changes, struct evd_builder *builder) {
+    size_t outdated = 0;
     if (changes->ratings.count == 0) return;
+    for (size_t i = 0; i < changes->ratings.count; i++)
+        outdated += changes->ratings.items[i].is_outdated;
     evd_builder_paragraph(builder);
+    evd_prose_counted_gap(builder, EVD_PLACE_FINDINGS, "Some ratings of certainty are outdated", (int64_t)outdated,
+                          "Confirm or change them, so that they can be compared with the previous version.");
+    if (outdated == changes->ratings.count) return;
     evd_builder_print(builder, "The certainty of the evidence differs from the previous version for these outcomes:");
-    for (size_t i = 0; i < changes->ratings.count; i++) {
-        const struct evd_rating_change *rating = &changes->ratings.items[i];
-        const struct evd_text before = rating->before.size_bytes > 0 ? rating->before : absent,
-                              after = rating->after.size_bytes > 0 ? rating->after : absent;
-        evd_builder_list_item(builder);
-        evd_builder_print(builder, EVD_TEXT_FMT " (" EVD_TEXT_FMT "). Before: " EVD_TEXT_FMT ". Now: " EVD_TEXT_FMT ".",
-                          EVD_TEXT_ARG(rating->outcome), EVD_TEXT_ARG(rating->comparison), EVD_TEXT_ARG(before),
-                          EVD_TEXT_ARG(after));
-    }
+    for (size_t i = 0; i < changes->ratings.count; i++)
+        if (!changes->ratings.items[i].is_outdated) write_rating(&changes->ratings.items[i], builder);
 }
 
 void evd_changes_write_section(const struct evd_review_changes *changes, struct evd_builder *builder) {

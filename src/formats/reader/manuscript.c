@@ -32,17 +32,6 @@ bool evd_page_is_unfinished(const struct evd_manuscript *manuscript) {
     return false;
 }
 
-/* A correction's reason is a query with its reply, or another message within the team. */
-static bool is_column_shown(const struct evd_manuscript_table *table, size_t column) {
-    static const char *const headings[] = {"Study", "Number", "Before", "Now", "Source"};
-    if (!evd_text_equal(table->id, EVD_TEXT("corrections"))) return true;
-    if (table->head.count == 0 || column >= table->head.items->cells.count) return false;
-    const struct evd_manuscript_cell *cell = &table->head.items->cells.items[column];
-    for (size_t i = 0; i < sizeof headings / sizeof *headings; i++)
-        if (cell->runs.count == 1 && evd_text_equal(cell->runs.items->text, evd_text_from(headings[i]))) return true;
-    return false;
-}
-
 /* Text. */
 
 static void write_run(struct evd_buffer *out, const struct evd_manuscript_run *run) {
@@ -104,7 +93,6 @@ static void write_row(const struct evd_page_writer *writer, const struct evd_man
     for (size_t i = 0; i < row->cells.count; i++) {
         const struct evd_manuscript_cell *cell = &row->cells.items[i];
         const bool is_heading = cell->runs.count > 0 && (is_head || i == 0);
-        if (!is_column_shown(table, i)) continue;
         evd_html_markup(out, !is_heading ? "<td" : is_head ? "<th scope=\"col\"" : "<th scope=\"row\"");
         if (cell->span > 1) evd_buffer_print(out, " colspan=\"%lld\"", (long long)cell->span);
         evd_html_markup(out, ">");

@@ -132,19 +132,6 @@ START_TEST(a_gap_is_marked_without_its_text) {
 }
 END_TEST
 
-START_TEST(the_corrections_lose_every_unknown_column) {
-    struct review *review = review_new();
-    evd_builder_table(review->builder, "corrections");
-    evd_builder_headings(review->builder, (const char *const[]){"Study", "Why", "Now", NULL});
-    evd_builder_row(review->builder);
-    for (int i = 0; i < 3; i++) {
-        evd_builder_cell(review->builder);
-        evd_builder_print(review->builder, "cell %d", i);
-    }
-    HAS(html_of(review), "<tr><th scope=\"row\">cell 0</th><td>cell 2</td></tr>");
-}
-END_TEST
-
 START_TEST(a_plots_rows_become_links) {
     struct evd_buffer out;
     evd_buffer_init(&out, &arena, 0);
@@ -164,5 +151,4 @@ START_TEST(a_page_past_the_limit_is_refused) {
 END_TEST
 
 EVD_TEST_MAIN("formats: the reader's page", hostile_text_stays_text, a_number_says_where_it_comes_from,
-              a_gap_is_marked_without_its_text, the_corrections_lose_every_unknown_column, a_plots_rows_become_links,
-              a_page_past_the_limit_is_refused)
+              a_gap_is_marked_without_its_text, a_plots_rows_become_links, a_page_past_the_limit_is_refused)

@@ -47,6 +47,7 @@ export function remedyOf({ id, kind, studies, studyCount, analysisId }: Finding,
     case 'flowMismatch':
       return { label: 'Open the stages', path: ['stages'], needsAdmin: true };
     case 'flowWarning':
+    case 'previousChanged':
       return { label: 'Open the diagram', path: ['prisma'] };
     case 'stopUnsupported':
       return { label: 'Open the test', path: stage ? ['stopping', stage] : ['stages'], needsAdmin: true };

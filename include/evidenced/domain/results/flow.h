@@ -116,6 +116,9 @@ bool evd_flow_lists_under(enum evd_flow_key key, enum evd_flow_key count);
 struct evd_flow *evd_flow_with_pooled(const struct evd_flow *flow, struct evd_uuids studies, struct evd_uuids reports,
                                       struct evd_text *entries, struct evd_arena *arena);
 
+/** Does the warning report a change to the previous version? The counts allow for it, so nothing can be resolved. */
+bool evd_flow_warning_is_of_update(struct evd_text warning);
+
 struct evd_flow_entry evd_flow_entry_of(evd_uuid study, enum evd_flow_key key, struct evd_text label);
 
 /** The source or reason of one of the flow's entries. */

@@ -185,6 +185,7 @@ START_TEST(the_flow_adds_sentences_only_for_its_counts) {
     adds("[Records still await a decision (n = 1).");
     review.methods.removed = 1;
     adds("removed after screening began (n = 1).");
+    review.flow->warnings.items = &EVD_TEXT("An import repeats an earlier file.");
     review.flow->warnings.count = 1;
     adds("[The flow diagram has warnings.");
     end();

@@ -7,9 +7,9 @@ import { whyNotFinal } from './not-final';
 const stepOf = (key: string, label: string) => (key.startsWith('other_') ? `${label} (other methods)` : label);
 
 /** `children` go between the warnings and the picture. */
-type Props = { flow: Schemas['Flow']; svg: string; isFrozenReport?: boolean; children?: ComponentChildren };
+type Props = { flow: Schemas['Flow']; svg: string; isOfEarlierRelease?: boolean; children?: ComponentChildren };
 
-export function FlowDiagram({ flow, svg, isFrozenReport, children }: Props) {
+export function FlowDiagram({ flow, svg, isOfEarlierRelease, children }: Props) {
   return (
     <>
       {!flow.complete && <Note tone="warn">These numbers are not final: {whyNotFinal(flow)}.</Note>}
@@ -29,7 +29,7 @@ export function FlowDiagram({ flow, svg, isFrozenReport, children }: Props) {
           rows={flow.counts.map(({ key, label, n, parts, unknown }) => [
             stepOf(key, label),
             // Earlier releases stored an unknown number of pooled studies as a plain 0.
-            unknown || (isFrozenReport && n === 0 && key.endsWith('_ma')) ? 'Not known' : n,
+            unknown || (isOfEarlierRelease && n === 0 && key.endsWith('_ma')) ? 'Not known' : n,
             parts?.map((part) => `${part.label}: ${part.n}`).join('; '),
           ])}
         />

@@ -23,7 +23,7 @@ export function VersionPage({ id }: { id: string }) {
       }
     >
       <Loaded from={version}>
-        {({ name, recomputed }) => (
+        {({ name, recomputed, softwareVersion }) => (
           <>
             {recomputed && <Note>{RECOMPUTED}</Note>}
             <Card>
@@ -32,7 +32,9 @@ export function VersionPage({ id }: { id: string }) {
                 <div class="stack">
                   <FlowDownloads query={{ report: id }} />
                   <Loaded from={report}>
-                    {({ flow, diagram = '' }) => <FlowDiagram flow={flow} svg={diagram} isFrozenReport={recomputed} />}
+                    {({ flow, diagram = '' }) => (
+                      <FlowDiagram flow={flow} svg={diagram} isOfEarlierRelease={!softwareVersion} />
+                    )}
                   </Loaded>
                 </div>
               </details>
