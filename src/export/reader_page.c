@@ -5,8 +5,6 @@
 #include "evidenced/records/json.h"
 #include "evidenced/workflow/batch.h"
 #include "evidenced/workflow/merge.h"
-#include "export/analysis_report.h"
-#include "export/grade.h"
 #include "export/manuscript.h"
 #include "export/version_parts.h"
 #include "export/versions.h"
@@ -27,30 +25,6 @@ static struct evd_outcome write_page(struct evd_call *call, struct evd_reader_pa
 
 /* The review at the request's cut. */
 
-/* What the page needs of a version's content besides the manuscript, whose limit bounds the plots. */
-static struct evd_outcome read_results(struct evd_call *call, const struct evd_report *report,
-                                       struct evd_version_content *content) {
-    const struct evd_report_analyses *analyses = report->analyses;
-    struct evd_arena *arena = evd_call_arena(call);
-    const struct evd_uuids included = evd_flow_studies_of(report->counted.entries, EVD_FLOW_TOTAL_REPORTS, arena);
-    struct evd_version_summary summary = {0};
-    struct evd_grade_summary findings;
-    struct evd_outcome outcome = evd_version_studies_read(call, report, included, report->totals, &summary);
-    if (outcome.code == EVD_OK) outcome = evd_report_grade(call, report, &findings);
-    if (outcome.code != EVD_OK) return outcome;
-    *content = (struct evd_version_content){
-        .as_of = evd_stamp_ms(report->request.stamp),
-        .software_version = EVD_TEXT(EVD_VERSION),
-        .studies = {summary.studies.items, summary.studies.count},
-        .analyses = {EVD_NEW_ARRAY(arena, struct evd_analysis_result, analyses->count), analyses->count},
-        .findings = {findings.tables.items, findings.tables.count},
-        .manuscript = content->manuscript};
-    for (size_t i = 0; i < analyses->count; i++)
-        content->analyses.items[i] = *evd_analysis_result_of(
-            evd_analysis_pool(&analyses->items[i], analyses->plan, &analyses->data, arena), arena);
-    return outcome;
-}
-
 static struct evd_outcome read_present(struct evd_call *call, struct evd_text *ret_html) {
     struct evd_version_content content = {0};
     struct evd_report *report = NULL;
@@ -58,7 +32,8 @@ static struct evd_outcome read_present(struct evd_call *call, struct evd_text *r
     if (outcome.code != EVD_OK) return outcome;
     report->analyses->data.keeps_sources = true;
     outcome = evd_manuscript_read(call, report, &content.manuscript);
-    if (outcome.code == EVD_OK) outcome = read_results(call, report, &content);
+    if (outcome.code == EVD_OK)
+        outcome = evd_version_content_read(call, report, &report->counted, &content, &(struct evd_version_summary){0});
     if (outcome.code != EVD_OK) return outcome;
     return write_page(call, (struct evd_reader_page){.content = &content}, ret_html);
 }

@@ -45,10 +45,9 @@ static void add_findings(struct evd_grade_summary *findings, struct evd_version_
             findings->tables.items[i].rows.items[at].rating = NULL; /* it says who rated */
 }
 
-/* Of a report whose analysed forms were visited. Fills in the studies and ratings of `summary` too. */
-static struct evd_outcome read_content(struct evd_call *call, const struct evd_report *report,
-                                       const struct evd_flow_reads *counted, struct evd_version_content *content,
-                                       struct evd_version_summary *summary) {
+struct evd_outcome evd_version_content_read(struct evd_call *call, const struct evd_report *report,
+                                            const struct evd_flow_reads *counted, struct evd_version_content *content,
+                                            struct evd_version_summary *summary) {
     const struct evd_uuids included = evd_flow_studies_of(counted->entries, EVD_FLOW_TOTAL_REPORTS, report->totals);
     struct evd_grade_summary findings;
     struct evd_outcome outcome = evd_version_studies_read(call, report, included, report->totals, summary);
@@ -147,7 +146,7 @@ struct evd_outcome evd_version_draft_read(struct evd_call *call, struct evd_text
     if (outcome.code != EVD_OK) return outcome;
     struct evd_version_draft draft = {.name = name, .counted = report->counted};
     draft.counted.flow->as_of = evd_stamp_ms(call->cut.stamp);
-    outcome = read_content(call, report, &draft.counted, &content, &summary);
+    outcome = evd_version_content_read(call, report, &draft.counted, &content, &summary);
     if (outcome.code != EVD_OK) return outcome;
     struct evd_buffer markdown;
     evd_buffer_init(&markdown, arena, 64 * EVD_KIB);
@@ -184,7 +183,7 @@ static struct evd_outcome recompute(struct evd_call *call, const struct evd_flow
     const struct evd_flow_reads frozen = evd_flow_report_read(call, version);
     outcome = frozen.outcome;
     if (outcome.code == EVD_OK)
-        outcome = read_content(call, report, &frozen, &content, &(struct evd_version_summary){0});
+        outcome = evd_version_content_read(call, report, &frozen, &content, &(struct evd_version_summary){0});
     if (outcome.code == EVD_OK) *ret_json = json_of(&content, evd_call_arena(call));
     return outcome;
 }

@@ -32,6 +32,14 @@ struct evd_outcome evd_version_studies_read(struct evd_call *call, const struct 
 void evd_version_ratings_add(const struct evd_grade_summary *findings, struct evd_arena *arena,
                              struct evd_version_summary *summary);
 
+/**
+ * The content but for its name and manuscript, and the studies and ratings of `summary`. Of a report whose analysed
+ * forms were visited. SizeLimitExceeded; StoreCorrupt.
+ */
+struct evd_outcome evd_version_content_read(struct evd_call *call, const struct evd_report *report,
+                                            const struct evd_flow_reads *counted, struct evd_version_content *content,
+                                            struct evd_version_summary *summary);
+
 /** The reports that a version included, in `arena`. StoreCorrupt. */
 struct evd_outcome evd_version_included_read(struct evd_call *call, const struct evd_flow_report *version,
                                              struct evd_arena *arena, struct evd_uuids *ret_included);

@@ -8,9 +8,10 @@
 #include <assert.h>
 #include <math.h>
 
-enum { MARGIN = 12, NAME_WIDTH = 280, PLOT_WIDTH = 260, NUMBER_WIDTH = 320, GAP = 20, ROW_GAP = 10, MARK = 5 };
+enum { MARGIN = 12, NAME_WIDTH = 280, PLOT_WIDTH = 260, NUMBER_WIDTH = 356, GAP = 20, ROW_GAP = 10, MARK = 5 };
 enum { PLOT_LEFT = MARGIN + NAME_WIDTH + GAP, NUMBER_LEFT = PLOT_LEFT + PLOT_WIDTH + GAP };
 enum { WIDTH = NUMBER_LEFT + NUMBER_WIDTH + MARGIN, MOST_NAMED = 4, MOST_PANELS = 12, LABEL_BYTES = 60 };
+enum { BOLD_PERCENT = 90 }; /* of a column, because lines are broken by the widths of regular letters */
 enum { MOST_LINES = EVD_END_OF_change_step_kind + 1 };
 
 struct line {
@@ -132,7 +133,8 @@ static void draw_line(struct picture *picture, const struct line *line, const st
     else
         evd_buffer_print(out, "<g data-step=\"" EVD_TEXT_FMT "\">",
                          EVD_TEXT_ARG(evd_name_text(&evd_names_change_step_kind, line->step->kind)));
-    int height = evd_plot_paragraph(out, MARGIN, picture->y, NAME_WIDTH, weight, line->name);
+    int percent = line->step == NULL ? BOLD_PERCENT : 100;
+    int height = evd_plot_paragraph(out, MARGIN, picture->y, NAME_WIDTH * percent / 100, weight, line->name);
     if (line->step != NULL && line->step->studies.count > 0)
         height += evd_plot_paragraph(out, MARGIN + ROW_GAP, picture->y + height, NAME_WIDTH - ROW_GAP, " fill=\"#555\"",
                                      study_names(line->step, out->arena));
@@ -141,7 +143,8 @@ static void draw_line(struct picture *picture, const struct line *line, const st
     else if (fit != NULL)
         numbers =
             evd_text_print(out->arena, EVD_TEXT_FMT ": %s", EVD_TEXT_ARG(line->totals->measure_name), numbers).bytes;
-    int numbers_height = evd_plot_paragraph(out, NUMBER_LEFT, picture->y, NUMBER_WIDTH, weight, numbers);
+    int numbers_height =
+        evd_plot_paragraph(out, NUMBER_LEFT, picture->y, NUMBER_WIDTH * percent / 100, weight, numbers);
     evd_buffer_print(out, "</g>\n");
     picture->y += (height > numbers_height ? height : numbers_height) + ROW_GAP;
 }
