@@ -60680,6 +60680,9 @@ components:
           maxLength: 40
           x-max-bytes: 40
           description: The later one. Absent if the row was removed.
+        outdated:
+          type: boolean
+          description: The later rating is of another result and awaits confirmation.
     ReasonRequest:
       type: object
       description: Why it is done.
@@ -62090,7 +62093,7 @@ components:
           type: string
           maxLength: 80
           x-max-bytes: 80
-          description: The release that saved it.
+          description: The release that saved it. Absent before 0.6.0.
         digest:
           type: string
           maxLength: 64
@@ -62162,7 +62165,7 @@ components:
           type: string
           maxLength: 80
           x-max-bytes: 80
-          description: The release that saved it.
+          description: The release that saved it. Absent before 0.6.0.
         digest:
           type: string
           maxLength: 64
