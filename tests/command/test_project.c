@@ -203,7 +203,7 @@ START_TEST(for_anything_else_the_operator_needs_a_membership) {
     begin();
     const struct evd_command *const *table = evd_command_table(&count);
     for (size_t i = 0; i < count; i++)
-        if (table[i]->request == NULL && !table[i]->operator_may && !table[i]->outside)
+        if (table[i]->request == NULL && !table[i]->operator_may && !table[i]->outside && !table[i]->makes_project)
             is(as_operator(table[i], session_ids(&house), NULL), EVD_NOT_FOUND);
     char *body = save_body(&house, NULL, 1, 2, "a");
     is(as_operator(&evd_command_save, session_ids(&house), body), EVD_NOT_FOUND);

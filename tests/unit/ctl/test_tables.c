@@ -193,13 +193,12 @@ static const struct {
     const char *words; /* the last is being typed; `_`: nothing of it yet */
     const char *offered;
 } completions[] = {
-    {"evidencectl _",
-     "project blinding member invitation whoami sign-in-link person protocol import retractions search duplicates "
-     "study retrieval "
-     "files "
-     "profile highlights conflict form policy definition stage change claim batch session history draft task query "
-     "prisma overview checks agreement analysis export bulk-update adoption operation fence backup restore recovery "
-     "verify integrity audit store indexes lock homes key token"},
+    {"evidencectl _", "project blinding member invitation whoami sign-in-link person protocol import retractions "
+                      "search duplicates study retrieval files profile highlights conflict form policy definition "
+                      "stage change claim batch session history draft task query "
+                      "prisma overview checks agreement analysis grade version update changes export bulk-update "
+                      "adoption operation fence backup restore recovery "
+                      "verify integrity audit store indexes lock homes key token"},
     {"evidencectl fo", "form"},
     {"evidencectl form _", "create publish list show edit diff preview rename delete"},
     {"evidencectl form pu", "publish"},
