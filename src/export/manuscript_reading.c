@@ -124,6 +124,10 @@ static void read_lists(struct evd_manuscript_reading *reading) {
     read_other_references(reading);
     exclusions->studies = read_references(reading, excluded);
     exclusions->reasons = &excluded->reasons;
+    if (reading->report->changes != NULL) {
+        exclusions->previous = &reading->report->changes->from->name;
+        exclusions->has_dropped = reading->report->changes->dropped.count > 0;
+    }
     (void)read_references(reading, &reading->report->dropped);
     exclusions->unlisted = (int64_t)(excluded->studies.count - exclusions->studies.count);
     for (const struct evd_external_exclusion *step = excluded->elsewhere; step != NULL; step = step->next)

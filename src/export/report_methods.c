@@ -331,6 +331,7 @@ void evd_report_methods_finish(struct evd_call *call, struct evd_report_methods 
     struct evd_report *report = draft->report;
     assert(report->counted.flow != NULL);
     report->methods.flow = report->counted.flow;
+    report->methods.previous_end_ms = report->counted.previous_end_ms;
     for (struct evd_batch batch = evd_batch_of(EVD_INDEX_operations); evd_batch_next(call, &batch);)
         add_imports(call, report, &batch);
     if (report->form_count > 0) read_exposures(call, draft);

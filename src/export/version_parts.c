@@ -118,6 +118,18 @@ struct evd_outcome evd_version_studies_read(struct evd_call *call, const struct 
     return evd_ok();
 }
 
+static struct evd_version_rating rating_of(const struct evd_grade_table_view *table,
+                                           const struct evd_grade_row_view *row) {
+    bool is_outdated = row->state.value == EVD_GRADE_STATE_OUTDATED,
+         has_lost_result = is_outdated && row->result == NULL;
+    return (struct evd_version_rating){.table = table->id,
+                                       .row = row->id,
+                                       .comparison = evd_text_cut(table->title, EVD_LIMIT_TEXT_BYTES),
+                                       .outcome = evd_text_cut(row->outcome, EVD_LIMIT_NAME_BYTES),
+                                       .certainty = has_lost_result ? EVD_TEXT("No result") : row->certainty_text,
+                                       .is_outdated = is_outdated && !has_lost_result};
+}
+
 void evd_version_ratings_add(const struct evd_grade_summary *findings, struct evd_arena *arena,
                              struct evd_version_summary *summary) {
     summary->ratings.items =
@@ -127,13 +139,7 @@ void evd_version_ratings_add(const struct evd_grade_summary *findings, struct ev
         assert(table->rows.count <= EVD_MOST_GRADE_ROWS);
         for (const struct evd_grade_row_view *row = table->rows.items; row < table->rows.items + table->rows.count;
              row++)
-            summary->ratings.items[summary->ratings.count++] =
-                (struct evd_version_rating){.table = table->id,
-                                            .row = row->id,
-                                            .comparison = evd_text_cut(table->title, EVD_LIMIT_TEXT_BYTES),
-                                            .outcome = evd_text_cut(row->outcome, EVD_LIMIT_NAME_BYTES),
-                                            .certainty = row->certainty_text,
-                                            .is_outdated = row->state.value == EVD_GRADE_STATE_OUTDATED};
+            summary->ratings.items[summary->ratings.count++] = rating_of(table, row);
     }
 }
 

@@ -322,9 +322,9 @@ test('a review from a sheet is called imported, and nobody screened or extracted
   await posted(admin, `${review.path}/studies/${lund.id}/remove`, { reason: 'Retracted' });
   const updated = await checked(review);
   assert.match(textOf(updated, 'sources'), /identified from \[name the source\] \(n = 1.*carried over .* \(n = 1\)/);
-  assert.match(textOf(updated, 'flow'), /included 1 study\..* no longer included \(n = 1\)\./);
-  assert.match(textOf(updated, 'flow'), /does not say how many records.*Studies came from the imported spreadsheet/);
-  assert.doesNotMatch(textOf(updated, 'sources') + textOf(updated, 'flow'), /earlier version/);
+  assert.match(textOf(updated, 'flow'), /included 1 study\..* spreadsheet, 1 is no longer included\./);
+  assert.match(textOf(updated, 'flow'), /does not say how many records.*1 study from the imported spreadsheet/);
+  assert.doesNotMatch(textOf(updated, 'sources') + textOf(updated, 'flow'), /(earlier|previous) version/);
 });
 
 test('a review with too many studies is refused, and its archive says what it lacks', async () => {

@@ -183,6 +183,29 @@ test('a query and its reply are in the changes, but in no manuscript or version'
   }
 });
 
+test('an update without new records says what is of the previous version, and what is no longer reported', async () => {
+  const published = await Published.of(daemon, [30, 33]);
+  const { review, post } = published;
+  const search = (source: string) =>
+    post('protocol/searches', { baseVersion: 0, source, details: { searchedOn: '2025-01-10', strategy: 'pain' } });
+  const table = await post('grade-tables', { definition: (await summaryOf(review)).proposals[0]!.definition });
+  const row = (await summaryOf(review)).tables[0]!.rows[0]!;
+  await post(`grade-tables/${table.id}/rate`, { ...seen(row), judgement: judgement({}) });
+  await search('Embase');
+  await post('update', { versionId: await published.save('Published') });
+  await search('MEDLINE');
+  await post(`analyses/${published.analysis}/delete`, { baseVersion: 1 });
+
+  const manuscript = await manuscriptOf(review);
+  assert.match(textOf(manuscript, 'strategies'), /Embase, searched on 10 January 2025 \(before this update\):/);
+  assert.match(textOf(manuscript, 'strategies'), /MEDLINE, searched on 10 January 2025:/);
+  assert.doesNotMatch(textOf(manuscript, 'sources'), /Embase/);
+  assert.match(textOf(manuscript, 'selection'), /The previous version reports on the records of earlier searches/);
+  assert.doesNotMatch(textOf(manuscript, 'selection'), /no decision is final/);
+  assert.match(textOf(manuscript, 'changes'), /“Published”, as recorded in evidenced on /);
+  assert.match(textOf(manuscript, 'changes'), /^This version \| Not reported.*Before: High\. Now: No result\./ms);
+});
+
 test('new arms, merges and changed analyses each come in their own step', async () => {
   const published = await Published.of(daemon, [36, 37, 38], FIXED);
   const { review, get, post } = published;
@@ -323,6 +346,11 @@ test('the studies of an imported review are included without a search, and are t
   };
   const { id, report } = await body(admin.ask('POST', '/v1/project-imports?fileName=zinc.rm5', zinc));
   const review = Review.of(daemon, admin, id);
+  const { items }: Schemas['SearchedSources'] = await body(admin.get(`${review.path}/update/sources`));
+  assert.deepEqual(
+    [items[0]!.source, items[0]!.lastSearchedOn, items[0]!.imported],
+    ['Sources of the imported review', '2021-07-03', true],
+  );
   const get = (path: string) => admin.get(`${review.path}/${path}`);
   const { included, excluded } = report.counts;
 

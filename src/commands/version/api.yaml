@@ -80,7 +80,7 @@ operations:
     tag: Versions
     summary: List when each source was last searched
     description: |
-      One item for each source of the protocol's searches.
+      One item for each source of the protocol's searches. The search date of an imported review comes first.
     response: {items: [{source: MEDLINE, sourceType: database, lastSearchedOn: "2026-01-15", lastRecordedAt: "2026-01-16T09:30:00.000Z", searchedForUpdate: false}]}
   ExportDroppedCsv:
     tag: Versions
@@ -141,6 +141,7 @@ types:
       lastSearchedOn: The date of that search. Absent if none was given.
       lastRecordedAt: When that search was imported or entered.
       searchedForUpdate: That was after the version which the project updates.
+      imported: This item stands for all the sources of an imported review, whose file gives one date for them.
   searched_sources:
     description: The sources.
     members: {items: In the order of their first searches.}

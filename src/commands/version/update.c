@@ -142,13 +142,16 @@ struct sources {
 static void sources_read(struct evd_call *call) {
     const struct evd_update_change *update = evd_update_at(history_read(call)->history, UINT64_MAX);
     struct sources *state = EVD_CALL_STATE(call, sources);
+    const struct evd_project *project;
     struct evd_protocol protocol;
+    EVD_WANT(call, PROJECT, call->ids.project, &project);
+    evd_reader_fetch(call);
     state->outcome = evd_authority_has(call->membership, call->command->needs)
                          ? evd_protocol_read(call, UINT64_MAX, EVD_PROTOCOL_SEARCHES, &protocol)
                          : evd_outcome_of(EVD_REFUSED);
     if (state->outcome.code == EVD_OK)
-        state->view =
-            evd_searched_sources_of(&protocol, update == NULL ? INT64_MAX : update->as_of, evd_call_arena(call));
+        state->view = evd_searched_sources_of(&protocol, project == NULL ? NULL : project->origin,
+                                              update == NULL ? INT64_MAX : update->as_of, evd_call_arena(call));
 }
 
 static struct evd_outcome sources_refuse(struct evd_call *call) {

@@ -72,15 +72,31 @@ static void add_assessment(const struct evd_methods *methods, struct evd_builder
     evd_builder_print(builder, "”). ");
 }
 
+/* Where the included studies came from, and how many left. */
+static void add_origins(const struct evd_methods *methods, struct evd_builder *builder) {
+    if (methods->flow->counts.count <= EVD_FLOW_DROPPED_STUDIES) return;
+    int64_t added = evd_flow_n(methods->flow, EVD_FLOW_NEW_STUDIES),
+            kept = evd_flow_n(methods->flow, EVD_FLOW_TOTAL_STUDIES) - added,
+            dropped = evd_flow_n(methods->flow, EVD_FLOW_DROPPED_STUDIES);
+    bool is_of_sheet = evd_methods_continue_sheet(methods);
+    const char *previous = is_of_sheet ? "the imported spreadsheet" : "the previous version";
+    if (kept > 0) {
+        evd_builder_print(builder, "We carried over %s from %s", evd_prose_count(builder, kept, "study", "studies"),
+                          previous);
+        if (added > 0)
+            evd_builder_print(builder, ", and added %s %s", evd_prose_count(builder, added, "study", "studies"),
+                              is_of_sheet ? "from later searches" : "in this update");
+        evd_builder_print(builder, ". ");
+    }
+    if (dropped > 0)
+        evd_builder_print(builder, "Of the studies in %s, %s no longer included. ", previous,
+                          evd_prose_count(builder, dropped, "is", "are"));
+}
+
 static void add_inclusion(const struct evd_methods *methods, struct evd_builder *builder) {
     int64_t studies = evd_flow_n(methods->flow, EVD_FLOW_TOTAL_STUDIES),
             reports = evd_flow_n(methods->flow, EVD_FLOW_TOTAL_REPORTS),
             pooled = evd_flow_n(methods->flow, EVD_FLOW_POOLED_STUDIES);
-    bool is_of_sheet = evd_methods_continue_sheet(methods);
-    const struct evd_share origins[] = {
-        {is_of_sheet ? "from the imported spreadsheet" : "from the previous version",
-         studies - evd_flow_n(methods->flow, EVD_FLOW_NEW_STUDIES)},
-        {is_of_sheet ? "from later searches" : "from this update", evd_flow_n(methods->flow, EVD_FLOW_NEW_STUDIES)}};
     if (studies == 0) {
         if (evd_flow_n(methods->flow, EVD_FLOW_SCREENED) > 0 && evd_methods_awaiting(methods) == 0)
             evd_builder_print(builder, "No study was included. ");
@@ -92,12 +108,7 @@ static void add_inclusion(const struct evd_methods *methods, struct evd_builder 
     if (reports != studies)
         evd_builder_print(builder, ", described in %s", evd_prose_count(builder, reports, "report", "reports"));
     evd_builder_print(builder, ". ");
-    if (origins[0].n > 0 && methods->flow->counts.count > EVD_FLOW_DROPPED_STUDIES)
-        evd_prose_shares(builder, "Studies came", origins, COUNT(origins));
-    evd_prose_counted(builder,
-                      is_of_sheet ? "Studies of the spreadsheet are no longer included"
-                                  : "Studies of the previous version are no longer included",
-                      evd_flow_n(methods->flow, EVD_FLOW_DROPPED_STUDIES), "");
+    add_origins(methods, builder);
     if (pooled == studies)
         evd_builder_print(builder, "Every included study was in a meta-analysis. ");
     else if (pooled > 0)

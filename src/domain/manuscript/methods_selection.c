@@ -85,7 +85,8 @@ static void add_screening(const struct evd_methods *methods, const struct evd_me
     const char *start = screening->is_full_text ? "Full texts were assessed" : "Titles and abstracts were screened";
     if (screening->name.size_bytes > 0)
         start = evd_text_print(arena, "%s against “" EVD_TEXT_FMT "”", start, EVD_TEXT_ARG(screening->name)).bytes;
-    if (screening->team.reviewers.count == 0 && methods->origin == NULL) {
+    bool has_nothing_new = methods->previous_end_ms != 0 && evd_methods_awaiting(methods) == 0;
+    if (screening->team.reviewers.count == 0 && methods->origin == NULL && !has_nothing_new) {
         evd_builder_print(builder, "%s ", start);
         evd_builder_gap(builder, EVD_PLACE_OVERVIEW, "no decision is final yet");
         evd_builder_print(builder, ". ");
@@ -146,6 +147,9 @@ void evd_methods_add_selection_gaps(const struct evd_methods *methods, struct ev
 void evd_methods_write_selection(const struct evd_methods *methods, struct evd_builder *builder) {
     evd_prose_section(builder, 2, "selection", "Selection process");
     *evd_builder_unit(builder) = (struct evd_counted_unit){.one = "record", .many = "records"};
+    if (methods->previous_end_ms != 0)
+        evd_builder_print(builder, "We describe the selection and the exclusions of this update. The previous version "
+                                   "reports on the records of earlier searches. ");
     evd_methods_add_screenings(methods, builder);
     evd_builder_paragraph(builder);
     evd_methods_add_selection_gaps(methods, builder);

@@ -49,6 +49,10 @@ static bool is_named(struct evd_text name) {
     return !evd_text_equal(name, EVD_TEXT(EVD_FLOW_NO_LABEL));
 }
 
+static bool is_of_previous_version(const struct evd_methods *methods, const struct evd_protocol_search *search) {
+    return methods->previous_end_ms != 0 && search->recorded_at <= methods->previous_end_ms;
+}
+
 /* Those with records come first. */
 static struct sources sources_of(const struct evd_methods *methods, struct evd_arena *arena) {
     static const enum evd_flow_key keys[] = {EVD_FLOW_DATABASES, EVD_FLOW_REGISTERS, EVD_FLOW_WEBSITES,
@@ -70,7 +74,7 @@ static struct sources sources_of(const struct evd_methods *methods, struct evd_a
         const struct evd_protocol_search *search = &protocol->searches.items[i];
         const struct evd_flow_part part = {.label = evd_flow_label(search->source)};
         bool may_be_earlier = !evd_uuid_is_nil(methods->flow->previous) && search->origin.value != EVD_SEARCH_STATED;
-        if (may_be_earlier || holds(sources, part.label)) continue;
+        if (may_be_earlier || is_of_previous_version(methods, search) || holds(sources, part.label)) continue;
         const struct source source = source_of(protocol, part);
         EVD_LIST_PUT(arena, sources, NULL, &source);
     }
@@ -186,11 +190,12 @@ void evd_methods_add_sources(const struct evd_methods *methods, bool asks_for_st
     struct sources counted = {.items = sources.items};
     while (counted.count < sources.count && sources.items[counted.count].n > 0)
         counted.count++;
-    if (!evd_uuid_is_nil(methods->flow->previous))
+    bool is_update = !evd_uuid_is_nil(methods->flow->previous);
+    if (is_update)
         evd_builder_print(builder, "This review updates an earlier version. The numbers for searching and screening "
                                    "are those of the update. ");
     if (methods->origin != NULL) add_origin(methods->origin, builder);
-    if (counted.count > 0 || (sources.count == 0 && methods->origin == NULL)) {
+    if (counted.count > 0 || (sources.count == 0 && methods->origin == NULL && !is_update)) {
         evd_builder_print(builder, "Records were identified from ");
         if (sources.count == 0) evd_builder_gap(builder, EVD_PLACE_SEARCHES, "name the sources");
         add_list(methods, counted, builder);
@@ -199,7 +204,11 @@ void evd_methods_add_sources(const struct evd_methods *methods, bool asks_for_st
         evd_builder_print(builder, "The searches %scovered ", counted.count > 0 ? "also " : "");
         add_list(methods, (struct sources){sources.items + counted.count, sources.count - counted.count}, builder);
     }
-    add_gaps(sources, asks_for_strategies, builder);
+    if (is_update && sources.count == 0)
+        evd_builder_gap(builder, EVD_PLACE_SEARCHES,
+                        "No search is recorded for this update. Add the searches, or say that there were none. ");
+    else
+        add_gaps(sources, asks_for_strategies, builder);
     evd_prose_counted(builder, "Duplicates were removed",
                       counts[EVD_FLOW_DUPLICATES].n + counts[EVD_FLOW_OTHER_DUPLICATES].n, "");
     evd_prose_counted(builder,
@@ -214,18 +223,24 @@ void evd_methods_add_sources(const struct evd_methods *methods, bool asks_for_st
 }
 
 void evd_methods_write_sources(const struct evd_methods *methods, struct evd_builder *builder) {
-    bool has_strategy = false;
-    for (size_t i = 0; i < methods->protocol->searches.count; i++)
-        has_strategy |= !evd_prose_is_blank(methods->protocol->searches.items[i].details->strategy);
+    bool has_own = false, has_previous = false;
+    for (size_t i = 0; i < methods->protocol->searches.count; i++) {
+        const struct evd_protocol_search *search = &methods->protocol->searches.items[i];
+        if (evd_prose_is_blank(search->details->strategy)) continue;
+        has_previous |= is_of_previous_version(methods, search);
+        has_own |= !is_of_previous_version(methods, search);
+    }
     evd_prose_section(builder, 2, "sources", "Information sources and searches");
     evd_methods_add_sources(methods, false, builder);
-    if (!has_strategy) return;
-    evd_builder_print(builder, "The strategies are given as they were run, under “");
+    if (!has_own && !has_previous) return;
+    const char *whose = has_own ? " of this update and of earlier searches" : " of the searches before this update";
+    evd_builder_print(builder, "The strategies%s are given as they were run, under “", has_previous ? whose : "");
     evd_builder_refer(builder, "strategies");
     evd_builder_print(builder, "”. ");
 }
 
-static void add_strategy(const struct evd_protocol_search *search, struct evd_builder *builder) {
+static void add_strategy(const struct evd_methods *methods, const struct evd_protocol_search *search,
+                         struct evd_builder *builder) {
     const struct evd_search_details *details = search->details;
     const struct evd_text name = evd_flow_label(search->source),
                           day = evd_prose_date(details->date, evd_builder_arena(builder));
@@ -236,7 +251,7 @@ static void add_strategy(const struct evd_protocol_search *search, struct evd_bu
     if (!evd_prose_is_blank(details->platform) && !evd_text_equal_ignoring_case(details->platform, name))
         evd_builder_print(builder, " via " EVD_TEXT_FMT, EVD_TEXT_ARG(details->platform));
     if (day.size_bytes > 0) evd_builder_print(builder, ", searched on " EVD_TEXT_FMT, EVD_TEXT_ARG(day));
-    evd_builder_print(builder, ":");
+    evd_builder_print(builder, "%s:", is_of_previous_version(methods, search) ? " (before this update)" : "");
     evd_builder_verbatim(builder, details->strategy);
 }
 
@@ -247,7 +262,7 @@ void evd_methods_write_strategies(const struct evd_methods *methods, struct evd_
     evd_prose_section(builder, 1, "strategies", "Search strategies");
     for (size_t i = 0; i < protocol->searches.count; i++) {
         if (evd_prose_is_blank(protocol->searches.items[i].details->strategy)) continue;
-        add_strategy(&protocol->searches.items[i], builder);
+        add_strategy(methods, &protocol->searches.items[i], builder);
         given++;
     }
     if (given == 0)

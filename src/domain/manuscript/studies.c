@@ -252,10 +252,24 @@ static void add_exclusion(const struct evd_exclusions *exclusions, const struct 
         evd_builder_text(builder, *reason);
 }
 
+static void add_update_scope(const struct evd_exclusions *exclusions, bool is_empty, struct evd_builder *builder) {
+    if (is_empty) evd_builder_print(builder, "No new report was excluded at the full-text step of this update. ");
+    evd_builder_print(builder,
+                      "For the reports that were excluded before this update, see the previous version (“" EVD_TEXT_FMT
+                      "”). ",
+                      EVD_TEXT_ARG(*exclusions->previous));
+    if (!exclusions->has_dropped) return;
+    evd_builder_print(builder, "Its studies that are no longer included are named under “");
+    evd_builder_refer(builder, "changes");
+    evd_builder_print(builder, "”. ");
+}
+
 void evd_studies_write_excluded(const struct evd_exclusions *exclusions, struct evd_builder *builder) {
     const struct evd_cited_studies *studies = &exclusions->studies;
-    if (studies->count == 0 && exclusions->elsewhere == 0) return;
+    bool is_empty = studies->count == 0 && exclusions->elsewhere == 0;
+    if (is_empty && exclusions->previous == NULL) return;
     evd_prose_section(builder, 1, "excluded", "Excluded reports");
+    if (exclusions->previous != NULL) add_update_scope(exclusions, is_empty, builder);
     evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS, "Reports were excluded in another tool", exclusions->elsewhere,
                           "Add their references and reasons.");
     evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS, "The table lacks further reports", exclusions->unlisted,

@@ -33,12 +33,13 @@ static void write_studies(struct evd_builder *builder, const struct evd_changed_
 }
 
 static void write_overview(const struct evd_review_changes *changes, struct evd_builder *builder) {
-    evd_builder_print(
-        builder,
-        "The previous version (“" EVD_TEXT_FMT "”, " EVD_TEXT_FMT ") included %s, and this one includes %lld. ",
-        EVD_TEXT_ARG(changes->from->name),
-        EVD_TEXT_ARG(evd_prose_day(changes->from->as_of, evd_builder_arena(builder))),
-        evd_prose_count(builder, changes->studies_before, "study", "studies"), (long long)changes->studies_after);
+    evd_builder_print(builder,
+                      "The previous version (“" EVD_TEXT_FMT "”, as recorded in evidenced on " EVD_TEXT_FMT
+                      ") included %s, and this one includes %lld. ",
+                      EVD_TEXT_ARG(changes->from->name),
+                      EVD_TEXT_ARG(evd_prose_day(changes->from->as_of, evd_builder_arena(builder))),
+                      evd_prose_count(builder, changes->studies_before, "study", "studies"),
+                      (long long)changes->studies_after);
     write_studies(builder, changes->added.items, changes->added.count, "study is new", "studies are new");
     write_studies(builder, changes->dropped.items, changes->dropped.count, "study is no longer included",
                   "studies are no longer included");
@@ -59,8 +60,11 @@ static void write_result(struct evd_builder *builder, const struct evd_analysis_
     evd_builder_cell(builder);
     evd_builder_text(builder, name);
     evd_builder_cell(builder);
-    evd_builder_print(builder, EVD_TEXT_FMT ": " EVD_TEXT_FMT, EVD_TEXT_ARG(totals->measure_name),
-                      EVD_TEXT_ARG(totals->text));
+    if (totals == NULL)
+        evd_builder_print(builder, "Not reported");
+    else
+        evd_builder_print(builder, EVD_TEXT_FMT ": " EVD_TEXT_FMT, EVD_TEXT_ARG(totals->measure_name),
+                          EVD_TEXT_ARG(totals->text));
     evd_builder_cell(builder);
 }
 
@@ -68,7 +72,7 @@ static void write_steps(const struct evd_analysis_change *change, struct evd_bui
     evd_builder_row(builder)->analysis = change->analysis;
     evd_builder_spanning_cell(builder, 3);
     evd_builder_strong(builder, EVD_TEXT_FMT, EVD_TEXT_ARG(change->name));
-    if (change->before != NULL) write_result(builder, change, EVD_TEXT("Previous version"), change->before);
+    write_result(builder, change, EVD_TEXT("Previous version"), change->before);
     for (const struct evd_change_step *step = change->steps.items; step < change->steps.items + change->steps.count;
          step++) {
         write_result(builder, change, step->title, step->totals);
@@ -76,7 +80,7 @@ static void write_steps(const struct evd_analysis_change *change, struct evd_bui
             evd_builder_print(builder, "%s" EVD_TEXT_FMT, i > 0 ? "; " : "",
                               EVD_TEXT_ARG(step->studies.items[i].label));
     }
-    if (change->after != NULL) write_result(builder, change, EVD_TEXT("This version"), change->after);
+    write_result(builder, change, EVD_TEXT("This version"), change->after);
 }
 
 static void write_status(struct evd_builder *builder, size_t count, const char *one, const char *many) {

@@ -2,12 +2,20 @@
 #include "evidenced/domain/results/flow.h"
 #include "evidenced/domain/versions/changes.h"
 
-struct evd_searched_sources evd_searched_sources_of(const struct evd_protocol *protocol, int64_t since_ms,
+struct evd_searched_sources evd_searched_sources_of(const struct evd_protocol *protocol,
+                                                    const struct evd_project_origin *origin, int64_t since_ms,
                                                     struct evd_arena *arena) {
     struct evd_searched_sources sources = {
-        .items.items = EVD_NEW_ARRAY(arena, struct evd_searched_source, protocol->searches.count)};
+        .items.items = EVD_NEW_ARRAY(arena, struct evd_searched_source, protocol->searches.count + 1)};
     struct evd_uuid_map by_name;
     evd_uuid_map_init(&by_name, arena, protocol->searches.count + 1);
+    if (origin != NULL && origin->searched_on.size_bytes > 0)
+        sources.items.items[sources.items.count++] =
+            (struct evd_searched_source){.source = EVD_TEXT("Sources of the imported review"),
+                                         .source_type = evd_name_of(EVD_FROM_DATABASE),
+                                         .searched_on = origin->searched_on,
+                                         .recorded_at = origin->imported_at,
+                                         .is_imported = true};
     for (size_t i = 0; i < protocol->searches.count; i++) {
         const struct evd_protocol_search *search = &protocol->searches.items[i];
         const struct evd_term name = evd_term_of(evd_flow_label(search->source), arena);

@@ -46,7 +46,7 @@ static void write_header(const struct evd_page_writer *writer, struct evd_text a
         evd_html_text(out, "Version “<bdi>", content->name, "</bdi>”");
     else
         evd_html_markup(out, "Working copy, not a saved version");
-    evd_html_text(out, " · As of ", evd_prose_day(content->as_of, writer->arena), "</p>\n");
+    evd_html_text(out, " · As recorded in evidenced on ", evd_prose_day(content->as_of, writer->arena), "</p>\n");
     write_retractions(writer);
     if (evd_page_is_unfinished(writer->manuscript))
         evd_html_markup(out, "<p class=\"notice\"><strong>This review is not finished.</strong> Some of its work or "

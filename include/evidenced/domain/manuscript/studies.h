@@ -72,9 +72,11 @@ struct evd_exclusions {
     const struct evd_uuid_map *reasons; /* struct evd_text by study */
     int64_t unlisted;                   /* beyond the manuscript's limit */
     int64_t elsewhere;                  /* only counted, because they were made in another tool */
+    const struct evd_text *previous;    /* the name of the version that is being updated, or NULL */
+    bool has_dropped;                   /* studies of that version are no longer included */
 };
 
-/** The appendix of the reports that were excluded at full text. */
+/** The appendix of the reports that were excluded at full text. An update lists only its own. */
 void evd_studies_write_excluded(const struct evd_exclusions *exclusions, struct evd_builder *builder);
 
 #endif

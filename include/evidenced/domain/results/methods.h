@@ -50,6 +50,7 @@ struct evd_methods_import {
 
 struct evd_methods {
     const struct evd_flow *flow;
+    int64_t previous_end_ms; /* the last millisecond of the version that is updated; otherwise 0 */
     const struct evd_protocol *protocol;
     const struct evd_project_origin *origin; /* NULL unless the review was imported */
     struct {

@@ -26,8 +26,12 @@ void evd_corrections_find(const struct evd_review_pair *pair, struct evd_review_
 /** The manuscript's section on them. */
 void evd_changes_write_section(const struct evd_review_changes *changes, struct evd_builder *builder);
 
-/** The latest search of each source, in the order of their first. `since_ms`: the end of the version being updated. */
-struct evd_searched_sources evd_searched_sources_of(const struct evd_protocol *protocol, int64_t since_ms,
+/**
+ * The latest search of each source, in the order of their first. That of an imported review comes first; `origin` may
+ * be NULL. `since_ms`: the end of the version being updated.
+ */
+struct evd_searched_sources evd_searched_sources_of(const struct evd_protocol *protocol,
+                                                    const struct evd_project_origin *origin, int64_t since_ms,
                                                     struct evd_arena *arena);
 
 #endif

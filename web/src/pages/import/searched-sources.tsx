@@ -4,6 +4,10 @@ import { dateTime } from '../../rules/format';
 import { dayText } from '../../rules/protocol';
 import { Badge, Card, ErrorNote, Table } from '../../ui/layout';
 
+const badgeOf = (isSearched: boolean) => (
+  <Badge tone={isSearched ? 'good' : 'warn'}>{isSearched ? 'Searched again' : 'Not yet'}</Badge>
+);
+
 export function SearchedSources() {
   const { value: sources, error } = useGet('/update/sources', {});
   const { value: update } = useUpdate();
@@ -12,16 +16,10 @@ export function SearchedSources() {
     <Card title="Sources">
       <Table
         columns={['Source', 'Last searched', ...(update ? [`Since “${update.version.name}”`] : [])]}
-        rows={sources.items.map(({ source, lastSearchedOn, lastRecordedAt, searchedForUpdate }) => [
+        rows={sources.items.map(({ source, lastSearchedOn, lastRecordedAt, searchedForUpdate, imported }) => [
           source,
           lastSearchedOn ? dayText(lastSearchedOn) : `No date given; recorded on ${dateTime(lastRecordedAt)}`,
-          ...(update
-            ? [
-                <Badge tone={searchedForUpdate ? 'good' : 'warn'}>
-                  {searchedForUpdate ? 'Searched again' : 'Not yet'}
-                </Badge>,
-              ]
-            : []),
+          ...(update ? [imported ? '' : badgeOf(searchedForUpdate)] : []),
         ])}
       />
     </Card>
