@@ -31210,7 +31210,7 @@ paths:
         - Versions
       summary: List when each source was last searched
       description: |-
-        One item for each source of the protocol's searches.
+        One item for each source of the protocol's searches. The search date of an imported review comes first.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -62847,6 +62847,9 @@ components:
         searchedForUpdate:
           type: boolean
           description: That was after the version which the project updates.
+        imported:
+          type: boolean
+          description: This item stands for all the sources of an imported review, whose file gives one date for them.
     SearchedSources:
       type: object
       description: The sources.
@@ -62855,7 +62858,7 @@ components:
       properties:
         items:
           type: array
-          maxItems: 1000
+          maxItems: 1001
           items:
             $ref: "#/components/schemas/SearchedSource"
           description: In the order of their first searches.
