@@ -65,6 +65,7 @@ async function seeTheUpdateEverywhere(page: Page) {
     await sees(page, UNDER_WAY);
   }
   await card(page, 'No longer included').getByRole('link', { name: 'Trial 0' }).waitFor();
+  await sees(card(page, 'No longer included'), 'Author0 2000');
   await audit(page, 'update-prisma');
   const marked = page.locator('tr', { has: page.locator('.badge', { hasText: /^New$/ }) });
   await visit(page, 'Studies');

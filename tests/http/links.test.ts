@@ -238,7 +238,7 @@ test('an update counts the new searches and carries the previous studies, and as
     { previous_studies: 4, dropped_studies: 2, previous_reports: 5, database_results: 1, total_studies: 3 },
     second,
   );
-  assert.match(warnings!.join(), /4 then, 2 still included.*counted again.*: 1/);
+  assert.match(warnings!.join(), /4 then, 2 still included.*counted again.*: 1\. Now included: \S/);
   await flows.expect({ total_studies: 3, total_reports: 4 });
   await flows.replay();
   await expectFlow(

@@ -140,7 +140,7 @@ types:
     description: A page of frozen reports.
   flow_study:
     description: A study behind a count.
-    members: {records: How many of its records the count includes.}
+    members: {records: How many of its records the count includes., label: Its first author and year. Only for `dropped_studies`.}
   flow_study_page:
     description: A page of the studies behind a count.
   freeze_request:

@@ -2,6 +2,7 @@
 #include "commands/report/report.h"
 #include "commands/support.h"
 #include "evidenced/domain/references/retraction.h"
+#include "evidenced/domain/results/study_label.h"
 #include "evidenced/formats/figure_pages.h"
 #include "evidenced/formats/flow_write.h"
 #include "evidenced/runtime/result_cache.h"
@@ -216,12 +217,15 @@ static void studies_read(struct evd_call *call) {
 static void studies_derive(struct evd_call *call) {
     const struct listing *state = call->state;
     struct evd_flow_study *items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_flow_study, state->page.count);
-    for (size_t i = 0; i < state->page.count; i++)
-        items[i] =
-            (struct evd_flow_study){.study = state->items[i].id,
-                                    .title = ((const struct evd_study *)state->studies[i])->title,
-                                    .is_retracted = evd_study_is_retracted((const struct evd_study *)state->studies[i]),
-                                    .records = state->items[i].records};
+    bool has_labels = wanted_entry(call).key == EVD_FLOW_DROPPED_STUDIES;
+    for (size_t i = 0; i < state->page.count; i++) {
+        const struct evd_study *study = (const struct evd_study *)state->studies[i];
+        items[i] = (struct evd_flow_study){.study = state->items[i].id,
+                                           .title = study->title,
+                                           .is_retracted = evd_study_is_retracted(study),
+                                           .records = state->items[i].records};
+        if (has_labels) items[i].label = evd_study_label(study, evd_call_arena(call));
+    }
     if (state->page.more) evd_result_cache_put(call, list_id(call, state->flow), state->counted);
     const struct evd_value next[] = {{.kind = EVD_VALUE_UUID, .uuid = state->flow},
                                      {.kind = EVD_VALUE_I64, .i64 = (int64_t)(state->first + state->page.count)}};

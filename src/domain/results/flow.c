@@ -79,6 +79,12 @@ struct counted_study {
     struct counted_study *next;
 };
 
+/* The studies that a warning names. */
+struct names {
+    struct evd_buffer text;
+    int64_t count;
+};
+
 struct evd_flow_tally {
     struct evd_arena *arena;
     struct evd_flow_count counts[EVD_FLOW_NONE];
@@ -94,6 +100,7 @@ struct evd_flow_tally {
         struct evd_uuid_map pasts;            /* by study: an enum past, from the newest version that reports it */
         struct evd_uuids studies, reports;    /* that it lists as included */
         int64_t reopened;                     /* its records that are counted again */
+        struct names reincluded;              /* those of them that are included now */
     } previous;
     bool has_imported;   /* studies came with the project */
     bool is_from_review; /* whose file had analyses, so it is an earlier version and no mere sheet */
@@ -366,7 +373,8 @@ void evd_flow_add_study(struct evd_flow_tally *tally, const struct evd_study *st
                                       .next = tally->studies};
     if (study->removed != NULL) counted->merged_into = study->removed->merged_into;
     if (study->origin != NULL) counted->origin = study->origin->status.value;
-    if ((counted->past & WAS_INCLUDED) != 0) counted->name = evd_study_label(study, tally->arena);
+    if ((counted->past & WAS_INCLUDED) != 0 || (counted->past != 0 && result.key == EVD_FLOW_INCLUDED))
+        counted->name = evd_study_label(study, tally->arena);
     counted->is_as_imported = evd_study_is_as_imported(study);
     tally->has_imported |= study->origin != NULL;
     tally->is_from_review |= study->origin != NULL && study->origin->has_analyses;
@@ -448,6 +456,24 @@ static bool is_found_again(const struct counted_study *study) {
            (study->representative[DATABASES] != NULL || study->past != 0);
 }
 
+static void add_name(struct names *names, const struct counted_study *study, struct evd_arena *arena) {
+    if (study == NULL || study->name.size_bytes == 0 || names->count++ >= MAX_NAMED_STUDIES) return;
+    if (names->count == 1) evd_buffer_init(&names->text, arena, EVD_KIB);
+    evd_buffer_print(&names->text, "%s" EVD_TEXT_FMT, names->count > 1 ? "; " : "",
+                     EVD_TEXT_ARG(evd_text_cut(study->name, NAMED_STUDY_BYTES)));
+}
+
+/* " Heading: Smith 2020; Jones 2021.", or nothing without names. */
+static const char *name_sentence(const char *heading, const struct names *names, struct evd_arena *arena) {
+    if (names->count == 0) return "";
+    const char *more =
+        names->count <= MAX_NAMED_STUDIES
+            ? ""
+            : evd_text_print(arena, "; and %lld more", (long long)(names->count - MAX_NAMED_STUDIES)).bytes;
+    return evd_text_print(arena, " %s: " EVD_TEXT_FMT "%s.", heading, EVD_TEXT_ARG(evd_buffer_text(&names->text)), more)
+        .bytes;
+}
+
 /* One record of a study and its aliases goes on, from a database or register if possible. The rest are duplicates. */
 static void add_primary(struct evd_flow_tally *tally, struct counted_study *study) {
     if (is_found_again(study)) {
@@ -457,6 +483,8 @@ static void add_primary(struct evd_flow_tally *tally, struct counted_study *stud
     if (study->representative[DATABASES] == NULL && study->representative[OTHER_METHODS] == NULL) {
         add_record(tally, study, study->source);
         tally->previous.reopened += study->past != 0;
+        if (study->past != 0 && study->result.key == EVD_FLOW_INCLUDED)
+            add_name(&tally->previous.reincluded, study, tally->arena);
     }
     enum column column = study->representative[DATABASES] != NULL ? DATABASES : OTHER_METHODS;
     study->representative[column]->records[column]--;
@@ -549,17 +577,14 @@ static void place_imported(struct evd_flow_tally *tally) {
 }
 
 struct drops {
-    struct evd_buffer names;
-    int64_t count;
+    struct names names;
     int64_t excused; /* additional reports that were entered as a number, and whose place links have not yet taken */
 };
 
 static void drop_study(struct evd_flow_tally *tally, struct drops *drops, evd_uuid id, struct evd_text reason) {
     const struct counted_study *study = evd_uuid_map_get(&tally->studies_by_id, id);
     add(tally, EVD_FLOW_DROPPED_STUDIES, reason, id, 1);
-    if (study == NULL || study->name.size_bytes == 0 || drops->count++ >= MAX_NAMED_STUDIES) return;
-    evd_buffer_print(&drops->names, "%s" EVD_TEXT_FMT, drops->count > 1 ? "; " : "",
-                     EVD_TEXT_ARG(evd_text_cut(study->name, NAMED_STUDY_BYTES)));
+    add_name(&drops->names, study, tally->arena);
 }
 
 static struct evd_text drop_reason(const struct counted_study *then, const struct counted_study *now) {
@@ -611,7 +636,6 @@ static struct evd_flow_count published(const struct evd_flow_tally *tally, enum 
 static struct drops follow_previous(struct evd_flow_tally *tally) {
     const struct evd_flow_count studies = published(tally, EVD_FLOW_TOTAL_STUDIES);
     struct drops drops = {.excused = (int64_t)tally->previous.studies.count + studies.unlisted - studies.n};
-    evd_buffer_init(&drops.names, tally->arena, EVD_KIB);
     follow_reports(tally);
     follow_studies(tally, &drops);
     return drops;
@@ -630,23 +654,20 @@ static void finish_previous(struct evd_flow_tally *tally, struct drops drops) {
     now[EVD_FLOW_DROPPED_STUDIES].n = studies.n - (kept + studies.unlisted - additional);
     now[EVD_FLOW_PREVIOUS_STUDIES].n += now[EVD_FLOW_DROPPED_STUDIES].n - additional;
     now[EVD_FLOW_PREVIOUS_REPORTS].n += now[EVD_FLOW_DROPPED_REPORTS].n;
-    if (drops.count > MAX_NAMED_STUDIES)
-        evd_buffer_print(&drops.names, "; and %lld more", (long long)(drops.count - MAX_NAMED_STUDIES));
     if (now[EVD_FLOW_DROPPED_STUDIES].n > 0 || now[EVD_FLOW_DROPPED_REPORTS].n > 0)
-        warn(tally, evd_text_print(tally->arena,
-                                   CHANGED_WARNING
-                                   " Its studies: "
-                                   "%lld then, %lld still included. Its reports: %lld then, %lld still included."
-                                   "%s" EVD_TEXT_FMT "%s",
-                                   (long long)studies.n, (long long)(studies.n - now[EVD_FLOW_DROPPED_STUDIES].n),
-                                   (long long)reports.n, (long long)(reports.n - now[EVD_FLOW_DROPPED_REPORTS].n),
-                                   drops.count > 0 ? " No longer included: " : "",
-                                   EVD_TEXT_ARG(evd_buffer_text(&drops.names)), drops.count > 0 ? "." : ""));
+        warn(tally, evd_text_print(
+                        tally->arena,
+                        CHANGED_WARNING
+                        " Its studies: %lld then, %lld still included. Its reports: %lld then, %lld still included.%s",
+                        (long long)studies.n, (long long)(studies.n - now[EVD_FLOW_DROPPED_STUDIES].n),
+                        (long long)reports.n, (long long)(reports.n - now[EVD_FLOW_DROPPED_REPORTS].n),
+                        name_sentence("No longer included", &drops.names, tally->arena)));
     if (tally->previous.reopened > 0)
         warn(tally, evd_text_print(tally->arena,
                                    RECOUNTED_WARNING ", because the previous version "
-                                                     "had not decided on them or the decision has changed: %lld.",
-                                   (long long)tally->previous.reopened));
+                                                     "had not decided on them or the decision has changed: %lld.%s",
+                                   (long long)tally->previous.reopened,
+                                   name_sentence("Now included", &tally->previous.reincluded, tally->arena)));
 }
 
 bool evd_flow_warning_is_of_update(struct evd_text warning) {

@@ -16,7 +16,11 @@ export function DroppedStudies({ asOf }: { asOf?: string }) {
     >
       <p class="muted">The previous version of the review included these studies.</p>
       <PagedList load={(page) => api.get('/prisma/studies', {}, { ...page, asOf, count: 'dropped_studies' })} empty="">
-        {(study) => <a href={link('studies', study.studyId)}>{titleOf(study)}</a>}
+        {(study) => (
+          <span>
+            {study.label}: <a href={link('studies', study.studyId)}>{titleOf(study)}</a>
+          </span>
+        )}
       </PagedList>
     </Card>
   );
