@@ -52541,6 +52541,11 @@ components:
         retracted:
           type: boolean
           description: The study has a `retraction`, or its title or keywords mark it as retracted.
+        label:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Its first author and year. Only for `dropped_studies`.
     FlowStudyPage:
       type: object
       description: A page of the studies behind a count.
