@@ -43,7 +43,10 @@ export async function timeProjectImport(daemon: Daemon, studies: number, analyse
   const file = reviewFile(studies, analyses);
   const read = async <Value>(path: string) => JSON.parse((await lead.get(path)).toString()) as Value;
   const start = performance.now();
-  const { id, versionId } = await lead.upload<{ id: string; versionId?: string }>('/v1/project-imports?fileName=review.rm5', file);
+  const { id, versionId } = await lead.upload<{ id: string; versionId?: string }>(
+    '/v1/project-imports?fileName=review.rm5',
+    file,
+  );
   const { items } = await read<{ items: { id: string }[] }>(`/v1/projects/${id}/analyses`);
   const result = await read<{ rows: unknown[] }>(`/v1/projects/${id}/analyses/${items[0]!.id}/result`);
   const elapsedMs = performance.now() - start;
