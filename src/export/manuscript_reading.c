@@ -119,7 +119,7 @@ static void read_other_references(struct evd_manuscript_reading *reading) {
 static void read_lists(struct evd_manuscript_reading *reading) {
     const struct evd_report_list *excluded = &reading->report->excluded;
     struct evd_exclusions *exclusions = &reading->exclusions;
-    reading->retractions.check = evd_retraction_check_read(reading->call, reading->report->request.stamp);
+    reading->retractions.coverage = evd_retraction_coverage_read(reading->call, reading->report->request.stamp);
     reading->included = read_references(reading, &reading->report->included);
     read_other_references(reading);
     exclusions->studies = read_references(reading, excluded);

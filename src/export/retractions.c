@@ -14,7 +14,7 @@ struct listing {
     bool is_in_review[EVD_LIMIT_RETRACTED_STUDIES]; /* by study of the view */
 };
 
-const struct evd_retraction_check *evd_retraction_check_read(struct evd_call *call, evd_stamp stamp) {
+static const struct evd_retraction_check *latest_check(struct evd_call *call, evd_stamp stamp) {
     const struct evd_value after = {.kind = EVD_VALUE_TIME, .i64 = evd_stamp_ms(stamp) + 1};
     const struct evd_scan scan = {
         .index = EVD_INDEX_retraction_checks, .descending = true, .after = &after, .limit = 2};
@@ -24,6 +24,16 @@ const struct evd_retraction_check *evd_retraction_check_read(struct evd_call *ca
     for (size_t i = 0; i < count; i++)
         if (checks[i]->base.stamp <= stamp) return checks[i];
     return NULL;
+}
+
+struct evd_retraction_coverage evd_retraction_coverage_read(struct evd_call *call, evd_stamp stamp) {
+    struct evd_retraction_coverage coverage = {.check = latest_check(call, stamp)};
+    const struct evd_known_project *project;
+    if (coverage.check == NULL) return coverage;
+    EVD_WANT(call, KNOWN_PROJECT, call->ids.project, &project);
+    evd_reader_fetch(call);
+    if (project != NULL && project->loaded_at > coverage.check->at) coverage.ended_at = project->loaded_at;
+    return coverage;
 }
 
 /* A study that nobody has screened or extracted is in no version. */
@@ -86,8 +96,9 @@ static void retractions_read(struct evd_call *call, const struct evd_export_stre
     (void)stream;
     evd_reader_begin_long(call);
     struct listing *listing = EVD_CALL_STATE(call, listing);
-    const struct evd_retraction_check *check = evd_retraction_check_read(call, call->cut.stamp);
-    if (check != NULL) {
+    const struct evd_retraction_coverage coverage = evd_retraction_coverage_read(call, call->cut.stamp);
+    const struct evd_retraction_check *check = coverage.check;
+    if (check != NULL && coverage.ended_at == 0) {
         listing->view.list = EVD_NEW(evd_call_arena(call), struct evd_retraction_list_view);
         *listing->view.list = (struct evd_retraction_list_view){
             .rows = check->rows, .newest_date = check->newest_date, .loaded_at = check->loaded_at};

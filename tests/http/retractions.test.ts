@@ -6,6 +6,7 @@ import { until } from './locks/cluster.js';
 import { asOperator, type Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { testData } from './support/data.js';
+import { dump, load as loadDump } from './support/dump.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
 import { merge, read } from './support/merging.js';
@@ -180,6 +181,26 @@ test('the lead of an archived review is told once, with each result without the 
   assert.match(text, /Retraction Watch database \(2 notices, loaded on .*; the newest was dated 12 July 2023\)/);
   assert.match(text, /We know of a retraction of 1 included report \[\d+\]\./);
   assert.doesNotMatch(textOf(await manuscriptOf(review, `?asOf=${earlier.cut.stamp}`)), /retract/i);
+});
+
+test('a project that moves to a server without a list claims no check of its later studies', async (context) => {
+  const first = await start(context),
+    second = await first.beside({ store: 'embedded' });
+  context.after(() => second.done());
+  const published = await Published.of(first, [30, 38]),
+    { review, reviewer } = published;
+  const isCompared = async () => (await published.get('retractions')).list !== null;
+  await load(first, [{ doi: '10.5555/a' }]);
+  await until('the first check', isCompared);
+  loadDump(second, dump(review), 0, '--keep-members');
+  for (const person of [review.admin, reviewer]) person.moveTo(second);
+  await published.add(36);
+  assert.equal(await isCompared(), false);
+  assert.match(textOf(await manuscriptOf(review)), /We did not look up 1 report that we added later\./);
+
+  await load(second, [{ doi: '10.5555/a' }]);
+  await until('the second check', isCompared);
+  assert.doesNotMatch(textOf(await manuscriptOf(review)), /did not look up/);
 });
 
 const sample = testData('retractions/sample.csv');

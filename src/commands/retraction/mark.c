@@ -91,13 +91,15 @@ static void mark_read(struct evd_call *call) {
     evd_reader_fetch(call);
     if (project == NULL) state->list = NULL;
     if (!has_list(state)) return;
-    state->cursor = (struct evd_retraction_cursor){.base.id = call->ids.project, .generation = state->list->generation};
+    /* A project that came from a dump starts again, so that it gets a check of this server's. */
+    const evd_uuid generation =
+        evd_made_id("retractionPass", call->ids.project, state->list->generation, (uint64_t)project->loaded_at);
+    state->cursor = (struct evd_retraction_cursor){.base.id = call->ids.project, .generation = generation};
     if (state->stored != NULL) {
         state->cursor.base = state->stored->base;
         state->cursor.checked = state->stored->checked;
     }
-    if (state->stored != NULL && evd_uuid_equal(state->stored->generation, state->list->generation))
-        state->cursor = *state->stored;
+    if (state->stored != NULL && evd_uuid_equal(state->stored->generation, generation)) state->cursor = *state->stored;
     size_t batch = evd_call_batch_size(call, BATCH);
     const struct evd_feed_cursor after = {state->cursor.after, state->cursor.after_study};
     state->page = evd_feed_read(call, EVD_FEED_STUDIES, &after, batch);
@@ -126,9 +128,8 @@ static void write_marks(struct evd_call *call, struct marking *state, const stru
         evd_notify_retraction(call, study->base.id);
 }
 
-static void record_check(struct evd_call *call, const struct evd_retraction_list *list) {
-    struct evd_retraction_check check = {.base.id =
-                                             evd_made_id("retractionCheck", call->ids.project, list->generation, 0),
+static void record_check(struct evd_call *call, const struct evd_retraction_list *list, evd_uuid generation) {
+    struct evd_retraction_check check = {.base.id = generation,
                                          .rows = list->rows,
                                          .newest_date = list->newest_date,
                                          .loaded_at = list->loaded_at,
@@ -145,7 +146,7 @@ static void advance(struct evd_call *call, struct marking *state) {
     }
     bool reaches_end = !state->is_page_full && !cursor->has_reached_end;
     if (reaches_end) {
-        record_check(call, state->list);
+        record_check(call, state->list, cursor->generation);
         cursor->has_reached_end = true;
         cursor->checked = call->stamp;
     }

@@ -7,7 +7,10 @@
 void evd_retraction_facts_add(struct evd_retraction_facts *facts, const struct evd_study *report,
                               struct evd_arena *arena) {
     facts->reports++;
-    facts->unidentified += report->doi.size_bytes == 0 && report->pmid.size_bytes == 0;
+    if (report->doi.size_bytes == 0 && report->pmid.size_bytes == 0)
+        facts->unidentified++;
+    else if (facts->coverage.ended_at != 0 && report->added_at > facts->coverage.ended_at)
+        facts->uncovered++;
     if (evd_study_is_retracted(report))
         EVD_LIST_PUT(arena, facts->retracted, NULL, &report->base.id);
     else if (report->concern.size_bytes > 0)
@@ -15,13 +18,13 @@ void evd_retraction_facts_add(struct evd_retraction_facts *facts, const struct e
 }
 
 static bool was_compared(const struct evd_retraction_facts *facts) {
-    return facts->check != NULL && facts->reports > facts->unidentified;
+    return facts->coverage.check != NULL && facts->reports > facts->unidentified + facts->uncovered;
 }
 
 void evd_retractions_write_methods(const struct evd_retraction_facts *facts, struct evd_builder *builder) {
     struct evd_arena *arena = evd_builder_arena(builder);
-    const struct evd_retraction_check *check = facts->check;
-    if (check == NULL || facts->reports == 0) return;
+    const struct evd_retraction_check *check = facts->coverage.check;
+    if (check == NULL || facts->reports == 0 || (facts->uncovered > 0 && !was_compared(facts))) return;
     evd_builder_paragraph(builder);
     if (!was_compared(facts)) {
         evd_builder_print(builder, "No included report had a DOI or PubMed identifier in our records, so none could be "
@@ -40,6 +43,9 @@ void evd_retractions_write_methods(const struct evd_retraction_facts *facts, str
     if (facts->unidentified > 0)
         evd_builder_print(builder, "This was not possible for %s without either identifier. ",
                           evd_prose_count(builder, facts->unidentified, "report", "reports"));
+    if (facts->uncovered > 0)
+        evd_builder_print(builder, "We did not look up %s that we added later. ",
+                          evd_prose_count(builder, facts->uncovered, "report", "reports"));
 }
 
 static void cite_marked(struct evd_builder *builder, struct evd_uuids reports, const char *what) {

@@ -5,10 +5,15 @@
 #include "evidenced/domain/manuscript/builder.h"
 #include "evidenced/records/dictionary.h"
 
-/* Of the included reports. Zero, but for the check, before the first is added. */
-struct evd_retraction_facts {
+struct evd_retraction_coverage {
     const struct evd_retraction_check *check; /* NULL: the project was compared with no list */
-    int64_t reports, unidentified;
+    int64_t ended_at; /* when the project moved to a server without a list; 0: new studies are still looked up */
+};
+
+/* Of the included reports. Zero, but for the coverage, before the first is added. */
+struct evd_retraction_facts {
+    struct evd_retraction_coverage coverage;
+    int64_t reports, unidentified, uncovered;
     struct evd_uuids retracted, doubted;
 };
 

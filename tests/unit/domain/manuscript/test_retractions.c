@@ -6,7 +6,7 @@ static struct evd_arena arena;
 
 static const char *text_of(const struct evd_retraction_check *check, struct evd_study *reports, size_t count) {
     struct evd_builder *builder = evd_builder_new(&arena);
-    struct evd_retraction_facts facts = {.check = check};
+    struct evd_retraction_facts facts = {.coverage.check = check};
     const char *text = "";
     for (size_t i = 0; i < count; i++) {
         reports[i].base.id = (evd_uuid){{(uint8_t)(i + 1)}};
