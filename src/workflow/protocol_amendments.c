@@ -67,9 +67,9 @@ static struct evd_protocol_change compare(struct changes *changes, const struct 
 }
 
 static void keep(struct changes *changes, struct evd_protocol_change change) {
-    struct evd_text *texts[] = {&change.amendment.summary, &change.amendment.before, &change.amendment.after};
+    struct evd_text *texts[] = {&change.amendment.summary, &change.amendment.before, &change.amendment.after, NULL};
     if (change.amendment.summary.size_bytes == 0) return;
-    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
+    for (size_t i = 0; texts[i] != NULL; i++)
         if (texts[i]->size_bytes > 0) *texts[i] = evd_text_copy(changes->reading->kept, *texts[i]);
     evd_buffer_add(&changes->found, &change, sizeof change);
 }

@@ -35,7 +35,8 @@ static char *words_of(struct evd_text name, const char *stops, struct evd_arena 
     size_t size = 0;
     words[size++] = ' ';
     for (size_t i = 0; i < name.size_bytes && strchr(stops, name.bytes[i]) == NULL; i++) {
-        char letter = strchr("-/(),:;", name.bytes[i]) != NULL ? ' ' : evd_ascii_lower(name.bytes[i]);
+        char letter = evd_ascii_lower(name.bytes[i]);
+        if (strchr("-/(),:;", letter) != NULL) letter = ' ';
         if (letter != ' ' || words[size - 1] != ' ') words[size++] = letter;
     }
     if (words[size - 1] != ' ') words[size] = ' ';

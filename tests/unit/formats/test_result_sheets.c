@@ -33,8 +33,8 @@ START_TEST(arms_side_by_side_are_found_under_any_usual_headings) {
         "studlab,event.e,n.e,event.c,n.c\nLund 2020,5,100,10,90",
         "Author,Ee,Ne,Ec,Nc\nLund 2020,5.0,100.0,10,90",
         "STUDY;EVENTS_CONTROL;TOTAL_CONTROL;EVENTS_TREATMENT;TOTAL_TREATMENT\nLund 2020;10;90;5;100",
-        "Study,No. events (intervention),No. of patients (intervention),No. events (placebo),N (placebo)\nLund "
-        "2020,5,100,10,90",
+        ("Study,No. events (intervention),No. of patients (intervention),No. events (placebo),N (placebo)\n"
+         "Lund 2020,5,100,10,90"),
         "Study,Intervention,Control\nLund 2020,5/100,10 / 90 (11%)",
         "Study,Intervention n (%),Intervention N,Control n (%),Control N\nLund 2020,5 (5.0),100,10 (11%),90",
         "Table 2\n\n,Experimental,,Control,\nStudy or Subgroup,Events,Total,Events,Total\nLund 2020,5,100,10,90",
