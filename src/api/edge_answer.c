@@ -156,7 +156,7 @@ static struct evd_edge_reply *view_reply(struct evd_edge_request *request) {
                                                    : EVD_TEXT("no-store"));
     if (call->progress == EVD_PROGRESS_UNDER_WAY) evd_edge_reply_header(reply, "Retry-After", EVD_TEXT("1"));
     evd_edge_consistency_headers(request, reply);
-    evd_edge_attachment_headers(request, reply);
+    if (!same) evd_edge_attachment_headers(request, reply);
     if (!same) reply->response.body = call->receipt;
     return reply;
 }

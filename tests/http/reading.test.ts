@@ -195,13 +195,14 @@ test('every read answers 304 to its own ETag, 200 after a change, and HEAD like 
   await measured.admin.post(`${measured.path}/members`, { investigatorId: anna.id, roles: ['admin'] });
   const definition = { name: 'Prevalence', formId: review.form, outcomes: ['Pain'], times: [''], measure: 'proportion' };
   ids['analysis'] = (await anna.post(`${review.path}/analyses`, { definition })).json.id;
+  const saved = { ...ids, version: (await anna.post(`${review.path}/versions`, { name: 'Submitted' })).json.id };
   for (const { path, operation } of operations.filter(one => one.method === 'get' && one.path.startsWith('/v1/') && one.operation.responses['304'] !== undefined)) {
     if (path.startsWith('/v1/operator/')) continue; // served only on the control socket
     if (path.startsWith('/v1/server')) continue; // needs a server administrator: server.test.ts
     if (operation.operationId === 'getProjectDump') continue; // needs an archived project: dump.test.ts
     if (operation.operationId === 'getLock' && process.env['EVIDENCED_TEST_STORE'] === 'mongodb') continue; // needs a home map there
     const needsMeasures = /exports\/(effects|left-out|risk-of-bias|analysis)/.test(path);
-    const at = (await prepared[operation.operationId]?.()) ?? (needsMeasures ? measured : review).filled(path, needsMeasures ? {} : ids);
+    const at = (await prepared[operation.operationId]?.()) ?? (needsMeasures ? measured : review).filled(path, needsMeasures ? {} : path.includes('{project}/versions/') ? saved : ids);
     const first = await anna.get(at);
     assert.equal(first.status, 200, `${operation.operationId}: ${first.text}`);
     const etag = first.headers.get('etag')!;

@@ -160,8 +160,9 @@ test("a read-only, a revoked and another project's token against every operation
       continue;
     }
     assert.equal((await ask(revoked)).status, 401, name);
-    if (name !== 'getMe') assert.match((await ask(foreign)).text, /only in the project/, name);
-    const isReadable = name === 'getMe' || (method === 'get' && path.includes('{project}'));
+    const isForEveryToken = ['getMe', 'listFormTemplates'].includes(name);
+    if (!isForEveryToken) assert.match((await ask(foreign)).text, /only in the project/, name);
+    const isReadable = isForEveryToken || (method === 'get' && path.includes('{project}'));
     if (isReadable) assert.equal((await ask(readOnly)).status, (await ask(bob)).status, name);
     else assert.match((await ask(readOnly)).text, /is read-only|only in the project/, name);
   }
