@@ -122,7 +122,8 @@ void evd_revman_omit(struct evd_revman_builder *builder, struct evd_text where, 
 /* Case counts, and the kind of space or the width of a letter does not. */
 static evd_uuid study_key(struct evd_revman_builder *builder, struct evd_text id) {
     const struct evd_arena_mark mark = evd_arena_mark(builder->arena);
-    struct evd_buffer normal = {.arena = builder->arena};
+    struct evd_buffer normal;
+    evd_buffer_init(&normal, builder->arena, 0);
     const evd_uuid key = exact_key("study", 0, evd_revman_name(builder, evd_text_normalise(id, &normal)));
     evd_arena_rewind(builder->arena, mark);
     return key;

@@ -308,7 +308,8 @@ struct evd_heading evd_heading_read(struct evd_text text, struct evd_heading_con
     struct evd_heading heading = {.is_percent = contains(text, "%"),
                                   .has_percent_first = has_percent_first(text),
                                   .is_about_bias = is_about_bias(&words)};
-    struct evd_buffer rest = {.arena = arena};
+    struct evd_buffer rest;
+    evd_buffer_init(&rest, arena, 0);
     const char *rest_end = NULL;
     for (size_t at = 0; at < words.count;) {
         size_t from = at;
