@@ -8,6 +8,7 @@
 #include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 enum { DEFAULT_ROWS = 100000, NOTE_BYTES = 800 };
 
@@ -29,7 +30,8 @@ static void write_list(const char *path, unsigned rows) {
             file,
             "%u,\"Trial %u, retracted\",7/12/2023 0:00,10.5555/notice.%u,10.5555/trial.%u,%u,Retraction,No,%0*d\n", row,
             row, row, row, row, NOTE_BYTES, 0);
-    if (fclose(file) != 0) bench_fail("cannot write %s", path);
+    /* Or its writeback would slow the Saves of the baseline. */
+    if (fflush(file) != 0 || fsync(fileno(file)) != 0 || fclose(file) != 0) bench_fail("cannot write %s", path);
 }
 
 static void *run_load(void *self) {
