@@ -1,6 +1,7 @@
 #include "evidenced/workflow/notice_marks.h"
 
 #include "evidenced/domain/references/retraction.h"
+#include "evidenced/domain/references/retraction_list.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/merge.h"
@@ -100,7 +101,7 @@ void evd_notice_marks_remove(struct evd_notice_marks *marks, const struct evd_ci
 
 void evd_notice_marks_set_listed(struct evd_notice_marks *marks, const struct evd_study_row *paper, size_t field,
                                  const struct evd_study_row *listed) {
-    const evd_uuid source = evd_uuid_derive("retractionList", NULL, 0);
+    const evd_uuid source = evd_retraction_list_id();
     const evd_uuid id = evd_study_row_identity(paper, marks->identities->call->ids.project, field);
     const struct evd_secondary_identity identity = *evd_secondary_identities_get(marks->secondary, id);
     struct evd_paper_notice before[] = {{.citation = source}, {.citation = source, .is_concern = true}};
