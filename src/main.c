@@ -83,13 +83,6 @@ static int serve(const struct evd_config *config, const struct evd_config_input 
     return tell(error, status);
 }
 
-static int report_restore(const char *message, int status) {
-    if (tell(message, status) != 0) return status;
-    return tell("Changes of access made after the backup are undone. Repeat them before people sign in: disabled and "
-                "erased people, revoked rights, removed members, changed roles and account links.",
-                0);
-}
-
 static int build_indexes(const struct evd_config *config, const struct evd_config_input *input) {
     char error[EVD_DAEMON_ERROR_BYTES] = "";
     int status = evd_daemon_build_indexes(config, input, stdout, error);
@@ -105,9 +98,9 @@ static int act(const struct evd_config *config, const struct evd_config_input *i
     case EVD_ACTION_HELP: evd_config_help(&text); return show(&text);
     case EVD_ACTION_VERSION: evd_buffer_print(&text, "evidenced %s\n", EVD_VERSION); return show(&text);
     case EVD_ACTION_CHECK: evd_config_print(config, &text); return show(&text);
-    case EVD_ACTION_RESTORE: return report_restore(error, evd_daemon_restore(config, error));
+    case EVD_ACTION_RESTORE: return tell(error, evd_daemon_restore(config, error));
     case EVD_ACTION_CHECK_BACKUP: return tell(error, evd_daemon_check_backup(config, stdout, error));
-    case EVD_ACTION_RECORD_RESTORE: return report_restore(error, evd_daemon_record_restore(config, input, error));
+    case EVD_ACTION_RECORD_RESTORE: return tell(error, evd_daemon_record_restore(config, input, error));
     case EVD_ACTION_MOVE_STORE: return tell(error, evd_daemon_move_store(config, input, stdout, error));
     case EVD_ACTION_BUILD_INDEXES: return build_indexes(config, input);
     case EVD_ACTION_LIST_CRASH_POINTS: return list_crash_points();

@@ -203,6 +203,11 @@ static void on_drift(void *self) {
     evd_figures_drift(((const struct evd_daemon *)self)->figures);
 }
 
+static void on_lost_access_line(void *self) {
+    const struct evd_daemon *daemon = self;
+    evd_log_event(daemon->log, EVD_LOG_ERROR, "access-loss-not-recorded", NULL, 0);
+}
+
 static void open_runtime(struct evd_daemon *daemon) {
     struct evd_runtime_options options = {.store = daemon->store,
                                           .clock = daemon->clock,
@@ -213,6 +218,7 @@ static void open_runtime(struct evd_daemon *daemon) {
                                           .fleet = evd_daemon_fleet_new(daemon),
                                           .observer = {.self = daemon,
                                                        .drifted = on_drift,
+                                                       .lost_access_line = on_lost_access_line,
                                                        .began = evd_daemon_began,
                                                        .may_have_begun = evd_daemon_may_have_begun}};
     options.has_restore_gate = true;
@@ -264,7 +270,9 @@ static bool open_all(struct evd_daemon *daemon, int log_fd, char *ret_error) {
     if (!make_data(daemon, ret_error) || !open_keyring(daemon, ret_error) || !open_edge(daemon, ret_error) ||
         !open_spool(daemon, ret_error) || !open_doors(daemon, ret_error) || !evd_daemon_open_store(daemon, ret_error))
         return false;
-    if (!evd_daemon_check_origin(daemon, ret_error) || !evd_daemon_open_sign_in(daemon, ret_error)) return false;
+    if (!evd_daemon_check_origin(daemon, ret_error) || !evd_daemon_check_access(daemon, ret_error) ||
+        !evd_daemon_open_sign_in(daemon, ret_error))
+        return false;
     open_runtime(daemon);
     return evd_daemon_open_mailer(daemon, ret_error) && evd_daemon_open_locks(daemon, ret_error);
 }

@@ -10,6 +10,13 @@
 /** Before the runtime opens: refuses a store that was moved away or is half copied, and records a MongoDB restore. */
 bool evd_daemon_check_origin(const struct evd_daemon *daemon, char ret_error[EVD_DAEMON_ERROR_BYTES]);
 
+/** Before the runtime opens: disables and logs the people whose loss of access the store lacks. */
+bool evd_daemon_check_access(const struct evd_daemon *daemon, char ret_error[EVD_DAEMON_ERROR_BYTES]);
+
+/** The same at the end of a restore. It tells the operator on `out` what it found, or that it cannot know. */
+bool evd_daemon_restore_access(struct evd_runtime *runtime, const struct evd_config *config, FILE *out,
+                               char ret_error[EVD_DAEMON_ERROR_BYTES]);
+
 /** Starts the checker's thread. Waits a few seconds for it, so that a small restored store is writable when ready. */
 void evd_daemon_open_checker(struct evd_daemon *daemon);
 

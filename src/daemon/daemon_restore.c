@@ -64,7 +64,8 @@ static bool record_restore(struct evd_runtime *runtime, struct evd_restore *rest
     return run(runtime, &evd_replace_sign_in_key, evd_uuid_nil(), restore, ret_error);
 }
 
-static bool record_in_embedded(const char *directory, struct evd_restore *restore, char *ret_error) {
+static bool record_in_embedded(const struct evd_config *config, const char *directory, struct evd_restore *restore,
+                               char *ret_error) {
     const struct evd_embedded_options options = {.directory = directory,
                                                  .catalogue = evd_catalogue_stored(),
                                                  .clock = evd_clock_system(),
@@ -72,7 +73,8 @@ static bool record_in_embedded(const char *directory, struct evd_restore *restor
     struct evd_store *store = evd_embedded_open(&options, ret_error);
     if (store == NULL) return false;
     struct evd_runtime *runtime = evd_daemon_open_lone_runtime(store);
-    bool recorded = record_restore(runtime, restore, ret_error);
+    bool recorded =
+        record_restore(runtime, restore, ret_error) && evd_daemon_restore_access(runtime, config, stderr, ret_error);
     evd_runtime_close(runtime);
     evd_store_close(store);
     return recorded;
@@ -96,7 +98,8 @@ static bool update_origin(struct evd_runtime *runtime, evd_uuid fingerprint, str
 }
 
 /* With the reason EVD_RESTORE_DETECTED: only if one is. */
-static bool record_in_mongodb(struct evd_store *store, struct evd_restore *restore, char *ret_error) {
+static bool record_in_mongodb(const struct evd_config *config, struct evd_store *store, struct evd_restore *restore,
+                              char *ret_error) {
     evd_uuid fingerprint;
     if (evd_mongo_collection_uuid(store, EVD_IN_STORE_ORIGIN, &fingerprint).status != EVD_STORE_OK) {
         char complaint[EVD_STORE_COMPLAINT_BYTES];
@@ -105,6 +108,8 @@ static bool record_in_mongodb(struct evd_store *store, struct evd_restore *resto
     }
     struct evd_runtime *runtime = evd_daemon_open_lone_runtime(store);
     bool recorded = update_origin(runtime, fingerprint, restore, ret_error);
+    if (recorded && restore->reason != EVD_RESTORE_DETECTED)
+        recorded = evd_daemon_restore_access(runtime, config, stderr, ret_error);
     evd_runtime_close(runtime);
     return recorded;
 }
@@ -170,7 +175,7 @@ static int restore(const struct evd_config *config, const char *data, const char
     if (!may_restore(from, checked)) return failed(ret_error, from, checked);
     if (!evd_embedded_restore(&options, from, said)) return failed(ret_error, from, said);
     struct evd_restore restored = restore_of(config, said[0] == '\0' ? EVD_RESTORE_BACKUP : EVD_RESTORE_DAMAGED_LOG);
-    if (!record_in_embedded(parts, &restored, ret_error)) return 1;
+    if (!record_in_embedded(config, parts, &restored, ret_error)) return 1;
     if (rename(parts, target) != 0 || !evd_directory_sync(data)) return failed(ret_error, target, strerror(errno));
     (void)snprintf(ret_error, EVD_DAEMON_ERROR_BYTES, "%.480s%s%.260s", said,
                    said[0] != '\0' && checked[0] != '\0' ? " " : "", checked);
@@ -198,11 +203,11 @@ int evd_daemon_record_restore(const struct evd_config *config, const struct evd_
     (void)snprintf(directory, sizeof directory, "%s/store", evd_config_text(config, EVD_CONFIG_DATA).bytes);
     if (evd_config_store(config) == EVD_CONFIG_STORE_MONGODB) {
         struct evd_store *store = evd_daemon_connect(config, input, NULL, ret_error);
-        recorded = store != NULL && record_in_mongodb(store, &declared, ret_error);
+        recorded = store != NULL && record_in_mongodb(config, store, &declared, ret_error);
         evd_store_close(store);
     } else {
         if (access(directory, F_OK) != 0) return failed(ret_error, directory, strerrordesc_np(errno));
-        recorded = record_in_embedded(directory, &declared, ret_error);
+        recorded = record_in_embedded(config, directory, &declared, ret_error);
     }
     if (recorded) (void)snprintf(ret_error, EVD_DAEMON_ERROR_BYTES, "The restore was recorded. Start the daemon.");
     if (recorded) append_password_note(&declared, ret_error);
@@ -212,7 +217,7 @@ int evd_daemon_record_restore(const struct evd_config *config, const struct evd_
 static bool detect_restore(const struct evd_daemon *daemon, char *ret_error) {
     struct evd_restore detected = restore_of(daemon->config, EVD_RESTORE_DETECTED);
     char note[EVD_DAEMON_ERROR_BYTES] = "";
-    if (!record_in_mongodb(daemon->store, &detected, ret_error)) return false;
+    if (!record_in_mongodb(daemon->config, daemon->store, &detected, ret_error)) return false;
     append_password_note(&detected, note);
     const struct evd_log_field field = EVD_LOG_FIELD_TEXT("detail", evd_text_from(note));
     if (detected.has_accounts) evd_log_event(daemon->log, EVD_LOG_WARN, "accounts-restored", &field, 1);

@@ -11,6 +11,7 @@
 #include "evidenced/domain/people/account.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/access_log.h"
 #include "evidenced/runtime/job.h"
 #include "runtime/private.h"
 
@@ -288,11 +289,21 @@ static bool begin_writing(struct evd_call *call) {
     return false;
 }
 
+static void log_losses(const struct evd_call *call, struct evd_text lines) {
+    const struct evd_runtime_options *options = &call->runtime->options;
+    if (options->data_directory == NULL || evd_access_log_append(options->data_directory, lines)) return;
+    if (options->observer.lost_access_line != NULL) options->observer.lost_access_line(options->observer.self);
+}
+
 static enum evd_store_status commit_checked(struct evd_call *call) {
     if (call->runtime->options.conformance) evd_conformance_check(call);
     evd_member_confirm(call);
     EVD_CALL_CRASH_POINT(call, DERIVED);
-    return call->writes->count == 0 ? EVD_STORE_OK : commit(call);
+    if (call->writes->count == 0) return EVD_STORE_OK;
+    const struct evd_text losses = evd_access_log_lines(call);
+    enum evd_store_status status = commit(call);
+    if (losses.size_bytes > 0 && (status == EVD_STORE_OK || status == EVD_STORE_UNKNOWN)) log_losses(call, losses);
+    return status;
 }
 
 static bool came_first(enum evd_store_status status) {

@@ -94,7 +94,7 @@ test(
     flipBit(path, 5);
     backUp(daemon, `${data}/backup`);
     await stop(daemon);
-    assert.match(restore(daemon, 'backup'), /Damaged full texts in the backup: 1,.*\n.*Changes of access/);
+    assert.match(restore(daemon, 'backup'), /Damaged full texts in the backup: 1,/);
     await daemon.restart();
     const { findings, writable } = await checked(review);
     assert.deepEqual([findings, writable], [1, true]);

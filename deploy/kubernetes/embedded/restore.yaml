@@ -41,7 +41,10 @@ spec:
                   echo "The daemon runs: waiting for its end." >&2
                   flock -w 60 9 || { echo "It still runs: scale it to 0 first." >&2; exit 1; }
               fi
+              mkdir -p /data/restored
+              [ ! -e /data/access-losses ] || cp /data/access-losses /data/restored/
               evidenced --restore "$BACKUP" --data /data/restored
+              rm -f /data/restored/access-losses
               mv /data/store "/data/store-before-$(date -u +%Y%m%dT%H%M%SZ)"
               mv /data/restored/store /data/store
               rmdir /data/restored

@@ -43,6 +43,12 @@ struct evd_restore {
 /** Writes an evd_restore into a project's history and makes the project read-only. A repetition does nothing. */
 extern const struct evd_command evd_record_restore;
 
+/** For an evd_access_loss, in its project. NotFound: the store has the change, or gives nothing back without it. */
+extern const struct evd_command evd_find_undone_loss;
+
+/** Disables the account of an evd_access_loss. Outside all projects. */
+extern const struct evd_command evd_hold_account;
+
 /** Copy an evd_store_origin's `fingerprint` and `is_moving` from the store, and its `fingerprint` to the store. */
 extern const struct evd_command evd_get_origin, evd_set_origin;
 

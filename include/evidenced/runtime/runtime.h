@@ -23,7 +23,8 @@ struct evd_store;
 struct evd_runtime_observer {
     void *self;
     void (*retried)(void *self, const struct evd_command *command, bool charged);
-    void (*drifted)(void *self); /* a stamp was refused because this host's clock is behind */
+    void (*drifted)(void *self);          /* a stamp was refused because this host's clock is behind */
+    void (*lost_access_line)(void *self); /* the access log could not be written */
     void (*began)(void *self, evd_uuid project, evd_uuid operation); /* it is stored by now; it may have been before */
     void (*may_have_begun)(void *self, evd_uuid project, evd_uuid operation); /* the fate of its commit is not known */
 };
@@ -51,7 +52,7 @@ struct evd_runtime_options {
     bool has_restore_gate;                 /* restored projects are read-only until checked */
     bool paces_background;                 /* see runtime/pacing.h */
     struct evd_bulk_limits bulk;
-    const char *data_directory; /* for the study index; NULL: it has no files */
+    const char *data_directory; /* for the study index and the access log; NULL: they have no files */
     uint64_t free_bytes_floor;  /* which the index leaves on that disk */
 };
 
