@@ -82,6 +82,7 @@ info:
       when nothing changed. Immutable versions may be
       cached indefinitely; everything else is `no-store`. Every `GET` route supports `HEAD`, and `OPTIONS` lists a route's methods.
     - **Blinding**: a reviewer sees counts and their own entry, never what other reviewers answered or decided.
+      In a project with strict blinding, that holds for everybody who could still do the step, until they ask to see the work.
       Administrators and reconcilers see members.
     - Every response carries `X-Request-Id`; it is also in a problem's `instance`. Name it when you report a fault.
 
@@ -462,7 +463,8 @@ tags:
       - `reviewedTheStudy`: the caller's own work on the study rules this out.
       - `enrolment`: the project is archived.
       - `blinded`: strict blinding hides colleagues' work from the caller, who can hand in their own or ask to see it.
-      - `ownership`, `statisticsMode`: reserved.
+      - `ownership`: the stage is external and takes only loads, or a load names a stage that is not external.
+      - `statisticsMode`: reserved.
 
       Show `detail`. A retry gets the same response until roles, definitions or the service change.
 
@@ -24531,7 +24533,8 @@ paths:
       summary: Read a study's screening
       description: |-
         A reviewer sees their own vote and the number of votes. Administrators and reconcilers also see all votes and the
-        outcome; those who are reviewers too, only once the outcome is no longer Pending.
+        outcome; those who are reviewers too, only once the outcome is no longer Pending. With strict blinding, whoever could
+        still vote must first vote or ask to see the work.
 
         Any role in the project may do this.
       parameters:

@@ -68,6 +68,7 @@ test('a sheet becomes a project whose plot has the total of the preview', async 
   const { id, report } = await body(ada.ask('POST', path, file(SHEET)));
   const project = await body(ada.get(`/v1/projects/${id}`));
   assert.deepEqual([project.name, project.origin.kind, project.origin.included], ['walking', 'sheet', 2]);
+  assert.equal(project.blinding, 'strict');
   const result = await body(ada.get(`/v1/projects/${id}/analyses/${report.analyses[0].analysisId}/result`));
   assert.equal(result.pooled.estimate, '0.5');
   assert.match(result.forestSvg, /Berg 2019[^]*Lund 2020/);

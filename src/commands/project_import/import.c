@@ -185,7 +185,7 @@ static void finish(struct evd_call *call, const struct importing *state) {
     struct evd_project_origin origin = evd_review_source_origin(source);
     origin.imported_at = call->now_ms;
     write_analyses(call, source->project);
-    evd_project_insert(call, &(struct evd_project){.name = source->name, .origin = &origin},
+    evd_project_insert(call, &(struct evd_project){.name = source->name, .is_strict = true, .origin = &origin},
                        (struct evd_texts){roles, sizeof roles / sizeof *roles});
     EVD_DELETE_RECORD(call, project_deletion, state->deletion);
     if (!source->project->has_version) {

@@ -91,7 +91,8 @@ operations:
     summary: Read a study's screening
     description: |
       A reviewer sees their own vote and the number of votes. Administrators and reconcilers also see all votes and the
-      outcome; those who are reviewers too, only once the outcome is no longer Pending.
+      outcome; those who are reviewers too, only once the outcome is no longer Pending. With strict blinding, whoever could
+      still vote must first vote or ask to see the work.
     response: {studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f, title: Aspirin after stroke, voteCount: 1, updating: false, own: {id: 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486, authorId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427, decision: include, profileVersion: 1, at: "2026-03-01T09:00:00.000Z"}}
   ListOutcomes:
     tag: Screening
