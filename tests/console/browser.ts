@@ -107,6 +107,8 @@ const MENU_ENTRY_OF_TAB: Record<string, string> = {
 
 export async function visit(page: Page, name: string): Promise<void> {
   const entry = MENU_ENTRY_OF_TAB[name];
+  const foldedMenu = page.locator('.in-workspace nav [aria-expanded=false]');
+  if (await foldedMenu.count()) await foldedMenu.click();
   await page
     .getByRole('navigation')
     .getByRole('link', { name: entry ?? name })

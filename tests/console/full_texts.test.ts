@@ -37,10 +37,11 @@ async function ink(page: Page, file: string): Promise<number[]> {
     );
 }
 
+/** To within a full stop, at any zoom. */
 async function assertCovers(mark: Locator, text: Locator) {
   const [a, b] = [await boxOf(mark), await boxOf(text)];
   for (const side of ['x', 'y', 'width', 'height'] as const)
-    assert.ok(Math.abs(a[side] - b[side]) < 5, JSON.stringify([a, b]));
+    assert.ok(Math.abs(a[side] - b[side]) < b.height / 3, JSON.stringify([a, b]));
 }
 
 test('the first pages establish a study only when no other fits as well', () => {

@@ -13,9 +13,6 @@ import { LinkRequestNote } from '../components/account/link-request-note';
 import { useLinkRequests } from '../components/account/link-requests';
 import { Banner } from './banner';
 
-/** A paper and a form need the menu's room. */
-const WIDE_PAGES = /^(extract|reconcile|sources|versions\/:id\/changes)\//;
-
 const NotFound = () => (
   <Page title="Not found">
     <Card>
@@ -61,7 +58,7 @@ function Workspace({ name, isCurrent }: { name: string; isCurrent: boolean }) {
   const inbox = useInbox();
   useEffect(() => void inbox.reload(), [current]);
   return (
-    <div class={`project ${match && WIDE_PAGES.test(match.route.path) ? 'wide' : ''}`}>
+    <div class="project">
       <nav class={menuOpen ? 'open' : ''} aria-label="Project">
         <div class="row">
           <strong class="grow">{name}</strong>

@@ -11,12 +11,10 @@ import { useRead } from '../api/query';
 type Children = { children?: ComponentChildren };
 export type Tone = 'good' | 'bad' | 'warn' | 'info';
 
-export function Page({
-  title,
-  lead,
-  actions,
-  children,
-}: Children & { title: string; lead?: ComponentChildren; actions?: ComponentChildren }) {
+export type PageHeading = { title: string; lead?: ComponentChildren; actions?: ComponentChildren };
+
+/** Names the browser's tab too, and takes the focus when its page opens. */
+export function PageTitle({ title }: { title: string }) {
   const heading = useRef<HTMLHeadingElement>(null);
   useLayoutEffect(() => {
     document.title = `${title} · evidenced`;
@@ -24,12 +22,18 @@ export function Page({
     scrollTo(0, 0);
   }, [title]);
   return (
+    <h1 ref={heading} tabIndex={-1}>
+      {title}
+    </h1>
+  );
+}
+
+export function Page({ title, lead, actions, children }: Children & PageHeading) {
+  return (
     <>
       <div class="row">
         <div class="grow">
-          <h1 ref={heading} tabIndex={-1}>
-            {title}
-          </h1>
+          <PageTitle title={title} />
           {lead && <p class="muted">{lead}</p>}
         </div>
         {actions}

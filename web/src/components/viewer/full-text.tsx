@@ -2,13 +2,14 @@ import type { Schemas } from '@evidenced/client';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { DownloadFile } from '../full-texts/download-file';
 import type { Matcher } from '../../ui/highlighted';
+import { Icon } from '../../ui/icon';
 import { Loaded, Note } from '../../ui/layout';
 import { NoFullText } from './no-full-text';
 import { onShowPassage, type Passage } from './passage';
 import { PdfPane } from './pdf-pane';
 import { useReadableFiles, type ReadableFile } from './use-readable-files';
 
-export type FullTextProps = {
+type Props = {
   study: string;
   matcher?: Matcher;
   /** Also offer the files of the study's other reports. */
@@ -25,9 +26,10 @@ function labelOf({ name, kind, linkedTitle }: ReadableFile): string {
 }
 
 /** A study's files, one at a time. A page has one of these, keyed by the study. */
-export function FullText({ study, matcher, withLinked = false, onNotRetrieved }: FullTextProps) {
+export function FullText({ study, matcher, withLinked = false, onNotRetrieved }: Props) {
   const files = useReadableFiles(study, withLinked);
   const [chosen, setChosen] = useState<{ sha256: string; passage?: Passage }>();
+  const [toolsSlot, setToolsSlot] = useState<HTMLElement | null>(null);
   useLayoutEffect(
     () =>
       onShowPassage((passage) => {
@@ -51,7 +53,7 @@ export function FullText({ study, matcher, withLinked = false, onNotRetrieved }:
   );
 
   return (
-    <section class="card stack tight full-text" aria-label="Files of the study">
+    <section class="card full-text" aria-label="Files of the study">
       <Loaded from={files}>
         {() => (
           <>
@@ -64,23 +66,29 @@ export function FullText({ study, matcher, withLinked = false, onNotRetrieved }:
       </Loaded>
       {file && (
         <>
-          <div class="row tight">
-            <select
-              class="grow"
-              aria-label="File"
-              value={file.sha256}
-              onChange={(event) => setChosen({ sha256: event.currentTarget.value })}
-            >
-              {items.map((item) => (
-                <option value={item.sha256}>{labelOf(item)}</option>
-              ))}
-            </select>
-            <DownloadFile file={file} />
+          <div class="pdf-toolbar">
+            <div class="pdf-file">
+              <select
+                aria-label="File"
+                value={file.sha256}
+                onChange={(event) => setChosen({ sha256: event.currentTarget.value })}
+              >
+                {items.map((item) => (
+                  <option value={item.sha256}>{labelOf(item)}</option>
+                ))}
+              </select>
+              <DownloadFile file={file}>
+                <Icon name="download" />
+                <span class="visually-hidden">Download</span>
+              </DownloadFile>
+            </div>
+            <div ref={setToolsSlot} class="pdf-tools" />
           </div>
           {isPdf(file) ? (
             <PdfPane
               key={file.sha256}
               file={file}
+              toolsSlot={toolsSlot}
               matcher={matcher}
               passage={wanted && chosen?.passage}
               whenUnreadable={

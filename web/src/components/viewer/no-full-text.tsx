@@ -16,7 +16,7 @@ export function NoFullText({ study, reason, onAttached, onNotRetrieved }: Props)
   const record = (status: Schemas['RetrievalStatus']) =>
     api.post('/studies/{study}/retrieval', { study }, { status, baseStatus: value?.retrieval });
   return (
-    <>
+    <div class="row no-full-text">
       <p class="muted">
         {isNotRetrieved ? 'The full text could not be retrieved, so this study needs no further work.' : reason}
       </p>
@@ -37,6 +37,6 @@ export function NoFullText({ study, reason, onAttached, onNotRetrieved }: Props)
           )}
         </div>
       )}
-    </>
+    </div>
   );
 }

@@ -5,7 +5,7 @@ export type { Passage, Rectangle };
 
 let selected: Passage | undefined;
 const selectionListeners = new Set<() => void>();
-let show: ((passage: Passage) => void) | undefined;
+const showListeners = new Set<(passage: Passage) => void>();
 
 /**
  * What the user last selected in the viewer. It lasts until they click in the document or open another file.
@@ -14,7 +14,7 @@ let show: ((passage: Passage) => void) | undefined;
 export const selectedPassage = (): Passage | undefined => selected;
 
 /** Opens the passage's file in the page's viewer, scrolls to the passage and marks it. */
-export const showPassage = (passage: Passage): void => show?.(passage);
+export const showPassage = (passage: Passage): void => showListeners.forEach((listener) => listener(passage));
 
 export function setSelectedPassage(passage: Passage | undefined): void {
   selected = passage;
@@ -27,10 +27,8 @@ export function onSelectPassage(listener: () => void): () => void {
   return () => selectionListeners.delete(listener);
 }
 
-/** Makes `listener` the page's viewer. Returns the function that ends this. */
+/** Calls `listener` whenever a passage is to be shown. Returns the function that ends this. */
 export function onShowPassage(listener: (passage: Passage) => void): () => void {
-  show = listener;
-  return () => {
-    if (show === listener) show = undefined;
-  };
+  showListeners.add(listener);
+  return () => showListeners.delete(listener);
 }

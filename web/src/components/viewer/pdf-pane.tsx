@@ -1,5 +1,6 @@
 import type { Schemas } from '@evidenced/client';
 import type { ComponentChildren } from 'preact';
+import { createPortal } from 'preact/compat';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { readFile } from '../full-texts/transfer';
@@ -17,13 +18,15 @@ import { isUnreadablePdf } from './unreadable';
 
 type Props = {
   file: Schemas['FileView'];
+  /** The place for its tools in the toolbar, which outlasts a change of file. */
+  toolsSlot: HTMLElement | null;
   matcher?: Matcher;
   passage?: ShownPassage;
   whenUnreadable?: ComponentChildren;
 };
 
 /** Shows one PDF for as long as it is mounted, and scrolls to `passage` whenever that changes. */
-export function PdfPane({ file, matcher, passage, whenUnreadable }: Props) {
+export function PdfPane({ file, toolsSlot, matcher, passage, whenUnreadable }: Props) {
   const { api } = useProject();
   const container = useRef<HTMLDivElement>(null);
   const buttonSlot = useRef<HTMLDivElement>(null);
@@ -55,11 +58,15 @@ export function PdfPane({ file, matcher, passage, whenUnreadable }: Props) {
   return (
     <>
       <Loaded from={loading}>
-        {(opened) => (
-          <PdfToolbar view={opened}>
-            <div ref={buttonSlot} class="figure-slot" />
-          </PdfToolbar>
-        )}
+        {(opened) =>
+          toolsSlot &&
+          createPortal(
+            <PdfToolbar view={opened}>
+              <div ref={buttonSlot} class="figure-slot" data-repeatable />
+            </PdfToolbar>,
+            toolsSlot,
+          )
+        }
       </Loaded>
       {isUnreadablePdf(loading.error) && whenUnreadable}
       {view?.failedPages.has(view.page) && (

@@ -22,7 +22,9 @@ const distinct = (files: ReadableFile[]) =>
   files.filter((file, at) => files.findIndex(({ sha256 }) => sha256 === file.sha256) === at);
 
 /** The study's own files first, and the same bytes once. */
-export function useReadableFiles(study: string, withLinked: boolean) {
+export function useReadableFiles(study: string | undefined, withLinked: boolean) {
   const { api } = useProject();
-  return useRead(['readable files', study, withLinked], () => readFiles(api, study, withLinked).then(distinct));
+  return useRead(['readable files', study, withLinked], () => readFiles(api, study!, withLinked).then(distinct), {
+    enabled: study !== undefined,
+  });
 }

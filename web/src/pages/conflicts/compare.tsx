@@ -4,6 +4,7 @@ import { isBlinded, problemOf, type ProjectApi } from '../../api/project-api';
 import { useProject } from '../../api/context';
 import { HiddenNote } from '../../components/blinding/hidden-note';
 import { DiscardButton } from '../../components/answers/discard-button';
+import { FormOutline } from '../../components/answers/form-outline';
 import { FormToolbar } from '../../components/answers/form-toolbar';
 import { draftsClosed, holdDraft } from '../../components/answers/hold-draft';
 import { Questions, SubmitError } from '../../components/answers/questions';
@@ -14,7 +15,8 @@ import { useAction, useLoad, useNavigate, useRedraw } from '../../ui/hooks';
 import { ErrorNote, Loaded, Note, Page } from '../../ui/layout';
 import { useQueryState } from '../../ui/location';
 import { FigureReader } from '../../components/figures/figure-reader';
-import { BesideSource } from '../../components/viewer/beside-source';
+import { Pane } from '../../components/viewer/pane';
+import { Workspace } from '../../components/viewer/workspace';
 import { AcceptedQueries } from './accepted-queries';
 import { FindingNote } from './finding-note';
 import { NextDifference } from './next-difference';
@@ -126,27 +128,34 @@ function Editor({ stage, opened, reopen }: EditorProps) {
   }
 
   return (
-    <div class="stack">
-      <AcceptedQueries {...opened.ids} />
-      {unsaved && (
-        <Note>
-          <span class="grow">An earlier draft of yours was set aside because the task changed elsewhere.</span>
-          <Button action={action} confirm="Replace the choices below with that draft?" onClick={() => restore(unsaved)}>
-            Restore it
-          </Button>
-          {(autosave.setAside || (overtaken && !autosave.hasChanges)) && (
-            <DiscardButton
+    <>
+      <FormOutline form={form} comparison={comparison} />
+      <Pane label="Form">
+        <AcceptedQueries {...opened.ids} />
+        {unsaved && (
+          <Note>
+            <span class="grow">An earlier draft of yours was set aside because the task changed elsewhere.</span>
+            <Button
               action={action}
-              confirm="Discard that draft?"
-              onClick={() => (autosave.setAside ? autosave.discardSetAside() : discard())}
+              confirm="Replace the choices below with that draft?"
+              onClick={() => restore(unsaved)}
             >
-              Discard it
-            </DiscardButton>
-          )}
-        </Note>
-      )}
-      <Questions form={form} error={action.error} disabled={action.busy} comparison={comparison} hasToolbar />
-      <RequestReview differences={differences} onRequest={requestReview} />
+              Restore it
+            </Button>
+            {(autosave.setAside || (overtaken && !autosave.hasChanges)) && (
+              <DiscardButton
+                action={action}
+                confirm="Discard that draft?"
+                onClick={() => (autosave.setAside ? autosave.discardSetAside() : discard())}
+              >
+                Discard it
+              </DiscardButton>
+            )}
+          </Note>
+        )}
+        <Questions form={form} error={action.error} disabled={action.busy} comparison={comparison} hasToolbar />
+        <RequestReview differences={differences} onRequest={requestReview} />
+      </Pane>
       <FormToolbar>
         {finding && <FindingNote id={finding} />}
         {!action.busy && <CellTools form={form} />}
@@ -195,7 +204,7 @@ function Editor({ stage, opened, reopen }: EditorProps) {
           </Button>
         </div>
       </FormToolbar>
-    </div>
+    </>
   );
 }
 
@@ -214,14 +223,8 @@ export function ComparePage({ stage, study }: { stage: Schemas['StageView']; stu
       </Page>
     );
   return (
-    <Page {...heading}>
-      <Loaded from={page}>
-        {(opened) => (
-          <BesideSource study={opened.record}>
-            <Editor stage={stage.id} opened={opened} reopen={page.reload} />
-          </BesideSource>
-        )}
-      </Loaded>
-    </Page>
+    <Workspace kind="form" study={page.value?.record} {...heading}>
+      <Loaded from={page}>{(opened) => <Editor stage={stage.id} opened={opened} reopen={page.reload} />}</Loaded>
+    </Workspace>
   );
 }

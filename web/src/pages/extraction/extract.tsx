@@ -4,6 +4,7 @@ import { useLayoutEffect } from 'preact/hooks';
 import { nullIfMissing, ok, type ProjectApi } from '../../api/project-api';
 import { projectLink, useProject } from '../../api/context';
 import { DiscardButton } from '../../components/answers/discard-button';
+import { FormOutline } from '../../components/answers/form-outline';
 import { FormToolbar } from '../../components/answers/form-toolbar';
 import { draftsClosed, holdDraft } from '../../components/answers/hold-draft';
 import { Questions, SubmitError } from '../../components/answers/questions';
@@ -16,9 +17,10 @@ import { StudyLink } from '../../components/study/study-link';
 import { Button } from '../../ui/controls';
 import { askToConfirm } from '../../ui/dialog';
 import { useAction, useLoad, useNavigate, useRedraw } from '../../ui/hooks';
-import { Badge, ErrorNote, Loaded, Note, Page } from '../../ui/layout';
+import { Badge, ErrorNote, Loaded, Note } from '../../ui/layout';
 import { FigureReader } from '../../components/figures/figure-reader';
-import { BesideSource } from '../../components/viewer/beside-source';
+import { Pane } from '../../components/viewer/pane';
+import { Workspace } from '../../components/viewer/workspace';
 import { holdClaim } from '../../components/study/claim';
 import { ChangedElsewhere, ConflictCopies, DraftWarnings, UNTIL_SENT, LeftoverAnswers } from './recovery';
 import { tracked } from '../../api/commands';
@@ -100,27 +102,39 @@ function Editor({
   }
 
   return (
-    <div class="stack">
-      {!versionId && !archived && !mainReport && <ErrorNote error={opened.claimError} />}
-      {opened.formVersion < publishedVersion && (
-        <Note>
-          <span class="grow">
-            There is a newer version of this form. Your answers to the questions that remain carry over, and you then
-            need to complete it.
-          </span>
-          <Button
-            action={action}
-            onClick={() =>
-              tracked('Update your form', () => draft.upgrade(publishedVersion, UNTIL_SENT).then(ok)).then(reopen)
-            }
-          >
-            Use version {publishedVersion}
-          </Button>
-        </Note>
-      )}
-      <ConflictCopies {...shared} />
-      <Questions form={form} error={action.error} disabled={!canEdit} hasToolbar />
-      <LeftoverAnswers {...shared} removed={opened.removed} />
+    <>
+      <FormOutline form={form} />
+      <Pane label="Form">
+        {mainReport && (
+          <Note tone="warn">
+            <p>
+              This study is extracted under its main report:{' '}
+              <StudyLink study={mainReport} href={link('extract', stage.id, mainReport)} />. Answers on this report do
+              not count while it is linked.
+            </p>
+          </Note>
+        )}
+        {!versionId && !archived && !mainReport && <ErrorNote error={opened.claimError} />}
+        {opened.formVersion < publishedVersion && (
+          <Note>
+            <span class="grow">
+              There is a newer version of this form. Your answers to the questions that remain carry over, and you then
+              need to complete it.
+            </span>
+            <Button
+              action={action}
+              onClick={() =>
+                tracked('Update your form', () => draft.upgrade(publishedVersion, UNTIL_SENT).then(ok)).then(reopen)
+              }
+            >
+              Use version {publishedVersion}
+            </Button>
+          </Note>
+        )}
+        <ConflictCopies {...shared} />
+        <Questions form={form} error={action.error} disabled={!canEdit} hasToolbar />
+        <LeftoverAnswers {...shared} removed={opened.removed} />
+      </Pane>
       <FormToolbar>
         {canEdit && <CellTools form={form} />}
         <FigureReader form={form} disabled={!canEdit} />
@@ -166,33 +180,21 @@ function Editor({
           Complete
         </Button>
       </FormToolbar>
-    </div>
+    </>
   );
 }
 
 export function ExtractPage(props: Props) {
-  const { api, link } = useProject(),
+  const { api } = useProject(),
     page = useLoad((signal) => open(api, props, signal));
   return (
-    <Page title={props.stage.name} lead="Your answers are stored as you type. Complete the form to hand it in.">
-      <Loaded from={page}>
-        {(opened) => (
-          <>
-            {opened.mainReport && (
-              <Note tone="warn">
-                <p>
-                  This study is extracted under its main report:{' '}
-                  <StudyLink study={opened.mainReport} href={link('extract', props.stage.id, opened.mainReport)} />.
-                  Answers on this report do not count while it is linked.
-                </p>
-              </Note>
-            )}
-            <BesideSource study={opened.record}>
-              <Editor {...props} opened={opened} reopen={page.reload} />
-            </BesideSource>
-          </>
-        )}
-      </Loaded>
-    </Page>
+    <Workspace
+      kind="form"
+      study={page.value?.record}
+      title={props.stage.name}
+      lead="Your answers are stored as you type. Complete the form to hand it in."
+    >
+      <Loaded from={page}>{(opened) => <Editor {...props} opened={opened} reopen={page.reload} />}</Loaded>
+    </Workspace>
   );
 }

@@ -7,9 +7,11 @@ import { NothingLeft } from './nothing-left';
 import { whoSeesVotes } from '../../rules/blinding';
 import { Button } from '../../ui/controls';
 import { useNavigate, useRedraw, useWindowEvent } from '../../ui/hooks';
-import { Loaded, Note, Page } from '../../ui/layout';
+import { Loaded, Note } from '../../ui/layout';
 import { useShortcuts } from '../../ui/shortcuts';
 import { Desk } from './desk';
+import { DeskPage } from './desk-page';
+import { useHighlights } from '../../components/study/highlights';
 import { useLiveProfile } from './live-profile';
 import { ListEnd } from './list-end';
 import { ListProgress } from './list-progress';
@@ -38,6 +40,7 @@ export function QueuePage({ stage, list }: { stage: Schemas['StageView']; list?:
   const queue = useStudyQueue(stage, list);
   const { current, end, steps } = queue;
   const profile = useLiveProfile(stage);
+  const highlights = useHighlights();
   useLayoutEffect(() => {
     if (end?.claim) navigate(link('extract', stage.id, end.claim.studyId), 'replace');
   }, [end]);
@@ -53,7 +56,12 @@ export function QueuePage({ stage, list }: { stage: Schemas['StageView']; list?:
   useShortcuts(current ? {} : DESK_KEYS, { isBusy: true });
 
   return (
-    <Page
+    <DeskPage
+      stage={stage}
+      study={profile.value && current?.record}
+      isIdle={!current && Boolean(end || queue.error || list?.isFinished)}
+      highlights={highlights}
+      onNotRetrieved={() => current && queue.passNotRetrieved(current)}
       title={stage.name}
       lead={<LastVote stage={stage.id} otherwise={whoSeesVotes(isStrict, profile.value?.definition?.agreement)} />}
       actions={
@@ -72,7 +80,7 @@ export function QueuePage({ stage, list }: { stage: Schemas['StageView']; list?:
           onDecide={(decision, hold) => queue.decide(current, decision, hold)}
           onSkip={(notes, hold) => queue.skip(current, notes, hold)}
           onUndo={() => queue.undo()}
-          onNotRetrieved={() => queue.passNotRetrieved(current)}
+          highlights={highlights}
         >
           {current.unavailable && (
             <Note tone="warn">
@@ -107,6 +115,6 @@ export function QueuePage({ stage, list }: { stage: Schemas['StageView']; list?:
           <UndoButton queue={queue} />
         </div>
       )}
-    </Page>
+    </DeskPage>
   );
 }

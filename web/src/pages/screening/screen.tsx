@@ -4,12 +4,14 @@ import { useState } from 'preact/hooks';
 import { ok } from '../../api/project-api';
 import { useProject } from '../../api/context';
 import { Desk } from './desk';
+import { DeskPage } from './desk-page';
+import { useHighlights } from '../../components/study/highlights';
 import { whoSeesVotes } from '../../rules/blinding';
 import { choiceOf, type Decision } from '../../rules/vote';
 import { VoteBadge } from '../../components/votes/vote-badge';
 import { Button } from '../../ui/controls';
 import { useLoad, useNavigate } from '../../ui/hooks';
-import { Loaded, Note, Page } from '../../ui/layout';
+import { Loaded, Note } from '../../ui/layout';
 import { useQueryState } from '../../ui/location';
 import { loadScreening } from '../../components/votes/decision';
 import { useLiveProfile } from './live-profile';
@@ -34,6 +36,7 @@ export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; stud
     return { ...screening, endClaim, skipNotes, signal };
   });
   const latest = useLiveProfile(stage);
+  const highlights = useHighlights();
   const refused = unsent().find(({ state }) => state === 'refused');
 
   function advance() {
@@ -67,7 +70,15 @@ export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; stud
 
   const skip = (notes?: string) => api.post('/stages/{stage}/studies/{study}/skip', ids, { notes }).then(advance);
   return (
-    <Page title={stage.name} lead={whoSeesVotes(isStrict, latest.value?.definition?.agreement)}>
+    <DeskPage
+      stage={stage}
+      study={page.value?.record}
+      isIdle={Boolean(page.error)}
+      highlights={highlights}
+      onNotRetrieved={leaveNotRetrieved}
+      title={stage.name}
+      lead={whoSeesVotes(isStrict, latest.value?.definition?.agreement)}
+    >
       <Loaded from={page}>
         {({ record, profile, state: { own }, skipNotes }) => (
           <Desk
@@ -76,7 +87,7 @@ export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; stud
             initial={(refused?.body as Decision | undefined) ?? own ?? { notes: skipNotes }}
             baseDecision={own?.id}
             onDecide={vote}
-            onNotRetrieved={leaveNotRetrieved}
+            highlights={highlights}
             onSkip={own ? undefined : skip}
           >
             {own && (
@@ -96,6 +107,6 @@ export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; stud
           </Desk>
         )}
       </Loaded>
-    </Page>
+    </DeskPage>
   );
 }

@@ -1,8 +1,9 @@
 import { useProject } from '../../../api/context';
 import { useGet } from '../../../api/query';
 import { useStudy } from '../../../components/study/study-link';
-import { BesideSource } from '../../../components/viewer/beside-source';
-import { Loaded, Page } from '../../../ui/layout';
+import { Pane } from '../../../components/viewer/pane';
+import { Workspace } from '../../../components/viewer/workspace';
+import { Loaded } from '../../../ui/layout';
 import { SourceNumbers } from './source-numbers';
 
 /** The numbers that the analysis `id` takes from a study, beside its paper. */
@@ -11,7 +12,9 @@ export function SourcesPage({ id, study }: { id: string; study: string }) {
   const record = useStudy(study);
   const result = useGet('/analyses/{analysis}/result', { analysis: id });
   return (
-    <Page
+    <Workspace
+      kind="numbers"
+      study={record.value}
       title="Where the numbers come from"
       lead={result.value?.title}
       actions={
@@ -21,14 +24,12 @@ export function SourcesPage({ id, study }: { id: string; study: string }) {
       }
     >
       <Loaded from={record}>
-        {(view) => (
-          <BesideSource study={view}>
-            <div class="stack source-numbers">
-              <Loaded from={result}>{(value) => <SourceNumbers result={value} study={study} />}</Loaded>
-            </div>
-          </BesideSource>
+        {() => (
+          <Pane label="Numbers">
+            <Loaded from={result}>{(value) => <SourceNumbers result={value} study={study} />}</Loaded>
+          </Pane>
         )}
       </Loaded>
-    </Page>
+    </Workspace>
   );
 }

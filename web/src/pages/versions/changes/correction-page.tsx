@@ -1,7 +1,8 @@
 import { useProject } from '../../../api/context';
 import { useStudy } from '../../../components/study/study-link';
-import { BesideSource } from '../../../components/viewer/beside-source';
-import { Loaded, Page } from '../../../ui/layout';
+import { Pane } from '../../../components/viewer/pane';
+import { Workspace } from '../../../components/viewer/workspace';
+import { Loaded } from '../../../ui/layout';
 import { useQueryState } from '../../../ui/location';
 import { CorrectedNumbers } from './corrected-numbers';
 import { useChanges } from './use-changes';
@@ -13,7 +14,9 @@ export function CorrectionPage({ id, study }: { id: string; study: string }) {
   const record = useStudy(study);
   const changes = useChanges(id);
   return (
-    <Page
+    <Workspace
+      kind="numbers"
+      study={record.value}
       title="Corrected numbers"
       actions={
         <a class="button" href={link('versions', id, to ? `changes?to=${to}` : 'changes')}>
@@ -22,15 +25,13 @@ export function CorrectionPage({ id, study }: { id: string; study: string }) {
       }
     >
       <Loaded from={record}>
-        {(view) => (
-          <BesideSource study={view}>
-            <div class="stack source-numbers">
-              <Loaded from={changes}>{(value) => <CorrectedNumbers changes={value} study={study} />}</Loaded>
-              <a href={link('studies', study)}>All of this study’s answers, and its history</a>
-            </div>
-          </BesideSource>
+        {() => (
+          <Pane label="Numbers">
+            <Loaded from={changes}>{(value) => <CorrectedNumbers changes={value} study={study} />}</Loaded>
+            <a href={`${link('studies', study)}?tab=answers`}>All of this study’s answers, and its history</a>
+          </Pane>
         )}
       </Loaded>
-    </Page>
+    </Workspace>
   );
 }

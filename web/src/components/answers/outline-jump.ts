@@ -1,0 +1,26 @@
+// Going from the outline to a place in the form.
+import type { OutlineEntry } from './outline';
+import { focusIn } from './table/focus';
+
+const ANSWER_CONTROLS = ':is(input, select, textarea, button):enabled';
+
+const elementAt = (key: string) =>
+  document.querySelector<HTMLElement>(`[data-cell="${CSS.escape(key)}"], [data-answer="${CSS.escape(key)}"]`);
+
+const numbersIn = (row: Element) => [...row.querySelectorAll<HTMLInputElement>('.number input')];
+
+function firstEmptyRow(table: Element): HTMLElement | undefined {
+  const numbers = [...table.querySelectorAll('tbody tr')].map(numbersIn);
+  return numbers.find((boxes) => boxes.length > 0 && boxes.every(({ value }) => !value))?.[0];
+}
+
+/** Scrolls to the entry, and puts the focus on the first thing that it lacks. */
+export function jumpTo({ key, outcome, firstOpen }: OutlineEntry): void {
+  const question = elementAt(key);
+  if (!question) return;
+  const table = outcome && question.querySelector<HTMLElement>(`.outcome[aria-label="${CSS.escape(outcome)}"]`);
+  const target = (firstOpen && elementAt(firstOpen)) || (table && firstEmptyRow(table)) || table || question;
+  const heading = question.previousElementSibling?.matches('.section') && question.previousElementSibling;
+  (table || heading || question).scrollIntoView({ block: 'start' });
+  if (!focusIn(target, ANSWER_CONTROLS)) question.focus({ preventScroll: true });
+}

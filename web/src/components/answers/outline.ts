@@ -1,0 +1,68 @@
+// A form's sections with their questions and outcome tables, and what each still lacks. Pure.
+import { count } from '../../rules/format';
+import { keyOf, placeOf, type FormTree, type Node } from '../../rules/tree';
+import { nestsByOutcome, outcomesOf } from './outcomes/by-outcome';
+import type { Outcome } from './outcomes/outcome';
+import { isNumeric, readCell } from './table/cells';
+
+export type OutlineEntry = {
+  label: string;
+  /** The key of its question at the top level. */
+  key: string;
+  /** Set for one of that question's outcome tables. */
+  outcome?: string;
+  isAnswered: boolean;
+  /** What it lacks, such as "2 empty rows". An optional question lacks nothing. */
+  lacks?: string;
+  /** The key of the first node in it that needs an answer or a choice. */
+  firstOpen?: string;
+};
+
+export type OutlineSection = { title: string; entries: OutlineEntry[] };
+
+/** Whether the reviewers differ at a node, and nobody has chosen yet. */
+type IsUndecided = (node: Node) => boolean;
+
+const hasAnswer = ({ answer, elements }: Node): boolean => answer !== undefined || elements.length > 0;
+
+const withDescendants = (nodes: Node[]): Node[] =>
+  nodes.flatMap((node) => [node, ...withDescendants(node.elements.flatMap(({ children }) => children))]);
+
+/** Differences come first, since a choice may fill what is empty. A table's rows come before its other questions. */
+function gapsOf(nodes: Node[], isUndecided: IsUndecided, rows?: string): Pick<OutlineEntry, 'lacks' | 'firstOpen'> {
+  const undecided = nodes.find(isUndecided);
+  if (undecided) return { lacks: 'to decide', firstOpen: keyOf(placeOf(undecided)) };
+  const unanswered = nodes.filter((node) => node.question.required && !hasAnswer(node));
+  if (!unanswered[0]) return { lacks: rows };
+  const answers = nodes.length === 1 ? 'required' : `${count(unanswered.length, 'answer')} required`;
+  return rows ? { lacks: `${rows}, ${answers}` } : { lacks: answers, firstOpen: keyOf(placeOf(unanswered[0])) };
+}
+
+function emptyRows(tree: FormTree, { times }: Outcome): string | undefined {
+  const rows = times.flatMap((time) => time.rows);
+  const empty = rows.filter(
+    (row) => !row.nodes.some((node) => isNumeric(node.question) && readCell(tree, row, node).value !== undefined),
+  );
+  if (empty.length === rows.length) return 'no numbers';
+  return empty.length > 0 ? count(empty.length, 'empty row') : undefined;
+}
+
+function entriesOf(tree: FormTree, node: Node, isUndecided: IsUndecided): OutlineEntry[] {
+  const own = { label: node.question.label, key: keyOf(placeOf(node)), isAnswered: hasAnswer(node) };
+  if (!nestsByOutcome(tree, node.question)) return [{ ...own, ...gapsOf(withDescendants([node]), isUndecided) }];
+  const tables = outcomesOf(tree, node, { needsAttention: isUndecided, addedSubgroups: {} }).map((outcome) => {
+    const { children } = node.elements.find(({ answer }) => keyOf(answer) === outcome.key)!;
+    const gaps = gapsOf(withDescendants(children), isUndecided, emptyRows(tree, outcome));
+    return { ...own, label: outcome.name, outcome: outcome.name, ...gaps };
+  });
+  return [{ ...own, ...gapsOf([node], isUndecided) }, ...tables];
+}
+
+export function outlineOf(tree: FormTree, isUndecided: IsUndecided = () => false): OutlineSection[] {
+  const sections: OutlineSection[] = [];
+  for (const node of tree.roots) {
+    if (node.heading || sections.length === 0) sections.push({ title: node.heading ?? 'Questions', entries: [] });
+    sections.at(-1)!.entries.push(...entriesOf(tree, node, isUndecided));
+  }
+  return sections;
+}
