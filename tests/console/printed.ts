@@ -65,7 +65,15 @@ export function selection(page: string, methods = ''): Excerpt {
  * The cells of the arms Drug and Placebo, as in `1 _ 3 / 4`, with any warnings; or else the question or the refusal.
  * `table` is a key of TABLES or a list of measures, in which `?` measures nothing, `>` is the cursor and `=` gives a value or the type of estimate.
  */
-export function filled(table: string, source: string | Excerpt, ...choices: string[]): string {
+export const filled = (table: string, source: string | Excerpt, ...choices: string[]): string =>
+  filledAt({ times: [''] }, table, source, ...choices);
+
+/** `cursor` is the index of its row. The rows go time by time. */
+export type Form = { times: string[]; arms?: string[]; cursor?: number; outcomes?: string[] };
+
+/** As `filled`, in the table of the first of the form's outcomes. */
+export function filledAt(form: Form, table: string, source: string | Excerpt, ...choices: string[]): string {
+  const { times, arms = ['Drug', 'Placebo'], cursor = 0, outcomes = [] } = form;
   const names = (TABLES[table] ?? table).split(' '),
     at = Math.max(
       names.findIndex((name) => name.startsWith('>')),
@@ -76,34 +84,45 @@ export function filled(table: string, source: string | Excerpt, ...choices: stri
     .map(([label = '', value]) => ({
       label,
       value,
+      level: label === 'ciLower' ? value : undefined,
       estimateType: /^[A-Z]+$/.exec(value ?? '')?.[0],
       measures: label === '?' ? undefined : label,
       kind: /events|participants/.test(label) ? 'integer' : 'decimal',
     }));
-  const rows = ['Drug', 'Placebo'].map((arm, _, allArms) => ({
+  const all = times.flatMap((time) =>
+    arms.map((arm) => ({
       label: arm,
-      allArms,
-      arm: table === 'series' ? undefined : arm,
       columns,
       at,
+      ...(table !== 'series' && { arm, time, allArms: arms, outcome: outcomes[0], allOutcomes: outcomes }),
     })),
+  );
+  const rows = [...all.slice(cursor), ...all.slice(0, cursor).map((row) => ({ ...row, isAbove: true }))],
     replies = new Map<string, string>();
   const excerpt = typeof source !== 'string' ? source : source.includes('«') ? selection(source) : wholeText(source);
   for (;;)
     try {
       const { cells, warnings } = fillOf(excerpt, rows, (id) => replies.get(id));
       const lines = rows.map((_, row) =>
-        columns.map((_, column) => cells.find((cell) => cell.row === row && cell.column === column)?.text ?? '_'),
+        columns.map(
+          (_, column) =>
+            cells.find((cell) => (cell.row + cursor) % rows.length === row && cell.column === column)?.text ?? '_',
+        ),
       );
       const text = lines
         .map((line) => line.join(' ').replace(/( ?_)+$/, ''))
         .join(' / ')
-        .replace(/ \/ $/, '');
+        .replace(/( \/ )+$/, '');
       return [text, ...warnings, ...choices.map((choice) => `unused ${choice}`)].join(' ! ');
     } catch (error) {
       if (error instanceof Refusal) return `refused: ${error.message}`;
       if (!(error instanceof OpenDoubt)) throw error;
       if (!choices[0]) return `asked: ${error.message}`;
-      replies.set(error.doubt.id, choices.shift()!);
+      const choice = choices.shift()!;
+      replies.set(
+        error.doubt.id,
+        error.doubt.choices.find(({ label }) => label.startsWith(choice) && /^\p{Lu}|^\d+ /u.test(choice))?.id ??
+          choice,
+      );
     }
 }

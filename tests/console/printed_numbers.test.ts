@@ -2,11 +2,10 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { isOfAnotherArm, orderOfArms } from '../../web/src/rules/printed/arms.js';
 import { readable, type Excerpt } from '../../web/src/rules/printed/excerpt.js';
 import { amountOf } from '../../web/src/rules/printed/statements.js';
 import { tokensOf } from '../../web/src/rules/printed/tokens.js';
-import { filled, selection } from './printed.js';
+import { filled, filledAt, selection } from './printed.js';
 
 type Case = [table: string, source: string | Excerpt, expected: string | RegExp, ...choices: string[]];
 
@@ -309,33 +308,26 @@ test('the counts of two categories are no fraction', () =>
 
 test('the headings of columns place several results', () =>
   check(
-    ['sd', 'Outcome\tA\tB\nPain\t«12.1\t15.2»', /^12.1 \/ 15.2 ! The paper’s headings[^!]*$/, '2'],
+    ['sd', 'Outcome\tA\tB\nPain\t«12.1\t15.2»', '15.2 / 12.1', '2', 'Placebo', 'Drug'],
     ['sd', 'Outcome\tn\tMean\tSD\nPain\t«40\t12.1\t3.4»', '12.1 3.4 40'],
     ['sd', withSd('Outcome\tPlacebo\tDrug\tP\nPain\t«1 (2)\t3 (4)\t0.04»'), '3 4 / 1 2'],
     ['sd', withSd('It was «1 (2) with placebo and 3 (4)» with the drug.'), '3 4 / 1 2'],
-    ['sd', withSd('Outcome\tControl\tActive\nPain\t«1 (2)\t3 (4)»'), /Check that each result/],
-    ['sd', withSd('Outcome\tBaseline\tWeek 4\nPain\t«1 (2)\t3 (4)»'), /Check that each result/],
+    ['sd', withSd('Outcome\tControl\tActive\nPain\t«1 (2)\t3 (4)»'), 'asked: Which arm is “Control”?'],
+    ['sd', withSd('Outcome\tBaseline\tWeek 4\nPain\t«1 (2)\t3 (4)»'), '3 4', 'None', 'Not specified'],
     ['sd', withSd('Arm\tn\tPain\nOutcomes that were measured at the last visit\nA\t«40\t1 (2)»'), '1 2 40'],
     ['sd', withSd('Arm\tDose\tPain\nA\t«40\t1 (2)»'), '1 2', 'no'],
     ['sd', '#Mean| |#SD| |#n\n#«12.1| |#13| |#40»', '12.1 13 40'],
-    ['sd', withSd('A\t«1 (2)\t5 (6)\nB 10 mg\t3 (4)»\t7 (8)'), /^1 2 \/ 3 4 ! The paper’s headings/],
+    ['sd', withSd('A\t«1 (2)\t5 (6)\nB 10 mg\t3 (4)»\t7 (8)'), '1 2 / 3 4', 'Drug', 'Placebo'],
   ));
 
-test('a heading may shorten an arm’s name, and headings that name no arm get a warning', () => {
-  const matched = (headings: string, ...arms: string[]) => {
-    const { paper, text } = selection(`Outcome\t${headings}\nAge\t«62.5\t63.4»`);
-    const results = ['62.5', '63.4'].map((cell) => ({
-      start: text.indexOf(cell),
-      end: text.indexOf(cell) + cell.length,
-    }));
-    const { order, match } = orderOfArms(paper!, text, results, arms);
-    return [order.join(), match, isOfAnotherArm(paper!.headingsAt(results[0]!), arms[0]!, arms)];
-  };
-  assert.deepEqual(matched('0−3 (n = 884)\t4−5 (n = 3895)', '4-5 goals', '0-3 goals'), ['1,0', 'named', true]);
-  assert.deepEqual(matched('Aspirin\tHeparin', 'Aspirin 75 mg', 'Low-dose heparin'), ['0,1', 'named', false]);
-  assert.deepEqual(matched('Total\tPartial', 'Partial replacement', 'Total replacement'), ['0,1', 'doubtful', false]);
-  assert.deepEqual(matched('UFH\tASA', 'Aspirin', 'Heparin'), ['0,1', 'doubtful', false]);
-  assert.deepEqual(matched('ASA\tControl', 'Aspirin', 'Placebo'), ['0,1', 'assumed', false]);
+test('a heading may shorten an arm’s name, and headings that name no arm are asked about', () => {
+  const placed = (headings: string, ...arms: string[]) =>
+    filledAt({ times: [''], arms }, 'sd', withSd(`Outcome\t${headings}\nAge\t«62 (1)\t63 (2)»`));
+  assert.equal(placed('0−3 (n = 884)\t4−5 (n = 3895)', '4-5 goals', '0-3 goals'), '63 2 / 62 1');
+  assert.equal(placed('Aspirin\tHeparin', 'Aspirin 75 mg', 'Low-dose heparin'), '62 1 / 63 2');
+  assert.equal(placed('Total\tPartial', 'Partial replacement', 'Total replacement'), 'asked: Which arm is “Total”?');
+  assert.equal(placed('UFH\tASA', 'Aspirin', 'Heparin'), 'asked: Which arm is “UFH”?');
+  assert.equal(placed('ASA\tControl', 'Aspirin', 'Placebo'), '62 1 / 63 2');
 });
 
 test('a result or an n of another arm gets a warning', () => {

@@ -14,7 +14,7 @@ const OUTCOMES = listing({
 
 /** `paper` is HTML to print, or a PDF. */
 export async function beside(paper: string | Buffer, tagged = false) {
-  const { review, ada, show } = await trial([
+  const { review, ada, ben, show, effects } = await trial([
     { id: 'change', label: 'Change', kind: 'decimal' },
     { id: 'course', label: 'Course', kind: 'series' },
     ...OUTCOMES,
@@ -71,5 +71,5 @@ export async function beside(paper: string | Buffer, tagged = false) {
     await box.hover();
     await page.mouse.up();
   }
-  return { page, mean, select, enter, copyTo, dragTo };
+  return { page, mean, select, enter, copyTo, dragTo, ada, ben, show, effects };
 }

@@ -64,7 +64,9 @@ async function select(page: Page, row: Row) {
 }
 
 /** What a reader of the printed page replies. */
-function replyTo(question: string, { shape }: Row): string {
+function replyTo(question: string, { shape }: Row, earlier: string[]): string {
+  const isAboutArm = (text: string) => text.startsWith('Which arm');
+  if (isAboutArm(question)) return ['First', 'Second'][earlier.filter(isAboutArm).length - 1] ?? 'Cancel';
   if (question.startsWith('Which sign')) return question.includes('“□') ? '− (minus or dash)' : '±';
   if (!/^What is .*SD or SE/.test(question)) return 'Cancel';
   return { meanSd: 'SD', meanSe: 'SE' }[shape] ?? 'Cancel';
@@ -84,7 +86,7 @@ async function tryRow(page: Page, row: Row): Promise<{ result: string; detail: s
   await bar.locator('[role=status], [role=alert], .fill-question').first().waitFor();
   for (const question = bar.locator('.fill-question p'); await question.count(); ) {
     asked.push(await question.innerText());
-    await bar.getByRole('button', { name: replyTo(asked.at(-1)!, row), exact: true }).press('Enter');
+    await bar.getByRole('button', { name: replyTo(asked.at(-1)!, row, asked), exact: true }).press('Enter');
   }
   const alerts = await bar.getByRole('alert').allInnerTexts();
   const filled = await table.locator('.number input').evaluateAll((boxes) =>

@@ -50,6 +50,9 @@ const SCAN = `<canvas width=600 height=60 style="position: absolute; width: 300p
 for (const [kind, html] of Object.entries({
   'drawn as a line': `<p>Pain ${LINE}12.1 (SD 3.4)`,
   'drawn in sideways text': `<p style="width: 200px; margin-top: 100px; rotate: -90deg">Pain ${LINE}12.1 (SD 3.4)`,
+  'aligned far from its digits': `<p>Pain ${LINE.replace('right: 1px', 'right: 22px')}12.1 (SD 3.4)`,
+  'drawn thick and high': `<p>Pain ${LINE.replace('1px solid', '4px solid').replace('align: 4px', 'align: 5px')}12.1 (SD 3.4)`,
+  'drawn faintly': `<p>Pain ${LINE.replace('solid', 'solid #ccc')}12.1 (SD 3.4)`,
   "missing from a scan's text": SCAN,
 }))
   story(`a minus that is ${kind} is asked about`, async () => {

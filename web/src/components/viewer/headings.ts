@@ -105,6 +105,71 @@ function otherColumns(headings: (Piece & Box)[], box: Box): string[] {
   return headings.map(({ text }) => text).filter((text) => !possible.some((heading) => heading.text === text));
 }
 
+type Heading = Piece & Box;
+
+const sharedWidth = (a: Pick<Box, 'left' | 'right'>, b: Box) => Math.min(a.right, b.right) - Math.max(a.left, b.left);
+
+/** Of a line such as “Before After Before After”, the repetition that `own` is in. */
+function repetitionAround(line: Heading[], own: Heading): Heading[] {
+  const wordsOf = ({ text }: Heading) => text.replace(/\^\S*|\bn ?[=\ufffd] ?[\d,]+|[^\p{L}\d%]/giu, '').toLowerCase();
+  const words = line.map(wordsOf);
+  const at = line.indexOf(own);
+  const [next, previous] = [words.indexOf(words[at]!, at + 1), words.slice(0, at).lastIndexOf(words[at]!)];
+  if (next < 0 && previous < 0) return [];
+  const period = next < 0 ? at - previous : next - at;
+  const first = words.findIndex((word, index) => word === words[index + period]);
+  const start = at - ((at - first) % period);
+  return line
+    .slice(start, start + period)
+    .filter((heading) => words.filter((word) => word === wordsOf(heading)).length > 1);
+}
+
+/**
+ * The headings of a number's column, nearest first. One that spans several columns may stand over only one of them, so
+ * it is found by the repetition of the headings under it.
+ */
+function columnHeadings(above: Heading[], box: Box): Heading[] {
+  const lines: Heading[][] = [];
+  for (const heading of above)
+    if (lines[0] && lines.at(-1)![0]!.baseline - heading.baseline < box.size / 2) lines.at(-1)!.push(heading);
+    else lines.push([heading]);
+  let span: Pick<Box, 'left' | 'right'> | undefined;
+  return lines.flatMap((line) => {
+    line.sort((a, b) => a.left - b.left);
+    const over = line
+      .filter((cell) => isOver(cell, box))
+      .filter((cell, _, cells) => !cells.some((other) => isCloser(other, cell, box)));
+    const within = line.filter((cell) => span && sharedWidth(span, cell) > (cell.right - cell.left) / 2);
+    const own = within.length === 1 && line.length > 1 ? within : over;
+    const group = own[0] ? repetitionAround(line, own[0]) : [];
+    if (group[1])
+      span = {
+        left: Math.min(group[0]!.left, span?.left ?? box.left),
+        right: Math.max(group.at(-1)!.right, span?.right ?? box.right),
+      };
+    return own;
+  });
+}
+
+/** A line of headings has several cells and no number. */
+const rowsAbove = (lines: Piece[], table: Span, row: number): Headings['rowsAbove'] =>
+  lines
+    .slice(0, row)
+    .filter(
+      (line, at) =>
+        overlaps(line, table) &&
+        (isRow(line) ||
+          (!line.text.includes('\t') &&
+            lines.slice(0, at).some((earlier) => overlaps(earlier, table) && earlier.text.includes('\t')))),
+    )
+    .map((line) => ({ label: line.text.split('\t').filter(hasWord).join(' '), isSection: !isRow(line) }))
+    .filter(({ label }) => label)
+    .reverse();
+
+function captionOf(table: string): string | undefined {
+  return CAPTION.test(table) ? /^[^\t]*(?=\n|$)/.exec(table)?.[0] : undefined;
+}
+
 function headingsAt(page: PrintedPage, pageNumber: number, span: Span): Headings {
   const lines = piecesOf(page.text, /[^\n]+/g);
   const row = lines.findIndex((line) => overlaps(line, span));
@@ -126,13 +191,13 @@ function headingsAt(page: PrintedPage, pageNumber: number, span: Span): Headings
     .filter(({ baseline }) => baseline < box.baseline - box.size / 2)
     .filter(({ left }) => left > margin || box.left <= margin + box.size)
     .sort((a, b) => b.baseline - a.baseline);
+  const column = columnHeadings(above, box).map(({ text }) => text);
   return {
     row: labelOfRow(lines, row),
-    column: above
-      .filter((cell) => isOver(cell, box))
-      .filter((cell, _, cells) => !cells.some((other) => isCloser(other, cell, box)))
-      .map(({ text }) => text),
-    otherColumns: otherColumns(above, box),
+    rowsAbove: rowsAbove(lines, table, row),
+    caption: captionOf(page.text.slice(table.start, table.end)),
+    column,
+    otherColumns: otherColumns(above, box).filter((text) => !column.includes(text)),
     table: page.text.slice(table.start, table.end),
     scope: `table ${pageNumber} ${table.start}`,
   };

@@ -5,6 +5,7 @@ import { useProject } from '../../api/context';
 import { HiddenNote } from '../../components/blinding/hidden-note';
 import { DiscardButton } from '../../components/answers/discard-button';
 import { FormOutline } from '../../components/answers/form-outline';
+import { confirmDoubts } from '../../components/answers/fill/confirm-doubts';
 import { FormToolbar } from '../../components/answers/form-toolbar';
 import { draftsClosed, holdDraft } from '../../components/answers/hold-draft';
 import { Questions, SubmitError } from '../../components/answers/questions';
@@ -103,6 +104,7 @@ function Editor({ stage, opened, reopen }: EditorProps) {
   }
 
   async function publish() {
+    if (!(await confirmDoubts(form.tree, 'Finalise'))) return;
     const label = 'Finalise the answers';
     await listedIfCutOff({ label, advice: 'Your choices are kept. Choose Finalise again.' }, () =>
       tracked(label, () => autosave.send(), { refresh: false }),

@@ -5,6 +5,7 @@ import { nullIfMissing, ok, type ProjectApi } from '../../api/project-api';
 import { projectLink, useProject } from '../../api/context';
 import { DiscardButton } from '../../components/answers/discard-button';
 import { FormOutline } from '../../components/answers/form-outline';
+import { confirmDoubts } from '../../components/answers/fill/confirm-doubts';
 import { FormToolbar } from '../../components/answers/form-toolbar';
 import { draftsClosed, holdDraft } from '../../components/answers/hold-draft';
 import { Questions, SubmitError } from '../../components/answers/questions';
@@ -97,6 +98,7 @@ function Editor({
     const empty = emptyTables(form.tree).map((name) => `“${name}”`);
     const question = `You entered no numbers for ${new Intl.ListFormat('en-GB').format(empty)}. Complete the form without them?`;
     if (empty.length > 0 && !(await askToConfirm(question, 'Complete anyway'))) return;
+    if (!(await confirmDoubts(form.tree, 'Complete'))) return;
     await submit('complete');
     advance();
   }

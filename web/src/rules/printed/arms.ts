@@ -1,19 +1,19 @@
 // Which arm a printed result belongs to, by the paper's headings. Pure.
 import { foldName } from '../folding';
-import type { Headings, Paper } from './excerpt';
-import type { Span } from './tokens';
+import type { Headings } from './excerpt';
 
 /** A longer heading above another spans all arms. */
 const MAX_ARM_HEADING = 30;
 
-const wordsOf = (name: string) =>
+export const wordsOf = (name: string): string =>
   ` ${foldName(name.replace(/\^\S*/g, ''))
     .replace(/[^\p{L}\d]+/gu, ' ')
     .trim()} `;
-const ownHeadings = ({ column }: Headings) => column.filter((each, at) => at === 0 || each.length <= MAX_ARM_HEADING);
+export const ownHeadings = ({ column }: Headings): string[] =>
+  column.filter((each, at) => at === 0 || each.length <= MAX_ARM_HEADING);
 
-/** The heading “Drug and diet” does not name the arm “Drug” if there are both. */
-function armsIn(heading: string, arms: string[]): string[] {
+/** The heading “Drug and diet” does not name the arm “Drug” if there are both. Outcomes are found in the same way. */
+export function namesIn(heading: string, arms: string[]): string[] {
   const found = arms.filter((arm) => wordsOf(heading).includes(wordsOf(arm)));
   return found.filter(
     (arm) => !found.some((other) => wordsOf(other) !== wordsOf(arm) && wordsOf(other).includes(wordsOf(arm))),
@@ -29,6 +29,13 @@ function armsShortenedIn(headings: string[], arms: string[]): string[] {
   return found.filter(({ length }) => length === 1).flat();
 }
 
+/** The one arm that a heading names, in full or in part. */
+export function armNamedBy(heading: string, arms: string[]): string | undefined {
+  const inFull = namesIn(heading, arms);
+  const [arm, other] = inFull.length > 0 ? inFull : armsShortenedIn([heading], arms);
+  return other ? undefined : arm;
+}
+
 /** Whether the n in the column's heading is the sum of the other columns'. */
 function isTotal({ column, table = '' }: Headings): boolean {
   const sizesIn = (texts: string[]) =>
@@ -38,11 +45,16 @@ function isTotal({ column, table = '' }: Headings): boolean {
 }
 
 /** Whether a table prints the result under another of the `arms` or their total, or has `arm` over other columns. */
-export function isOfAnotherArm(headings: Headings, arm: string, arms: string[]): boolean {
+export function isOfAnotherArm(
+  { headings, arm: named }: { headings: Headings; arm?: string },
+  arm: string,
+  arms: string[],
+): boolean {
+  if (named) return named !== arm;
   const { row, table, otherColumns = [] } = headings;
-  const inFull = armsIn(ownHeadings(headings).reverse().join(' '), arms);
+  const inFull = namesIn(ownHeadings(headings).reverse().join(' '), arms);
   const above = inFull.length > 0 ? inFull : armsShortenedIn(ownHeadings(headings), arms);
-  const beside = armsIn(row, arms);
+  const beside = namesIn(row, arms);
   if (!table || [...above, ...beside].includes(arm)) return false;
   // The outcome “Pain control” and the column “Difference from control” are not the arm “Control”.
   const startsWith = (text: string, name: string) => wordsOf(text).startsWith(wordsOf(name));
@@ -54,48 +66,19 @@ export function isOfAnotherArm(headings: Headings, arm: string, arms: string[]):
   );
 }
 
-/** For each of the `results`, an index into as many `names`: the arm that its heading names, or else the next. */
-export function orderOfArms(
-  paper: Paper,
-  text: string,
-  results: Span[],
-  names: string[],
-): { order: number[]; match: 'named' | 'assumed' | 'doubtful' } {
-  const inOrder = results.map((_, index) => index);
-  const places = results.map((result) => paper.headingsAt(result));
-  const headings = results.map((result, index) => {
-    const found = places[index]!;
-    const following = text.slice(result.end, results[index + 1]?.start);
-    return wordsOf(
-      found.table
-        ? [found.row, ...ownHeadings(found)].join(' ')
-        : (/^[^,;.]*?\b(?:in|with|for)\s[^,;.(]*?(?=\b(?:and|vs|versus)\b|[,;.(]|$)/.exec(following)?.[0] ?? ''),
-    );
-  });
-  const arms = names.map(wordsOf);
-  const named = places.map((place, index) => {
-    const inFull = armsIn(headings[index]!, arms);
-    const found =
-      inFull.length > 0 || !place.table ? inFull : armsShortenedIn([place.row, ...ownHeadings(place)], arms);
-    return inOrder.filter((row) => found.includes(arms[row]!));
-  });
-  const claimed = named.filter(({ length }) => length === 1).flat();
-  const free = inOrder.filter((row) => !claimed.includes(row));
-  const isClear = new Set(claimed).size === claimed.length;
-  if (isClear && free.length === 0) return { order: claimed, match: 'named' };
-  const differIn = (pattern: RegExp) => new Set(headings.map((heading) => pattern.exec(heading)?.[0])).size > 1;
-  const isControl = (name: string) => / (?:placebo|controls?|sham|vehicle|usual) /.test(name);
+/**
+ * Whether several results can go to `arms` in order without a question. `named` has the arms that the paper names for
+ * them, and `headings` what tells them apart.
+ */
+export function areInOrder(named: (string | undefined)[], headings: string[], arms: string[]): boolean {
+  const isControl = (name: string) => / (?:placebo|controls?|sham|vehicle|usual) /.test(wordsOf(name));
   const controls = [arms, headings].map((names) => names.findIndex(isControl));
-  const unplaced = free.filter((row) => !controls.every((control) => control === row));
-  if (
-    (unplaced.length > 1 && places[0]!.table && new Set(headings).size > 1) ||
-    named.some((found, row) => found.length > 0 && !found.includes(row)) ||
-    (controls[0] !== controls[1] && !controls.includes(-1)) ||
-    new Set(arms).size < arms.length ||
-    differIn(
-      / (?:all|total|overall|baseline|before|after|pre|post|change|difference|(?:week|month|day) \d+|\d+ (?:week|month|day)s?) /,
-    )
-  )
-    return { order: inOrder, match: 'doubtful' };
-  return { order: inOrder, match: 'assumed' };
+  const unplaced = named.filter((arm, at) => !arm && !controls.every((control) => control === at));
+  return (
+    named.length <= arms.length &&
+    named.every((arm, at) => !arm || arm === arms[at]) &&
+    (unplaced.length < 2 || new Set(headings).size === 1) &&
+    (controls[0] === controls[1] || controls.includes(-1)) &&
+    !headings.some((heading) => / (?:all|total|overall|difference) /.test(wordsOf(heading)))
+  );
 }

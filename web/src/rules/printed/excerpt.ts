@@ -9,6 +9,9 @@ export type Glyph = { id: string; stored: string };
 export type Headings = {
   /** The label of the row, or the sentence. */
   row: string;
+  /** The labels of the table's earlier rows, nearest first. A section has no numbers. */
+  rowsAbove?: { label: string; isSection: boolean }[];
+  caption?: string;
   /** Nearest first. */
   column: string[];
   /** The headings that cannot span this column, because another on their line is nearer. */

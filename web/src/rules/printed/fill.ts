@@ -1,16 +1,20 @@
 // Distributes a selection, or typed or pasted text, over rows of number cells. Pure.
 import { readNumber } from '../numbers';
-import { isOfAnotherArm, orderOfArms } from './arms';
 import { ask, choicesOf, quoted, Refusal, type Replies } from './doubt';
 import { readable, selectedTokens, wholeText, type Excerpt, type Paper } from './excerpt';
 import { assignNumber, assignStatement, columnFor, type Assignment, type Column, type Context } from './meaning';
-import { isBare, isCount, signed, statementsOf, type Item, type Statement } from './statements';
+import { areNamed, placementsOf, type NamedRow } from './placement';
+import { amountOf, isBare, isCount, signed, statementsOf, type Item, type Statement } from './statements';
+import { termsIn } from './terms';
 import { UNKNOWN, type Span, type Token } from './tokens';
 
-/** A row from the cursor down. `at` is its column under the cursor, or -1. */
-export type TargetRow = { label: string; arm?: string; allArms?: string[]; columns: Column[]; at: number };
-/** `sum` says how a number that is not printed came about. */
-export type Filled = { row: number; column: number; text: string; sum?: string };
+export type { RowNames } from './placement';
+
+/** A row from the cursor down, and then one from above it. `at` is its column under the cursor, or -1. */
+export type TargetRow = NamedRow & { columns: Column[]; at: number };
+/** `sum` says how a number that is not printed came about. `doubts` stay with the cell until somebody settles them. */
+export type Filled = { row: number; column: number; text: string; sum?: string; doubts?: string[] };
+/** `warnings` has the cells' doubts, and what was left out. */
 export type Fill = { cells: Filled[]; warnings: string[]; quote: string };
 
 type Job = { text: string; paper?: Paper; rows: TargetRow[]; replies: Replies; fill: Fill };
@@ -25,7 +29,7 @@ const COLUMN_NAMES: [RegExp, string[]][] = [
   [/^median$/i, ['median', 'average']],
   [/^(?:events|cases|deaths)$/i, ['events', 'cases', 'eventCount']],
   [/^(?:n|no\.?|total|(?:no\.?|number) of (?:patients|participants))$/i, ['participants']],
-  [/^(?:estimate|[HOR]R|S?MD)$/i, ['estimate']],
+  [/^(?:estimate|a?[HOR]R|S?MD|(?:\w+ )*(?:ratio|difference)|β|B|beta)$/i, ['estimate']],
   [/^lower\b/i, ['ciLower']],
   [/^upper\b/i, ['ciUpper']],
   [/^min(?:imum|\.)?$/i, ['minimum']],
@@ -40,25 +44,42 @@ export function isOneValue(text: string): boolean {
   return text === '' || saysNotReported(text) || Boolean(number ?? choices);
 }
 
+const rowsBelow = ({ rows }: Job) => rows.filter(({ isAbove }) => !isAbove).length;
+
+function needRows(job: Job, count: number): void {
+  if (count > rowsBelow(job)) throw new Refusal(`This needs more rows than the ${rowsBelow(job)} from here.`);
+}
+
+function warn({ fill }: Job, warning: string): void {
+  if (!fill.warnings.includes(warning)) fill.warnings.push(warning);
+}
+
+function addDoubts(job: Job, cells: Filled[], doubts: string[]): void {
+  for (const doubt of doubts) {
+    warn(job, doubt);
+    for (const cell of cells) cell.doubts = [...new Set([...(cell.doubts ?? []), doubt])];
+  }
+}
+
 function rowAt({ rows }: Job, index: number): TargetRow {
-  const row = rows[index];
-  if (!row) throw new Refusal(`This needs more rows than the ${rows.length} from here.`);
+  const row = rows[index]!;
   if (row.at < 0) throw new Refusal(`Row ${index + 1} from here has no “${rows[0]!.columns[rows[0]!.at]!.label}”.`);
   return row;
 }
 
-function contextOf(job: Job, statement: Statement, row: number, at = rowAt(job, row).at): Context {
-  const { text, paper, replies, fill } = job;
+function contextOf(job: Job, statement: Statement, row: number, doubts: string[], at = rowAt(job, row).at): Context {
+  const { text, paper, replies } = job;
   const printed = text.slice(statement.start, statement.end) + /^%?[)\]]?/.exec(text.slice(statement.end))![0];
-  const warn = (warning: string) => void (fill.warnings.includes(warning) || fill.warnings.push(warning));
   return {
     columns: rowAt(job, row).columns,
     at,
     printed,
+    following: /^[^\t]{0,40}/.exec(text.slice(statement.end))![0],
     paper,
     headings: paper?.headingsAt(statement),
     replies,
-    warn,
+    warn: (warning) => warn(job, warning),
+    doubt: (doubt) => void doubts.push(doubt),
   };
 }
 
@@ -96,11 +117,13 @@ function put(job: Job, row: number, column: number, content: string | Item, sum?
 
 /** Returns the column after the last one filled. */
 function place(job: Job, statement: Statement, row: number, at?: number): number {
-  const context = contextOf(job, statement, row, at);
+  const doubts: string[] = [];
+  const context = contextOf(job, statement, row, doubts, at);
   const assignments: Assignment[] = isBare(statement)
     ? [assignNumber(context, statement.value!)]
     : assignStatement(context, statement);
   for (const { column, item, sum } of assignments) put(job, row, column, item, sum);
+  addDoubts(job, job.fill.cells.slice(-assignments.length), doubts);
   return Math.max(...assignments.map(({ column }) => column)) + 1;
 }
 
@@ -118,10 +141,13 @@ const linesOf = (text: string): string[] =>
 
 /** A line is a row and a tab starts the next cell, as in a spreadsheet. A second result on a line starts the next row. */
 function placeLines(job: Job): void {
-  if (/\d 6 \d/.test(job.text)) job.fill.warnings.push('Some PDFs store ± as 6. Check that the paper prints a 6 here.');
   let row = -1;
+  function nextRow(): TargetRow {
+    needRows(job, ++row + 1);
+    return rowAt(job, row);
+  }
   for (const line of linesOf(job.text)) {
-    let { at } = rowAt(job, ++row);
+    let { at } = nextRow();
     let hasResult = false;
     const fields = line.split(/\t| (?=NR\b)|(?<=\bNR) /i).map((field) => field.trim());
     for (const field of fields) {
@@ -135,12 +161,18 @@ function placeLines(job: Job): void {
       for (const statement of statements) {
         const isResult = Boolean(statement.value) && !isBare(statement);
         if (isBare(statement) && (statements[1] ?? fields[1])) refuseStray(statement.value!);
-        if (isResult && hasResult && startsNextRow(rowAt(job, row), at)) ({ at } = rowAt(job, ++row));
+        if (isResult && hasResult && startsNextRow(rowAt(job, row), at)) ({ at } = nextRow());
         hasResult ||= isResult;
         at = place({ ...job, text: field }, statement, row, at);
       }
     }
   }
+  if (/\d 6 \d/.test(job.text))
+    addDoubts(
+      job,
+      job.fill.cells.filter(({ text }) => text === '6'),
+      ['Some PDFs store ± as 6. Check that the paper prints a 6 here.'],
+    );
 }
 
 /** Whether the row has no place for another result from column `at` on. */
@@ -185,28 +217,24 @@ function layOutNumbers(job: Job, statements: Statement[]): Layout {
   const { columns, at } = job.rows[0]!;
   const named = statements.map((statement) => ({ statement, at: namedColumn(job, statement) ?? -1 }));
   if (named.every((part) => part.at >= 0) && named.some((part) => part.at === at)) return rowsOf(named);
+  const onePerRow = statements.map((statement) => [{ statement, at }]);
+  if (areNamed({ ...job, paper: job.paper! }, statements)) return onePerRow;
   const layouts = statements
     .map((_, index) => statements.length - index)
     .filter(
       (width) =>
-        statements.length % width === 0 && at + width <= columns.length && statements.length / width <= job.rows.length,
+        statements.length % width === 0 && at + width <= columns.length && statements.length / width <= rowsBelow(job),
     )
     .map((width) => rowsOf(statements.map((statement, index) => ({ statement, at: at + (index % width) }))))
     .filter((layout) =>
       layout.flat().every((part) => columns[part.at!]!.kind !== 'integer' || !/[.·]/.test(part.statement.value!.text)),
     );
   if (!layouts[0]) throw new Refusal(`These ${statements.length} numbers do not fit the cells from here.`);
-  const onePerArm = layouts.find(({ length }) => length === statements.length);
-  if (onePerArm && rowsFor(job, onePerArm).match === 'named') return onePerArm;
   const describe = (row: Layout[number]) =>
     row.map((part) => `${columns[part.at!]!.label} ${signed(part.statement.value!)}`).join(', ');
   const choices = layouts.map((layout) => ({
     id: String(layout.length),
-    label: rowsFor(job, layout)
-      .order.map(
-        (row, index) => (layout[1] ? `${job.rows[row]!.arm ?? job.rows[row]!.label}: ` : '') + describe(layout[index]!),
-      )
-      .join('; '),
+    label: layout.map((row, index) => (layout[1] ? `Result ${index + 1}: ` : '') + describe(row)).join('; '),
   }));
   const reply = ask(job.replies, { id: 'layout', text: 'Where do these numbers belong?', choices });
   return layouts.find(({ length }) => String(length) === reply)!;
@@ -234,6 +262,13 @@ function columnBeside(job: Job, statement: Statement): number | undefined {
     : undefined;
 }
 
+/** Papers print “3 (7.5%)” for one arm and a bare 0 for the other. No arm has an n of 0. */
+function isNoEvents({ rows: [row] }: Job, { value }: Statement): boolean {
+  return (
+    value!.text === '0' && !value!.label && ['events', 'cases', 'eventCount'].includes(row!.columns[row!.at]!.measures!)
+  );
+}
+
 function layOut(job: Job, statements: Statement[]): Layout {
   if (statements.length === 1) return [[{ statement: statements[0]! }]];
   if (
@@ -246,7 +281,7 @@ function layOut(job: Job, statements: Statement[]): Layout {
   if (statements.every(isBare)) return layOutNumbers(job, statements);
   return rowsOf(
     statements.flatMap((statement): Layout[number] => {
-      if (!isBare(statement)) return [{ statement }];
+      if (!isBare(statement) || isNoEvents(job, statement)) return [{ statement }];
       const at = columnBeside(job, statement);
       return at === undefined ? [] : [{ statement, at }];
     }),
@@ -255,24 +290,64 @@ function layOut(job: Job, statements: Statement[]): Layout {
 
 const resultOf = (parts: Layout[number]) => (parts.find(({ at }) => at === undefined) ?? parts[0]!).statement;
 
-function rowsFor({ rows, paper, text }: Job, layout: Layout): ReturnType<typeof orderOfArms> {
-  if (layout.length === 1 || !rows[0]!.arm) return { order: [...layout.keys()], match: 'assumed' };
-  return orderOfArms(
-    paper!,
-    text,
-    layout.map(resultOf),
-    rows.slice(0, layout.length).map(({ arm = '' }) => arm),
+/**
+ * An estimate and its interval may have two to four columns: the bounds may stand apart, and an SE between the
+ * estimate and them.
+ */
+function joinColumns(job: Job, statements: Statement[]): Statement[] {
+  const row = job.rows[0]!;
+  if (columnFor(row, ['ciLower']) < 0 || !['estimate', 'mean'].includes(row.columns[row.at]!.measures!))
+    return statements;
+  const headingsOf = (statement: Statement) => job.paper!.headingsAt(statement).column.slice(0, 2).join(' ');
+  const isBound = (statement: Statement) =>
+    termsIn(headingsOf(statement)).includes('ci') || /\b(?:lower|upper|[LU]C?L)\b/i.test(headingsOf(statement));
+  const joined: Statement[] = [];
+  // A bracket that opens in the next column starts the interval, and holds no SD.
+  const parts = statements.flatMap(({ second, ...rest }): Statement[] =>
+    second && !/^%? ?[)\]]/.test(job.text.slice(second.end)) && /\t \($/.test(second.before) && isBare(rest)
+      ? [
+          { ...rest, end: rest.value!.end },
+          { start: second.start, end: second.end, value: second, intervals: [] },
+        ]
+      : [{ ...rest, second }],
   );
-}
-
-function checkArm({ paper, text, fill }: Job, result: Statement, { arm, allArms = [] }: TargetRow): void {
-  const first = text.slice(result.start, result.value?.end ?? result.end);
-  if (arm && isOfAnotherArm(paper!.headingsAt(result), arm, allArms))
-    fill.warnings.push(`In the paper, ${first} does not seem to belong to ${quoted(arm)}. Check the arm.`);
+  for (const statement of parts) {
+    joined.push(statement);
+    const [first, second, third] = [joined.at(-3), joined.at(-2), statement];
+    if (
+      first?.value &&
+      !first.intervals[0] &&
+      isBare(second!) &&
+      isBare(third) &&
+      (isBound(second!) || isBound(third))
+    ) {
+      const [lower, value, upper] = [second!.value!, first.value, third.value!];
+      if (
+        amountOf(lower) <= amountOf(value) &&
+        amountOf(value) <= amountOf(upper) &&
+        !job.text.slice(first.start, third.end).includes('\n')
+      )
+        joined.splice(-3, 3, { ...first, end: third.end, intervals: [[{ ...lower, before: 'CI' }, upper]] });
+    } else if (
+      second &&
+      isBare(second) &&
+      third.value &&
+      !third.second &&
+      namedColumn(job, third.value) === columnFor(row, ['se']) &&
+      columnFor(row, ['se']) >= 0
+    )
+      joined.splice(-2, 2, {
+        ...third,
+        start: second.start,
+        value: second.value,
+        second: { ...third.value, before: 'SE' },
+      });
+  }
+  return joined;
 }
 
 /** Where each arm has a column for n, a drag that goes one cell too far takes the neighbour's. */
-function checkSize(job: Job, parts: Layout[number]): void {
+function checkSize(job: Job, parts: Layout[number], row: number): void {
   const column = columnFor(job.rows[0]!, ['participants']);
   const size = parts.find(({ at }) => at === column)?.statement;
   if (!size || parts.length === 1) return;
@@ -287,15 +362,21 @@ function checkSize(job: Job, parts: Layout[number]): void {
     ({ 0: cell, index }) => namedColumn(job, { start: start + index, end: start + index + cell.length }) === column,
   );
   if (areSizes.filter(Boolean).length > 1 && areSizes[0] !== (size === parts[0]!.statement))
-    job.fill.warnings.push(`n = ${size.value!.text} may belong to the neighbouring result. Check it.`);
+    addDoubts(
+      job,
+      job.fill.cells.filter((cell) => cell.row === row && cell.column === column),
+      [`n = ${size.value!.text} may belong to the neighbouring result. Check it.`],
+    );
 }
 
 /** A column of P values has the P in its heading. */
 const isPValue = ({ text, paper }: Job, token: Token) =>
   /^[<>≤]? ?(?:0?[.,·]\d+|1(?:[.,·]0+)?)$/.test(token.text) &&
   /[\t\n]/.test(text.charAt(token.start - 1)) &&
-  !/^ ?[([±/]/.test(text.slice(token.end)) &&
-  paper!.headingsAt(token).column.some((heading) => /^p(?![\p{L}\d])|\bp\W?value/iu.test(heading));
+  !/^ ?(?:[([±/]|(?:[-−–,;]|to) ?[-−–]?[\d.·])/.test(text.slice(token.end)) &&
+  paper!
+    .headingsAt(token)
+    .column.some((heading) => /^(?:p|sig\.?|significance)(?![\p{L}\d])|\bp\W?value/iu.test(heading));
 
 /** A column of percentages has its sign in the heading. */
 function withPercentSign({ text, paper, rows }: Job, token: Token): Token[] {
@@ -323,16 +404,30 @@ function placeSelection(job: Job, excerpt: Excerpt): void {
   job.fill.quote = readable(
     text.slice((tokens[0]!.kind === 'number' ? statements[0] : tokens[0]!).start, tokens.at(-1)!.end),
   );
-  const layout = layOut(job, statements);
-  rowAt(job, layout.length - 1);
-  const { order, match } = rowsFor(job, layout);
-  if (match === 'doubtful')
-    job.fill.warnings.push('The paper’s headings do not match these rows. Check that each result is with its arm.');
+  const layout = layOut(job, joinColumns(job, statements));
+  if (!job.rows[0]!.arm && job.rows[0]!.time === undefined) needRows(job, layout.length);
+  const placements = placementsOf({ ...job, paper: job.paper! }, layout.map(resultOf));
   for (const [index, parts] of layout.entries()) {
-    for (const { statement, at } of parts) place(job, statement, order[index]!, at);
-    if (match === 'assumed') checkArm(job, resultOf(parts), rowAt(job, index));
-    checkSize(job, parts);
+    const { row, doubts } = placements[index]!;
+    if (row === undefined) continue;
+    for (const { statement, at } of parts) place(job, statement, row, at);
+    const cells = job.fill.cells.filter((cell) => cell.row === row);
+    addDoubts(job, cells, [...doubts, ...sizeDoubts(job, resultOf(parts), row)]);
+    checkSize(job, parts, row);
   }
+}
+
+/** A result takes its arm's n, although its column's heading may give another. */
+function sizeDoubts({ paper, rows, fill }: Job, result: Statement, row: number): string[] {
+  const column = columnFor(rows[row]!, ['participants']);
+  const { isOfArm, value } = rows[row]!.columns[column] ?? {};
+  if (!isOfArm || fill.cells.some((cell) => cell.row === row && cell.column === column)) return [];
+  const stated = /\bn ?[=\ufffd] ?(\d+(?:[, ]\d{3})*)/i
+    .exec(paper!.headingsAt(result).column.join('\t'))?.[1]!
+    .replace(/\D/g, '');
+  return stated && stated !== value
+    ? [`The heading has n = ${stated}, and the arm has ${value}. Check this result’s n.`]
+    : [];
 }
 
 /** Throws a Refusal unless all of the excerpt fits, or an OpenDoubt if `replies` leave it several readings. */

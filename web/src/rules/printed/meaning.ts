@@ -1,11 +1,21 @@
 // What the numbers of one statement are, by their labels, the paper's headings and the columns on offer. Pure.
+import { levelsOf } from './confidence';
 import { ask, choicesOf, quoted, Refusal, type Replies } from './doubt';
 import type { Headings, Paper } from './excerpt';
 import { amountOf, isCount, isPlusMinus, itemsIn, signed, type Item, type Statement } from './statements';
-import { ratiosIn, termsIn, type Term } from './terms';
+import { namesPersonTime, ratiosIn, termsIn, type Term } from './terms';
 
-/** `value` is what the cell holds now. */
-export type Column = { label: string; kind: string; measures?: string; value?: string; estimateType?: string };
+export type Column = {
+  label: string;
+  kind: string;
+  measures?: string;
+  /** What the cell holds now, or would take from its arm. */
+  value?: string;
+  isOfArm?: boolean;
+  estimateType?: string;
+  /** Of an interval, in percent, if the form states one. */
+  level?: string;
+};
 /** `sum` says how a number that is not printed came about. */
 export type Assignment = { column: number; item: Item; sum?: string };
 
@@ -15,10 +25,15 @@ export type Context = {
   at: number;
   /** The statement as it is printed. */
   printed: string;
+  /** The text right after it, such as its unit or a footnote mark. */
+  following: string;
   headings?: Headings;
   paper?: Paper;
   replies: Replies;
+  /** Says what was left out. */
   warn: (text: string) => void;
+  /** Leaves a doubt with the statement's cells. */
+  doubt: (text: string) => void;
 };
 
 const COUNTS = ['events', 'cases', 'eventCount', 'truePositives', 'falsePositives', 'falseNegatives', 'trueNegatives'];
@@ -108,7 +123,7 @@ function meaningOf(context: Context, statement: Statement, items: Item[], possib
   const left = contenders.filter((term) => (named[0] ? named.includes(term) : term !== 'margin' && term !== 'count'));
   const targets = new Set(left.map((term) => (term === 'count' ? term : columnsFor(context, term).join())));
   if (looksCounted && /%|percent/i.test(table ?? ''))
-    context.warn(`Check that ${quoted(context.printed)} is not a count with its percentage.`);
+    context.doubt(`Check that ${quoted(context.printed)} is not a count with its percentage.`);
   if (targets.size === 1 && fitting.includes(left[0]!)) return left[0]!;
   return choose(
     context,
@@ -153,6 +168,33 @@ function readFraction(context: Context, count: Item, other: Item, percent?: Item
   return ask(replies, { id: `fraction ${a} ${b}`, text: `What does ${a}/${b} mean?`, choices }) as 'total';
 }
 
+/** Whether a count's denominator is a time at risk, as under “events/person-years”. A table with both kinds asks. */
+function isPersonTime(context: Context, total: Item): boolean {
+  const { headings, replies } = context;
+  if (namesPersonTime(`/${context.following.trim()}`.split(/[,;(/]|\bper\b/, 2).join('/'))) return true;
+  if (!headings?.table) return false;
+  const near = [headings.row, [...headings.column].reverse().join(' ')];
+  if (near.some(namesPersonTime)) return true;
+  if (namedBy(near, ['total']) || !namesPersonTime(headings.table)) return false;
+  const hasOthers = headings.table
+    .split(/[\t\n.;,]| or /)
+    .some((text) => !namesPersonTime(text) && namedBy([text], ['total']));
+  const choices = choicesOf({ people: 'Participants', time: 'Person-time' });
+  return (
+    !hasOthers ||
+    ask(replies, {
+      id: `total ${total.start}`,
+      text: `What is ${total.text}: participants or person-time?`,
+      choices,
+    }) === 'time'
+  );
+}
+
+const notPeople = ({ text }: Item) =>
+  new Refusal(
+    `The paper gives ${text} as person-time, and n counts participants. Set “Reported as” to a rate, or select the events alone.`,
+  );
+
 function assignCount(context: Context, statement: Statement, column: number): Assignment[] {
   let { value: count, second: percent, total = statement.size } = statement as Statement & { value: Item };
   // The percentage comes first in “19% (58)” and “19.0 (58/305)”.
@@ -163,6 +205,13 @@ function assignCount(context: Context, statement: Statement, column: number): As
     (count.isPercent || (total && total.start > percent.start && !total.before.includes(')')))
   )
     [count, percent] = [percent, count];
+  else if (
+    percent &&
+    !total &&
+    isCount(count) &&
+    nearTexts(context).some((text) => namesPersonTime(text.replace('(', '/')))
+  )
+    [total, percent] = [percent, undefined];
   else if (percent && !total) {
     const term = meaningOf(context, statement, [percent], possibleSeconds(count, percent));
     if (term === 'count') [count, percent] = [percent, count];
@@ -177,6 +226,8 @@ function assignCount(context: Context, statement: Statement, column: number): As
   const sizeCell = context.columns[sizeColumn];
   if (total && !sizeCell) throw misfit(context, ['total']);
   const countsPeople = sizeCell?.measures === 'participants';
+  const isTimed = total && (total === statement.second || (total !== statement.size && isPersonTime(context, total)));
+  if (total && isTimed && countsPeople) throw notPeople(total);
   let sum: string | undefined;
   if (total?.before.includes('/') && countsPeople && isCount(count) && isCount(total)) {
     const reading = readFraction(context, count, total, percent);
@@ -191,13 +242,14 @@ function assignCount(context: Context, statement: Statement, column: number): As
   if (
     total &&
     !countsPeople &&
+    !isTimed &&
     context.paper &&
     !/year|month|day|time|\bPY/i.test([total.after, ...nearTexts(context)].join())
   )
-    context.warn(`Check that ${total.text} is the person-time.`);
+    context.doubt(`Check that ${total.text} is the person-time.`);
   const size = total ? amountOf(total) : Number(sizeCell?.value);
   if (percent && countsPeople && size > 0 && !agrees(percent, amountOf(count), size))
-    context.warn(
+    context.doubt(
       `${count.text} of ${size} is ${((100 * amountOf(count)) / size).toFixed(1)}%, and the text has ${percent.text}%. Check n.`,
     );
   return [{ column, item: count }, ...(total ? [{ column: sizeColumn, item: total, sum }] : [])];
@@ -206,7 +258,7 @@ function assignCount(context: Context, statement: Statement, column: number): As
 function checkEstimateType(context: Context, item: Item, { estimateType }: Column): void {
   const named = [item.before, ...nearTexts(context)].map(ratiosIn).find(({ length }) => length > 0);
   if (estimateType && named && !named.includes(estimateType))
-    context.warn(
+    context.doubt(
       `The paper seems to say ${named.join(' or ')}, and the form has ${estimateType}. Check the type of estimate.`,
     );
 }
@@ -215,6 +267,8 @@ function checkEstimateType(context: Context, item: Item, { estimateType }: Colum
 function confirm(context: Context, item: Item, column: number, hasBounds = false): void {
   const own = context.columns[column]!.measures as Term;
   const isSpread = own === 'sd' || own === 'se';
+  const heading = context.headings?.column[0] ?? item.after;
+  if (context.columns[column]!.measures === 'participants' && namesPersonTime(`/${heading}`)) throw notPeople(item);
   // Some text fonts store their dash as ±.
   if (CENTRES.includes(own) && item.before.endsWith('±'))
     throw new Refusal(
@@ -243,14 +297,28 @@ function checkOrder({ printed }: Context, items: Item[]): void {
     );
 }
 
+function checkLevel(context: Context, first: Item): void {
+  const { printed, following, headings, paper } = context;
+  const own = context.columns[columnFor(context, ['ciLower'])]?.level ?? '95';
+  // The interval may have a column of its own.
+  const near = [...(paper?.headingsAt(first).column ?? []), ...nearTexts(context)];
+  const marks = /^%?[)\]]?(?: ?(?:[*∗⁎†‡§¶‖∥#]|\^\S+)|,?[a-h]\b)*/.exec(following)![0];
+  const levels = levelsOf(printed + marks, near, headings?.table);
+  const other = levels.find((level) => Number(level) !== Number(own));
+  if (!other) return;
+  context.doubt(
+    levels.length === 1
+      ? `This is a ${other}% interval, and the outcome has ${own}%. Enter ${other} as its confidence level.`
+      : `The paper has ${levels.join('% and ')}% intervals here, and the outcome has ${own}%. Check the confidence level.`,
+  );
+}
+
 function checkConfidence(context: Context, value: Item, bounds: Item[]): void {
-  const texts = [context.printed, ...nearTexts(context), context.headings?.table];
-  const level = /([89]\d(?:[.·]\d+)?) ?%[-\s]*(?:C\.?I|conf)/i.exec(texts.join())?.[1];
-  if (level && level !== '95') context.warn(`This is a ${level}% interval. Enter that as the confidence level.`);
+  checkLevel(context, bounds[0]!);
   const [centre, lower, upper] = [value, ...bounds].map(amountOf) as [number, number, number];
   const skewWith = (end: number) => Math.abs((end - centre) / (centre - lower) - 1);
   if (centre < 0 && skewWith(upper) > 0.25 && skewWith(-upper) < 0.05 && upper > 2.5 * stepOf(bounds[1]!))
-    context.warn(`The interval would be symmetric with −${bounds[1]!.text}. Check its sign.`);
+    context.doubt(`The interval would be symmetric with −${bounds[1]!.text}. Check its sign.`);
 }
 
 /** 35 (30,47) has bounds, if the table has no place for an SD of 30.47. */
@@ -303,12 +371,15 @@ function assignCentre(context: Context, statement: Statement, column: number): A
 function assignBounds(context: Context, bounds: [Item, Item]): Assignment[] {
   const terms: Term[] = ['ci', 'iqr', 'range'];
   const term =
-    terms.find((each) => each === bounds[0].label) ?? terms.find((each) => columnsFor(context, each)[0] === context.at);
+    terms.find((each) => each === bounds[0].label) ??
+    terms.find((each) => columnsFor(context, each)[0] === context.at) ??
+    namedBy(context.headings?.column.slice(0, 1) ?? [], terms)?.[0];
   if (!term || !fits(context, term, bounds))
     throw new Refusal(
       `${quoted(context.printed)} is an interval. Select it with its value, or start in the cell of its lower end.`,
     );
   checkOrder(context, bounds);
+  if (term === 'ci') checkLevel(context, bounds[0]);
   return columnsFor(context, term).map((column, at) => ({ column, item: bounds[at]! }));
 }
 
@@ -320,6 +391,7 @@ export function assignNumber(context: Context, item: Item): Assignment {
   if (term && !fits(context, term, [item])) throw misfit(context, [term]);
   const column = term ? columnsFor(context, term)[0]! : context.at;
   if (measures) confirm(context, item, column);
+  if (measures === 'ciLower' || measures === 'ciUpper') checkLevel(context, item);
   return { column, item };
 }
 

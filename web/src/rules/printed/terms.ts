@@ -36,6 +36,12 @@ const flowed = (text: string): string =>
     .replace(/(?<=\p{Ll})[-\u2010]\n(?=\p{Ll})/gu, '')
     .replace(/\s+/g, ' ');
 
+const PERSON_TIME =
+  /(?:\/|\bper\b|\bover\b) ?(?:total |(?:no\.?|number) of )?(?:(?:person|patient|participant|subject|wom[ae]n|child|animal)s?[-\u2010– ]{0,2}(?:years?|y(?:rs?)?|months?|weeks?|days?|time)\b|P-?Y(?:s|RS?|AR)?\b|(?:years?|days?|time) (?:at risk|of (?:follow|observation|exposure)))/i;
+
+/** Whether a denominator is a time at risk. That of the rate “per 100 person-years” is not printed. */
+export const namesPersonTime = (text: string): boolean => PERSON_TIME.test(flowed(text));
+
 /** As the ids of a form's types of estimate. */
 export const ratiosIn = (text: string): string[] =>
   Object.entries(RATIOS).flatMap(([id, pattern]) => (pattern.test(flowed(text)) ? id : []));

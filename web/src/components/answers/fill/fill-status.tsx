@@ -4,17 +4,16 @@ import { FillQuestion } from './fill-question';
 
 export function FillStatus({ cursor }: { cursor: Cursor }) {
   const { attempt, lastFill, canUndo } = cursor;
-  if (!attempt) return null;
-  const { doubt, problem, passage, replies } = attempt;
+  const { doubt, problem, passage, replies } = attempt ?? {};
   if (doubt)
     return <FillQuestion key={passage} doubt={doubt} passage={passage} onReply={(choice) => cursor.reply(choice)} />;
 
   function undo() {
     cursor.undo();
-    attempt!.box.focus();
+    attempt?.box.focus();
   }
 
-  const askAgain = replies.used.size > 0 && (
+  const askAgain = Boolean(replies?.used.size) && (
     <button type="button" class="quiet" onClick={() => cursor.askAgain()}>
       Ask again
     </button>

@@ -1,13 +1,15 @@
 // The three places that take numbers: a table, a series and a single answer. Pure.
 import type { Schemas } from '@evidenced/client';
+import { doubtsIn, withDoubts } from '../../../rules/doubts';
 import { readNumber } from '../../../rules/numbers';
 import { Refusal } from '../../../rules/printed/doubt';
-import { saysNotReported, type Fill, type TargetRow } from '../../../rules/printed/fill';
+import { saysNotReported, type Fill, type RowNames, type TargetRow } from '../../../rules/printed/fill';
 import { amountOf } from '../../../rules/printed/statements';
 import { tokensOf } from '../../../rules/printed/tokens';
 import { mergeQuotes, type Quote } from '../../../rules/quote';
-import { keyOf, placeOf, type Edit, type FormTree, type Node } from '../../../rules/tree';
-import { editsFor, isNumeric, numericValue, unreportedList, type Entry, type Row } from '../table/cells';
+import { keyOf, placeOf, type Edit, type FormTree, type Node, type Question } from '../../../rules/tree';
+import { isCopy, offeredSize, withoutCopyNote } from '../table/arm-size';
+import { answerIn, editsFor, isNumeric, numericValue, unreportedList, type Entry, type Row } from '../table/cells';
 
 export type Point = Schemas['AnswerPoint'];
 
@@ -29,39 +31,55 @@ const MAX_FILLED_POINTS = 200;
 
 const cannotBeUnreported = () => new Refusal('This form cannot store “not reported”. Leave the cell empty.');
 
-function estimateTypeAt(tree: FormTree, { question, path }: Node): string | undefined {
-  if (question.measures !== 'estimate') return undefined;
+/** The answer that describes the results at `path`, such as their type of estimate. */
+function settingAt(tree: FormTree, { path }: Node, setting: Question['measures']): string | undefined {
   return [...tree.questions.values()]
-    .filter(({ measures }) => measures === 'estimateType')
+    .filter(({ measures }) => measures === setting)
     .map((type) => tree.answerAt({ question: type.id, path: path.slice(0, tree.frame(type).length) })?.value.toString())
     .find(Boolean);
 }
 
+/** The rows in the order of a target's: those above the cursor come last. */
+export const fromCursor = <R>(rows: R[], first: number): R[] => [...rows.slice(first), ...rows.slice(0, first)];
+
 /** `first` is the cursor's row. */
-export function tableTarget(tree: FormTree, table: (Row & { arm?: string })[], start: Node, first = 0): Target {
-  const rows = table.slice(first);
+export function tableTarget(tree: FormTree, table: (Row & RowNames)[], start: Node, first = 0): Target {
+  const rows = fromCursor(table, first);
   const allArms = [...new Set(table.flatMap(({ arm }) => arm ?? []))];
   const numbers = rows.map(({ nodes }) => nodes.filter(({ question }) => isNumeric(question)));
-  const answerOf = (node: Node) => tree.answerAt(placeOf(node));
-  function entryOf({ row, column, text, sum }: Fill['cells'][number], quotes: Quote[] | undefined): Entry {
+  function entryOf({ row, column, text, sum, doubts }: Fill['cells'][number], quotes: Quote[] | undefined): Entry {
     const node = numbers[row]![column]!;
     if (saysNotReported(text) && !unreportedList(rows[row]!, node.question)) throw cannotBeUnreported();
-    const [old, value] = [answerOf(node), numericValue(node.question, text)];
-    if (sum) return { node, value, notes: old?.notes ?? `Sum of ${sum}`, quotes: [] };
-    const keepsQuotes = !quotes || (quotes.length === 0 && old?.value === value);
-    return { node, value, notes: old?.notes, quotes: keepsQuotes ? old?.quotes : quotes };
+    const [old, value] = [answerIn(tree, rows[row]!, node), numericValue(node.question, text)];
+    const note = withoutCopyNote(withDoubts(old?.notes));
+    if (sum) return { node, value, notes: withDoubts(note ?? `Sum of ${sum}`, doubts), quotes: [] };
+    const keepsQuotes = !isCopy(old) && (!quotes || (quotes.length === 0 && old?.value === value));
+    return { node, value, notes: withDoubts(note, doubts), quotes: keepsQuotes ? old?.quotes : quotes };
+  }
+  function columnOf(row: Row, node: Node): TargetRow['columns'][number] {
+    const { measures } = node.question;
+    const own = answerIn(tree, row, node);
+    const offered = own && !isCopy(own) ? undefined : offeredSize(tree, row, node);
+    return {
+      ...node.question,
+      value: (own ?? offered)?.value.toString(),
+      isOfArm: Boolean(offered),
+      estimateType: measures === 'estimate' ? settingAt(tree, node, 'estimateType') : undefined,
+      level: measures === 'ciLower' ? settingAt(tree, node, 'ciLevel') : undefined,
+    };
   }
   return {
     key: keyOf(placeOf(start)),
-    rows: rows.map(({ label, arm }, index) => ({
-      label,
-      arm,
+    rows: rows.map((row, index) => ({
+      label: row.label,
+      arm: row.arm,
+      time: row.time,
+      subgroup: row.subgroup,
+      outcome: row.outcome,
+      allOutcomes: row.allOutcomes,
       allArms,
-      columns: numbers[index]!.map((node) => ({
-        ...node.question,
-        value: answerOf(node)?.value.toString(),
-        estimateType: estimateTypeAt(tree, node),
-      })),
+      isAbove: index >= table.length - first,
+      columns: numbers[index]!.map((node) => columnOf(row, node)),
       at: numbers[index]!.findIndex(({ question }) => question === start.question),
     })),
     editsOf: ({ cells }, quotes) =>
@@ -115,7 +133,8 @@ export function seriesTarget(tree: FormTree, node: Node, first: number, at: numb
       const quotes = mergeQuotes([[...kept, ...(added ?? [])]]);
       if (added?.some(({ text }) => !quotes.some((quote) => quote.text === text)))
         warnings.push(`The quote was not added: the limit is ${quotes.length}.`);
-      return [{ ...placeOf(node), value: points, notes: old?.notes, quotes }];
+      const doubts = new Set([...doubtsIn(old?.notes), ...cells.flatMap((cell) => cell.doubts ?? [])]);
+      return [{ ...placeOf(node), value: points, notes: withDoubts(old?.notes, [...doubts]), quotes }];
     },
   };
 }

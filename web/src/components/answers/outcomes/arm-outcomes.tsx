@@ -2,6 +2,7 @@
 import { useState } from 'preact/hooks';
 import { needsAttention, type NodeProps } from '../editor';
 import type { Question } from '../../../rules/tree';
+import { TABLES_TOPIC, useTopic } from '../use-form';
 import { addResult, armResults, outcomesAcross } from './by-arm';
 import { ListStatus } from './list-status';
 import { NameInput } from './name-input';
@@ -13,6 +14,7 @@ const OBSOLETE_HELP = 'Give an outcome the same name in every arm. Add it again 
 /** `node` has the arms, and `unit` is their list of results. */
 export function ArmOutcomes({ node, editor, unit }: NodeProps & { unit: Question }) {
   const { form, readOnly } = editor;
+  useTopic(form, TABLES_TOPIC);
   const [perRow, setPerRow] = useState<string[]>([]);
   const arms = armResults(node, unit);
   const outcomes = outcomesAcross(form.tree, arms, {

@@ -3,13 +3,14 @@ import { useMemo } from 'preact/hooks';
 import { needsAttention, type NodeProps } from '../editor';
 import { QuestionBlock } from '../question-block';
 import { AnswerTable } from '../table/answer-table';
+import { ARM_SIZE, armSize, hasArmSizes } from '../table/arm-size';
 import { columnsOf, isNumeric, type Row } from '../table/cells';
 import { keyOf, type FormTree, type Node, type Question } from '../../../rules/tree';
 import { TABLES_TOPIC, useTopic } from '../use-form';
 import { ArmOutcomes } from './arm-outcomes';
 import { resultsUnit } from './by-arm';
 import { nestsByOutcome, resultsOf } from './by-outcome';
-import { nameOf, newInstance } from './outcome';
+import { nameOf, newInstance, type ResultRow } from './outcome';
 
 /** Whether the unit's instances are the rows of outcome tables. */
 export const isArmList = (tree: FormTree, unit: Question): boolean =>
@@ -32,11 +33,13 @@ export function Arms({ node, editor }: NodeProps) {
   const controls = elements.filter(({ children }) =>
     children.some((child) => child.question === control && child.answer?.value),
   );
-  const rows: Row[] = elements.map(({ answer, children }) => ({
+  const asksSize = hasArmSizes(tree, question) && (!readOnly || elements.some(({ answer }) => armSize(tree, answer)));
+  const rows: ResultRow[] = elements.map(({ answer, children }) => ({
     key: keyOf(answer),
     label: nameOf(answer),
+    arm: nameOf(answer),
     instance: answer,
-    nodes: children,
+    nodes: asksSize ? [...children, { question: ARM_SIZE, path: answer.path!, elements: [] }] : children,
   }));
   // With one control, there is no doubt what an arm is compared with.
   const isNeeded = (child: Node) =>
@@ -65,7 +68,10 @@ export function Arms({ node, editor }: NodeProps) {
       <AnswerTable
         label={question.label}
         headings={{ row: 'Name' }}
-        columns={columnsOf(tree, rows, (child) => isColumn(child) && isNeeded(child))}
+        columns={[
+          ...(asksSize && rows[0] ? [ARM_SIZE] : []),
+          ...columnsOf(tree, rows, (child) => isColumn(child) && isNeeded(child)),
+        ]}
         groups={[{ key: '', rows: readOnly ? rows : [...rows, { key: keyOf(next), label: 'Add an arm', nodes: [] }] }]}
         headOf={readOnly ? ({ label }) => <span>{label}</span> : nameInput}
         dependentsOf={(arm) => resultsOf(form.tree, arm)}

@@ -66,7 +66,15 @@ export function OutcomeTable({ outcome, previous, taken, editor, onPerRow, onSub
   const blocksOf = (time: TimePoint) =>
     [undefined, ...(subgroups ?? [])].map((subgroup) => ({
       key: joined(time.key, subgroup),
-      rows: time.rows.filter((row) => row.subgroup === subgroup),
+      rows: time.rows
+        .filter((row) => row.subgroup === subgroup)
+        .map((row) => ({
+          ...row,
+          time: time.name,
+          outcome: name,
+          allOutcomes: taken,
+          needsOwnSize: Boolean(editor.comparison),
+        })),
       head: subgroup ? (
         <SubgroupHead name={subgroup} time={time} outcome={outcome} editor={editor} onSubgroups={onSubgroups} />
       ) : (

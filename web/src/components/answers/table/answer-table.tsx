@@ -2,11 +2,12 @@
 import type { ComponentChildren } from 'preact';
 import type { Editor } from '../editor';
 import { removeInstances } from '../remove';
-import type { Answer, Question } from '../../../rules/tree';
+import { keyOf, type Answer, type Question } from '../../../rules/tree';
 import { Cell } from './cell';
 import type { Row } from './cells';
 import { moveFocus } from './focus';
 import { RemoveButton } from './remove-button';
+import { RowDoubts } from './row-doubts';
 
 type Props<R extends Row> = {
   label: string;
@@ -33,62 +34,65 @@ export function AnswerTable<R extends Row>({
   const remove = (name: string, instance: Answer) =>
     removeInstances(editor.form, name, [...(dependentsOf?.(instance) ?? []), instance]);
   return (
-    <div class="scroll answer-table" tabIndex={editor.readOnly ? 0 : undefined}>
-      <table aria-label={label} onKeyDown={moveFocus}>
-        <thead>
-          <tr>
-            {headings.group && (
-              <th scope="col" class="group-name">
-                {headings.group}
-              </th>
-            )}
-            {headings.row && (
-              <th scope="col" class="row-name">
-                {headings.row}
-              </th>
-            )}
-            {columns.map((column) => (
-              <th key={column.id} scope="col" class={`kind-${column.kind}`} title={column.help}>
-                {column.label}{' '}
-                {column.required && column.measures !== 'control' && !editor.readOnly && <small>required</small>}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        {groups.map((group) => (
-          <tbody key={group.key}>
-            {group.rows.map((row, index) => (
-              <tr key={row.key}>
-                {headings.group && index === 0 && (
-                  <th scope="rowgroup" rowSpan={group.rows.length} data-column="[group]">
-                    {group.head}
-                  </th>
-                )}
-                {headings.row && (
-                  <th scope="row" data-column="[row]">
-                    {headOf(row)}
-                  </th>
-                )}
-                {columns.map((column) => {
-                  const node = row.nodes.find(({ question }) => question === column);
-                  return (
-                    <td key={column.id} class={`kind-${column.kind}`} data-column={column.id}>
-                      {node && <Cell rows={rows} row={row} node={node} editor={editor} />}
+    <>
+      <div class="scroll answer-table" tabIndex={editor.readOnly ? 0 : undefined}>
+        <table aria-label={label} onKeyDown={moveFocus}>
+          <thead>
+            <tr>
+              {headings.group && (
+                <th scope="col" class="group-name">
+                  {headings.group}
+                </th>
+              )}
+              {headings.row && (
+                <th scope="col" class="row-name">
+                  {headings.row}
+                </th>
+              )}
+              {columns.map((column) => (
+                <th key={column.id} scope="col" class={`kind-${column.kind}`} title={column.help}>
+                  {column.label}{' '}
+                  {column.required && column.measures !== 'control' && !editor.readOnly && <small>required</small>}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          {groups.map((group) => (
+            <tbody key={group.key}>
+              {group.rows.map((row, index) => (
+                <tr key={row.key}>
+                  {headings.group && index === 0 && (
+                    <th scope="rowgroup" rowSpan={group.rows.length} data-column="[group]">
+                      {group.head}
+                    </th>
+                  )}
+                  {headings.row && (
+                    <th scope="row" data-column="[row]">
+                      {headOf(row)}
+                    </th>
+                  )}
+                  {columns.map((column) => {
+                    const node = row.nodes.find(({ question }) => question === column);
+                    return (
+                      <td key={column.id} class={`kind-${column.kind}`} data-column={column.id}>
+                        {node && <Cell rows={rows} row={row} node={node} editor={editor} />}
+                      </td>
+                    );
+                  })}
+                  {!editor.readOnly && (
+                    <td class="row-end" data-column="[end]">
+                      {row.instance && (
+                        <RemoveButton name={row.label} isInTable onClick={() => remove(row.label, row.instance!)} />
+                      )}
                     </td>
-                  );
-                })}
-                {!editor.readOnly && (
-                  <td class="row-end" data-column="[end]">
-                    {row.instance && (
-                      <RemoveButton name={row.label} isInTable onClick={() => remove(row.label, row.instance!)} />
-                    )}
-                  </td>
-                )}
-              </tr>
-            ))}
-          </tbody>
-        ))}
-      </table>
-    </div>
+                  )}
+                </tr>
+              ))}
+            </tbody>
+          ))}
+        </table>
+      </div>
+      {rows.map((row) => row.instance && <RowDoubts key={keyOf(row.instance)} row={row} editor={editor} />)}
+    </>
   );
 }

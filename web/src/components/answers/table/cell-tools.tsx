@@ -1,12 +1,14 @@
 // The note, quotes and actions of the current cell, and the result of the last fill.
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { Edit } from '../../../rules/tree';
 import { QuoteField } from '../../quotes/quote-field';
 import { useRedraw, useWindowEvent } from '../../../ui/hooks';
 import { onSelectPassage } from '../../viewer/passage';
 import { canFill, FillButton } from '../fill/fill-button';
 import { FillStatus } from '../fill/fill-status';
 import { useTopic, type LiveForm } from '../use-form';
-import { editsFor, NOT_REPORTED, readCell, unreportedList } from './cells';
+import { copyOf, isCopy, offeredSize } from './arm-size';
+import { editsFor, NOT_REPORTED, noteEdits, readCell, unreportedList, type Entry } from './cells';
 import { CURSOR_TOPIC, type CellHandle } from './cursor';
 import { focusIn } from './focus';
 
@@ -20,9 +22,16 @@ function CurrentCell({ form, cell }: { form: LiveForm; cell: CellHandle }) {
     return () => element?.removeAttribute('data-current');
   }, [cell]);
 
-  function markUnreported() {
-    form.apply(editsFor(form.tree, cell.position.row, [{ node: cell.position.node, value: NOT_REPORTED }]));
+  const offered = isCopy(answer) ? undefined : offeredSize(form.tree, row, node);
+
+  function enter(content: Omit<Entry, 'node'>) {
+    form.apply(editsFor(form.tree, cell.position.row, [{ node: cell.position.node, ...content }]));
     focusIn(cell.element);
+  }
+
+  function annotate(notes: Edit['notes'], quotes: Edit['quotes']) {
+    for (const edit of noteEdits(form.tree, row, node, notes, quotes))
+      form.change(edit, edit.value, edit.notes, edit.quotes);
   }
 
   useWindowEvent('keydown', (event) => {
@@ -47,12 +56,17 @@ function CurrentCell({ form, cell }: { form: LiveForm; cell: CellHandle }) {
           aria-label="Note"
           placeholder="Note (F2)"
           value={answer.notes ?? ''}
-          onInput={(event) => form.change(answer, answer.value, event.currentTarget.value || null, answer.quotes)}
+          onInput={(event) => annotate(event.currentTarget.value || null, answer.quotes)}
         />
       )}
       {canFill(form.cursor) && <FillButton cursor={form.cursor} />}
+      {offered && row.instance && offered.value !== answer?.value && (
+        <button type="button" class="quiet" onClick={() => enter(copyOf(offered))}>
+          Use the arm’s n ({String(offered.value)})
+        </button>
+      )}
       {!answer && unreportedList(row, node.question) && (
-        <button type="button" class="quiet" onClick={markUnreported}>
+        <button type="button" class="quiet" onClick={() => enter({ value: NOT_REPORTED })}>
           Not reported <kbd aria-hidden>NR</kbd>
         </button>
       )}
@@ -60,7 +74,7 @@ function CurrentCell({ form, cell }: { form: LiveForm; cell: CellHandle }) {
         <QuoteField
           key={row.key + node.question.id}
           quotes={answer.quotes ?? []}
-          onChange={(quotes) => form.change(answer, answer.value, answer.notes, quotes)}
+          onChange={(quotes) => annotate(answer.notes, quotes)}
         >
           Add quote
         </QuoteField>

@@ -1,11 +1,13 @@
 // One answer in a table. Its note and quotes are marks here, and are edited in the cell tools.
 import { useId, useRef } from 'preact/hooks';
+import { doubtsIn, withDoubts } from '../../../rules/doubts';
 import type { Editor } from '../editor';
 import { Input } from '../inputs';
 import { Messages } from '../messages';
 import { keyOf, placeOf, type Value } from '../../../rules/tree';
 import { useTopic } from '../use-form';
-import { editsFor, readCell, unreportedList } from './cells';
+import { COPY_NOTE, isCopy, offeredSize, withoutCopyNote } from './arm-size';
+import { answerIn, editsFor, readCell, unreportedList } from './cells';
 import type { CellPosition } from './cursor';
 import { useCell } from './use-cell';
 
@@ -24,17 +26,24 @@ export function Cell({ editor, ...position }: CellPosition & { editor: Editor })
   const invalid = editor.errorsAt(key).length > 0;
   // Retyping a value withdraws the answer for a moment, which must not cost its note and quotes.
   const last = useRef(node.answer);
+  const offered = value === undefined ? offeredSize(form.tree, row, node) : undefined;
+  const note = withoutCopyNote(withDoubts(answer?.notes));
+  const [doubt] = doubtsIn(answer?.notes);
+  const states = { invalid, filled: form.cursor.wasFilled(key), doubted: doubt, inherited: offered ?? isCopy(answer) };
 
   function change(next: Value | undefined) {
-    last.current = node.answer ?? (last.current && keyOf(last.current) === key ? last.current : undefined);
-    const quotes = next === undefined ? undefined : form.cursor.takeQuotes(key, last.current?.quotes);
-    const entry = { node, value: next, notes: last.current?.notes ?? null, quotes };
+    last.current =
+      answerIn(form.tree, row, node) ?? (last.current && keyOf(last.current) === key ? last.current : undefined);
+    // Typing settles the cell's doubts, and a result's own n does not rest on the arm's quote.
+    const old = isCopy(last.current) ? [] : last.current?.quotes;
+    const quotes = next === undefined ? undefined : form.cursor.takeQuotes(key, old);
+    const entry = { node, value: next, notes: withoutCopyNote(withDoubts(last.current?.notes)), quotes };
     for (const edit of editsFor(form.tree, row, [entry])) form.change(edit, edit.value, edit.notes, edit.quotes);
   }
 
   return (
     <div
-      class={`cell ${invalid ? 'invalid' : ''} ${form.cursor.wasFilled(key) ? 'filled' : ''}`}
+      class={['cell', ...Object.entries(states).flatMap(([name, holds]) => (holds ? name : []))].join(' ')}
       role="group"
       aria-label={`${row.label}: ${question.label}`}
       aria-describedby={id}
@@ -44,7 +53,11 @@ export function Cell({ editor, ...position }: CellPosition & { editor: Editor })
       {...(!readOnly && handlers)}
     >
       {comparison?.show([node], true)}
-      <div class="value">
+      <div
+        class="value"
+        data-offered={readOnly ? undefined : offered?.value}
+        title={states.inherited ? COPY_NOTE : undefined}
+      >
         {readOnly ? (
           <span>{node.answer ? form.tree.describe(node.answer) : String(value ?? '')}</span>
         ) : (
@@ -58,7 +71,12 @@ export function Cell({ editor, ...position }: CellPosition & { editor: Editor })
             onChange={change}
           />
         )}
-        {answer?.notes && <i class="mark noted" role="img" aria-label={`Note: ${answer.notes}`} title={answer.notes} />}
+        {note && <i class="mark noted" role="img" aria-label={`Note: ${note}`} title={note} />}
+        {doubt && (
+          <i class="flag" role="img" aria-label={`To check: ${doubt}`} title={doubt}>
+            ?
+          </i>
+        )}
         {answer?.quotes?.[0] && (
           <i
             class="mark quoted"

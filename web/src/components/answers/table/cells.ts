@@ -12,6 +12,7 @@ import {
   type Question,
   type Value,
 } from '../../../rules/tree';
+import { ARM_SIZE, armSize, armSizeEdits, copyEdits } from './arm-size';
 
 export const NOT_REPORTED = 'NR';
 
@@ -23,6 +24,8 @@ export type Row = {
   instance?: Answer;
   /** What creates the instance, while there is none. */
   creation?: Edit[];
+  /** It takes no n from its arm by itself, since that could settle a difference between reviewers unseen. */
+  needsOwnSize?: boolean;
 };
 
 export type Entry = Omit<Edit, keyof Place> & { node: Node };
@@ -44,18 +47,33 @@ export const unreportedList = (row: Row, { measures }: Question): Node | undefin
 
 const itemsOf = (answer?: Answer): string[] => [answer?.value ?? []].flat().map(String);
 
+/** The answer of the cell itself. */
+export const answerIn = (tree: FormTree, row: Row, node: Node): Answer | undefined =>
+  node.question === ARM_SIZE ? armSize(tree, row.instance!) : tree.answerAt(placeOf(node));
+
 /** What a cell shows, and the answer that has its note and quotes. */
 export function readCell(tree: FormTree, row: Row, node: Node): { value?: Value; answer?: Answer } {
-  const own = tree.answerAt(placeOf(node));
+  const own = answerIn(tree, row, node);
   if (own) return { value: own.value, answer: own };
   const list = unreportedList(row, node.question);
   const answer = list && tree.answerAt(placeOf(list));
   return itemsOf(answer).includes(node.question.measures!) ? { value: NOT_REPORTED, answer } : {};
 }
 
-/** A number and "not reported" replace each other. */
+/** A number and "not reported" replace each other. A row with a number gets its arm's n. */
 export function editsFor(tree: FormTree, row: Row, entries: Entry[]): Edit[] {
   if (row.creation && entries.every(({ value }) => value === undefined)) return [];
+  const size = entries.find(({ node }) => node.question === ARM_SIZE);
+  if (size)
+    return [
+      ...armSizeEdits(tree, row.instance!, size.value, size.quotes, size.notes),
+      ...editsFor(
+        tree,
+        row,
+        entries.filter((entry) => entry !== size),
+      ),
+    ];
+  if (entries.length === 0) return [];
   const list = entries.map(({ node }) => unreportedList(row, node.question)).find(Boolean);
   const before = list && tree.answerAt(placeOf(list));
   const unreported = new Set(itemsOf(before));
@@ -67,7 +85,15 @@ export function editsFor(tree: FormTree, row: Row, entries: Entry[]): Edit[] {
   const value = [...unreported];
   if (list && value.join() !== itemsOf(before).join())
     edits.push({ ...before, ...placeOf(list), value: value.length > 0 ? value.sort() : undefined });
-  return [...(row.creation ?? []), ...edits];
+  return [...(row.creation ?? []), ...edits, ...copyEdits(tree, row, edits)];
+}
+
+/** Changes the note and the quotes of what a cell shows. */
+export function noteEdits(tree: FormTree, row: Row, node: Node, notes: Edit['notes'], quotes: Edit['quotes']): Edit[] {
+  const answer = readCell(tree, row, node).answer!;
+  return node.question === ARM_SIZE
+    ? armSizeEdits(tree, row.instance!, answer.value, quotes, notes)
+    : [{ ...answer, notes, quotes }];
 }
 
 /** The questions that any of the rows asks, in the form's order. */

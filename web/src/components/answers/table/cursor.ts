@@ -39,13 +39,15 @@ export const CURSOR_TOPIC = '[cursor]';
 const MAX_LISTED_ROWS = 3;
 
 function summaryOf({ rows }: Target, { cells }: Fill): string {
-  const filled = rows.slice(0, cells.at(-1)!.row + 1);
+  const filled = [...new Set(cells.map(({ row }) => row))];
   if (filled.length > MAX_LISTED_ROWS) return `${cells.length} cells`;
-  const lines = filled.map(({ label, arm, columns }, index) => {
+  const isOneTime = filled.every((index) => rows[index]!.time === rows[0]!.time);
+  const lines = filled.map((index) => {
+    const { label, arm, columns } = rows[index]!;
     const values = cells
       .filter(({ row }) => row === index)
       .map(({ column, text, sum }) => `${columns[column]!.label} ${text || 'empty'}${sum ? ` (${sum})` : ''}`);
-    return (filled[1] ? `${arm ?? label}: ` : '') + values.join(', ');
+    return (filled.length > 1 || index > 0 ? `${(isOneTime && arm) || label}: ` : '') + values.join(', ');
   });
   return lines.join('; ');
 }
@@ -147,7 +149,9 @@ export class Cursor {
   get canUndo(): boolean {
     const isIntact = (edit: Edit) =>
       contentOf(edit.value === undefined ? undefined : edit) === contentOf(this.form.tree.answerAt(edit));
-    return this.lastFill?.edits.every(isIntact) ?? false;
+    // Of several edits to one answer, the last counts.
+    const edits = new Map(this.lastFill?.edits.map((edit) => [keyOf(edit), edit]));
+    return this.lastFill !== undefined && [...edits.values()].every(isIntact);
   }
 
   undo(): void {
@@ -183,14 +187,20 @@ export class Cursor {
     const own = replaced && tree.answerAt(replaced)?.quotes;
     const typed = JSON.stringify(own) === JSON.stringify(replaced?.quotes) ? undefined : (own ?? []);
     const edits = target.editsOf(fill, passage ? quotesOf({ ...passage, text: fill.quote }) : replaced ? typed : []);
+    this.applyFill(edits, summaryOf(target, fill), fill.warnings, replaced);
+    onFilled?.(fill.cells.at(-1)!);
+  }
+
+  /** Makes the edits as one fill, which the bar offers to undo. */
+  applyFill(edits: Edit[], summary: string, warnings: string[], replaced?: Edit): void {
     const previous = edits.map(({ question, path }) =>
       replaced && keyOf(replaced) === keyOf({ question, path })
         ? replaced
-        : { ...tree.answerAt({ question, path }), question, path },
+        : { ...this.form.tree.answerAt({ question, path }), question, path },
     );
     this.form.apply(edits);
     this.#kept = undefined;
-    this.lastFill = { summary: summaryOf(target, fill), warnings: fill.warnings, edits, previous };
-    onFilled?.(fill.cells.at(-1)!);
+    this.lastFill = { summary, warnings, edits, previous };
+    this.form.notify(CURSOR_TOPIC);
   }
 }

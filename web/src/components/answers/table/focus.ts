@@ -1,7 +1,9 @@
 // Moving the focus by cell.
+import { ARM_SIZE } from './arm-size';
 
 const CONTROLS = 'input, select, textarea, summary, .remove';
 const NUMBERS = '.number input';
+const ARM_SIZES = `[data-column="${ARM_SIZE.id}"]`;
 
 export function focusIn(scope: Element | null | undefined, selector = CONTROLS): boolean {
   const control = scope?.matches(selector) ? scope : scope?.querySelector(selector);
@@ -19,10 +21,10 @@ export function neighbour(scope: ParentNode, selector: string, from: Element, is
     .at(isBack ? -1 : 0);
 }
 
-/** Focuses the number after the cell with this key, or that cell if it is the last of its table. */
+/** Focuses the number after the cell with this key, or that cell if it is the last of its table. An n from the arm is skipped. */
 export function focusAfter(key: string): void {
   const box = document.querySelector(`[data-cell="${CSS.escape(key)}"] ${NUMBERS}`);
-  if (box) focusIn(neighbour(box.closest('table')!, NUMBERS, box) ?? box);
+  if (box) focusIn(neighbour(box.closest('table')!, `.cell:not(.inherited) ${NUMBERS}`, box) ?? box);
 }
 
 /** In a text, an arrow key first moves the caret to the edge. */
@@ -39,7 +41,8 @@ function targetOf({ key, shiftKey }: KeyboardEvent, from: HTMLElement): Element 
   const column = `[data-column="${CSS.escape(cell.dataset['column'] ?? '')}"]:has(${CONTROLS})`;
   if (key === 'Enter' && from instanceof HTMLInputElement)
     return (
-      neighbour(table, NUMBERS, from, isBack) ??
+      // Arms are named one after the other, and get their n later.
+      (cell.matches('th') && table.querySelector(ARM_SIZES) ? undefined : neighbour(table, NUMBERS, from, isBack)) ??
       (cell.matches('th') ? neighbour(table, column, cell, isBack) : undefined)
     );
   if (shiftKey || from.matches('[type=date]')) return undefined;

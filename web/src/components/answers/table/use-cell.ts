@@ -1,7 +1,7 @@
 // Connects a cell to the form's cursor.
 import { useRef } from 'preact/hooks';
 import { keyOf, placeOf } from '../../../rules/tree';
-import { tableTarget } from '../fill/targets';
+import { fromCursor, tableTarget } from '../fill/targets';
 import { useBox } from '../fill/use-box';
 import type { LiveForm } from '../use-form';
 import { isNumeric } from './cells';
@@ -13,11 +13,12 @@ export function useCell(form: LiveForm, position: CellPosition) {
   const handle = useRef<CellHandle>({ position, element: null }).current;
   handle.position = position;
   const { rows, row, node } = position;
-  const below = () => rows.slice(rows.indexOf(row));
   const box: Box = {
     target: () => tableTarget(form.tree, rows, node, rows.indexOf(row)),
     focus(last) {
-      const filled = last && below()[last.row]?.nodes.filter(({ question }) => isNumeric(question))[last.column];
+      const filled =
+        last &&
+        fromCursor(rows, rows.indexOf(row))[last.row]?.nodes.filter(({ question }) => isNumeric(question))[last.column];
       if (filled) focusAfter(keyOf(placeOf(filled)));
       else focusIn(handle.element);
     },

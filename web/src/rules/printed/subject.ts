@@ -1,0 +1,136 @@
+// What a printed result is about, by its headings or its sentence: its arm, its time and its outcome. Pure.
+import { armNamedBy, namesIn, ownHeadings, wordsOf } from './arms';
+import { quoted } from './doubt';
+import type { Headings, Paper } from './excerpt';
+import { timeIn, timesIn, withoutTimes, type PrintedTime } from './times';
+import type { Span } from './tokens';
+
+/** The names that the form has. */
+export type Names = { arms: string[]; outcome?: string; outcomes: string[] };
+
+export type Subject = {
+  headings: Headings;
+  /** The label of its row, and those above that complete it. */
+  labels: string[];
+  arm?: string;
+  time?: PrintedTime;
+};
+
+const FILLER =
+  / (?:n|no|mean|median|sd|se|sem|iqr|ci|range|total|group|arm|at|from|to|of|in|value|score|visit|\d+)(?= )/g;
+
+const escaped = (name: string) => name.replace(/[^\p{L}\d]+/gu, '[^\\p{L}\\d]+');
+/** The arm “Drug for 6 weeks” and the outcome “24-hour pain” name no time point. */
+const without = (text: string, names: string[]) =>
+  names
+    .filter((name) => /\p{L}/u.test(name))
+    .reduce((rest, name) => rest.replace(new RegExp(`(?<!\\p{L})${escaped(name)}(?!\\p{L})`, 'giu'), ' '), text);
+
+/** What a label says beside an arm, a time and a statistic. */
+export const topicOf = (label: string, arms: string[]): string =>
+  wordsOf(withoutTimes(without(label, arms)))
+    .replace(FILLER, '')
+    .trim();
+
+/** “Week 12” needs the nearest label above that names a topic. The nearest section counts for every row. */
+function labelsOf({ row, rowsAbove = [] }: Headings, arms: string[]): string[] {
+  const section = rowsAbove.find(({ isSection }) => isSection);
+  const labels = [row];
+  for (const above of rowsAbove)
+    if (above === section || !labels.some((label) => topicOf(label, arms))) labels.push(above.label);
+  return labels;
+}
+
+/** A label with a topic has its time at an end, as “Pain at 4 weeks” has. “Pain after walking” has none. */
+function timeOfLabel(label: string, arms: string[]): PrintedTime | undefined {
+  const time = timeIn(label);
+  if (!time || !topicOf(label, arms)) return time;
+  const isStated =
+    /(?:\b(?:at|after|by|to)|[,(:]) ?$/i.test(label.split(time.words)[0]!) || /^\p{L}+ ?\d/u.test(time.words);
+  return time.kind === 'change' || /base-?line/i.test(time.words) || (time.days && isStated) ? time : undefined;
+}
+
+function timeInTable(headings: Headings, labels: string[], { arms, outcome = '' }: Names): PrintedTime | undefined {
+  const bare = (text: string) => without(text, [...arms, outcome]);
+  const [own, ...above] = labels.map((label) => timeOfLabel(bare(label), arms));
+  const found = [...headings.column.map((text) => timeIn(bare(text))), own, ...above].filter(
+    (time) => time !== undefined,
+  );
+  // A heading may wrap, as in “Change at” and “12 weeks”.
+  const nearest = found[0]?.days === undefined ? timeIn(found.map(({ words }) => words).join(' ')) : undefined;
+  const caption = timeIn(bare(headings.caption ?? ''));
+  return nearest ?? found[0] ?? (caption?.days === undefined ? undefined : caption);
+}
+
+/** In “5.1 at baseline and 3.2 at 12 weeks”, each has its own. Elsewhere the sentence must name only one. */
+function timeInSentence(sentence: string, following: string, { arms, outcome = '' }: Names): PrintedTime | undefined {
+  const bare = (text: string) => without(text, [...arms, outcome]);
+  const stated = (text: string) =>
+    [...bare(text).matchAll(/\b(?:at|after|by)\s+(?:the\s+)?[^\s,;]+(?:\s+[^\s,;]+)?/gi)].flatMap(([words]) =>
+      timesIn(words.replace(/^\S+/, '')).slice(0, 1),
+    );
+  const all = stated(sentence);
+  const hasOthers = timesIn(bare(sentence)).some(({ days }) => days !== undefined && days !== all[0]?.days);
+  return (
+    stated(/^.*?(?=[,;]|\.\s|\s(?:and|to|vs|versus)\s|$)/s.exec(following)![0])[0] ?? (hasOthers ? undefined : all[0])
+  );
+}
+
+/** `results` are in the order of printing. */
+export function subjectsOf(paper: Paper, text: string, results: Span[], names: Names): Subject[] {
+  const { arms } = names;
+  return results.map((result, index) => {
+    const headings = paper.headingsAt(result);
+    const following = text.slice(result.end, results[index + 1]?.start ?? result.end + MAX_CLAUSE);
+    if (!headings.table) {
+      const sized = /([^\t\n(),;]*)[(,]\s*n ?[=\ufffd] ?$/i.exec(
+        text.slice(Math.max(result.start - MAX_CLAUSE, 0), result.start),
+      );
+      const clause =
+        sized?.[1] ?? /^[^,;.]*?\b(?:in|with|for)\s[^,;.(]*?(?=\b(?:and|vs|versus)\b|[,;.(]|$)/.exec(following)?.[0];
+      const [arm, other] = namesIn(clause ?? '', arms);
+      return {
+        headings,
+        labels: [],
+        arm: other ? undefined : arm,
+        time: timeInSentence(headings.row, following, names),
+      };
+    }
+    const labels = labelsOf(headings, arms);
+    const columns = ownHeadings(headings);
+    // The outcome “Pain control” is not the arm “Control”.
+    const plainLabels = labels.filter(
+      (label) => !topicOf(label, arms) || arms.some((arm) => wordsOf(label).startsWith(wordsOf(arm))),
+    );
+    const texts = [
+      [...columns].reverse().join(' '),
+      ...columns,
+      ...plainLabels,
+      ...labels.slice(0, 1).filter((label) => namesIn(label, arms).length === 0),
+    ];
+    const arm = texts.map((heading) => armNamedBy(heading, arms)).find(Boolean);
+    return { headings, labels, arm, time: timeInTable(headings, labels, names) };
+  });
+}
+
+/** In characters. */
+const MAX_CLAUSE = 80;
+
+/** A doubt, if the paper names another of the form's outcomes here, or this one in another row. */
+export function outcomeDoubt({ headings, labels }: Subject, { arms, outcome, outcomes }: Names): string | undefined {
+  if (!outcome) return undefined;
+  const short = (name: string) => name.replace(/(?<=.)\s*[(,].*/, '');
+  const named = (text: string) => namesIn(text, [...new Set([outcome, ...outcomes].map(short))]);
+  const texts = headings.table ? [...labels, ...headings.column, headings.caption ?? ''] : [headings.row];
+  const nearest = texts.map(named).find(({ length }) => length > 0);
+  if (nearest?.includes(short(outcome))) return undefined;
+  if (nearest) return `The paper seems to give this for ${quoted(nearest[0]!)}. Check that it is ${quoted(outcome)}.`;
+  const label = labels.find((each) => topicOf(each, arms));
+  const isElsewhere = headings.table
+    ?.split('\n')
+    .some((line) => line.includes('\t') && named(line.split('\t')[0]!).includes(short(outcome)));
+  const isSection = headings.rowsAbove?.some((above) => above.isSection && named(above.label).includes(short(outcome)));
+  return label && (isElsewhere || isSection)
+    ? `This is from the row ${quoted(label)}, and the table has another for ${quoted(outcome)}. Check the outcome.`
+    : undefined;
+}
