@@ -49,9 +49,9 @@ story('a doubt stays until it is settled, and Complete asks about an open one', 
   assert.deepEqual(await doubts(page), open);
   await page.locator('.doubt').scrollIntoViewIfNeeded();
   await audit(page, 'fill-doubt');
-  await click(page, 'Complete');
+  await page.getByRole('button', { name: 'Complete' }).click();
   await sees(page, '1 doubt is still open.');
-  await click(page.getByRole('alertdialog'), 'Cancel');
+  await page.keyboard.press('Escape');
 
   await baseline.fill('53.3');
   await sees(page, 'Pain, Baseline, Aspirin: SD.');

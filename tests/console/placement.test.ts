@@ -174,3 +174,13 @@ test('a bare 0 beside a count is the other arm’s events', () =>
     ['Outcome\tPlacebo\tDrug\nDeath\t«0\t3/40»', '3 40 / 0'],
     ['It was «3 (7.5%) with the drug and 0» with placebo.', '3 / 0'],
   ));
+
+test('the n in the headings go to their arms', () =>
+  check(
+    ONE_TIME,
+    'participants',
+    ['Outcome\tPlacebo (n = «41)\tDrug (n = 40»)\nPain\t1\t2', '40 / 41'],
+    ['Outcome\t«Drug (N=40)\tPlacebo (N=41)»\nPain\t1\t2', '40 / 41'],
+    ['Outcome\tDrug\tPlacebo\nType\t«(n = 40)\t(n = 41)»\nPain\t1\t2', '40 / 41', '2'],
+    ['Outcome\tPlacebo (n = «41»)\nPain\t1', /^41 ! .*Check the arm/],
+  ));

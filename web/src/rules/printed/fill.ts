@@ -4,7 +4,7 @@ import { ask, choicesOf, quoted, Refusal, type Replies } from './doubt';
 import { readable, selectedTokens, wholeText, type Excerpt, type Paper } from './excerpt';
 import { assignNumber, assignStatement, columnFor, type Assignment, type Column, type Context } from './meaning';
 import { areNamed, placementsOf, type NamedRow } from './placement';
-import { amountOf, isBare, isCount, signed, statementsOf, type Item, type Statement } from './statements';
+import { amountOf, isBare, isCount, itemsIn, signed, statementsOf, type Item, type Statement } from './statements';
 import { termsIn } from './terms';
 import { UNKNOWN, type Span, type Token } from './tokens';
 
@@ -269,7 +269,14 @@ function isNoEvents({ rows: [row] }: Job, { value }: Statement): boolean {
   );
 }
 
-function layOut(job: Job, statements: Statement[]): Layout {
+function layOut(job: Job, found: Statement[]): Layout {
+  // In the table of arms, “Drug (n = 40) Placebo (n = 41)” has the n of two.
+  const takesSizes = job.rows[0]!.columns.every(({ measures }) => measures === 'participants');
+  const statements = found.flatMap((statement): Statement[] =>
+    takesSizes && statement.size && itemsIn(statement).length === 2
+      ? itemsIn(statement).map((value) => ({ start: value.start, end: value.end, value, intervals: [] }))
+      : [statement],
+  );
   if (statements.length === 1) return [[{ statement: statements[0]! }]];
   if (
     statements.some(
