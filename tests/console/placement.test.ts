@@ -50,6 +50,15 @@ test('each result goes to the arm and the time that its headings name, without a
     ],
   ));
 
+test('a sentence names the arms of its results, or the bar asks', () =>
+  check(
+    ONE_TIME,
+    'sd',
+    ['It was «1 (5) and 2 (6)» in the placebo and drug groups, respectively.', '2 6 / 1 5'],
+    ['It was «1 (5) in controls and 2 (6)» in the others.', 'asked: Which arm is “in controls”?'],
+    ['It was «1 (5) and 2 (6)».', '1 5 / 2 6'],
+  ));
+
 test('headings also lead to rows above the cursor', () =>
   check({ ...TRIAL, cursor: 3 }, 'sd', [
     `Outcome\tDrug\t \tPlacebo\nScale\tPre\tPost\tPre\tPost\n${FOUR}`,
@@ -181,6 +190,6 @@ test('the n in the headings go to their arms', () =>
     'participants',
     ['Outcome\tPlacebo (n = «41)\tDrug (n = 40»)\nPain\t1\t2', '40 / 41'],
     ['Outcome\t«Drug (N=40)\tPlacebo (N=41)»\nPain\t1\t2', '40 / 41'],
-    ['Outcome\tDrug\tPlacebo\nType\t«(n = 40)\t(n = 41)»\nPain\t1\t2', '40 / 41', '2'],
+    ['Outcome\tPlacebo\tDrug\nType\t«(n = 41)\t(n = 40)»\nPain\t1\t2', '40 / 41'],
     ['Outcome\tPlacebo (n = «41»)\nPain\t1', /^41 ! .*Check the arm/],
   ));

@@ -1,5 +1,6 @@
 // One answer: its control, note and quotes.
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { withDoubts } from '../../rules/doubts';
 import { keyOf, type Value } from '../../rules/tree';
 import { QuoteField } from '../quotes/quote-field';
 import { setReadingFigure } from '../viewer/open-pdf';
@@ -33,7 +34,9 @@ export function AnswerField({ node, editor: { form }, invalid, compact }: Props)
   function change(value: Value | undefined) {
     const quotes =
       value === undefined ? undefined : form.cursor.takeQuotes(keyOf(place), last.current?.quotes, isSeries);
-    form.change(place, value, last.current?.notes ?? null, quotes);
+    // Typing settles a number's doubts. Those of a series may be about another of its points.
+    const notes = last.current?.notes ?? null;
+    form.change(place, value, isSeries ? notes : withDoubts(notes), quotes);
   }
 
   return (

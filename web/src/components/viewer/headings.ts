@@ -24,6 +24,9 @@ const hasWord = (text: string) =>
   /\p{L}/u.test(/\d/.test(text) ? text.replace(/\bto\b|(?<=[\d)])[a-h,]+\b/g, '') : text.replace(/^N[ARS]$/, ''));
 const isNumberCell = (text: string) => /\d/.test(text) && !hasWord(text);
 const isRow = ({ text }: Piece) => text.split('\t').some(isNumberCell) && !/\)\.$/.test(text);
+/** The line of headings that has “(n = 40)” under each arm. */
+const hasSizes = ({ text }: Piece) =>
+  text.includes('\t') && /(?:^|\t)[([]?n ?[=\ufffd] ?[\d, ]+[)\]]?(?:\t|$)/i.test(text);
 
 const piecesOf = (text: string, pattern: RegExp): Piece[] =>
   [...text.matchAll(pattern)].map(({ 0: piece, index }) => ({ text: piece, start: index, end: index + piece.length }));
@@ -173,8 +176,9 @@ function captionOf(table: string): string | undefined {
 function headingsAt(page: PrintedPage, pageNumber: number, span: Span): Headings {
   const lines = piecesOf(page.text, /[^\n]+/g);
   const row = lines.findIndex((line) => overlaps(line, span));
-  const box = boxOf(page, span);
-  if (!box || !isRow(lines[row]!))
+  const isSize = row >= 0 && hasSizes(lines[row]!);
+  const box = boxOf(page, isSize ? piecesOf(page.text, /[^\t\n]+/g).find((cell) => overlaps(cell, span))! : span);
+  if (!box || !(isSize || isRow(lines[row]!)))
     return { row: sentenceAround(page.text, span), column: [], scope: `page ${pageNumber}` };
   const table = tableAround(page, lines, row, box.size);
   // A long label may reach over the first column of numbers.

@@ -99,7 +99,7 @@ function armsOf(selection: Selection, results: Result[], arms: string[], isWhole
   const named = results.map(({ arm }) => arm);
   if (!named.includes(undefined) && distinct(named).length === named.length) return named;
   if (results.length === 1) return [arms[0]];
-  const headings = results.map((result) => (result.headings.table ? ownWords(result, results, withoutTimes) : ''));
+  const headings = results.map((result) => ownWords(result, results, withoutTimes));
   if (isWhole && areInOrder(named, headings, arms)) return arms.slice(0, results.length);
   const claimed = named.filter((arm) => arm !== undefined);
   if (distinct(claimed).length < claimed.length || distinct(headings).length < headings.length || headings.includes(''))
@@ -226,7 +226,7 @@ export function placementsOf(selection: Selection, spans: (Span & { value?: Span
     const doubt = outcomeDoubt(subject, names);
     return { ...subject, printed: text.slice(start, value?.end ?? end), doubts: doubt ? [doubt] : [] };
   });
-  if (here.arm && here.outcome) refuseSeveralOutcomes(results, names);
+  if (here.arm && here.outcome && results[0]!.headings.table) refuseSeveralOutcomes(results, names);
   const found = rowsOf(selection, results);
   if (found.every((row) => row === undefined)) throw new Refusal('All of these results are left out.');
   return found.map((row, at) => ({ row, doubts: results[at]!.doubts }));

@@ -10,11 +10,14 @@ export type Names = { arms: string[]; outcome?: string; outcomes: string[] };
 
 export type Subject = {
   headings: Headings;
-  /** The label of its row, and those above that complete it. */
+  /** The label of its row, and those above that complete it. In a sentence, the words that may name its arm. */
   labels: string[];
   arm?: string;
   time?: PrintedTime;
 };
+
+/** In characters. */
+const MAX_CLAUSE = 80;
 
 const FILLER =
   / (?:n|no|mean|median|sd|se|sem|iqr|ci|range|total|group|arm|at|from|to|of|in|value|score|visit|\d+)(?= )/g;
@@ -76,45 +79,58 @@ function timeInSentence(sentence: string, following: string, { arms, outcome = '
   );
 }
 
+/** The words of a sentence that may name a result's arm: “Drug (n = 40)”, or “3.2 with the drug”. */
+function clauseOf(before: string, following: string): string {
+  const sized = /([^\t\n(),;]*)[(,]\s*n ?[=\ufffd] ?$/i.exec(before);
+  const after = /^[^,;.]*?\b((?:in|with|for)\s[^,;.(]*?)(?=\b(?:and|vs|versus)\b|[,;.(]|$)/.exec(following);
+  return ((sized ?? after)?.[1] ?? '').trim();
+}
+
+/** In the order in which the sentence names them. */
+function armsInSentence(sentence: string, arms: string[]): string[] {
+  const placeOf = (arm: string) => wordsOf(sentence).indexOf(wordsOf(arm));
+  return namesIn(sentence, arms).sort((a, b) => placeOf(a) - placeOf(b));
+}
+
+function armInTable(headings: Headings, labels: string[], arms: string[]): string | undefined {
+  const columns = ownHeadings(headings);
+  // The outcome “Pain control” is not the arm “Control”, but “0–3” may be the arm “0–3 goals”.
+  const armLabels = labels.filter(
+    (label, at) =>
+      !topicOf(label, arms) ||
+      arms.some((arm) => wordsOf(label).startsWith(wordsOf(arm))) ||
+      (at === 0 && namesIn(label, arms).length === 0),
+  );
+  return [[...columns].reverse().join(' '), ...columns, ...armLabels]
+    .map((text) => armNamedBy(text, arms))
+    .find(Boolean);
+}
+
 /** `results` are in the order of printing. */
 export function subjectsOf(paper: Paper, text: string, results: Span[], names: Names): Subject[] {
   const { arms } = names;
   return results.map((result, index) => {
     const headings = paper.headingsAt(result);
+    if (headings.table) {
+      const labels = labelsOf(headings, arms);
+      return { headings, labels, arm: armInTable(headings, labels, arms), time: timeInTable(headings, labels, names) };
+    }
     const following = text.slice(result.end, results[index + 1]?.start ?? result.end + MAX_CLAUSE);
-    if (!headings.table) {
-      const sized = /([^\t\n(),;]*)[(,]\s*n ?[=\ufffd] ?$/i.exec(
-        text.slice(Math.max(result.start - MAX_CLAUSE, 0), result.start),
-      );
-      const clause =
-        sized?.[1] ?? /^[^,;.]*?\b(?:in|with|for)\s[^,;.(]*?(?=\b(?:and|vs|versus)\b|[,;.(]|$)/.exec(following)?.[0];
-      const [arm, other] = namesIn(clause ?? '', arms);
+    const time = timeInSentence(headings.row, following, names);
+    if (/\brespectively\b/.test(headings.row)) {
+      const listed = armsInSentence(headings.row, arms);
       return {
         headings,
         labels: [],
-        arm: other ? undefined : arm,
-        time: timeInSentence(headings.row, following, names),
+        time,
+        arm: listed.length === results.length && listed[1] ? listed[index] : undefined,
       };
     }
-    const labels = labelsOf(headings, arms);
-    const columns = ownHeadings(headings);
-    // The outcome “Pain control” is not the arm “Control”.
-    const plainLabels = labels.filter(
-      (label) => !topicOf(label, arms) || arms.some((arm) => wordsOf(label).startsWith(wordsOf(arm))),
-    );
-    const texts = [
-      [...columns].reverse().join(' '),
-      ...columns,
-      ...plainLabels,
-      ...labels.slice(0, 1).filter((label) => namesIn(label, arms).length === 0),
-    ];
-    const arm = texts.map((heading) => armNamedBy(heading, arms)).find(Boolean);
-    return { headings, labels, arm, time: timeInTable(headings, labels, names) };
+    const clause = clauseOf(text.slice(Math.max(result.start - MAX_CLAUSE, 0), result.start), following);
+    const [arm, other] = namesIn(clause, arms);
+    return { headings, labels: [clause], time, arm: other ? undefined : arm };
   });
 }
-
-/** In characters. */
-const MAX_CLAUSE = 80;
 
 /** A doubt, if the paper names another of the form's outcomes here, or this one in another row. */
 export function outcomeDoubt({ headings, labels }: Subject, { arms, outcome, outcomes }: Names): string | undefined {

@@ -4,6 +4,8 @@
 // arm's results stores a copy, so analyses, exports and comparisons read it as they read any other n.
 import type { Place } from '@evidenced/client';
 import { linesOf } from '../../../rules/doubts';
+import { amountOf } from '../../../rules/printed/statements';
+import { tokensOf } from '../../../rules/printed/tokens';
 import {
   elementOf,
   keyOf,
@@ -84,11 +86,11 @@ export function offeredSize(tree: FormTree, row: Row, node: Node): Answer | unde
   return typeof size?.value === 'number' ? size : undefined;
 }
 
-export const copyOf = ({ value, quotes }: Pick<Edit, 'value' | 'quotes'>): Omit<Edit, keyof Place> => ({
-  value,
-  notes: COPY_NOTE,
-  quotes: quotes ?? [],
-});
+/** A final answer has the quotes of all reviewers, and a copy takes those that have its number. */
+export function copyOf({ value, quotes }: Pick<Edit, 'value' | 'quotes'>): Omit<Edit, keyof Place> {
+  const own = quotes?.filter(({ text }) => tokensOf(text).some((token) => amountOf(token) === value));
+  return { value, notes: COPY_NOTE, quotes: own?.[0] ? own : (quotes ?? []) };
+}
 
 /**
  * The edit that a row's n needs after `edits`: a copy if the row then has a number, and no copy if it has none.
@@ -134,16 +136,19 @@ export function armSizeEdits(
   quotes: Edit['quotes'],
   notes: Edit['notes'] = tree.answerAt(arm)?.notes,
 ): Edit[] {
-  const lines = linesOf(notes).filter((line) => !isSizeLine(line));
+  // Until the arm has an n, its cell shows neither its note nor its quotes, so they must not be lost unseen.
+  const hidden = armSize(tree, arm) ? undefined : tree.answerAt(arm);
+  const kept = quotes?.[0] ? quotes : (hidden?.quotes ?? []);
+  const lines = [...new Set([...linesOf(hidden?.notes), ...linesOf(notes)])].filter((line) => !isSizeLine(line));
   if (value !== undefined) lines.unshift(SIZE_PREFIX + String(value));
   const isOwn = (row: Result) => {
     const other = armOf(tree, row);
     return other !== undefined && keyOf(other) === keyOf(arm);
   };
   return [
-    { ...(tree.answerAt(arm) ?? arm), notes: lines.join('\n') || null, quotes: quotes ?? [] },
+    { ...(tree.answerAt(arm) ?? arm), notes: lines.join('\n') || null, quotes: kept },
     ...resultsIn(tree.roots)
       .filter(isOwn)
-      .flatMap((row) => sizeEdit(tree, row, { value, quotes })),
+      .flatMap((row) => sizeEdit(tree, row, { value, quotes: kept })),
   ];
 }
