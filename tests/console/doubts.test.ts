@@ -122,5 +122,5 @@ story('an arm’s n goes into its results with its quote, unless a result has it
   await cell(comparison, 'Placebo: n').fill('41');
   await audit(comparison, 'arm-n-compared');
   await submit(comparison, 'Finalise');
-  assert.deepEqual(await effects('time', 'n1i', 'n2i'), ['4 weeks 38 41', 'Baseline 39 41']);
+  assert.deepEqual(await effects('time', 'n1i', 'n2i'), ['4 weeks|38|41', 'Baseline|39|41']);
 });
