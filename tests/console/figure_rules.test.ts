@@ -93,11 +93,68 @@ test('a whisker starts at the mean as it was moved, and a short one is not round
   assert.equal(shown(), '21.0|0.04');
 });
 
-test('an axis that may be logarithmic, and a mark far outside it, get a warning', () => {
+/** The axis goes from 0.2 to 5, and `logarithmic` gives the place of a value on it. */
+function ratios() {
+  const made = started('decimal', ['mean']);
+  made.reading.values.splice(0, 2, '0.2', '5');
+  made.reading.chooseWhiskers('none');
+  return made;
+}
+const logarithmic = (value: number) => (50 * Math.log(value / 0.2)) / Math.log(25);
+
+test('two ticks above 0 fill nothing until a third shows the scale', () => {
+  for (const [third, expected] of [
+    [logarithmic(1), '0.550'],
+    [(50 * 0.8) / 4.8, '1.71'],
+  ] as const) {
+    const { reading, click, shown } = ratios();
+    assert.match(reading.next.prompt, /Is the axis logarithmic/);
+    click(third);
+    assert.throws(() => click(logarithmic(0.55)), /value of the third tick/);
+    reading.values[2] = '1';
+    click(logarithmic(0.55));
+    assert.equal(shown(), expected);
+  }
+});
+
+test('a third tick that fits neither scale, or both, settles nothing', () => {
+  const { reading, click } = ratios();
+  click(logarithmic(1));
+  reading.values[2] = '2';
+  assert.throws(() => click(20), /fit neither/);
+  reading.undo();
+  click(49.5);
+  reading.values[2] = '4.9';
+  assert.throws(() => click(20), /fits both/);
+});
+
+test('the reviewer may state the scale, and is warned if a third tick contradicts it', () => {
+  const { reading, click } = ratios();
+  reading.statedScale = 'linear';
+  assert.ok(reading.next.slot);
+  reading.statedScale = undefined;
+  click(logarithmic(1));
+  reading.values[2] = '1';
+  reading.statedScale = 'linear';
+  assert.equal(reading.warning, 'The third tick fits a logarithmic axis.');
+});
+
+test('nothing is asked about an axis that reaches 0, or on which both scales agree', () => {
+  for (const values of [
+    ['0', '5'],
+    ['-2', '5'],
+    ['-5', '-2'],
+    ['100', '105'],
+  ]) {
+    const { reading } = ratios();
+    reading.values.splice(0, 2, ...values);
+    assert.ok(reading.next.slot, values.join());
+  }
+});
+
+test('a mark far outside the ticks gets a warning', () => {
   const { reading, click } = started('decimal', ['mean']);
   assert.equal(reading.warning, undefined);
-  reading.values.splice(0, 2, '0.1', '1000');
-  assert.match(reading.warning!, /logarithmic/);
   reading.chooseWhiskers('none');
   click(-30);
   assert.match(reading.warning!, /far outside/);

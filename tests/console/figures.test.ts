@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { confirm } from '../http/support/analyses.js';
 import { plotRow } from './analyses.js';
 import { audit, click, question, sees } from './browser.js';
-import { addTable, assertNear, calibrate, chartTrial, panel, readBars, type Chart } from './charts.js';
+import { addTable, assertNear, calibrate, chartTrial, mark, panel, pointOf, readBars, type Chart } from './charts.js';
 import { open, story } from './stories.js';
 import { cell, countActions, listing, numbers, submit } from './tables.js';
 
@@ -80,4 +80,31 @@ story('two bars with whiskers take 11 actions, and close readings are settled by
   await plotRow(lead, 'Abbott').getByText(/^20\./).click();
   await sees(lead.locator('.figure-marks .read'), /^(19\.9|20\.\d)$/);
   await audit(lead, 'figure-sources');
+});
+
+story('a scanned logarithmic axis is recognised by a third tick, and no message moves the chart', async () => {
+  const chart: Chart = { ticks: [0.2, 5], logarithmic: true, scan: true, degrees: 0.6, bars: [[0.55], [2]] };
+  const { ada, show } = await chartTrial(listing({ Pain: { type: 'meanSd' } }), chart),
+    page = await show(ada, 'extract');
+  await addTable(page, 'Pain');
+  await cell(page, 'Pain, Drug: Mean').click();
+  await click(page, 'Read a figure');
+  const heights = new Set<number>();
+  async function markAt(bar: number, value: number) {
+    await mark(page, pointOf(chart, bar, value));
+    if (bar < 0) await page.keyboard.type(String(value).replace(/^0/, ''));
+    heights.add(Math.round((await panel(page).boundingBox())!.height));
+  }
+  for (const value of chart.ticks) await markAt(-1, value);
+  await sees(panel(page), 'Is the axis logarithmic?');
+  await audit(page, 'figure-scale');
+  await markAt(-1, 1);
+  assert.ok(await page.getByRole('checkbox', { name: 'Logarithmic' }).isChecked());
+  await sees(panel(page), 'The ticks are not in line');
+  await markAt(0, 0.55);
+  await sees(panel(page), 'Nothing was filled in');
+  await click(panel(page), 'None, or not stated');
+  for (const [bar, [value]] of chart.bars.entries()) await markAt(bar, value!);
+  assertNear(await numbers(page, 'Pain'), [0.55, 2], (value) => 0.04 * value);
+  assert.equal(heights.size, 1, [...heights].join());
 });

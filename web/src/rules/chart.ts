@@ -5,6 +5,8 @@ import { fixed } from './rounding';
 
 export type Chart = NonNullable<Schemas['QuoteInput']['figure']>;
 export type Axis = Omit<Chart, 'marks'>;
+export type Tick = Chart['ticks'][number];
+export type Scale = 'linear' | 'logarithmic';
 export type Mark = Chart['marks'][number];
 /** In ten-thousandths of the unrotated page, from its top left corner. */
 export type Point = { x: number; y: number };
@@ -18,6 +20,9 @@ const RESOLUTION = 15;
 const FEWEST_STEPS = 130;
 const TOLERANCE = 16;
 const NOTICEABLE_TILT = 0.008;
+/** Parts of the distance between the ticks: a difference that no reading shows, and how far a click may miss a tick. */
+const NEGLIGIBLE = 0.01;
+const CLICK_ERROR = 0.03;
 
 const between = (from: Point, to: Point): Point => ({ x: to.x - from.x, y: to.y - from.y });
 const cross = (a: Point, b: Point) => a.x * b.y - a.y * b.x;
@@ -59,6 +64,41 @@ export function mayBeTilted(axis: Axis): boolean {
 /** 0 at the first tick, and 1 at the second. */
 export const fractionAt = (axis: Axis, point: Point): number =>
   cross(levelOf(axis), between(axis.ticks[0]!, point)) / cross(levelOf(axis), directionOf(axis));
+
+/** Where each scale would put the value, as `fractionAt` counts. */
+function fractionsOf(axis: Axis, value: number): Record<Scale, number> {
+  const [first, second] = valuesOf(axis);
+  return {
+    linear: (value - first) / (second - first),
+    logarithmic: Math.log(value / first) / Math.log(second / first),
+  };
+}
+
+const gapBetween = ({ linear, logarithmic }: Record<Scale, number>) => Math.abs(linear - logarithmic);
+
+function gapAtMiddle(axis: Axis): number {
+  const [first, second] = valuesOf(axis);
+  return gapBetween(fractionsOf(axis, (first + second) / 2));
+}
+
+/** Two ticks above 0 fit both scales, which then give different numbers. */
+export const mayBeLogarithmic = (axis: Axis): boolean =>
+  Math.min(...valuesOf(axis)) > 0 && gapAtMiddle(axis) > NEGLIGIBLE;
+
+/** The scale on which a third tick lies where it was clicked, or why it shows none, for the reviewer. */
+export function scaleFrom(axis: Axis, third: Tick): { scale?: Scale; problem?: string } {
+  const value = parseFloat(third.value);
+  if (Number.isNaN(value)) return { problem: 'Enter the value of the third tick.' };
+  const expected = fractionsOf(axis, value);
+  const miss = (scale: Scale) => Math.abs(expected[scale] - fractionAt(axis, third));
+  const scale = miss('logarithmic') < miss('linear') ? 'logarithmic' : 'linear';
+  const allowed = Math.max(CLICK_ERROR, TOLERANCE / lengthOf(axis));
+  if (miss(scale) > allowed)
+    return { problem: 'The three ticks fit neither a linear nor a logarithmic axis. Check their values.' };
+  if (gapBetween(expected) < Math.min(2 * allowed, gapAtMiddle(axis) / 2))
+    return { problem: 'This tick fits both a linear and a logarithmic axis. Undo, and click one nearer the middle.' };
+  return { scale };
+}
 
 function valueAt(axis: Axis, point: Point): number {
   const [first, second] = valuesOf(axis);

@@ -6,33 +6,33 @@ import type { Act } from './use-marking';
 import { WHISKERS, whiskersOf } from './whiskers';
 
 export function ReadingFields({ reading, act }: { reading: FigureReading; act: Act }) {
-  const { target, whiskers, values, baseline, logarithmic, isBeingCorrected } = reading;
+  const { target, whiskers, values, baseline, isBeingCorrected } = reading;
+  const { logarithmic } = reading.axis;
+  const tickBox = (label: string, at: number) => (
+    <NumberInput label={label} kind="decimal" value={values[at]!} onChange={(text) => act(() => (values[at] = text))} />
+  );
   return (
     <>
       <div class="row tight">
         <fieldset class="row tight" aria-label="Axis" disabled={reading.isInUse}>
           <small>Ticks</small>
-          {['First tick', 'Second tick'].map((label, at) => (
-            <NumberInput
-              label={label}
-              kind="decimal"
-              value={values[at]!}
-              onChange={(text) => act(() => (values[at] = text))}
-            />
-          ))}
-          <Choice checked={logarithmic} onChange={() => act(() => (reading.logarithmic = !logarithmic))}>
+          {tickBox('First tick', 0)}
+          {tickBox('Second tick', 1)}
+          {/* Always there, so that the row does not wrap anew between two clicks. */}
+          <div class={reading.thirdTick ? undefined : 'optional-tick'}>{tickBox('Third tick', 2)}</div>
+          <Choice
+            checked={logarithmic}
+            onChange={() => act(() => (reading.statedScale = logarithmic ? 'linear' : 'logarithmic'))}
+          >
             Logarithmic
           </Choice>
-          <Choice
-            checked={Boolean(baseline)}
-            onChange={() => act(() => (reading.baseline = baseline ? undefined : []))}
-          >
+          <Choice checked={Boolean(baseline)} onChange={() => act(() => reading.setTilted(!baseline))}>
             Tilted
           </Choice>
         </fieldset>
         <button
           type="button"
-          class="quiet"
+          class="quiet correct-axis"
           disabled={!isBeingCorrected && !reading.isInUse}
           onClick={() => act(() => (isBeingCorrected ? reading.fillAgain() : reading.correctAxis()))}
         >

@@ -28,7 +28,8 @@ export function ReadingPanel({ form, pdf, find, disabled }: Props) {
   const magnified = useMarking(pdf, reading, act);
   useLayoutEffect(() => act(() => reading.startAt(find)), [find]);
   useLayoutEffect(() => pdf.panelSlot.parentElement!.scrollIntoView({ block: 'nearest' }), []);
-  const { axis, marks, page, next } = reading;
+  const { axis, marks, page, next, thirdTick } = reading;
+  const figures = [{ ...axis, marks }, ...(thirdTick ? [{ ...axis, ticks: [thirdTick], marks: [] }] : [])];
 
   /** Goes on at the same row, but asks about the whiskers again. */
   function startAgain() {
@@ -46,17 +47,25 @@ export function ReadingPanel({ form, pdf, find, disabled }: Props) {
     <div class="figure-panel" role="group" aria-label="Read a figure">
       <ReadingFields reading={reading} act={act} />
       <div class="figure-step">
-        <p role="status" class="grow">
-          <b class={problem && 'error'}>{problem ?? next.prompt}</b>{' '}
-          <small class={reading.warning && 'caution'}>
-            {reading.warning ?? (reading.lastPoint && 'The arrow keys move the last mark.')}
-          </small>
-        </p>
+        <div class="figure-prompt">
+          <p role="status">
+            <b class={problem && 'error'}>{problem ?? next.prompt}</b>{' '}
+            {next.asksForScale ? (
+              <small>
+                Or check “Logarithmic”, or say: {button('It is linear', true, () => (reading.statedScale = 'linear'))}
+              </small>
+            ) : (
+              <small class={reading.warning && 'caution'}>
+                {reading.warning ?? (reading.lastPoint && 'The arrow keys move the last mark.')}
+              </small>
+            )}
+          </p>
+        </div>
         {button('Undo', axis.ticks[0], () => reading.undo())}
         {button('Skip', next.slot, () => reading.skip())}
         {button('New axis', axis.ticks[0], startAgain)}
       </div>
-      {page && <FigureMarks view={pdf.view} page={page} figures={[{ figure: { ...axis, marks } }]} />}
+      {page && <FigureMarks view={pdf.view} page={page} figures={figures.map((figure) => ({ figure }))} />}
       <Magnifier
         view={pdf.view}
         at={magnified}

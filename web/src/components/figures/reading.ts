@@ -1,5 +1,17 @@
 // Reading one axis of a figure: the ticks, then bar after bar. Each click is written to the form at once.
-import { axisProblem, fractionAt, isOnPage, mayBeTilted, type Axis, type Mark, type Point } from '../../rules/chart';
+import {
+  axisProblem,
+  fractionAt,
+  isOnPage,
+  mayBeLogarithmic,
+  mayBeTilted,
+  scaleFrom,
+  type Axis,
+  type Mark,
+  type Point,
+  type Scale,
+  type Tick,
+} from '../../rules/chart';
 import { readNumber } from '../../rules/numbers';
 import { contentOf, keyOf, type Edit, type FormTree, type Question } from '../../rules/tree';
 import { readTimes } from './series-target';
@@ -16,7 +28,7 @@ type Position = { find?: () => Target | undefined; whiskers?: Whiskers; times: s
 /** A skip has no point. */
 type Step = { from: Position; point?: Point; marks: Mark[]; written: Edit[]; previous: Edit[]; undo?: () => void };
 /** What the reviewer is asked for. A click is refused unless it belongs to the calibration or there is a slot. */
-type Next = { prompt: string; calibrates?: Point[]; slot?: Slot };
+type Next = { prompt: string; calibrates?: Point[]; slot?: Slot; asksForScale?: boolean };
 
 const holdsNumbers = ({ kind, measures }: Question) =>
   measures === 'notReported' || (measures !== 'time' && ['integer', 'decimal', 'series'].includes(kind));
@@ -24,11 +36,17 @@ const holdsNumbers = ({ kind, measures }: Question) =>
 export class FigureReading {
   page?: number;
   readonly ticks: Point[] = [];
-  readonly values = ['', ''];
-  logarithmic = false;
+  /** Empty, or the tick that shows whether the axis is logarithmic. It is not stored with the marks. */
+  readonly third: Point[] = [];
+  /** Of the two ticks and the third. */
+  readonly values = ['', '', ''];
+  /** What the reviewer said. It overrules the third tick. */
+  statedScale?: Scale;
   /** Undefined unless the figure is tilted. */
   baseline?: Point[];
   position: Position = { times: '', index: 0, points: [] };
+  /** The list that each click of the calibration went to. */
+  #clicked: Point[][] = [];
   readonly #steps: Step[] = [];
   /** The steps to repeat once the axis is corrected. */
   #suspended: Step[] = [];
@@ -39,15 +57,15 @@ export class FigureReading {
   ) {}
 
   get axis(): Axis {
-    const ticks = this.ticks.map((tick, at) => ({
-      ...tick,
-      value: readNumber('decimal', this.values[at]!).number ?? '',
-    }));
-    return { ticks, logarithmic: this.logarithmic, ...(this.baseline?.[0] && { baseline: [...this.baseline] }) };
+    return { ...this.#linearAxis, logarithmic: this.#scale === 'logarithmic' };
+  }
+
+  get thirdTick(): Tick | undefined {
+    return this.third[0] && this.#tickAt(this.third[0], 2);
   }
 
   get isCalibrated(): boolean {
-    return this.ticks.length === 2 && !axisProblem(this.axis);
+    return this.ticks.length === 2 && !axisProblem(this.axis) && Boolean(this.#scale);
   }
 
   /** Numbers were read with this axis, so it changes only after `correctAxis`. */
@@ -64,7 +82,7 @@ export class FigureReading {
   }
 
   get lastPoint(): Point | undefined {
-    return this.isInUse ? this.#steps.at(-1)!.point : (this.baseline?.at(-1) ?? this.ticks.at(-1));
+    return this.isInUse ? this.#steps.at(-1)!.point : this.#clicked.at(-1)?.at(-1);
   }
 
   get target(): Target | undefined {
@@ -86,6 +104,7 @@ export class FigureReading {
       return { prompt: `Click ${baseline[0] ? 'the far' : 'one'} end of the other axis.`, calibrates: baseline };
     const problem = axisProblem(this.axis);
     if (problem) return { prompt: problem };
+    if (!this.#scale) return { ...this.#nextForScale(), asksForScale: true };
     return this.isBeingCorrected ? { prompt: 'Correct the axis, then press “Fill in again”.' } : this.#nextBar();
   }
 
@@ -94,12 +113,17 @@ export class FigureReading {
     if (!this.isCalibrated) return undefined;
     if (this.isInUse && this.lastPoint && Math.abs(fractionAt(this.axis, this.lastPoint) - 0.5) > 1)
       return 'The last mark is far outside the ticks. Another panel needs a new axis.';
-    if (!this.logarithmic && this.axis.ticks.every(({ value }) => Number.isInteger(Math.log10(Number(value)))))
-      return 'Both ticks are powers of ten. Is the axis logarithmic?';
+    const shown = this.#shownByThird;
+    if (shown?.scale && shown.scale !== this.#scale) return `The third tick fits a ${shown.scale} axis.`;
     if (this.target?.question.kind === 'integer') return 'This cell holds a count. The axis must not be in percent.';
     return mayBeTilted(this.axis)
       ? 'The ticks are not in line. If the figure slants against the dotted lines, use “Tilted”.'
       : undefined;
+  }
+
+  setTilted(isTilted: boolean): void {
+    this.#clicked = this.#clicked.filter((list) => list !== this.baseline);
+    this.baseline = isTilted ? [] : undefined;
   }
 
   startAt(find: Position['find']): void {
@@ -124,15 +148,16 @@ export class FigureReading {
     if (!isOnPage(point)) return;
     this.page = page;
     const { calibrates } = this.next;
-    if (calibrates) calibrates.push(point);
-    else this.#steps.push(this.#read(point));
+    if (!calibrates) return void this.#steps.push(this.#read(point));
+    calibrates.push(point);
+    this.#clicked.push(calibrates);
   }
 
   /** Moves the last mark, and with it the numbers that it gave. */
   move(point: Point): void {
     const step = this.#steps.at(-1);
     if (!this.lastPoint || !isOnPage(point)) return;
-    if (!step) return void (this.baseline?.[0] ? this.baseline : this.ticks).splice(-1, 1, point);
+    if (!step) return void this.#clicked.at(-1)!.splice(-1, 1, point);
     this.#refuseIfEdited([step]);
     const { position, lastPoint } = this;
     try {
@@ -151,7 +176,7 @@ export class FigureReading {
 
   undo(): void {
     const step = this.#steps.at(-1);
-    if (!step) return void (this.baseline?.pop() ?? this.ticks.pop());
+    if (!step) return void this.#clicked.pop()?.pop();
     this.#refuseIfEdited([step]);
     step.undo?.();
     this.position = this.#steps.pop()!.from;
@@ -176,6 +201,35 @@ export class FigureReading {
       this.#suspend(steps);
       throw error;
     }
+  }
+
+  #tickAt(point: Point, at: number): Tick {
+    return { ...point, value: readNumber('decimal', this.values[at]!).number ?? '' };
+  }
+
+  get #linearAxis(): Axis {
+    const ticks = this.ticks.map((tick, at) => this.#tickAt(tick, at));
+    return { ticks, logarithmic: false, ...(this.baseline?.[0] && { baseline: [...this.baseline] }) };
+  }
+
+  get #fitsBothScales(): boolean {
+    return this.ticks.length === 2 && !axisProblem(this.#linearAxis) && mayBeLogarithmic(this.#linearAxis);
+  }
+
+  get #shownByThird(): ReturnType<typeof scaleFrom> | undefined {
+    return this.thirdTick && this.#fitsBothScales ? scaleFrom(this.#linearAxis, this.thirdTick) : undefined;
+  }
+
+  /** Undefined while it is in doubt. Nothing is read until then. */
+  get #scale(): Scale | undefined {
+    return this.statedScale ?? (this.#fitsBothScales ? this.#shownByThird?.scale : 'linear');
+  }
+
+  #nextForScale(): Next {
+    const problem = this.#shownByThird?.problem;
+    if (problem) return { prompt: problem };
+    const prompt = 'Is the axis logarithmic? Click a third tick or the reference line, and type its value.';
+    return { prompt, calibrates: this.third };
   }
 
   #suspend(steps: Step[]): void {

@@ -24,7 +24,8 @@ export function useMarking({ view, panelSlot }: OpenPdf, reading: FigureReading,
   const [magnified, magnify] = useState<PagePoint>();
   // A click has whole pixels, and a pointer event their fractions.
   const released = useRef<PagePoint>();
-  const tickBox = () => panelSlot.querySelectorAll<HTMLInputElement>('.number input')[reading.ticks.length - 1];
+  const tickCount = () => reading.ticks.length + reading.third.length;
+  const tickBox = () => panelSlot.querySelectorAll<HTMLInputElement>('.number input')[tickCount() - 1];
 
   function nudge([right, down]: [number, number], units: number) {
     const { page, lastPoint } = reading;
@@ -40,10 +41,10 @@ export function useMarking({ view, panelSlot }: OpenPdf, reading: FigureReading,
   useWindowEvent('click', (event) => {
     const at = pointUnder(view, event) && released.current;
     if (!at || event.detail > 1) return;
-    const tickCount = reading.ticks.length;
+    const before = tickCount();
     act(() => reading.mark(at.page, at.point));
     magnify(at);
-    const box = reading.ticks.length > tickCount ? tickBox() : undefined;
+    const box = tickCount() > before ? tickBox() : undefined;
     (box ?? view.container).focus({ preventScroll: true });
     box?.select();
   });
