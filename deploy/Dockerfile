@@ -15,6 +15,7 @@ RUN make -j"$(nproc)"
 COPY .npmrc package.json package-lock.json ./
 COPY api/client api/client
 COPY web web
+COPY docs docs
 RUN make console
 COPY bin/evidenced-backup bin/
 

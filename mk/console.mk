@@ -15,7 +15,7 @@ PDFJS_LICENSES = $(addprefix pdfjs-dist/,cmaps/LICENSE standard_fonts/LICENSE_FO
 .PHONY: console console-if-possible console-types check-example check-console check-console-full check-console-firefox check-caddy guide-pictures
 
 ## make console         build the web console into web/dist
-console: $(CONSOLE)/index.html
+console: $(CONSOLE)/index.html $(CONSOLE)/guide/guide.css
 
 # A release archive has no .git and comes with the console built.
 CONSOLE_PREBUILT = $(if $(wildcard .git),,$(wildcard $(CONSOLE)/index.html))
@@ -27,6 +27,15 @@ console-if-possible: $(if $(BUILDS_CONSOLE),console)
 $(CONSOLE)/reference.js: $(wildcard web/src/pages/api-reference/*) api/openapi-3.0.json $(NPM_PACKAGES)
 	@$(ESBUILD) --format=iife --minify --target=$(BROWSERS) --alias:@evidenced/openapi=./api/openapi-3.0.json --outfile=$@ \
 	    web/src/pages/api-reference/main.ts
+
+# The folders are listed too, so that a deleted page leaves the guide.
+GUIDE_FOLDERS = docs/guide docs/api docs/operating
+$(CONSOLE)/guide/guide.css: $(GUIDE_FOLDERS) $(wildcard web/guide/* $(GUIDE_FOLDERS:%=%/*)) $(NPM_PACKAGES)
+	@echo '  GEN $(@D)'
+	@rm -rf $(@D) && mkdir -p $(@D)
+	@$(ESBUILD) --platform=node --outfile=$(BUILD)/guide/build.mjs web/guide/build.ts
+	@$(NODE) $(BUILD)/guide/build.mjs docs $(@D)
+	@cp web/guide/guide.css $@
 
 $(CONSOLE)/index.html: $(CONSOLE)/reference.js $(CONSOLE_SRCS) web/tsconfig.json $(NPM_PACKAGES)
 	@echo '  ESBUILD web'
@@ -49,6 +58,7 @@ check-types = mkdir -p $2 && printf '{"extends":"%s","compilerOptions":{"paths":
 console-types: client $(NPM_PACKAGES)
 	@echo '  TSC web'
 	@$(call check-types,web,$(CONSOLE_CHECK))
+	@node_modules/.bin/tsc -p web/guide
 
 # check-example: the example review in Chromium
 # check-console: a whole review in Chromium; SCREENSHOTS=DIRECTORY saves every page at two widths

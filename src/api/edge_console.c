@@ -3,6 +3,7 @@
 #include "evidenced/api/console.h"
 #include "evidenced/base/config.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <jansson.h>
 #include <limits.h>
@@ -21,6 +22,8 @@
 #define REFERENCE_POLICY                                                                                               \
     "sandbox allow-scripts; default-src 'none'; script-src 'self'; style-src 'unsafe-inline'; img-src 'self' data:; "  \
     "base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
+
+#define GUIDE_PATH "/app/guide/"
 
 enum { MAX_FILE_BYTES = 8 * 1024 * 1024 };
 enum {
@@ -61,6 +64,15 @@ static const struct {
     [SETTINGS] = {"/app/settings.json", NULL, "application/json"},
 };
 
+static const struct {
+    const char *extension, *content_type;
+} guide_types[] = {
+    {".html", "text/html; charset=utf-8"},
+    {".css", "text/css; charset=utf-8"},
+    {".png", "image/png"},
+    {".svg", "image/svg+xml"},
+};
+
 /*
  * A file is opened at start-up, so that an upgrade cannot mix two versions. It is read at its first request, because
  * the PDF viewer takes megabytes. The bytes never change after that.
@@ -72,9 +84,19 @@ struct content {
     char digest[EVD_UUID_TEXT_BYTES + 1]; /* empty until the first request */
 };
 
+/* The guide has too many files to keep open, and they do not depend on each other. Each is opened at its first request.
+ */
+struct guide_file {
+    char *path;
+    const char *name; /* the end of `path` */
+    struct content content;
+};
+
 struct contents {
     pthread_mutex_t lock; /* held while a request completes an item */
     struct content items[ASSET_COUNT];
+    struct guide_file *guide;
+    size_t guide_count;
 };
 
 struct evd_console {
@@ -110,6 +132,40 @@ static bool complete(struct content *content) {
     return true;
 }
 
+/* NULL for a file that is not served. */
+static const char *guide_type_of(const char *name) {
+    const char *extension = strrchr(name, '.');
+    for (size_t i = 0; extension != NULL && i < sizeof guide_types / sizeof *guide_types; i++)
+        if (strcmp(extension, guide_types[i].extension) == 0) return guide_types[i].content_type;
+    return NULL;
+}
+
+static int is_guide_file(const struct dirent *entry) {
+    return guide_type_of(entry->d_name) != NULL;
+}
+
+static bool add_guide_file(struct contents *contents, const char *directory, const char *name) {
+    char *path;
+    if (asprintf(&path, "%s/%s", directory, name) < 0) return false;
+    contents->guide[contents->guide_count++] = (struct guide_file){.path = path, .name = path + strlen(directory) + 1};
+    return true;
+}
+
+/* Returns 0 or an errno value. A console may have no guide. */
+static int list_guide(struct contents *contents, const char *directory) {
+    struct dirent **entries;
+    int count = scandir(directory, &entries, is_guide_file, NULL);
+    if (count < 0) return errno == ENOENT ? 0 : errno;
+    contents->guide = calloc((size_t)count + 1, sizeof *contents->guide);
+    bool is_listed = contents->guide != NULL;
+    for (int i = 0; i < count; i++) {
+        is_listed = is_listed && add_guide_file(contents, directory, entries[i]->d_name);
+        free(entries[i]);
+    }
+    free((void *)entries);
+    return is_listed ? 0 : ENOMEM;
+}
+
 /* The default is relative to the program, so it fits any prefix. */
 static int open_files(struct evd_console *console, const char *directory, char *ret_error, size_t error_bytes) {
     char program[PATH_MAX] = "", path[2 * PATH_MAX];
@@ -126,7 +182,11 @@ static int open_files(struct evd_console *console, const char *directory, char *
         (void)snprintf(ret_error, error_bytes, "The console's file %s cannot be read: %s.", path, strerror(error));
         return error;
     }
-    return 0;
+    (void)snprintf(path, sizeof path, "%s%s/guide", program, directory);
+    int error = list_guide(&console->storage, path);
+    if (error != 0)
+        (void)snprintf(ret_error, error_bytes, "The guide in %s cannot be read: %s.", path, strerror(error));
+    return error;
 }
 
 /* The length of an http(s) URL's origin; 0 for anything else. */
@@ -193,20 +253,30 @@ struct evd_console *evd_console_open(const struct evd_config *config, char *ret_
     return NULL;
 }
 
+static void content_done(struct content *content) {
+    if (content->file != NULL) (void)fclose(content->file);
+    free(content->bytes);
+    *content = (struct content){0};
+}
+
 void evd_console_close(struct evd_console *console) {
     if (console == NULL) return;
-    for (int i = 0; i < ASSET_COUNT; i++) {
-        if (console->storage.items[i].file != NULL) (void)fclose(console->storage.items[i].file);
-        free(console->storage.items[i].bytes);
+    for (int i = 0; i < ASSET_COUNT; i++)
+        content_done(&console->storage.items[i]);
+    for (size_t i = 0; i < console->storage.guide_count; i++) {
+        content_done(&console->storage.guide[i].content);
+        free(console->storage.guide[i].path);
     }
+    free(console->storage.guide);
     (void)pthread_mutex_destroy(&console->storage.lock);
     free(console->policy);
     free(console);
 }
 
-static struct evd_edge_reply *asset_reply(struct evd_edge_request *request, int asset) {
+static struct evd_edge_reply *file_reply(struct evd_edge_request *request, struct content *content,
+                                         const char *content_type) {
     const struct evd_console *console = request->edge->options.console;
-    struct content *content = &console->contents->items[asset];
+    bool is_reference = content == &console->contents->items[REFERENCE];
     (void)pthread_mutex_lock(&console->contents->lock);
     bool is_complete = complete(content);
     (void)pthread_mutex_unlock(&console->contents->lock);
@@ -219,14 +289,29 @@ static struct evd_edge_reply *asset_reply(struct evd_edge_request *request, int 
     evd_edge_reply_header(reply, "ETag", etag);
     evd_edge_reply_header(reply, "Cache-Control", EVD_TEXT("no-cache"));
     evd_edge_reply_header(reply, "Content-Security-Policy",
-                          asset == REFERENCE ? EVD_TEXT(REFERENCE_POLICY)
-                                             : evd_text_trim(evd_text_from(console->policy)));
+                          is_reference ? EVD_TEXT(REFERENCE_POLICY) : evd_text_trim(evd_text_from(console->policy)));
     evd_edge_reply_header(reply, "X-Content-Type-Options", EVD_TEXT("nosniff"));
     evd_edge_reply_header(reply, "Referrer-Policy", EVD_TEXT("no-referrer"));
     if (cached) return reply;
-    reply->response.content_type = assets[asset].content_type;
+    reply->response.content_type = content_type;
     reply->response.body = (struct evd_text){content->bytes, content->size_bytes};
     return reply;
+}
+
+static struct evd_edge_reply *guide_reply(struct evd_edge_request *request, struct evd_text name) {
+    struct contents *contents = request->edge->options.console->contents;
+    if (name.size_bytes == 0) name = EVD_TEXT("index.html");
+    for (size_t i = 0; i < contents->guide_count; i++) {
+        struct guide_file *file = &contents->guide[i];
+        if (!evd_text_equal(name, evd_text_from(file->name))) continue;
+        (void)pthread_mutex_lock(&contents->lock);
+        bool is_read = file->content.digest[0] != '\0';
+        if (!is_read && (open_file(file->path, &file->content) != 0 || !complete(&file->content)))
+            content_done(&file->content);
+        (void)pthread_mutex_unlock(&contents->lock);
+        return file_reply(request, &file->content, guide_type_of(file->name));
+    }
+    return evd_edge_problem_of(request, EVD_NOT_FOUND);
 }
 
 static bool is_served(const struct evd_console *console) {
@@ -245,7 +330,11 @@ struct evd_edge_reply *evd_edge_console_page(struct evd_edge_request *request) {
     if (!is_served(request->edge->options.console))
         return evd_edge_refuse(request, EVD_NOT_FOUND, EVD_TEXT("The web console is turned off or not installed."));
     for (int i = 0; i < ASSET_COUNT; i++)
-        if (evd_text_equal(path, evd_text_from(assets[i].path))) return asset_reply(request, i);
+        if (evd_text_equal(path, evd_text_from(assets[i].path)))
+            return file_reply(request, &request->edge->options.console->contents->items[i], assets[i].content_type);
+    if (evd_text_starts_with(path, EVD_TEXT(GUIDE_PATH)))
+        return guide_reply(request,
+                           (struct evd_text){path.bytes + strlen(GUIDE_PATH), path.size_bytes - strlen(GUIDE_PATH)});
     if (evd_text_starts_with(path, EVD_TEXT("/app/"))) return evd_edge_problem_of(request, EVD_NOT_FOUND);
     /* Browsers keep a 308 for ever, and the host's root may later serve something else. */
     struct evd_edge_reply *reply = evd_edge_reply_new(request, evd_text_equal(path, EVD_TEXT("/")) ? 307 : 308);

@@ -1,10 +1,11 @@
 // How the daemon serves the console.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { guideAddress, guideFor, TOPICS } from '../../web/src/rules/guide.js';
 import { writeConsole } from '../http/support/compression.js';
 import { Daemon } from '../http/support/daemon.js';
 
@@ -40,13 +41,41 @@ test('the API reference is sandboxed, may open no connection and ships with its 
   assert.equal(readFileSync('web/dist/LICENSES', 'utf8').match(/^==> rapidoc\//gm)?.length, 2);
 });
 
-test('a console without the API reference is still served', async (t) => {
+test('the guide is served under the same policy, and its links and those of the pages lead somewhere', async (t) => {
+  const daemon = await Daemon.start(installed);
+  t.after(() => daemon.done());
+  const app = `${daemon.api}/app/`;
+  const index = await fetch(`${app}guide/`);
+  assert.match(await index.text(), /<h1 id="doing-a-review">/);
+  assert.equal(index.headers.get('content-security-policy'), (await fetch(app)).headers.get('content-security-policy'));
+  assert.equal((await fetch(`${app}guide/prisma.png`)).headers.get('content-type'), 'image/png');
+  assert.equal((await fetch(`${app}guide/missing.html`)).status, 404);
+
+  const links = new Set(Object.keys(TOPICS).map((topic) => app + guideAddress(topic)));
+  for (const name of readdirSync('web/dist/guide').filter((each) => each.endsWith('.html'))) {
+    const html = readFileSync(`web/dist/guide/${name}`, 'utf8');
+    assert.doesNotMatch(html, /<script|<[^>]* style=|src="https?:/, name);
+    for (const [, target] of html.matchAll(/<[^>]* (?:href|src)="([^"]+)"/g))
+      links.add(new URL(target!, `${app}guide/${name}`).href);
+  }
+  for (const link of [...links].filter((each) => each.startsWith(app))) {
+    const response = await fetch(link),
+      text = await response.text(),
+      anchor = decodeURIComponent(new URL(link).hash.slice(1));
+    assert.ok(response.ok && (!anchor || text.includes(` id="${anchor}"`)), link);
+  }
+  assert.equal(guideFor('/projects/1/duplicates'), 'guide/importing.html#duplicates');
+  assert.equal(guideFor('/projects/1'), 'guide/index.html');
+});
+
+test('a console without the API reference and the guide is still served', async (t) => {
   const directory = mkdtempSync(join(tmpdir(), 'evidenced-console-'));
   t.after(() => rmSync(directory, { recursive: true }));
   const daemon = await Daemon.start({ 'console-directory': writeConsole(join(directory, 'console')) });
   t.after(() => daemon.done());
   assert.equal((await fetch(`${daemon.api}/app/`)).status, 200);
   assert.equal((await fetch(`${daemon.api}/app/reference.html`)).status, 404);
+  assert.equal((await fetch(`${daemon.api}/app/guide/`)).status, 404);
 });
 
 test('the daemon runs with the console off or not installed', async (t) => {

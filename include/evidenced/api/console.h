@@ -1,6 +1,7 @@
 /*
  * The web console's files, read once at start-up and served from memory below /app/.
- * Their names are fixed, so a request's path never reaches the file system.
+ * Their names are fixed, and the guide's are listed at start-up,
+ * so a request's path never reaches the file system.
  */
 #ifndef EVIDENCED_API_CONSOLE_H
 #define EVIDENCED_API_CONSOLE_H

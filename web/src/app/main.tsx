@@ -28,6 +28,7 @@ import { ignoreRepeats } from '../ui/repeats';
 import { openOutbox, pollOutbox, askBeforeClosing } from '../api/commands';
 import { migrateVotes } from '../api/votes';
 import { Banner } from './banner';
+import { GuideLink } from './guide-link';
 import { watchForUpgrade } from './upgrade-note';
 
 async function connect() {
@@ -68,6 +69,7 @@ function App() {
               </a>
               <ServerLink client={user.client} />
               <PasswordPrompt client={user.client} />
+              <GuideLink>Guide</GuideLink>
               <a href="#/account">{user.me.name ?? 'Account'}</a>
             </header>
             {crash ? (

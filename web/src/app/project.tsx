@@ -12,6 +12,7 @@ import { MissingRole } from '../components/members/missing-role';
 import { LinkRequestNote } from '../components/account/link-request-note';
 import { useLinkRequests } from '../components/account/link-requests';
 import { Banner } from './banner';
+import { GuideLink } from './guide-link';
 
 const NotFound = () => (
   <Page title="Not found">
@@ -53,7 +54,8 @@ function Workspace({ name, isCurrent }: { name: string; isCurrent: boolean }) {
   const match = useMatch(MENU.flatMap(({ routes }) => routes));
   const section = match && MENU.find(({ routes }) => routes.includes(match.route));
   const missingRoles = [section, match?.route].find((each) => each && !isAllowed(each))?.roles;
-  const current = match?.route.parent ?? match?.route.path;
+  const hasVotes = match?.props.stage?.profileId;
+  const current = (!hasVotes && match?.route.parentWithoutVotes) || (match?.route.parent ?? match?.route.path);
   const tabs = match?.route.tab ? allowed.filter((route) => route.tab && (route.parent ?? route.path) === current) : [];
   const inbox = useInbox();
   useEffect(() => void inbox.reload(), [current]);
@@ -61,7 +63,9 @@ function Workspace({ name, isCurrent }: { name: string; isCurrent: boolean }) {
     <div class="project">
       <nav class={menuOpen ? 'open' : ''} aria-label="Project">
         <div class="row">
-          <strong class="grow">{name}</strong>
+          <strong class="grow" title={name}>
+            {name}
+          </strong>
           <button aria-expanded={menuOpen} onClick={() => setMenuOpen(!menuOpen)}>
             Menu
           </button>
@@ -82,6 +86,9 @@ function Workspace({ name, isCurrent }: { name: string; isCurrent: boolean }) {
             )}
           </div>
         ))}
+        <div class="links">
+          <GuideLink>Help for this page</GuideLink>
+        </div>
       </nav>
       <main key={path}>
         {archived && <Note tone="warn">This project is archived. You can read and export it, but not change it.</Note>}

@@ -1,4 +1,4 @@
-// A project's pages: their paths, their place in the menu, and who may open them.
+// A project's pages: their paths, their place in the menu, and who may open them. rules/guide.ts has their help.
 import type { Schemas } from '@evidenced/client';
 import type { ComponentType } from 'preact';
 import { DefinitionsPage } from '../pages/forms/definitions';
@@ -42,6 +42,7 @@ import { InboxPage } from '../pages/inbox/inbox';
 import { NextPage } from '../pages/screening/next';
 import { ScreenPage } from '../pages/screening/screen';
 import { OverviewPage } from '../pages/overview/overview-page';
+import { ExtractionPage, ScreeningPage } from '../pages/overview/work-page';
 import { ScreenListPage } from '../pages/screening/list-page';
 import { MyVotesPage } from '../pages/screening/my-votes';
 import { IncludedPage, StudiesPage } from '../pages/studies/studies-page';
@@ -61,6 +62,8 @@ export type PageRoute = {
   /** Its entry in the menu, or else the path of the entry that it belongs to. */
   label?: string;
   parent?: string;
+  /** Replaces `parent` in a stage that only has a form. */
+  parentWithoutVotes?: string;
   /** Its tab above the pages of its menu entry. */
   tab?: string;
   /** Narrows the roles of its group. */
@@ -76,10 +79,6 @@ export const MENU: { group?: string; roles?: Schemas['Role'][]; routes: PageRout
     routes: [
       { path: 'overview', page: OverviewPage, label: 'Overview' },
       { path: 'work', page: OverviewPage, parent: 'overview' }, // in bookmarks
-      { path: 'next/:stage', page: NextPage, parent: 'overview' },
-      { path: 'screen/:stage/:study', page: ScreenPage, parent: 'overview' },
-      { path: 'votes/:stage', page: MyVotesPage, parent: 'overview' },
-      { path: 'extract/:stage/:study', page: ExtractPage, parent: 'overview' },
       { path: 'studies', page: StudiesPage, label: 'Studies', tab: 'All studies' },
       { path: 'included', page: IncludedPage, parent: 'studies', tab: 'Included', roles: UNBLINDED },
       { path: 'studies/:study', page: StudyPage, parent: 'studies' },
@@ -100,7 +99,13 @@ export const MENU: { group?: string; roles?: Schemas['Role'][]; routes: PageRout
       { path: 'move-in/:stage', page: MoveInStagePage, parent: 'import', roles: ADMIN },
       { path: 'update', page: BulkUpdatePage, parent: 'import', tab: 'Bulk update', roles: ADMIN },
       { path: 'duplicates', page: DuplicatesPage, label: 'Duplicates', roles: ADMIN },
+      { path: 'screening', page: ScreeningPage, label: 'Screening' },
+      { path: 'next/:stage', page: NextPage, parent: 'screening', parentWithoutVotes: 'extraction' },
+      { path: 'screen/:stage/:study', page: ScreenPage, parent: 'screening' },
+      { path: 'votes/:stage', page: MyVotesPage, parent: 'screening' },
       { path: 'full-texts', page: FullTextsPage, label: 'Full texts' },
+      { path: 'extraction', page: ExtractionPage, label: 'Extraction' },
+      { path: 'extract/:stage/:study', page: ExtractPage, parent: 'extraction' },
       { path: 'conflicts', page: ConflictsPage, label: 'Conflicts', tab: 'To resolve', roles: UNBLINDED },
       { path: 'agreement', page: AgreementPage, parent: 'conflicts', tab: 'Agreement', roles: UNBLINDED },
       { path: 'adjudicate/:stage/:study', page: AdjudicatePage, parent: 'conflicts', roles: UNBLINDED },

@@ -154,6 +154,17 @@ export function stepAction(step: Step, viewer: Viewer): Action | undefined {
   return (first && actionFor(first.kind, step, viewer)) || idleAction(step, viewer);
 }
 
+/** The stage, if votes in it are all the screening that waits for the viewer. One with a form would open that too. */
+export function onlyQueue(steps: Step[]): string | undefined {
+  const [first, ...others] = steps
+    .filter(({ kind }) => kind === 'screening')
+    .flatMap(({ stageId, waiting }) =>
+      waiting.filter(({ forYou }) => forYou > 0).map(({ kind }) => ({ stageId, kind })),
+    );
+  const hasForm = steps.some(({ kind, stageId }) => kind === 'extraction' && stageId === first?.stageId);
+  return first?.kind === 'votes' && others.length === 0 && !hasForm ? first.stageId : undefined;
+}
+
 /** The unfinished steps of a stage, and those before it that can still change its studies. */
 export function openAround(stage: Schemas['StageView'], stages: Schemas['StageView'][], steps: Step[]): Step[] {
   const chain = new Set([stage]);

@@ -1,0 +1,97 @@
+// The menu's Screening and Extraction: those steps of the overview, with the ways into each stage.
+import { Redirect } from 'wouter-preact';
+import { useProject } from '../../api/context';
+import { useOverview } from '../../components/overview/use-overview';
+import { onlyQueue, stepTitle, type Step } from '../../rules/overview';
+import { Card, Empty, Loaded, Note, Page } from '../../ui/layout';
+import { OwnForms } from './own-forms';
+import { StepRow } from './step-row';
+import { useOwnForms, type OwnForm } from './use-own-forms';
+
+type Kind = 'screening' | 'extraction';
+
+const SHOWN: Record<Kind, Step['kind'][]> = {
+  screening: ['screening', 'fullTexts'],
+  extraction: ['extraction', 'comparison'],
+};
+
+function StageLinks({ step: { kind, stageId } }: { step: Step }) {
+  const { link, hasRole } = useProject();
+  if (kind !== 'screening' && kind !== 'extraction') return null;
+  return (
+    <p class="row step-links">
+      <a href={link(`studies?stage=${stageId}`)}>All studies of this stage</a>
+      {kind === 'screening' && hasRole('reviewer') && <a href={link('votes', stageId!)}>Your earlier votes</a>}
+      {hasRole('admin') && <a href={link('stages', stageId!)}>Rules and progress</a>}
+    </p>
+  );
+}
+
+function Work({ kind, steps, ownForms }: { kind: Kind; steps: Step[]; ownForms: OwnForm[] }) {
+  const { link, hasRole, archived } = useProject();
+  const isAdmin = hasRole('admin') && !archived;
+  if (!steps.some((step) => step.kind === kind))
+    return (
+      <Card>
+        <Empty>
+          This project has no {kind} stage. {isAdmin && <a href={link('new-stage')}>Add one</a>}
+        </Empty>
+      </Card>
+    );
+  return (
+    <>
+      {!hasRole('reviewer') && !archived && (
+        <Note>
+          <span class="grow">
+            You need the Reviewer role to {kind === 'screening' ? 'vote' : 'fill in forms'}.{' '}
+            {!isAdmin && 'An administrator can give it to you.'}
+          </span>
+          {isAdmin && <a href={link('team')}>Change your roles</a>}
+        </Note>
+      )}
+      <ol class="card steps">
+        {steps
+          .filter((step) => SHOWN[kind].includes(step.kind))
+          .map((step, at) => (
+            <li key={`${step.kind} ${step.stageId}`}>
+              <StepRow step={step} number={at + 1} title={stepTitle(step, steps)} ownForms={ownForms} />
+              <StageLinks step={step} />
+            </li>
+          ))}
+      </ol>
+      {ownForms.length > 0 && <OwnForms forms={ownForms} />}
+    </>
+  );
+}
+
+export function ScreeningPage() {
+  const { link } = useProject();
+  return (
+    <Page title="Screening">
+      <Loaded from={useOverview()}>
+        {({ steps }) => {
+          const stage = onlyQueue(steps);
+          return stage ? (
+            <Redirect to={link('next', stage).slice(1)} replace />
+          ) : (
+            <Work kind="screening" steps={steps} ownForms={[]} />
+          );
+        }}
+      </Loaded>
+    </Page>
+  );
+}
+
+/** It never opens a form by itself, because that would take a study's slot. */
+export function ExtractionPage() {
+  const ownForms = useOwnForms();
+  return (
+    <Page title="Extraction">
+      <Loaded from={useOverview()}>
+        {({ steps }) => (
+          <Loaded from={ownForms}>{(forms) => <Work kind="extraction" steps={steps} ownForms={forms} />}</Loaded>
+        )}
+      </Loaded>
+    </Page>
+  );
+}
