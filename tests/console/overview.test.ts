@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { Chain } from '../http/support/chain.js';
 import { approve } from '../http/support/gold.js';
+import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
 import { Tab } from '../http/support/tab.js';
 import { audit, card, click, sees, visit } from './browser.js';
@@ -23,6 +24,7 @@ story('a review looks finished only once it is checked, and not while a correcti
   assert.equal(await page.getByText('the checks are clean').count(), 0);
   release();
   await sees(page, 'the checks are clean');
+  await sees(card(page, 'PDFs'), '1 study has no PDF');
 
   const tab = new Tab(review, ada);
   tab.base = (await body(ada.get(review.session(study)))).versionId;
@@ -70,4 +72,36 @@ story('completing a stage, and approving a change in it, say what is then open',
   await page.getByLabel('Reason for reopening').waitFor({ state: 'detached' });
   await visit(page, 'Overview');
   await sees(page, 'For you: 1 conflict to resolve');
+});
+
+story('an import is not done while files are missing, in this browser or another', async () => {
+  const review = await Review.create(daemon),
+    page = await open(review.admin, `/projects/${review.project}/import`);
+  const files = {
+    'pubmed.csv': 'title,year\nZinc for colds,2020\n,2021\n',
+    'embase.ris': '\0\0',
+    'central.csv': 'title\n',
+  };
+  const choose = (chosen: Record<string, string>) =>
+    page
+      .locator('[type=file]')
+      .setInputFiles(
+        Object.entries(chosen).map(([name, text]) => ({ name, mimeType: 'text/csv', buffer: Buffer.from(text) })),
+      );
+  await choose(files);
+  await click(page, 'Check the files');
+  await page.locator('button:not([aria-disabled])', { hasText: 'Import 1 of 3 files' }).click();
+  await sees(page, 'Not imported: embase.ris, central.csv.');
+  await visit(page, 'Overview');
+  await sees(card(page, 'Import'), 'Not imported: embase.ris, central.csv');
+  assert.equal(await page.locator('.is-done').count(), 0);
+  await audit(page, 'overview-missing-files');
+  await click(page, 'Dismiss');
+  await sees(card(page, 'Import'), '1 unusable record was skipped');
+
+  await visit(page, 'Import');
+  await choose({ 'scopus.csv': 'title\nIron for anaemia\n' });
+  await click(page, 'Check the file');
+  await sees(page, 'Import 1 record');
+  await sees(card(await open(review.admin, `/projects/${review.project}`), 'Import'), /Not imported: .*scopus\.csv/);
 });

@@ -90,6 +90,7 @@ test('the steps follow a review to its end, and a correction takes the end back'
   assert.equal(await step(review, admin, 'comparison', false), 'yours 0/1, comparisons 1+0');
 
   await approve(review);
+  assert.equal(await step(review, admin, 'fullTexts', false), 'optional 0/1');
   assert.deepEqual(
     [await step(review, admin, 'comparison', false), await step(review, admin, 'checks', false)],
     ['unknown 1/1', 'unknown 0/0'],

@@ -13,7 +13,7 @@ enums:
   overview_state: |
     The first that applies. `yours`: work waits for the caller. `others`: work waits. `unknown`: the step is partial.
     `later`: an earlier step may bring work. `blinded`: the caller may not know whether work waits. `optional`: the step was
-    not taken, and need not be. Otherwise `done`.
+    not taken, or not for every study, and need not be. Otherwise `done`.
   waiting_kind: What waits. `docs/api/progress.md` defines each kind.
 
 types:

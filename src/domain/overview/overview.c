@@ -134,7 +134,9 @@ static enum evd_overview_state idle_state(const struct builder *builder, const s
         if (earlier->state.value != EVD_OVERVIEW_BLINDED) return EVD_OVERVIEW_LATER;
         is_hidden = true;
     }
-    return is_hidden ? EVD_OVERVIEW_BLINDED : EVD_OVERVIEW_DONE;
+    if (is_hidden) return EVD_OVERVIEW_BLINDED;
+    /* Nothing waits, but the step is not done: for example, some studies were decided without a PDF. */
+    return step->done < step->total ? EVD_OVERVIEW_OPTIONAL : EVD_OVERVIEW_DONE;
 }
 
 typedef void step_counter(const struct builder *builder, const struct evd_overview_stage *stage,

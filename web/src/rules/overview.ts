@@ -70,9 +70,23 @@ export function progressText({ kind, done, total, blinded }: Step, isReviewer: b
   return `${share} ${DONE[kind]}`;
 }
 
+const shortfallText = (kind: Step['kind'], n: number) =>
+  kind === 'fullTexts'
+    ? `${count(n, 'study has', 'studies have')} no PDF. No work waits for ${n === 1 ? 'it' : 'them'}`
+    : `${count(n, 'study is', 'studies are')} left. No work waits for ${n === 1 ? 'it' : 'them'}`;
+
+/** A file that is still to be imported can bring work to every step. */
+export const withMissingFiles = (steps: Step[]): Step[] =>
+  steps.map((step) =>
+    step.kind === 'import' ? { ...step, state: 'yours' } : step.state === 'done' ? { ...step, state: 'later' } : step,
+  );
+
 /** For a step that lists no work. */
-export function idleText({ kind, state, blinded, total }: Step): string {
-  if (state === 'done') return 'Done';
+export function idleText({ kind, state, blinded, done, total, stageId }: Step, skippedRecords = 0): string {
+  if (state === 'done' && kind === 'import' && skippedRecords > 0)
+    return `${count(skippedRecords, 'unusable record was', 'unusable records were')} skipped`;
+  if (state === 'done') return stageId && total === 0 ? 'No study reached this step' : 'Done';
+  if (state === 'optional' && stageId) return shortfallText(kind, total - done);
   if (state === 'unknown') return 'Not checked yet';
   if (state === 'optional') return kind === 'duplicates' ? 'Not searched for duplicates' : 'No analysis yet';
   if (kind === 'extraction' && blinded) return 'Counts are hidden, because they would reveal votes';

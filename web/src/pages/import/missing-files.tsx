@@ -1,20 +1,14 @@
 // A browser cannot reopen a file after a reload, so the files that did not arrive can only be named.
-import type { OperationView } from '@evidenced/client';
 import { useEffect } from 'preact/hooks';
 import { useAll } from '../../api/query';
+import { hasArrived, type ExpectedFile } from '../../rules/import-files';
 import { Button } from '../../ui/controls';
 import { ErrorNote, Note } from '../../ui/layout';
-
-/** A file that the user chose to import, with the digest and the time of its dry run. */
-export type ExpectedFile = { name: string; digest?: string; checkedAt: string };
-
-const imports = ({ digest, checkedAt }: ExpectedFile, { dryRun, report, requestedAt }: OperationView) =>
-  !dryRun && report?.fileDigest === digest && requestedAt >= checkedAt;
 
 /** Asks the server, because a file may have arrived although its response did not. */
 export function MissingFiles({ expected, onSettled }: { expected: ExpectedFile[]; onSettled: () => void }) {
   const { value: operations, error } = useAll('/operations', {});
-  const missing = expected.filter((file) => !operations?.some((operation) => imports(file, operation)));
+  const missing = expected.filter((file) => !hasArrived(file, operations ?? []));
   useEffect(() => {
     if (missing.length === 0) onSettled();
   }, [missing.length]);
@@ -22,7 +16,7 @@ export function MissingFiles({ expected, onSettled }: { expected: ExpectedFile[]
   return (
     <Note tone="warn">
       <span class="grow">
-        Not imported: {missing.map(({ name }) => name).join(', ')}. The upload did not finish. Choose{' '}
+        Not imported: {missing.map(({ name }) => name).join(', ')}. Choose{' '}
         {missing.length > 1 ? 'these files' : 'this file'} again.
       </span>
       <Button onClick={onSettled}>Dismiss</Button>

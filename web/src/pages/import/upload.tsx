@@ -6,6 +6,7 @@ import { ok } from '../../api/project-api';
 import { tracked } from '../../api/commands';
 import { useProject } from '../../api/context';
 import { FIELD_NAMES, readingOptions } from '../../rules/file-options';
+import type { ExpectedFile } from '../../rules/import-files';
 import { ImportSource } from './import-source';
 import { LoadedStage } from './loaded-stage';
 import { ReadingOptions, useReading } from './reading-options';
@@ -16,7 +17,7 @@ import { count, dateTime, words } from '../../rules/format';
 import { useAction } from '../../ui/hooks';
 import { Badge, Card, ErrorNote, Note, Page, PagedList, Table, Totals } from '../../ui/layout';
 import { useUnsent } from '../../ui/unsent';
-import { MissingFiles, type ExpectedFile } from './missing-files';
+import { MissingFiles } from './missing-files';
 import { SearchFields, useSearchDetails } from './search-fields';
 import { SearchedSources } from './searched-sources';
 import { UploadResult } from './upload-result';
@@ -113,7 +114,11 @@ export function Upload({
   }
 
   async function apply() {
-    const files = ready.map(expectedFileOf);
+    const readable = ready.map(expectedFileOf);
+    const unreadable = entries
+      .filter((entry) => !ready.includes(entry))
+      .map(({ file }) => ({ name: file!.name, checkedAt: readable[0]!.checkedAt }));
+    const files = [...readable, ...unreadable];
     const earlier = (expected ?? []).filter(({ name }) => !files.some((file) => file.name === name));
     if (kind === 'import') setExpected([...earlier, ...files]);
     const applied: Required<Pick<Entry, 'operation' | 'file'>>[] = [];
@@ -121,7 +126,8 @@ export function Upload({
       const operation = await sendEntry(entry, entries.indexOf(entry), checked!);
       if (operation) applied.push({ operation, file: entry.file! });
     }
-    if (applied.length === ready.length) setExpected(earlier.length > 0 ? earlier : undefined);
+    const left = [...earlier, ...unreadable];
+    if (applied.length === ready.length) setExpected(left.length > 0 ? left : undefined);
     if (applied.length === 0) return;
     onChanged?.();
     await onApplied?.(

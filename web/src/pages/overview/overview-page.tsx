@@ -3,7 +3,15 @@ import { useGradeSummary } from '../../components/grade/use-summary';
 import { PartnerNote } from '../../components/members/partner-note';
 import { useOverview } from '../../components/overview/use-overview';
 import { UpdateNote } from '../../components/versions/update-note';
-import { findingsStep, importedStep, MANUSCRIPT_STEP, protocolStep, stepTitle, type Step } from '../../rules/overview';
+import {
+  findingsStep,
+  importedStep,
+  MANUSCRIPT_STEP,
+  protocolStep,
+  stepTitle,
+  withMissingFiles,
+  type Step,
+} from '../../rules/overview';
 import { Loaded, Note, Page } from '../../ui/layout';
 import { BlindingNote } from './blinding-note';
 import { InvitePartner } from './invite-partner';
@@ -12,13 +20,15 @@ import { PlainRow } from './plain-row';
 import { StepRow } from './step-row';
 import { TeamNotes } from './team-notes';
 import { useHasEffects } from './use-has-effects';
+import { useImportLosses, type Losses } from './use-import-losses';
 import { useOwnForms, type OwnForm } from './use-own-forms';
 import { usePlainStepFacts, type PlainStepFacts } from './use-plain-step-facts';
 
-type Props = { steps: Step[]; ownForms: OwnForm[]; facts: PlainStepFacts };
+type Props = { steps: Step[]; ownForms: OwnForm[]; facts: PlainStepFacts; losses: Losses };
 
-function Steps({ steps, ownForms, facts: { statements, origin, tables } }: Props) {
+function Steps({ steps: counted, ownForms, facts: { statements, origin, tables }, losses }: Props) {
   const { archived, link, hasRole } = useProject();
+  const steps = losses.missingFiles.length > 0 && !counted[0]?.asImported ? withMissingFiles(counted) : counted;
   const unused = steps.find(({ kind, total }) => kind === 'analyses' && total === 0);
   const poolsNothing = useHasEffects(Boolean(unused)) === false && Boolean(unused);
   const imported = steps.some(({ asImported }) => asImported) ? origin : undefined;
@@ -46,7 +56,13 @@ function Steps({ steps, ownForms, facts: { statements, origin, tables } }: Props
           {rows.map((step, at) =>
             'kind' in step ? (
               <li key={`${step.kind} ${step.stageId}`}>
-                <StepRow step={step} number={at + 1} title={stepTitle(step, steps)} ownForms={ownForms} />
+                <StepRow
+                  step={step}
+                  number={at + 1}
+                  title={stepTitle(step, steps)}
+                  ownForms={ownForms}
+                  losses={step.kind === 'import' ? losses : undefined}
+                />
               </li>
             ) : (
               <li key={step.title}>
@@ -73,6 +89,7 @@ export function OverviewPage() {
   const { stages, archived, link, hasRole } = useProject();
   const overview = useOverview();
   const ownForms = useOwnForms();
+  const imports = useImportLosses();
   const plain = usePlainStepFacts();
   return (
     <Page title="Overview">
@@ -89,7 +106,13 @@ export function OverviewPage() {
         {({ steps }) => (
           <Loaded from={ownForms}>
             {(forms) => (
-              <Loaded from={plain}>{(facts) => <Steps steps={steps} ownForms={forms} facts={facts} />}</Loaded>
+              <Loaded from={plain}>
+                {(facts) => (
+                  <Loaded from={imports}>
+                    {(losses) => <Steps steps={steps} ownForms={forms} facts={facts} losses={losses} />}
+                  </Loaded>
+                )}
+              </Loaded>
             )}
           </Loaded>
         )}

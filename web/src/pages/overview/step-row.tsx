@@ -1,10 +1,11 @@
 import { useProject } from '../../api/context';
 import { idleText, progressText, stepAction, waitingText, withUnfinished, type Step } from '../../rules/overview';
+import type { Losses } from './use-import-losses';
 import type { OwnForm } from './use-own-forms';
 
-type Props = { step: Step; number: number; title: string; ownForms: OwnForm[] };
+type Props = { step: Step; number: number; title: string; ownForms: OwnForm[]; losses?: Losses };
 
-export function StepRow({ step: counted, number, title, ownForms }: Props) {
+export function StepRow({ step: counted, number, title, ownForms, losses }: Props) {
   const { stages, archived, link, hasRole } = useProject();
   const stage = stages.find(({ id }) => id === counted.stageId);
   const mayReview = hasRole('reviewer') && !archived && stage?.status === 'Active' && stage.source !== 'external';
@@ -17,6 +18,7 @@ export function StepRow({ step: counted, number, title, ownForms }: Props) {
     unfinished: own[0]?.study,
   });
   const yours = waitingText(step, 'forYou');
+  const missing = losses?.missingFiles.join(', ');
   const others = waitingText(step, 'forOthers');
   return (
     <section class={`step is-${step.state}`}>
@@ -41,15 +43,23 @@ export function StepRow({ step: counted, number, title, ownForms }: Props) {
             <b>For you:</b> {yours}
           </p>
         )}
+        {missing && (
+          <p>
+            <b>Not imported:</b> {missing}{' '}
+            <button type="button" class="quiet" onClick={losses?.dismiss}>
+              Dismiss
+            </button>
+          </p>
+        )}
         {others && (
           <p class="muted">
             {stage ? 'For others' : 'Waiting'}: {others}
           </p>
         )}
-        {step.waiting.length === 0 && <p class="muted">{idleText(step)}</p>}
+        {step.waiting.length === 0 && !missing && <p class="muted">{idleText(step, losses?.skippedRecords)}</p>}
       </div>
       {action && (
-        <a class={`button ${yours ? 'primary' : ''}`} href={link(action.path)}>
+        <a class={`button ${yours || missing ? 'primary' : ''}`} href={link(action.path)}>
           {action.label}
         </a>
       )}
