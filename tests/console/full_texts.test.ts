@@ -11,6 +11,7 @@ import { body, Screening } from '../http/support/screening.js';
 import { audit, boxOf, card, click, download, sees } from './browser.js';
 import { unfoldExports } from './exports.js';
 import { daemon, open, story } from './stories.js';
+import { studyTab } from './study_page.js';
 
 const TITLE = 'Breathing exercises for adults with asthma';
 const pdf = (name: string) => readFileSync(`tests/console/pdfs/${name}.pdf`);
@@ -163,6 +164,7 @@ story('full texts are attached and read', async () => {
   assert.equal((await body(ada.get(`${review.path}/studies/${lost}`))).retrieval, 'notRetrieved');
 
   await go(`studies/${lost}`);
+  await studyTab(page, 'Full text');
   const retrieval = (name: string, checked: boolean) => page.getByRole('radio', { name, exact: true, checked });
   await retrieval('Not retrieved', true).waitFor();
   await choose(page, 'Attach a PDF', 'wrong.pdf', pdf('fax'));
@@ -172,9 +174,11 @@ story('full texts are attached and read', async () => {
   await page.getByRole('alertdialog').getByRole('button', { name: 'Delete' }).click();
   await sees(page, 'No file is attached');
   await retrieval('Not retrieved', false).click();
+  await studyTab(page, 'Summary');
   await sees(card(page, 'Full text'), 'Not retrieved');
 
   await go(`studies/${trial}`);
+  await studyTab(page, 'Full text');
   assert.equal(await download(page, card(page, 'Files'), 'Download'), pdf('text').toString());
   await audit(page, 'files');
   await click(card(page, 'Files'), 'Delete');

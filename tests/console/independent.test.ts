@@ -8,6 +8,7 @@ import { audit, card, click, download, question, sees, textbox, visit } from './
 import { unfoldExports } from './exports.js';
 import { voteByKeys } from './keyboard.js';
 import { daemon, open, story } from './stories.js';
+import { studyTab } from './study_page.js';
 
 const STUDIES = ['Abbott', 'Baker'];
 const ABSTRACTS = 'Title and abstract';
@@ -109,6 +110,7 @@ story('a default pair is independent, except on the one study that a partner ask
   await sees(ada.getByRole('alertdialog'), 'is marked as not independent. The methods count it separately');
   await audit(ada, 'independent-asking');
   await click(ada.getByRole('alertdialog'), 'Ask to see this study');
+  await studyTab(ada, 'Answers');
   await ada.getByText('Ben’s answers (completed)').click();
   await sees(card(ada, `Colleagues’ work: ${EXTRACTION}`), 'Less pain');
   await audit(ada, 'independent-asked');

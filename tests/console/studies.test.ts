@@ -7,6 +7,7 @@ import { approve, taskPath } from '../http/support/gold.js';
 import { body } from '../http/support/screening.js';
 import { audit, card, click, faults, launch, MARKUP, newProfile, sees, skip, visit } from './browser.js';
 import { unfoldExports } from './exports.js';
+import { studyTab } from './study_page.js';
 
 test('the list keeps its filters and place for Back, and a study is managed from its page', { skip }, async (t) => {
   const daemon = await Daemon.start({ 'console-directory': 'web/dist' }),
@@ -29,6 +30,11 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await approve(review);
   const page = await newProfile(browser),
     dialog = page.getByRole('dialog');
+  async function seesInHistory(text: string | RegExp) {
+    await studyTab(page, 'History');
+    await sees(page, text);
+    await studyTab(page, 'Summary');
+  }
   await page.goto(`${daemon.api}/app/#/projects/${review.project}/studies?token=${review.admin.token}`);
   await click(page, 'Year');
   await sees(page, '151 studies');
@@ -37,7 +43,9 @@ test('the list keeps its filters and place for Back, and a study is managed from
   while (!(await last.count())) await page.evaluate('scrollBy(0, 1000); new Promise(requestAnimationFrame)');
   assert.ok((await page.getByRole('row').count()) < 60);
   await last.click();
-  await card(page, 'History').waitFor();
+  await studyTab(page, 'History');
+  await page.goBack();
+  await card(page, 'Tags').waitFor();
   await page.goBack();
   await last.waitFor();
 
@@ -56,7 +64,7 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await dialog.getByLabel('DOI').clear();
   await click(dialog, 'Save');
   await sees(page, 'Lung Research · 2021');
-  await sees(card(page, 'History'), 'Corrected: Year');
+  await seesInHistory('Corrected: Year');
   await click(page, 'Merge');
   await dialog.getByRole('searchbox').fill('trial 249');
   await click(dialog, 'Find');
@@ -65,8 +73,13 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await dialog.locator('mark', { hasText: '149' }).waitFor();
   await audit(page, 'study-merge');
   await click(dialog, 'Merge, keep A');
-  await sees(card(page, 'History'), 'A duplicate was merged into it');
+  await dialog.waitFor({ state: 'detached' });
+  await seesInHistory('A duplicate was merged into it');
+  await click(page, 'See the answers');
+  await page.reload();
   await sees(page, 'The final answers are up to date.');
+  await audit(page, 'study-answers');
+  await studyTab(page, 'Summary');
   await audit(page, 'study-page');
   for (const [action, submit, result] of [
     ['Split', 'Split the studies', 'A duplicate was split'],
@@ -76,8 +89,8 @@ test('the list keeps its filters and place for Back, and a study is managed from
     await click(page, action);
     await dialog.getByLabel('Reason').fill('A slip');
     await click(dialog, submit);
-    await sees(page, result);
-    await sees(card(page, 'History'), 'A duplicate was merged into it');
+    await dialog.waitFor({ state: 'detached' });
+    await seesInHistory(result);
   }
 
   await click(page, 'Link a report');
@@ -85,7 +98,7 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await click(dialog, 'Find');
   await click(dialog, 'Link');
   await sees(card(page, 'Reports of this study'), 'Main report');
-  await sees(card(page, 'History'), 'A report was linked to it');
+  await seesInHistory('A report was linked to it');
   await chain.include(second);
   await visit(page, 'Included');
   await sees(page, 'PRISMA counts 1 study with 2 reports.');
@@ -148,7 +161,7 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await page.getByRole('alertdialog').waitFor({ state: 'detached' });
 
   await chain.screen(study, 'exclude');
-  await page.goto(`${daemon.api}/app/#/projects/${review.project}/studies/${study}`);
+  await page.goto(`${daemon.api}/app/#/projects/${review.project}/studies/${study}?tab=answers`);
   await sees(page, 'The exports leave these answers out');
 
   await visit(page, 'Stages');

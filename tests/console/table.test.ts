@@ -6,6 +6,7 @@ import { body } from '../http/support/screening.js';
 import { audit, click, picture, question, sees } from './browser.js';
 import { story } from './stories.js';
 import { cell, countActions, LAPTOP, listing, nameArms, numbers, paste, submit, trial } from './tables.js';
+import { studyTab } from './study_page.js';
 
 const PAIN = listing({ Pain: { type: 'meanSd', unit: 'mm', direction: 'lower', times: ['4 weeks', '12 weeks'] } });
 const RESULTS = [
@@ -78,6 +79,7 @@ story('two arms at two times take 18 actions and their pairing 2, and a correcti
   assert.deepEqual(await effects(...COLUMNS), effectsWith(44));
 
   const study = await show(ada, 'studies');
+  await studyTab(study, 'Answers');
   await sees(study, '12 weeks');
   assert.equal(
     (await study.getByRole('table', { name: 'Pain' }).getByRole('cell').allInnerTexts()).join(' '),

@@ -10,6 +10,7 @@ import { body, Screening } from '../../http/support/screening.js';
 import { audit, card, click, question, sees, textbox } from '../browser.js';
 import { daemon, open, story } from '../stories.js';
 import { cell, listing, nameArms, submit, trial } from '../tables.js';
+import { studyTab } from '../study_page.js';
 
 story('the partner gets the role in one click, settles a conflict and undoes it', async () => {
   const review = await Review.create(daemon, 'Aspirin'),
@@ -62,6 +63,7 @@ story('the partner gets the role in one click, settles a conflict and undoes it'
   await click(page, 'Undo');
   await page.getByText('This conflict is settled').waitFor({ state: 'detached' });
   await page.goBack();
+  await studyTab(page, 'History');
   await sees(card(page, 'History'), 'the decision on the conflict was undone. Result: conflict');
 });
 
@@ -100,8 +102,10 @@ story('a corrected answer is changed or kept by name, and the study’s page has
   );
 
   const page = await open(work.reviewers[0]!, `${project}/studies/${study}`);
+  await studyTab(page, 'History');
   for (const text of ['Bulk update: Year', 'Randomised: 40 → 45', 'with the same values'])
     await sees(card(page, 'History'), text);
+  await studyTab(page, 'Answers');
   await click(page, 'Show your saved answers');
   await sees(page.locator('section', { hasText: 'Your answers:' }), '1.50');
   await page.getByText('Quotes for 1 answer').click();

@@ -7,6 +7,7 @@ import { Review } from '../../http/support/review.js';
 import { Screening } from '../../http/support/screening.js';
 import { attach, audit, click, sees } from '../browser.js';
 import { daemon, open, story } from '../stories.js';
+import { studyTab } from '../study_page.js';
 
 story('a row that resembles a study is moved in once the lead says that it is another', async () => {
   const review = await Review.create(daemon),
@@ -91,6 +92,7 @@ story("a record that an import matched is split off on the study's page", async 
     review.admin,
     `/projects/${review.project}/studies/${(await read(review, 'studies')).items[0].id}`,
   );
+  await studyTab(page, 'History');
   await page.getByText('Is it another publication?').click();
   await audit(page, 'split-record');
   await click(page, 'Split off record B');

@@ -1,12 +1,13 @@
 // One project: its navigation and the page that the URL names.
 import type { Client } from '@evidenced/client';
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { matchRoute, useLocation, useRouter } from 'wouter-preact';
 import { nullIfMissing, ProjectApi } from '../api/project-api';
 import { inWorkflowOrder, ProjectContext, projectLink, useProject } from '../api/context';
 import { useInbox } from '../pages/inbox/inbox';
 import { MENU, type PageProps, type PageRoute } from './routes';
 import { Badge, Card, Empty, Loaded, Note, Page } from '../ui/layout';
+import { useWindowEvent } from '../ui/hooks';
 import { useRead } from '../api/query';
 import { MissingRole } from '../components/members/missing-role';
 import { LinkRequestNote } from '../components/account/link-request-note';
@@ -59,9 +60,17 @@ function Workspace({ name, isCurrent }: { name: string; isCurrent: boolean }) {
   const tabs = match?.route.tab ? allowed.filter((route) => route.tab && (route.parent ?? route.path) === current) : [];
   const inbox = useInbox();
   useEffect(() => void inbox.reload(), [current]);
+  const nav = useRef<HTMLElement>(null);
+  useWindowEvent('keydown', ({ key }) => {
+    if (!menuOpen || key !== 'Escape') return;
+    setMenuOpen(false);
+    nav.current!.querySelector('button')!.focus();
+  });
+  // Not at pointerdown: on a phone the page moves up when the menu closes, and the click would miss.
+  useWindowEvent('click', ({ target }) => nav.current!.contains(target as Node) || setMenuOpen(false));
   return (
     <div class="project">
-      <nav class={menuOpen ? 'open' : ''} aria-label="Project">
+      <nav ref={nav} class={menuOpen ? 'open' : ''} aria-label="Project">
         <div class="row">
           <strong class="grow" title={name}>
             {name}

@@ -36,7 +36,7 @@ export function FullTextsPage() {
           {(study) => (
             <>
               <div class="grow">
-                <a href={link('studies', study.id)}>{titleOf(study)}</a>
+                <a href={`${link('studies', study.id)}?tab=full-text`}>{titleOf(study)}</a>
                 <p>
                   <small>{citation(study)}</small>
                 </p>

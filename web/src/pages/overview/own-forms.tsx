@@ -10,7 +10,7 @@ export function OwnForms({ forms }: { forms: OwnForm[] }) {
         {forms.map(({ study, stage, title, status, message }) => (
           <li class="row">
             <div class="grow">
-              <a href={stage ? link('extract', stage, study) : link('studies', study)}>{title}</a>
+              <a href={stage ? link('extract', stage, study) : `${link('studies', study)}?tab=answers`}>{title}</a>
               {message && <p>{message}</p>}
             </div>
             <Badge tone="warn">{status}</Badge>

@@ -1,4 +1,5 @@
 // The menu's Screening and Extraction: those steps of the overview, with the ways into each stage.
+import { useState } from 'preact/hooks';
 import { Redirect } from 'wouter-preact';
 import { useProject } from '../../api/context';
 import { useOverview } from '../../components/overview/use-overview';
@@ -64,20 +65,18 @@ function Work({ kind, steps, ownForms }: { kind: Kind; steps: Step[]; ownForms: 
   );
 }
 
-export function ScreeningPage() {
+function Screening({ steps }: { steps: Step[] }) {
   const { link } = useProject();
+  // Decided once, so that a refresh does not take the page away from its reader.
+  const [stage] = useState(onlyQueue(steps));
+  if (stage) return <Redirect to={link('next', stage).slice(1)} replace />;
+  return <Work kind="screening" steps={steps} ownForms={[]} />;
+}
+
+export function ScreeningPage() {
   return (
     <Page title="Screening">
-      <Loaded from={useOverview()}>
-        {({ steps }) => {
-          const stage = onlyQueue(steps);
-          return stage ? (
-            <Redirect to={link('next', stage).slice(1)} replace />
-          ) : (
-            <Work kind="screening" steps={steps} ownForms={[]} />
-          );
-        }}
-      </Loaded>
+      <Loaded from={useOverview()}>{({ steps }) => <Screening steps={steps} />}</Loaded>
     </Page>
   );
 }

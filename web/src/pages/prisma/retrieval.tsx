@@ -35,7 +35,7 @@ export function RetrievalPage() {
               <PagedList isSnapshot load={(page) => api.get('/prisma/studies', {}, { ...page, count })} empty={null}>
                 {(study) => (
                   <>
-                    <a class="grow" href={link('studies', study.studyId)}>
+                    <a class="grow" href={`${link('studies', study.studyId)}?tab=full-text`}>
                       {titleOf(study)}
                     </a>
                     <RetrievalStatus study={study.studyId} />

@@ -1,8 +1,9 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { problemOf } from '../../api/project-api';
-import { Button, Field, Form, textOf } from '../../ui/controls';
+import { Button, Form, textOf } from '../../ui/controls';
 import { Note } from '../../ui/layout';
 
+const LABEL = 'Title, abstract, author or DOI';
 const EXAMPLES = {
   '(aspirin OR heparin) AND stroke': 'Either drug, with stroke',
   'stroke NOT rats': 'Leaves out every study that mentions rats',
@@ -41,11 +42,19 @@ export function SearchBox({ query = '', error, onSearch }: Props) {
     if (error && input.current?.value === query) selectCulprit(input.current, error);
   }, [error, query]);
   return (
-    <div class="stack tight">
+    <div class="stack tight study-search">
       <Form inline submit="Search" onSubmit={(data) => onSearch(textOf(data, 'query'))}>
-        <Field label="Title, abstract, author or DOI">
-          <input ref={input} key={query} type="search" name="query" defaultValue={query} aria-invalid={!!error} />
-        </Field>
+        <input
+          class="grow"
+          aria-label={LABEL}
+          placeholder={LABEL}
+          ref={input}
+          key={query}
+          type="search"
+          name="query"
+          defaultValue={query}
+          aria-invalid={!!error}
+        />
       </Form>
       {error && (
         <Note tone="bad">

@@ -7,8 +7,10 @@ import type { Stage, Study } from '../../components/study/filters';
 import { isIn, screeningIn } from '../../components/study/status';
 import { StatusBadge } from '../../components/study/status-badge';
 
+type Props = { stage: Stage; study: Study; linksToAnswers?: boolean };
+
 /** The study's state in one stage, and the ways into its work there. */
-export function StageCard({ stage, study }: { stage: Stage; study: Study }) {
+export function StageCard({ stage, study, linksToAnswers }: Props) {
   const { link, hasRole } = useProject();
   const screening = screeningIn(study, stage);
   const result = screening?.outcome?.finalResult;
@@ -46,6 +48,7 @@ export function StageCard({ stage, study }: { stage: Stage; study: Study }) {
             {form?.completed ?? 0} completed. {form?.own && `Yours: ${words(form.own.state).toLowerCase()}.`}
           </span>
           {linkTo('extract', 'Open the form', hasRole('reviewer'))}
+          {linksToAnswers && form && <a href={`${link('studies', study.id)}?tab=answers`}>See the answers</a>}
         </p>
       )}
       {hidden && <HiddenNote what={`Your colleagues’ ${hidden}`} stage={stage.id} study={study.id} />}

@@ -3,7 +3,7 @@ import { useEffect } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { Button } from '../../ui/controls';
 import { count } from '../../rules/format';
-import { Card, Empty, Loaded, Note, Page } from '../../ui/layout';
+import { Empty, Loaded, Note, Page } from '../../ui/layout';
 import { useQueryState } from '../../ui/location';
 import { useRead, useGet } from '../../api/query';
 import { FilterBar } from './filter-bar';
@@ -47,33 +47,31 @@ function StudiesList({ title, lead, preset, listsReports }: Props) {
   const progress = read.value?.id === stage?.id ? read.value : undefined;
   const syntaxError = syntaxErrorOf(list.error);
   const studiesIn = (n: number) => (listsReports ? count(n, 'report') : count(n, 'study', 'studies'));
+  const actions = (
+    <div class="row list-actions">
+      <strong role="status">{list.total !== undefined && studiesIn(list.total)}</strong>
+      {isFiltered(chosen) && (
+        <Button kind="quiet" onClick={() => choose(NO_FILTERS)}>
+          Clear the filters
+        </Button>
+      )}
+      <ResultActions filters={filters} stage={stage} isEmpty={!list.indexing && !list.total} />
+    </div>
+  );
 
   return (
-    <Page title={title} lead={lead}>
-      <Card>
+    <Page title={title} lead={lead} actions={!syntaxError && actions}>
+      <section class="card stack study-list">
         <SearchBox query={filters['query']} error={syntaxError} onSearch={(query) => change({ query })} />
         <FilterBar filters={filters} stage={stage} onChange={change} />
         {stage && progress?.screening && <OutcomeButtons filters={filters} progress={progress} onChange={change} />}
-      </Card>
-      {list.indexing && <Note>The list is being brought up to date, so some studies may be missing.</Note>}
-      {list.warnings.map((warning) => (
-        <Note tone="warn" key={warning}>
-          {warning}
-        </Note>
-      ))}
-      {!syntaxError && (
-        <Card>
-          <div class="row">
-            <strong class="grow" role="status">
-              {list.total !== undefined && studiesIn(list.total)}
-            </strong>
-            {isFiltered(chosen) && (
-              <Button kind="quiet" onClick={() => choose(NO_FILTERS)}>
-                Clear the filters
-              </Button>
-            )}
-            <ResultActions filters={filters} stage={stage} isEmpty={!list.indexing && !list.total} />
-          </div>
+        {list.indexing && <Note>The list is being brought up to date, so some studies may be missing.</Note>}
+        {list.warnings.map((warning) => (
+          <Note tone="warn" key={warning}>
+            {warning}
+          </Note>
+        ))}
+        {!syntaxError && (
           <Loaded from={{ value: list.studies, error: list.error, reload: list.reload }}>
             {(studies) =>
               studies.length > 0 || list.hasMore ? (
@@ -95,8 +93,8 @@ function StudiesList({ title, lead, preset, listsReports }: Props) {
               )
             }
           </Loaded>
-        </Card>
-      )}
+        )}
+      </section>
     </Page>
   );
 }

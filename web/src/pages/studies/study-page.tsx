@@ -1,34 +1,34 @@
-// One study, as a set of cards.
+// One study. The address names its tab, so links, Back and a reload keep it.
 import { useProject } from '../../api/context';
-import { FilesCard } from '../../components/full-texts/files-card';
-import { RetrievalStatus } from '../../components/prisma/retrieval-status';
-import { ReportsCard } from '../../components/prisma/reports-card';
-import { StudyText } from '../../components/study/study';
-import { FullText } from '../../components/viewer/full-text';
-import { useReadableFiles } from '../../components/viewer/use-readable-files';
-import { Card, Loaded, Note, Page } from '../../ui/layout';
 import { useGet } from '../../api/query';
-import { AnswersCard } from './answers-card';
-import { ColleaguesWork } from './colleagues-work';
+import { titleOf } from '../../rules/format';
+import { Badge, Loaded, Note, Page } from '../../ui/layout';
+import { useQueryState } from '../../ui/location';
 import { HistoryCard } from './history-card';
-import { ManageCard } from './manage-card';
-import { OwnAnswersCard } from './own-answers-card';
-import { StageCard } from './stage-card';
-import { StudyTags } from '../../components/study/study-tags';
+import { AnswersTab, FullTextTab, SummaryTab } from './study-tabs';
+
+const TABS = [
+  { name: '', label: 'Summary', Content: SummaryTab },
+  { name: 'full-text', label: 'Full text', Content: FullTextTab },
+  { name: 'answers', label: 'Answers', Content: AnswersTab },
+  { name: 'history', label: 'History', Content: HistoryCard },
+];
 
 export function StudyPage({ study: id }: { study: string }) {
-  const { stages, link, hasRole, archived } = useProject();
+  const { stages, link } = useProject();
   const page = useGet('/studies/{study}', { study: id }, { details: true });
-  const removed = page.value?.removed;
-  const files = useReadableFiles(id, true);
-  // The files decide the layout, which must not jump under the pointer.
-  const isLaidOut = files.value || files.error;
-  const hasPdf = files.value?.some(({ mediaType }) => mediaType === 'application/pdf');
-  const forms = stages.filter(
-    ({ formId }, at) => formId && stages.findIndex((other) => other.formId === formId) === at,
+  const [{ tab }] = useQueryState();
+  const tabs = TABS.filter(({ name }) => name !== 'answers' || stages.some(({ formId }) => formId));
+  const current = tabs.find(({ name }) => name === tab) ?? tabs[0]!;
+  const { removed, retracted, retraction, concern } = page.value ?? {};
+  const lead = page.value && (
+    <>
+      <span dir="auto">{titleOf(page.value)}</span> {(retracted || retraction) && <Badge tone="bad">Retracted</Badge>}{' '}
+      {concern && <Badge tone="warn">Expression of concern</Badge>}
+    </>
   );
   return (
-    <Page title="Study">
+    <Page title="Study" lead={lead}>
       {removed && (
         <Note tone="warn">
           {removed.mergedInto ? (
@@ -38,50 +38,18 @@ export function StudyPage({ study: id }: { study: string }) {
           )}
         </Note>
       )}
-      <Loaded from={isLaidOut ? page : { ...page, value: undefined }}>
+      <Loaded from={page}>
         {(study) => (
-          <div class={hasPdf ? 'columns study-home' : undefined}>
-            {hasPdf && (
-              <>
-                <StudyText study={study} />
-                <div class="stack study-source">
-                  <FullText study={id} withLinked />
-                </div>
-              </>
-            )}
-            <div class="stack">
-              <div class="columns reading">
-                <div class="stack">
-                  {!hasPdf && <StudyText study={study} />}
-                  {forms.map((stage) => (
-                    <>
-                      <AnswersCard stage={stage} study={study} />
-                      <OwnAnswersCard stage={stage} study={study} />
-                    </>
-                  ))}
-                  {!removed && stages.map((stage) => <ColleaguesWork key={stage.id} stage={stage} study={study} />)}
-                  {!hasPdf && <HistoryCard study={study} />}
-                </div>
-                <div class="stack">
-                  <FilesCard study={id} />
-                  {!removed && <ReportsCard study={id} />}
-                  {!removed && stages.map((stage) => <StageCard stage={stage} study={study} />)}
-                  {!removed && (
-                    <Card title="Tags">
-                      <StudyTags study={id} />
-                    </Card>
-                  )}
-                  {!removed && !archived && hasRole('admin', 'reviewer') && (
-                    <Card title="Retrieval">
-                      <RetrievalStatus study={id} />
-                    </Card>
-                  )}
-                  {!archived && hasRole('admin') && <ManageCard study={study} />}
-                </div>
-              </div>
-              {hasPdf && <HistoryCard study={study} />}
+          <>
+            <div class="tabs study-tabs" role="group" aria-label="Parts of the study">
+              {tabs.map(({ name, label }) => (
+                <a href={link('studies', id) + (name && `?tab=${name}`)} aria-current={name === current.name && 'page'}>
+                  {label}
+                </a>
+              ))}
             </div>
-          </div>
+            <current.Content study={study} />
+          </>
         )}
       </Loaded>
     </Page>

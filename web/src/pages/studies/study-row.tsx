@@ -11,7 +11,7 @@ import { NewBadge } from '../../components/versions/new-badge';
 
 type Props = { study: Study; index: number; stage?: Stage; measure: Ref<HTMLTableRowElement> };
 
-/** Without `stage`, the status is that of the last stage the study has reached. */
+/** Without `stage`, the status is that of the last stage the study has reached. A row is taller if it shows hits. */
 export function StudyRow({ study, index, stage, measure }: Props) {
   const { stages, link } = useProject();
   const shown = stage ?? furthestStage(study, stages);
@@ -20,7 +20,12 @@ export function StudyRow({ study, index, stage, measure }: Props) {
   return (
     <tr ref={measure} data-index={index} aria-rowindex={index + 2}>
       <td>
-        <a href={link('studies', study.id)} dir="auto">
+        <a
+          href={link('studies', study.id)}
+          class={study.hits?.length ? undefined : 'clamped'}
+          title={titleOf(study)}
+          dir="auto"
+        >
           <Highlighted text={titleOf(study)} matcher={matcher} />
         </a>
         {excerpt && (
@@ -30,26 +35,26 @@ export function StudyRow({ study, index, stage, measure }: Props) {
         )}
         <div class="row tight">
           <NewBadge of={study} />
-          {study.journal && (
-            <small>
-              <Highlighted text={study.journal} matcher={matcher} />
-            </small>
-          )}
           {study.tags?.map(({ name }) => (
             <span class="tag">{name}</span>
           ))}
         </div>
       </td>
       <td>
-        <small class="clamped">
-          <Highlighted text={study.authors ?? ''} matcher={matcher} />
-        </small>
+        {[study.authors, study.journal].map(
+          (text) =>
+            text && (
+              <small class={study.hits?.length ? 'clamped' : 'one-line'} title={text}>
+                <Highlighted text={text} matcher={matcher} />
+              </small>
+            ),
+        )}
       </td>
       <td>{study.year}</td>
       <td>
         {study.removed && <Badge tone="bad">Removed</Badge>}
         {shown && <StatusBadge study={study} stage={shown} />}
-        {shown && !stage && <small class="clamped">{shown.name}</small>}
+        {shown && !stage && <small class="one-line">{shown.name}</small>}
         {study.stages?.some(({ position }) => position === 'linked') && (
           <small class="clamped">{OUTSIDE['linked']}</small>
         )}

@@ -2,7 +2,7 @@
 import { useWindowVirtualizer, type VirtualItem, type Virtualizer } from '@tanstack/react-virtual';
 import { useLayoutEffect, useState } from 'preact/hooks';
 
-const ROW_PX = 72;
+const ROW_PX = 44;
 
 /** Where the user left a list. Only the latest is kept, for Back. */
 let left: { key: string; offset: number; rows: VirtualItem[] } | undefined;

@@ -91,7 +91,7 @@ export function SourceNumbers({ result, study }: { result: Result; study: string
             Correct its answers
           </CorrectButton>
         )}
-        <a href={link('studies', study)}>All of this study’s answers, and its history</a>
+        <a href={`${link('studies', study)}?tab=answers`}>All of this study’s answers, and its history</a>
       </div>
     </>
   );

@@ -25,7 +25,7 @@ export function ReasonRemedy({ result: { analysis }, study }: StudyProps) {
   return (
     <>
       {lacksAnswers && (
-        <a class="button" href={link('studies', id)}>
+        <a class="button" href={`${link('studies', id)}?tab=answers`}>
           Open the study
         </a>
       )}

@@ -1,0 +1,74 @@
+// The menu's ways to a person's work and to the guide, on a laptop's screen.
+import assert from 'node:assert/strict';
+import { Chain } from '../http/support/chain.js';
+import { Review } from '../http/support/review.js';
+import { audit, card, click, sees, visit } from './browser.js';
+import { daemon, open, story } from './stories.js';
+
+const LAPTOP = { width: 1366, height: 768 };
+
+story('Screening opens a reviewer’s only queue, and otherwise lists the stages, as Extraction does', async () => {
+  const chain = await Chain.ready(daemon, 2),
+    { review, ada } = chain;
+  const page = await open(ada, `/projects/${review.project}/inbox`);
+  await visit(page, 'Screening');
+  await page.waitForURL(/\/next\//);
+  await page.goBack();
+  await page.waitForURL(/inbox$/);
+
+  await chain.screen(review.studies[0]!, 'include');
+  await visit(page, 'Screening');
+  await page.getByRole('link', { name: 'Screen studies' }).nth(1).waitFor();
+  await audit(page, 'menu-screening');
+  await chain.fullText.decide(ada, review.studies[0]!, 'include');
+  await visit(page, 'Extraction');
+  await click(page, 'Extract data');
+  await page.waitForURL(/\/extract\//);
+  assert.equal(await page.locator('nav [aria-current=page]').textContent(), 'Extraction');
+
+  const lead = await open(review.admin, `/projects/${review.project}/extraction`);
+  await sees(lead, 'You need the Reviewer role to fill in forms.');
+  await card(lead, 'Comparison').waitFor();
+  await audit(lead, 'menu-extraction');
+});
+
+story('a project without stages says so, and a page’s help opens in another tab', async () => {
+  const review = await Review.create(daemon),
+    page = await open(review.admin, `/projects/${review.project}/screening`);
+  await sees(page, 'This project has no screening stage.');
+  await visit(page, 'Duplicates');
+  await page.getByRole('heading', { name: 'Duplicates', level: 1 }).waitFor();
+  const [guide] = await Promise.all([page.context().waitForEvent('page'), visit(page, 'Help for this page')]);
+  await guide.locator('h2:target', { hasText: 'Duplicates' }).waitFor();
+  await guide.waitForLoadState();
+  assert.ok(
+    await guide
+      .locator('main img')
+      .first()
+      .evaluate((image: HTMLImageElement) => image.naturalWidth > 0),
+  );
+  await audit(guide, 'guide');
+});
+
+story('the whole menu and ten studies with long titles fit the screen, also within a stage', async () => {
+  const { review } = await Chain.ready(daemon, 1);
+  await review.addStudies(
+    Array.from({ length: 20 }, (_, n) => ({
+      title: `A trial of zinc, number ${n}, ${'with a long and detailed subtitle '.repeat(6)}`,
+      authors: 'Okafor, N.; Lindqvist, S.; '.repeat(5),
+      journal: 'American Journal of Respiratory and Critical Care Medicine',
+      year: 2000 + n,
+    })),
+  );
+  const page = await open(review.admin, `/projects/${review.project}/studies`);
+  await page.setViewportSize(LAPTOP);
+  async function assertFits(selector: string, index: number) {
+    const { y, height } = (await page.locator(selector).nth(index).boundingBox())!;
+    assert.ok(y + height <= LAPTOP.height, `${selector} ends at ${y + height}`);
+  }
+  await assertFits('tr[data-index]', 9);
+  await assertFits('nav a', -1);
+  await page.getByLabel(/^Stage/).selectOption({ label: 'Screening' });
+  await page.getByRole('group', { name: 'Result' }).waitFor();
+  await assertFits('tr[data-index]', 9);
+});
