@@ -46,13 +46,14 @@ export class PageText {
   }
 
   #measureRuns(cells: Map<string | undefined, number>): Run[] {
+    const origin = this.page.getBoundingClientRect();
     return this.#spans.flatMap(({ span, start }) => {
       const content = span.textContent;
       const text = content.trim();
       if (!text) return [];
       const { x, y, width, height } = span.getBoundingClientRect();
       const angle = 90 * Math.round((parseFloat(span.style.getPropertyValue('--rotate')) || 0) / 90);
-      const [left, top, length, size] = rotated([x, y, width, height], -this.rotation - angle);
+      const [left, top, length, size] = rotated([x - origin.x, y - origin.y, width, height], -this.rotation - angle);
       const cell = cells.get(span.closest('.markedContent[id]')?.id);
       return {
         start: start + content.indexOf(text),
@@ -65,6 +66,14 @@ export class PageText {
         cell,
       };
     });
+  }
+
+  /** An area of the unrotated page, measured like the runs that have this `angle`. */
+  amongRuns(area: Rectangle, angle: number): Rectangle {
+    const page = this.page.getBoundingClientRect();
+    const [x, y, width, height] = rotated(area, this.rotation);
+    const shown: Rectangle = [x * page.width, y * page.height, width * page.width, height * page.height];
+    return rotated(shown, -this.rotation - angle);
   }
 
   /** pdf.js renders the tags of a PDF as a tree for screen readers. */

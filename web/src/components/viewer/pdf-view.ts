@@ -20,6 +20,7 @@ import type { Passage, Rectangle } from './passage';
 import { PaperText } from './paper-text';
 import { rotated } from './rectangles';
 import { passageAt } from './selection';
+import { areaOf, type TextArea } from './text-area';
 import { unreadablePdf } from './unreadable';
 
 type Matches = { current: number; total: number };
@@ -140,6 +141,11 @@ export class PdfView {
     const frame = container.getBoundingClientRect();
     if (mark) container.scrollBy(mark.x - frame.x - frame.width / 8, mark.y - frame.y - frame.height / 3);
     container.scrollIntoView({ block: 'nearest' });
+  }
+
+  /** The text in a box on a page that is shown. Undefined if there is none. */
+  textIn(page: number, box: Rectangle): Promise<TextArea | undefined> {
+    return areaOf(this.#paper, this.#pageView(page)!.pdfPage as PDFPageProxy, this.#textOf(page), box);
   }
 
   #followViewer(): void {

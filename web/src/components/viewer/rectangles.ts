@@ -8,6 +8,13 @@ export function rotated(rectangle: Rectangle, degrees: number): Rectangle {
   return turn === 0 ? rectangle : rotated([1 - y - height, x, height, width], turn - 90);
 }
 
+export function enclosing(rectangles: Rectangle[]): Rectangle {
+  const [left, top] = [Math.min(...rectangles.map(([x]) => x)), Math.min(...rectangles.map(([, y]) => y))];
+  const right = Math.max(...rectangles.map(([x, , width]) => x + width));
+  const bottom = Math.max(...rectangles.map(([, y, , height]) => y + height));
+  return [left, top, right - left, bottom - top];
+}
+
 /** Joins the neighbouring pieces of each line, which a PDF may set letter by letter. */
 export function joinLines(pieces: Rectangle[]): Rectangle[] {
   const lines: Rectangle[] = [];
@@ -16,11 +23,8 @@ export function joinLines(pieces: Rectangle[]): Rectangle[] {
     const [left, top, lineWidth, lineHeight] = lines.at(-1) ?? [0, 0, 0, 0];
     const overlap = Math.min(y + height, top + lineHeight) - Math.max(y, top);
     const gap = Math.max(x, left) - Math.min(x + width, left + lineWidth);
-    if (overlap > Math.min(height, lineHeight) / 2 && gap < Math.min(2 * height, 0.03)) {
-      const [newLeft, newTop] = [Math.min(x, left), Math.min(y, top)];
-      const [right, bottom] = [Math.max(x + width, left + lineWidth), Math.max(y + height, top + lineHeight)];
-      lines[lines.length - 1] = [newLeft, newTop, right - newLeft, bottom - newTop];
-    } else lines.push(piece);
+    const continues = overlap > Math.min(height, lineHeight) / 2 && gap < Math.min(2 * height, 0.03);
+    lines.push(continues ? enclosing([lines.pop()!, piece]) : piece);
   }
   return lines;
 }

@@ -18,7 +18,7 @@ type Heading = Cell & Extent & { top: number; bottom: number; size: number };
 
 // In font sizes.
 const ALIGNED = 0.4;
-const CENTRED = 1.5;
+const CENTRED = 2;
 
 /** A PDF mostly stores the lines of a cell one after the other. */
 const followsInText = (upper: Phrase, lower: Phrase) => Math.abs(lower.spans[0]!.start - upper.spans[0]!.end) < 3;

@@ -31,10 +31,12 @@ function belongTogether(left: Column, right: Column): boolean {
   const isAll = ({ phrases }: Column, pattern: RegExp) =>
     phrases.every(({ text }) => pattern.test(text) || isPlaceholder(text)) &&
     phrases.some(({ text }) => pattern.test(text));
-  const hasNumbers = left.phrases.some(({ text }) => isValue(text));
+  const hasNumbers = ({ phrases }: Column) => phrases.some(({ text }) => isValue(text));
+  const leadsOn = (text: string) => /(?:^−|±|\bto|\ufffd)$/.test(text) && (hasNumbers(left) || text.length < 3);
   return (
-    (hasNumbers && (isAll(right, /^(?:[([±/]|to\b|\ufffd$)/) || !shareLine(left, right))) ||
-    left.phrases.some(({ text }) => /(?:^−|±|\bto|\ufffd)$/.test(text) && (hasNumbers || text.length < 3))
+    (hasNumbers(left) && isAll(right, /^(?:[([±/]|to\b|\ufffd$)/)) ||
+    (hasNumbers(left) && hasNumbers(right) && !shareLine(left, right) && right.left - left.right < right.phrases[0]!.size) ||
+    left.phrases.some(({ text }) => leadsOn(text))
   );
 }
 

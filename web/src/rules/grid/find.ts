@@ -114,9 +114,11 @@ function endOfBody(lines: Line[], last: Line, columns: Column[]): number {
   return end < 0 ? lines.length : end;
 }
 
-/** “4” below “Week” is “Week 4”. */
+/** “4” is “Week 4” below “Week”, and “Dose 4 mg” below “Dose (mg)”. */
 const withUnit = (label: Cell, heading: string): Cell =>
-  /^[\d.]+$/.test(label.text) && heading ? { ...label, text: `${heading} ${label.text}` } : label;
+  /^[\d.]+$/.test(label.text)
+    ? { ...label, text: `${heading.replace(/ ?\(.*/, '')} ${label.text} ${/\((.*)\)/.exec(heading)?.[1] ?? ''}`.trim() }
+    : label;
 
 /** `phrases` are those inside the box, and their spans are in `text`. Throws a Refusal if they form no table. */
 export function findGrid(text: string, phrases: Phrase[]): Grid {
@@ -148,7 +150,9 @@ export function findGrid(text: string, phrases: Phrase[]): Grid {
     bottom: own.at(-1)!.baseline,
     start: parts.flat()[0]!.spans[0]!.start,
   }));
-  const named = labels.map((column, at) => column.map((line) => ({ ...line, ...withUnit(line, corners[at]!) })));
+  const named = labels.map((column, at) =>
+    NAMES_ROWS.test(corners[at]!) ? column.map((line) => ({ ...line, ...withUnit(line, corners[at]!) })) : column,
+  );
   return {
     columns: kept.map((at) => ({ headings: headings[stubs + at]! })),
     rows: labelsOfRows(named, banners, bands).map((own) => ({ headings: own })),

@@ -83,3 +83,5 @@ export function pastedGrid(pasted: string): { text: string; grid: Grid } {
     }
   return { text, grid: findGrid(text, phrases) };
 }
+
+export const startsWithHeadings = (text: string): boolean => !text.split('\n', 1)[0]!.split('\t').some(isValue);

@@ -1,4 +1,5 @@
 // The words of a page, joined into the phrases and lines that a table's cells consist of. Pure.
+import type { Rectangle } from '../passage';
 import type { Span } from '../printed/tokens';
 import type { Cell } from './grid';
 
@@ -105,3 +106,10 @@ export const isNextLine = (upper: Place, lower: Place): boolean =>
 export const readsOn = (upper: string, lower: string): boolean =>
   /[-,/–]$|[([][^)\]]*$|\b(?:of|and|or|in|with|to|for|from|the|vs\.?)$/.test(upper) ||
   /^(?:[([%]|\p{Ll}(?!\p{Lu}|-|$)|n ?=)/u.test(lower);
+
+/** A phrase is inside with its middle, so that the edge of a box never cuts a number. */
+export const phrasesIn = (phrases: Phrase[], [x, y, width, height]: Rectangle): Phrase[] =>
+  phrases.filter((phrase) => {
+    const [across, down] = [centreOf(phrase) - x, phrase.baseline - phrase.size / 3 - y];
+    return across > 0 && across < width && down > 0 && down < height;
+  });

@@ -1,0 +1,96 @@
+// What confirming a grid would write into a form, and what stands in the way of each cell. Pure.
+import type { Mapping } from '../../../rules/grid/mapping';
+import { entriesOf, estimateTypeOf, formatOf, resultsOf, type Entry, type Result } from '../../../rules/grid/results';
+import type { Kind } from '../../../rules/grid/wording';
+import type { Format } from '../../../rules/outcome-table';
+import { groupBy, keyOf, type Edit, type FormTree } from '../../../rules/tree';
+import { folded } from '../outcomes/outcome';
+import type { Row } from '../table/cells';
+import { formatsOf, needsArm, Staging, standingsOf, type Destination, type Standing } from './destinations';
+import { editsOf, readResult, type Part, type Reader, type Reading } from './read-result';
+
+export type Plan = {
+  /** For each cell that is taken. `isFixed` says that the outcome's numbers in the form fix its format. */
+  cells: (Reading & { entry: Entry; format?: Format; isFixed?: boolean; isFilled: boolean })[];
+  added: Staging['added'];
+  edits: () => Edit[];
+};
+
+type Job = { result: Result; destination: Destination; isFixed: boolean; problem?: string };
+
+export const QUESTIONS = { outcome: 'Which outcome?', format: 'How is it reported?', arm: 'Which arm?', time: 'Which time point?' };
+
+const SUFFIXES: Record<Kind, string> = { final: 'final value', change: 'change', estimate: 'effect estimate' };
+const KINDS = Object.keys(SUFFIXES) as Kind[];
+
+/** The first question that the reviewer must answer before the result has a place. */
+function openQuestion(tree: FormTree, { outcome, arm, time, format }: Destination, isTimed: boolean): string | undefined {
+  if (!outcome) return QUESTIONS.outcome;
+  if (!format && formatsOf(tree).length > 0) return QUESTIONS.format;
+  if (!arm && needsArm(tree, format)) return QUESTIONS.arm;
+  return !time && isTimed ? QUESTIONS.time : undefined;
+}
+
+/** An outcome of the form holds one kind of result, so a further kind gets an outcome of its own. */
+function jobsOf({ source }: Reader, tree: FormTree, results: Result[]): Job[] {
+  const standings = new Map([...standingsOf(tree)].map(([name, standing]) => [folded(name), standing]));
+  const hasScore = [...tree.questions.values()].some(({ measures }) => measures === 'score');
+  return [...groupBy(results, ({ outcome, kind }) => `${kind} ${folded(outcome)}`).values()].flatMap((group) => {
+    const { outcome: printed, kind } = group[0]!;
+    const kinds = results.filter((other) => folded(other.outcome) === folded(printed)).map((other) => other.kind);
+    const first = standings.get(folded(printed))?.kind ?? KINDS.find((each) => kinds.includes(each));
+    const isApart = kind !== first || (kind === 'change' && !hasScore);
+    const outcome = printed && isApart ? `${printed} (${SUFFIXES[kind]})` : printed;
+    const standing: Standing = standings.get(folded(outcome)) ?? { times: [] };
+    const isFixed = Boolean(standing.kind && standing.format);
+    const chosen = kind === 'estimate' ? undefined : group.flatMap(({ entries }) => entries).find((entry) => entry.format)?.format;
+    const format = isFixed ? standing.format : (chosen ?? formatOf(source.grid, group, source.paper?.conventions ?? [], standing.format));
+    const isTimed = standing.times.length > 0 || group.some(({ time }) => time);
+    const types = new Set(group.map((result) => kind === 'estimate' && estimateTypeOf(source.grid, result)));
+    return group.map((result) => {
+      const destination = { ...result, outcome, format, estimateType: (types.size === 1 && [...types][0]) || undefined };
+      return { result, destination, isFixed, problem: openQuestion(tree, destination, isTimed) };
+    });
+  });
+}
+
+/** Two cells for one place mean that a row or column lacks what tells them apart. */
+function markClashes(tree: FormTree, jobs: Job[]): void {
+  const placeOf = ({ destination: { outcome, time, arm, format } }: Job) =>
+    [outcome, time, needsArm(tree, format) || format === 'estimate' ? arm : ''].map(folded).join('\n');
+  for (const group of groupBy(jobs, placeOf).values()) {
+    const statistics = group.flatMap(({ result }) => result.entries.map(({ statistic }) => statistic));
+    if (new Set(statistics).size === statistics.length) continue;
+    for (const job of group) job.problem ??= 'Another cell has the same outcome, arm, time point and statistic.';
+  }
+}
+
+const NO_ROW = 'The form has no row for this result.';
+
+/** `replaces` allows numbers of the form to be replaced. Otherwise the results that differ from them are left out. */
+export function planOf(reader: Reader, tree: FormTree, mapping: Mapping, replaces: boolean): Plan {
+  const jobs = jobsOf(reader, tree, resultsOf(entriesOf(reader.source.grid, mapping)));
+  markClashes(tree, jobs);
+  const trial = new Staging(tree, jobs.filter(({ problem }) => !problem).map(({ destination }) => destination));
+  const cells = new Map<Entry, Plan['cells'][number]>();
+  const ready: { destination: Destination; parts: Part[] }[] = [];
+  for (const { result, destination, isFixed, problem } of jobs) {
+    const row: Row | undefined = problem ? undefined : trial.rowFor(destination);
+    const { readings, parts } = row
+      ? readResult(reader, trial.tree, row, result)
+      : { readings: new Map<Entry, Reading>(result.entries.map((entry) => [entry, { problem: problem ?? NO_ROW }])), parts: undefined };
+    const isFilled = parts !== undefined && (replaces || [...readings.values()].every((reading) => !reading.replaces));
+    if (isFilled) ready.push({ destination, parts });
+    // An n that several results share shows the reading of one that is filled, unless it would replace a number.
+    for (const [entry, reading] of readings)
+      if (!cells.get(entry)?.replaces && (!cells.get(entry)?.isFilled || reading.replaces))
+        cells.set(entry, { ...reading, entry, format: destination.format, isFixed, isFilled });
+  }
+  // Nothing is created for a result that is left out.
+  const staging = new Staging(tree, ready.map(({ destination }) => destination));
+  function edits(): Edit[] {
+    const numbers = ready.flatMap(({ destination, parts }) => editsOf(reader.source, staging.tree, staging.rowFor(destination)!, parts));
+    return [...new Map([...staging.edits, ...numbers].map((edit) => [keyOf(edit), edit])).values()];
+  }
+  return { cells: [...cells.values()], added: staging.added, edits };
+}

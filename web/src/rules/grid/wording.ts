@@ -1,0 +1,171 @@
+// What the headings of one row or column say: a name, a time point, a statistic and an n. Pure.
+import { foldName } from '../folding';
+import { SIZE, withoutMarks, withoutSize, type Cell, type Track } from './grid';
+
+/** A value at a time point, its change from baseline, or a comparison of two arms. */
+export type Kind = 'final' | 'change' | 'estimate';
+
+/** `result` is a whole result as it is printed, or its first number. The others are a form's `measures`, or two of them. */
+export const STATISTICS = {
+  result: 'Result',
+  participants: 'n',
+  sd: 'SD',
+  se: 'SE',
+  ci: 'Confidence interval',
+  ciLower: 'CI lower',
+  ciUpper: 'CI upper',
+  iqr: 'Quartiles',
+  q1: 'Q1',
+  q3: 'Q3',
+  range: 'Range',
+  minimum: 'Min',
+  maximum: 'Max',
+  personTime: 'Person-time',
+  truePositives: 'True positives',
+  falsePositives: 'False positives',
+  falseNegatives: 'False negatives',
+  trueNegatives: 'True negatives',
+};
+export type Statistic = keyof typeof STATISTICS;
+
+export type Wording = {
+  /** What remains of each heading, the outermost first. */
+  names: string[];
+  time?: string;
+  kind: Kind;
+  /** `other` is what no form takes, such as a P value. */
+  statistic: Statistic | 'other';
+  /** The heading that has “n = 52”. */
+  size?: Cell;
+};
+
+const STATISTIC_HEADINGS: [Wording['statistic'], RegExp][] = [
+  ['other', /^(?:\w+ )?p(?:\W?val(?:ue)?s?\b.*| for .*| ?\(.*)?$|^sig(?:\.|nificance)|^(?:%|percent(?:age)?|[tzf]|df|χ2|bias|nnt)$|^cohen|^effect size/i],
+  ['participants', /^(?:n|nos?\.?|number|total|sample size)(?: (?:of )?(?:patients|participants|subjects|animals|analy[sz]ed|at risk))?$|^(?:patients|participants)(?:, n)?$/i],
+  ['sd', /^(?:s\.?d\.?|st(?:andar)?d\.? dev(?:iation|\.)?)$/i],
+  ['se', /^(?:s\.?e\.?m?\.?|st(?:andar)?d\.? err(?:or|\.)?)$/i],
+  ['ciLower', /^(?:lower\b(?: (?:limit|bound|\d\d ?%|C[IL]))*|L[CL]L?)$/i],
+  ['ciUpper', /^(?:upper\b(?: (?:limit|bound|\d\d ?%|C[IL]))*|U[CL]L?)$/i],
+  ['ci', /^(?:\w+ )?(?:[89]\d(?:\.\d+)? ?% ?)(?:CIs?|confidence (?:interval|limits))$|^CI$/i],
+  ['iqr', /^(?:IQR|interquartile range|Q1\W+Q3)$/i],
+  ['q1', /^(?:Q1|P25|25th percentile)$/i],
+  ['q3', /^(?:Q3|P75|75th percentile)$/i],
+  ['range', /^(?:range|min\W+max)$/i],
+  ['minimum', /^min(?:imum|\.)?$/i],
+  ['maximum', /^max(?:imum|\.)?$/i],
+  ['personTime', /^(?:person|patient)\W(?:years|months|days|time)$/i],
+  ['truePositives', /^(?:TP|true positives?)$/i],
+  ['falsePositives', /^(?:FP|false positives?)$/i],
+  ['falseNegatives', /^(?:FN|false negatives?)$/i],
+  ['trueNegatives', /^(?:TN|true negatives?)$/i],
+];
+const STATISTIC_WORD =
+  /^(?:means?|medians?|average|m|sd|sem?|iqr|range|ci|\d\d|n|nos?|number|total|of|or|and|with|events?|cases|patients|participants|percent(?:age)?|yes|values?|ls|adjusted|standard|deviation|error|interquartile|confidence|interval|correlation|coefficient|min|max)$/;
+const ESTIMATE =
+  /\b(?:[Dd]ifferences?|[Rr]atios?|[Ee]stimates?|[Cc]ontrast|(?:[Tt]reatment|[Ii]ntervention) [Ee]ffect|[Rr]elative [Rr]isk|a?(?:[HOR]R|IRR)|S?MD|RD)\b|^(?:B|β|[Bb]eta)(?:$| \()/;
+const CHANGE = /(?:\b(?:mean|absolute|ls) )*(?:\bchanges?\b|Δ)(?: scores?)?(?: from baseline)?(?: (?:in|to|at)\b)?/i;
+export const VERSUS = / (?:vs\.?|versus|v\.?) /i;
+
+const UNIT = String.raw`(?:min(?:ute)?s?|h(?:ours?|rs?)?|d(?:ays?)?|w(?:ee)?ks?|mo(?:nth)?s?|y(?:ea)?rs?)`;
+const AMOUNT = String.raw`\d+(?:\.\d+)?(?: ?[-–] ?\d+)?`;
+const MOMENT = String.raw`baseline|before|after|(?:pre|post)(?:[- ]?(?:test|treatment|intervention|operative|op))?|(?:before|after|end of) (?:treatment|intervention|study|surgery)|follow[- ]?up|end ?point|final|discharge`;
+const TIME = String.raw`(?:(?:${UNIT}|visit) ?${AMOUNT}|${AMOUNT}[- ]?${UNIT}(?: follow[- ]?up)?|T\d|${MOMENT})`;
+const WHOLE_TIME = new RegExp(String.raw`^(?:time |at )?(${TIME})(?: \(${TIME}\))?$`, 'i');
+const TIME_AT_END = new RegExp(String.raw`(?:,? (?:at|after|by|on)|,| —) (${TIME})(?=$|,| [(—])| \((${TIME})\)`, 'i');
+const TIME_AT_START = new RegExp(String.raw`^(baseline|(?:week|month|day) \d+|\d+[- ](?:week|month|day|year)s?) (?=\p{L})`, 'iu');
+
+/** The same for “Week 36” and “36 weeks”. */
+export function timeKey(time: string): string {
+  const name = foldName(time);
+  if (/^(?:baseline|before\b.*|pre(?:[- ]?\w+)?)$/.test(name)) return 'baseline';
+  const [amount, unit] = [new RegExp(AMOUNT).exec(name)?.[0], new RegExp(String.raw`(?<!\p{L})${UNIT}\b`, 'u').exec(name.replace(/\d/g, ' '))?.[0]];
+  return amount && unit && WHOLE_TIME.test(name) ? `${amount} ${unit.startsWith('m') ? unit.slice(0, 2) : unit[0]}` : name;
+}
+
+/** The time point of a whole table, if its caption names just one. */
+export function timeOfCaption(caption: string): string | undefined {
+  if (/^\W*\w+ \w+\W+baseline\b/i.test(caption)) return 'Baseline';
+  const found = [...caption.matchAll(new RegExp(String.raw`\b(?:at|after|to) (${TIME})\b`, 'gi'))];
+  return found.length === 1 && /\d/.test(found[0]![1]!) ? found[0]![1] : undefined;
+}
+
+/** Without ligatures, footnote marks and the n. */
+export const plain = (text: string): string =>
+  withoutSize(withoutMarks(text.normalize('NFKC')))
+    .replace(/(?<=\bm)\^2/g, '²')
+    .replace(/(?<=\p{L}{3}|\))\^[\d,–]+|\^|(?<=\)) ?[a-h]$/gu, '')
+    .replace(/\u2011/g, '-')
+    .replace(/\s+/g, ' ')
+    .trim();
+
+const wordsIn = (text: string): string[] => foldName(text).match(/[\p{L}\d]+/gu) ?? [];
+
+function isStatistic(text: string): boolean {
+  const words = wordsIn(text);
+  return words.every((word) => STATISTIC_WORD.test(word)) && words.some((word) => !/^(?:\d+|m|min|total)$/.test(word));
+}
+
+/** “Age, mean (SD), y” is “Age”. */
+function withoutStatistic(text: string): string {
+  if (isStatistic(text)) return '';
+  const cut = [...text.matchAll(/(?:, ?| ?[—([] ?| (?=(?:mean|median|n|no\.) ?[(±]))([^,—()[\]]*)/gi)].find(
+    ([, part]) => isStatistic(part!),
+  );
+  return text.slice(0, cut?.index).trim();
+}
+
+function takeTime(text: string): { rest: string; time?: string } {
+  const whole = WHOLE_TIME.exec(text);
+  if (whole) return { rest: '', time: whole[1] };
+  const match = TIME_AT_END.exec(text) ?? TIME_AT_START.exec(text);
+  return { rest: match ? text.replace(match[0], '') : text, time: match?.[1] ?? match?.[2] };
+}
+
+/** In a row's label, “ratio” and “HR” mostly belong to the outcome, as in “Waist-hip ratio”. */
+const namesEstimate = (text: string, isRow: boolean) =>
+  isRow
+    ? /^(?:(?:mean|adjusted|between-group|treatment|hazard|odds|risk|rate) )*(?:differences?|ratios?)\b|^a?[HOR]R\W+\d\d ?%/i.test(text)
+    : ESTIMATE.test(text);
+
+export function wordingOf({ headings }: Track, isRow: boolean): Wording {
+  const wording: Wording = { names: [], kind: 'final', statistic: 'result' };
+  for (const heading of headings) {
+    if (SIZE.test(heading.text)) wording.size = heading;
+    const text = plain(heading.text);
+    const bare = text.replace(/^[([](.*)[)\]]$/, '$1');
+    const statistic = STATISTIC_HEADINGS.find(([, pattern]) => pattern.test(bare))?.[0];
+    const isInnermost = heading === headings.filter((each) => plain(each.text)).at(-1);
+    if (statistic && isInnermost) wording.statistic = statistic;
+    if (statistic && (isInnermost || !/^total$/i.test(bare))) continue;
+    if (VERSUS.test(text)) wording.kind = 'estimate';
+    else if (namesEstimate(text, isRow)) {
+      wording.kind = 'estimate';
+      wording.time = takeTime(withoutStatistic(text)).time ?? wording.time;
+      continue;
+    }
+    if (CHANGE.test(text) && wording.kind === 'final') wording.kind = 'change';
+    const { rest, time } = takeTime(withoutStatistic(text.replace(CHANGE, '').trim()));
+    wording.time = time ?? wording.time;
+    const name = withoutStatistic(rest);
+    if (name && !/^[(,%]/.test(name)) wording.names.push(name);
+  }
+  return wording;
+}
+
+const FILLER = /^(?:the|group|arm|scores?|scale|levels?|mean)$/;
+const essence = (name: string) => wordsIn(name).filter((word) => !FILLER.test(word)).join(' ');
+
+/** The one of `known` that is the printed name, perhaps without its unit or its abbreviation. */
+export function sameName(printed: string, known: string[]): string | undefined {
+  const spellings = [printed, printed.replace(/ ?\([^)]*\)/g, ''), printed.replace(/(?:,| ?\().*/, '')];
+  return spellings
+    .map((spelling) => known.filter((name) => essence(name) === essence(spelling)))
+    .find(({ length }) => length === 1)?.[0];
+}
+
+/** Those of `known` that are part of the printed name or contain it, unless it is negated there. */
+export function similarNames(printed: string, known: string[]): string[] {
+  const holds = (whole: string, part: string) =>
+    essence(part) !== '' && ` ${essence(whole)} `.replace(/ (?:non?|not|without) \S+/g, ' -').includes(` ${essence(part)} `);
+  return known.filter((name) => holds(printed, name) || holds(name, printed));
+}
