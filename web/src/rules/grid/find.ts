@@ -116,7 +116,7 @@ function endOfBody(lines: Line[], last: Line, columns: Column[]): number {
 
 /** “4” is “Week 4” below “Week”, and “Dose 4 mg” below “Dose (mg)”. */
 const withUnit = (label: Cell, heading: string): Cell =>
-  /^[\d.]+$/.test(label.text)
+  /^[\d.]+$/.test(label.text) && NAMES_ROWS.test(heading)
     ? { ...label, text: `${heading.replace(/ ?\(.*/, '')} ${label.text} ${/\((.*)\)/.exec(heading)?.[1] ?? ''}`.trim() }
     : label;
 
@@ -145,19 +145,20 @@ export function findGrid(text: string, phrases: Phrase[]): Grid {
   if (rows.length * kept.length > MAX_CELLS) throw new Refusal(`This has more than ${MAX_CELLS} cells. Take a part of it.`);
 
   const corners = headings.slice(0, stubs).map((stack) => joinCells(stack).text);
+  const corner = corners.join(' ').trim();
   const bands = rows.map(({ lines: own, parts }) => ({
     top: own[0]!.baseline,
     bottom: own.at(-1)!.baseline,
     start: parts.flat()[0]!.spans[0]!.start,
   }));
   const named = labels.map((column, at) =>
-    NAMES_ROWS.test(corners[at]!) ? column.map((line) => ({ ...line, ...withUnit(line, corners[at]!) })) : column,
+    column.map((line) => ({ ...line, ...withUnit(line, corners[at]!) })),
   );
   return {
-    columns: kept.map((at) => ({ headings: headings[stubs + at]! })),
+    columns: kept.map((at) => ({ headings: headings[stubs + at]!.map((heading) => withUnit(heading, corner)) })),
     rows: labelsOfRows(named, banners, bands).map((own) => ({ headings: own })),
     cells: cells.map((row) => kept.map((at) => row[at])),
-    corner: corners.join(' ').trim(),
+    corner,
     notes: lines
       .filter((line, at) => at >= end || (at < first && !above.includes(line)))
       .map(textOf)

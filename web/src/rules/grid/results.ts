@@ -45,8 +45,8 @@ export function entriesOf(grid: Grid, mapping: Mapping): Entry[] {
 function sizesFor(result: Entry, sizes: Entry[]): Entry[] {
   const fitting = sizes.filter(
     ({ outcome, arm, time, kind }) =>
-      foldName(arm) === foldName(result.arm) &&
-      (!outcome || foldName(outcome) === foldName(result.outcome)) &&
+      arm === result.arm &&
+      (!outcome || outcome === result.outcome) &&
       (!time || timeKey(time) === timeKey(result.time)) &&
       (kind === 'final' || kind === result.kind),
   );
@@ -114,7 +114,11 @@ function formatsOf(grid: Grid, result: Result, conventions: Term[]): Format[] {
   if (!main) return given;
   const texts = textsAround(grid, main);
   const named = (...possible: Term[]): Format[] => {
-    const found = [...texts.map(termsIn), conventions].map((terms) => possible.filter((term) => terms.includes(term)));
+    // Under “median (IQR) or mean (SD)”, an interval is not a mean's.
+    const isPaired = (term: Term, terms: Term[]) => term === 'mean' && terms.includes('median') && !terms.includes('ci');
+    const found = [...texts.map(termsIn), conventions].map((terms) =>
+      possible.filter((term) => terms.includes(term) && !isPaired(term, terms)),
+    );
     return (found.find(({ length }) => length > 0) ?? possible).map((term) => BY_TERM[term]!);
   };
   const says = (pattern: RegExp) => texts.slice(0, -1).some((text) => pattern.test(text));

@@ -35,38 +35,33 @@ function headingsOf({ grid, paper }: GridSource, row: number, column: number, ta
     row: termsIn(own)[0] ? own : labels.join(' '),
     column: [...grid.columns[column]!.headings.map(({ text }) => text).reverse(), grid.corner].filter(Boolean),
     table,
-    scope: paper?.scope ?? 'pasted',
+    scope: paper?.scope ?? 'table pasted',
   };
 }
 
-/** All excerpts share one text with every cell in one piece. Two tabs part the cells, so that no dash joins the next. */
+/** An excerpt has its cell in one piece, followed by examples of the table's decimal signs, which say what 1,234 is. */
 export function excerptsOf(source: GridSource): (row: number, column: number) => Excerpt {
   const { grid, paper } = source;
-  const glyphs = new Map<number, Glyph>();
-  let text = '';
-  const spans = grid.cells.map((cells) =>
-    cells.map((cell) => {
-      const start = text.length + 2;
-      text += `\t\t${cell?.text ?? ''}`;
-      const span = { start, end: text.length };
-      const origins = cell?.spans.flatMap((each) => offsetsOfUnknown(source.text, each)) ?? [];
-      for (const [at, offset] of offsetsOfUnknown(text, span).entries()) {
-        const glyph = paper?.glyphs.get(origins[at]!);
-        if (glyph) glyphs.set(offset, glyph);
-      }
-      return span;
-    }),
-  );
-  const headings = [...grid.columns, ...grid.rows].map((track) => track.headings.map((cell) => cell.text).join('\t'));
-  const table = [grid.corner, ...headings, grid.notes].join('\n');
-  return (row, column) => ({
-    ...spans[row]![column]!,
-    text,
-    paper: {
-      glyphs,
-      conventions: paper?.conventions ?? [],
-      isBeside: () => false,
-      headingsAt: () => headingsOf(source, row, column, table),
-    },
-  });
+  const numbers = grid.cells.flatMap((cells) => cells.map((cell) => cell?.text)).join('\t');
+  const examples = [/\d[.·]\d\d?(?!\d)/, /\d,\d\d?(?![\d.·])|\b0,\d/].map((pattern) => pattern.exec(numbers)?.[0]);
+  const labels = grid.rows.map(({ headings }) => headings.at(-1)?.text);
+  const headings = grid.columns.map((track) => track.headings.map((cell) => cell.text).join(' ')).join('\t');
+  const table = [grid.corner, headings, ...labels, grid.notes].join('\n');
+  return (row, column) => {
+    const cell = grid.cells[row]![column]!;
+    // Two tabs keep a dash apart from the next number.
+    const text = `\t${[cell.text, ...examples].join('\t\t')}`;
+    const span = { start: 1, end: 1 + cell.text.length };
+    const origins = cell.spans.flatMap((each) => offsetsOfUnknown(source.text, each));
+    const glyphs = offsetsOfUnknown(text, span).flatMap((offset, at): [number, Glyph][] => {
+      const glyph = paper?.glyphs.get(origins[at]!);
+      return glyph ? [[offset, glyph]] : [];
+    });
+    const own = headingsOf(source, row, column, table);
+    return {
+      ...span,
+      text,
+      paper: { glyphs: new Map(glyphs), conventions: paper?.conventions ?? [], isBeside: () => false, headingsAt: () => own },
+    };
+  };
 }

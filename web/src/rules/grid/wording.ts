@@ -94,7 +94,8 @@ export const plain = (text: string): string =>
   withoutSize(withoutMarks(text.normalize('NFKC')))
     .replace(/(?<=\bm)\^2/g, '²')
     .replace(/(?<=\p{L}{3}|\))\^[\d,–]+|\^|(?<=\)) ?[a-h]$/gu, '')
-    .replace(/\u2011/g, '-')
+    .replace(/[\u2010\u2011]/g, '-')
+    .replace(/\ufffd/g, '?')
     .replace(/\s+/g, ' ')
     .trim();
 

@@ -2,7 +2,7 @@
 import { CONTROL, type Known } from '../../../rules/grid/mapping';
 import { timeKey, VERSUS, type Kind } from '../../../rules/grid/wording';
 import { FORMATS, NO_TIME, ROW_NAME, type Format } from '../../../rules/outcome-table';
-import { elementOf, placeOf, type Edit, type FormTree, type Node, type Question } from '../../../rules/tree';
+import { elementOf, groupBy, placeOf, type Edit, type FormTree, type Node, type Question } from '../../../rules/tree';
 import { addResult, armResults, outcomesAcross, resultsUnit } from '../outcomes/by-arm';
 import { addOutcome, listedOutcomes, nestsByOutcome, outcomesOf } from '../outcomes/by-outcome';
 import { folded, measuring, nameOf, newInstance, type Outcome } from '../outcomes/outcome';
@@ -16,8 +16,7 @@ const ARMLESS: (Format | undefined)[] = ['estimate', 'proportion', 'incidence', 
 const SPREADS: Partial<Record<Format, Question['measures']>> = { meanSd: 'sd', meanSe: 'se', meanCi: 'ciLower' };
 
 const isSame = (a: string, b: string) => folded(a) === folded(b);
-const unique = <T>(items: T[], key: (item: T) => string) =>
-  items.filter((item, at) => items.findIndex((other) => key(other) === key(item)) === at);
+const unique = <T>(items: T[], key: (item: T) => string) => [...groupBy(items, key).values()].map(([first]) => first!);
 
 const armsNode = (tree: FormTree) =>
   tree.roots.find(({ question }) => question.kind === 'unit' && question.measures === 'arm');
@@ -84,7 +83,8 @@ export class Staging {
   readonly edits: Edit[] = [];
   /** The names of what `edits` create. */
   readonly added = { arms: [] as string[], outcomes: [] as string[], times: [] as string[] };
-  #outcomes: Outcome[] = [];
+  /** By folded name. Unset after a write. */
+  #outcomes?: Map<string, Outcome>;
 
   constructor(
     public tree: FormTree,
@@ -110,13 +110,15 @@ export class Staging {
   }
 
   #write(edits: Edit[]): void {
+    if (edits.length === 0) return;
     this.edits.push(...edits);
     this.tree = this.tree.withAnswers(edits.flatMap(({ value, ...edit }) => (value === undefined ? [] : { ...edit, value })));
-    this.#outcomes = outcomesIn(this.tree);
+    this.#outcomes = undefined;
   }
 
   #outcome({ outcome }: Destination): Outcome | undefined {
-    return this.#outcomes.find(({ name }) => isSame(name, outcome));
+    this.#outcomes ??= new Map(outcomesIn(this.tree).map((each) => [folded(each.name), each]));
+    return this.#outcomes.get(folded(outcome));
   }
 
   #arm(name: string) {

@@ -46,6 +46,9 @@ export function GridDialog({ form, source, onClose }: Props) {
     footer.current!.focus();
   });
 
+  // Otherwise the question would take the focus after each correction.
+  useLayoutEffect(() => setAsked(undefined), [mapping]);
+
   function close(result: string) {
     const summary = `${counted(filled.length, 'cell')} of the table${leftOut > 0 ? `, without ${leftOut} others` : ''}`;
     if (result === 'fill') form.cursor.applyFill(plan.edits(), summary, [...new Set(filled.flatMap(({ warnings = [] }) => warnings))]);
@@ -73,7 +76,7 @@ export function GridDialog({ form, source, onClose }: Props) {
           <FillQuestion
             key={question.entry.cell}
             doubt={question.doubt!}
-            picture={paper && (() => paper.pictureOf(question.entry.cell))}
+            passage={state.passageOf(question.entry)}
             onReply={reply}
           />
         </div>

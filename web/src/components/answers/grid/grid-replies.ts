@@ -3,8 +3,9 @@ import type { Entry } from '../../../rules/grid/results';
 import type { Doubt } from '../../../rules/printed/doubt';
 import { ReplyStore } from '../fill/replies';
 
-/** A reply that does not hold for the whole table holds for one statistic of one outcome. */
-const ownId = ({ outcome, kind, statistic }: Entry, id: string) => [id, outcome, kind, statistic].join('\n');
+/** What a number is, such as an SD, holds for all arms and times of an outcome. Other replies hold for their cell. */
+const ownId = ({ row, column, outcome, kind, statistic }: Entry, id: string) =>
+  (/^(?:table|page) /.test(id) ? [id, outcome, kind, statistic] : [id, row, column]).join('\n');
 
 export class GridReplies {
   readonly #store: ReplyStore;

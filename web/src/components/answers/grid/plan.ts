@@ -71,7 +71,8 @@ const NO_ROW = 'The form has no row for this result.';
 export function planOf(reader: Reader, tree: FormTree, mapping: Mapping, replaces: boolean): Plan {
   const jobs = jobsOf(reader, tree, resultsOf(entriesOf(reader.source.grid, mapping)));
   markClashes(tree, jobs);
-  const trial = new Staging(tree, jobs.filter(({ problem }) => !problem).map(({ destination }) => destination));
+  const placed = jobs.filter(({ problem }) => !problem).map(({ destination }) => destination);
+  const trial = new Staging(tree, placed);
   const cells = new Map<Entry, Plan['cells'][number]>();
   const ready: { destination: Destination; parts: Part[] }[] = [];
   for (const { result, destination, isFixed, problem } of jobs) {
@@ -87,7 +88,7 @@ export function planOf(reader: Reader, tree: FormTree, mapping: Mapping, replace
         cells.set(entry, { ...reading, entry, format: destination.format, isFixed, isFilled });
   }
   // Nothing is created for a result that is left out.
-  const staging = new Staging(tree, ready.map(({ destination }) => destination));
+  const staging = ready.length === placed.length ? trial : new Staging(tree, ready.map(({ destination }) => destination));
   function edits(): Edit[] {
     const numbers = ready.flatMap(({ destination, parts }) => editsOf(reader.source, staging.tree, staging.rowFor(destination)!, parts));
     return [...new Map([...staging.edits, ...numbers].map((edit) => [keyOf(edit), edit])).values()];

@@ -3,6 +3,7 @@ import { useMemo, useState } from 'preact/hooks';
 import { propose, type Axis, type Facet, type Mapping } from '../../../rules/grid/mapping';
 import type { Entry } from '../../../rules/grid/results';
 import { excerptsOf, type GridSource } from '../../../rules/grid/source';
+import type { Passage } from '../../../rules/passage';
 import type { Doubt } from '../../../rules/printed/doubt';
 import type { FormTree } from '../../../rules/tree';
 import { formatsOf, knownIn } from './destinations';
@@ -10,10 +11,11 @@ import { GridReplies } from './grid-replies';
 import { planOf } from './plan';
 
 export function useGrid(tree: FormTree, source: GridSource) {
+  const { paper } = source;
   const known = useMemo(() => knownIn(tree), [tree]);
   const [mapping, setMapping] = useState<Mapping>(() => propose(source.grid, known));
   const [replaces, setReplaces] = useState(false);
-  const [replies] = useState(() => new GridReplies(source.paper?.sha256));
+  const [replies] = useState(() => new GridReplies(paper?.sha256));
   const [replyCount, setReplyCount] = useState(0);
   const excerptAt = useMemo(() => excerptsOf(source), [source]);
   const plan = useMemo(
@@ -35,6 +37,11 @@ export function useGrid(tree: FormTree, source: GridSource) {
       const next = propose(source.grid, known, { ...mapping.axes, [facet]: axis });
       setMapping({ ...next, table: mapping.table });
     },
+    passageOf: ({ cell, row, column }: Entry): Passage | undefined =>
+      paper && {
+        ...paper.passageOf(cell),
+        source: { stored: cell.text, read: async () => excerptAt(row, column), picture: () => paper.pictureOf(cell) },
+      },
     reply(entry: Entry, doubt: Doubt, choice: string) {
       replies.set(entry, doubt, choice);
       setReplyCount(replyCount + 1);

@@ -1,0 +1,212 @@
+// What a grid is proposed to mean, and what confirming it writes into a form.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { changed, renamed, withFormat } from '../../web/src/rules/grid/corrections.js';
+import type { Mapping } from '../../web/src/rules/grid/mapping.js';
+import { pastedGrid } from '../../web/src/rules/grid/pasted.js';
+import type { FormTree, Question } from '../../web/src/rules/tree.js';
+import { CONTINUOUS, DICHOTOMOUS } from '../http/support/released-templates.js';
+import { confirmed, printed, resultsIn } from './grids.js';
+import { OUTCOMES } from './templates.js';
+
+const FORM = OUTCOMES.definition.questions as Question[];
+const listing = (label: string, outcome: NonNullable<Question['options']>[number]['outcome']) =>
+  FORM.map((asked) =>
+    asked.measures === 'listedOutcome' ? { ...asked, options: [{ id: 'o', label, outcome }, ...asked.options!] } : asked,
+  );
+/** A bar parts the cells of a line. */
+const sheet = (...lines: string[]) => pastedGrid(lines.join('\n').replaceAll('|', '\t'));
+const answersTo = (tree: FormTree, id: string) =>
+  tree.inOrder().flatMap((answer) => (answer.question === id ? tree.describe(answer) : []));
+
+const TABLES: [name: string, lines: string[], results: string[], open?: string[]][] = [
+  [
+    'arms span times, and each n holds for its arm',
+    ['|Drug|||Placebo', 'Mean (SD)|n|Before|After|n|Before|After|P', 'Pain|40|5.1 (1.1)|3.2 (1.2)|41|5.0 (1.3)|4.8 (1.4)|0.01'],
+    [
+      'Pain, Before, Drug: mean 5.1 sd 1.1 n 40',
+      'Pain, Before, Placebo: mean 5.0 sd 1.3 n 41',
+      'Pain, After, Drug: mean 3.2 sd 1.2 n 40',
+      'Pain, After, Placebo: mean 4.8 sd 1.4 n 41',
+    ],
+  ],
+  [
+    'the total and the estimate are left out, and a heading gives n',
+    ['|Everyone (n=81)|A (n=40)|B (n=41)|RR|95% CI', 'Death at 30 days — no. (%)|12 (14.8)|4 (10.0)|8 (19.5)|0.51|0.17–1.57'],
+    ['Death, 30 days, A: events 4 n 40', 'Death, 30 days, B: events 8 n 41'],
+  ],
+  [
+    'arms are rows and outcomes are columns',
+    ['Group|n|Weight, mean ± SEM|Stay, median (IQR)', 'Sham|8|21.5 ± 0.4|5 (3–9)', 'Stroke|7|19.0 ± 0.6|8 (6–12)'],
+    [
+      'Weight, Sham: mean 21.5 se 0.4 n 8',
+      'Weight, Stroke: mean 19.0 se 0.6 n 7',
+      'Stay, Sham: median 5 q1 3 q3 9 n 8',
+      'Stay, Stroke: median 8 q1 6 q3 12 n 7',
+    ],
+  ],
+  [
+    'arms are rows below their outcome',
+    ['Mean (SD)|Baseline|Week 4', 'Pain', 'Yoga|5.1 (1.1)|3.2 (1.2)', 'Control|5.0 (1.3)|4.8 (1.4)'],
+    [
+      'Pain, Baseline, Yoga: mean 5.1 sd 1.1',
+      'Pain, Baseline, Control: mean 5.0 sd 1.3',
+      'Pain, Week 4, Yoga: mean 3.2 sd 1.2',
+      'Pain, Week 4, Control: mean 4.8 sd 1.4',
+    ],
+  ],
+  [
+    'times are rows, and statistics have their own columns',
+    ['|Drug', '|n|Mean|SD', 'Pain', 'Baseline|40|5.1|1.1', '12 weeks|38|3.2|1.2', 'Change|38|−1.9|0.9'],
+    ['Pain, Baseline, Drug: mean 5.1 sd 1.1 n 40', 'Pain, 12 weeks, Drug: mean 3.2 sd 1.2 n 38'],
+  ],
+  [
+    'statistics are rows',
+    ['|Drug|Placebo', 'Pain', 'n|40|41', 'Mean (SD)|5.1 (1.1)|5.0 (1.3)'],
+    ['Pain, Drug: mean 5.1 sd 1.1 n 40', 'Pain, Placebo: mean 5.0 sd 1.3 n 41'],
+  ],
+  [
+    'n beside % is the events',
+    ['|Drug (N = 40)||Placebo (N = 50)', '|n|%|n|%', 'Nausea|4|10.0|0|0'],
+    ['Nausea, Drug: events 4 n 40', 'Nausea, Placebo: events 0 n 50'],
+  ],
+  [
+    'events have their total beside them',
+    ['|Drug||Placebo', '|Events|Total|Events|Total', 'Death|4|40|8|41'],
+    ['Death, Drug: events 4 n 40', 'Death, Placebo: events 8 n 41'],
+  ],
+  [
+    'a cell’s own total goes before the heading’s',
+    ['|Drug (n = 40)', 'Relapse|4/35 (11.4)'],
+    ['Relapse, Drug: events 4 n 35'],
+  ],
+  [
+    'an estimate has its interval in the next column',
+    ['Outcome|Hazard ratio|95% CI|P', 'Death|0.75|0.61–0.92|0.006', 'Stroke|1.10|0.80, 1.51|0.5'],
+    ['Death: estimate 0.75 ciLower 0.61 ciUpper 0.92', 'Stroke: estimate 1.10 ciLower 0.80 ciUpper 1.51'],
+  ],
+  [
+    'accuracy has four counts',
+    ['Test|TP|FP|FN|TN', 'Ultrasound|45|5|3|97'],
+    ['Ultrasound: truePositives 45 falsePositives 5 falseNegatives 3 trueNegatives 97'],
+  ],
+  ['SD or SE is not guessed', ['|Drug|Placebo', 'Pain|5.1 ± 1.1|5.0 ± 1.3'], [], ['How is it reported?']],
+  ['an arm is not guessed', ['|Mean (SD)', 'Pain|5.1 (1.1)', 'Sleep|7.0 (1.3)'], [], ['Which arm?']],
+  [
+    'two cells for one place fill nothing',
+    ['Mean (SD)|Drug|Drug', 'Pain|5.1 (1.1)|5.0 (1.3)'],
+    [],
+    ['Another cell has the same outcome, arm, time point and statistic.'],
+  ],
+  [
+    'a lost minus shows across cells',
+    ['Outcome|Mean difference|Lower|Upper', 'Pain|1.5|−2.1|−0.9'],
+    [],
+    ['The interval is reversed or does not hold its value. A sign may be missing.'],
+  ],
+  [
+    'a cell that cannot be read holds back its result',
+    ['|Drug', '|Mean|SD', 'Pain|5.1|<0.1', 'Sleep|7.0|1.3'],
+    ['Sleep, Drug: mean 7.0 sd 1.3'],
+    ['“<0.1” is not a plain number. Type it as it is meant.'],
+  ],
+];
+
+for (const [name, lines, results, open = []] of TABLES)
+  test(name, () => {
+    const filled = confirmed(sheet(...lines), FORM);
+    assert.deepEqual({ results: filled.results.sort(), open: filled.open }, { results: results.sort(), open });
+  });
+
+const PAIN = ['Mean (SD)|Drug|Placebo', 'Pain at week 12|5.1 (1.1)|5.0 (1.3)'];
+
+test('each number has the quote of its cell, and n that of its heading', () => {
+  const { tree } = confirmed(printed('Mean (SD)   Drug (n = 40)\nPain        5.1 (1.1)'), FORM);
+  assert.deepEqual(
+    resultsIn(tree, ({ quotes }) => `“${quotes!.map(({ text }) => text).join()}”`),
+    ['Pain, Drug: mean “5.1 (1.1)” sd “5.1 (1.1)” n “Drug (n = 40)”'],
+  );
+});
+
+test('only listed outcomes are taken, at the list’s time point', () => {
+  const form = listing('Pain', { type: 'meanSd', times: ['12 weeks'] });
+  const { results, plan } = confirmed(sheet('|Drug', 'Pain score (VAS), week 12|5.1 ± 1.1', 'Sleep|7 ± 1'), form, { reply: () => 'sd' });
+  assert.deepEqual(results, ['Pain, 12 weeks, Drug: mean 5.1 sd 1.1']);
+  assert.deepEqual(plan.added, { arms: ['Drug'], outcomes: ['Pain'], times: [] });
+});
+
+test('a result without a time does not go to the outcome’s time point unasked', () => {
+  const form = listing('Pain', { type: 'meanSd', times: ['Baseline'] });
+  assert.deepEqual(confirmed(sheet('Mean (SD)|Drug', 'Pain|5.1 (1.1)'), form).open, ['Which time point?']);
+});
+
+test('a heading that is none of the form’s arms is asked about, once for all its columns', () => {
+  const { tree } = confirmed(sheet(...PAIN), FORM);
+  const source = sheet('|Active||Placebo', 'Mean (SD)|Day 1|Day 2|Day 1|Day 2', 'Sleep|1.0 (1)|2.0 (1)|3.0 (1)|4.0 (1)');
+  assert.deepEqual(confirmed(source, tree).open, ['Which arm?']);
+  const corrected = confirmed(source, tree, { correct: (mapping) => renamed(mapping, { axis: 'columns', at: 0 }, 'arm', 'Drug') });
+  assert.deepEqual(corrected.open, []);
+  assert.deepEqual(answersTo(corrected.tree, 'arm'), ['Drug', 'Placebo']);
+});
+
+test('“non-smokers” is not the arm “Smokers”', () => {
+  const { tree } = confirmed(sheet('Mean (SD)|Smokers', 'Pain|5.1 (1.1)'), FORM);
+  assert.deepEqual(confirmed(sheet('Mean (SD)|Non-smokers', 'Sleep|7.0 (1.1)'), tree).open, ['Which arm?']);
+});
+
+test('the only arm that is named like a control becomes the control', () => {
+  assert.deepEqual(answersTo(confirmed(sheet(...PAIN), FORM).tree, 'control'), ['No', 'Yes']);
+});
+
+test('different numbers in the form stay unless the reviewer says otherwise', () => {
+  const { tree } = confirmed(sheet(...PAIN), FORM);
+  const source = sheet(PAIN[0]!, 'Pain at 12 weeks|5.1 (9.9)|5.0 (1.3)');
+  assert.deepEqual(confirmed(source, tree).results, resultsIn(tree));
+  assert.deepEqual(confirmed(source, tree).open, ['SD 1.1']);
+  assert.equal(confirmed(source, tree, { replaces: true }).results[0], 'Pain, week 12, Drug: mean 5.1 sd 9.9');
+});
+
+test('a change beside final values gets an outcome of its own', () => {
+  const source = sheet('|Drug', 'Mean (SD)|Week 4|Change', 'Pain|5.1 (1.1)|−1.0 (0.5)');
+  const takeAll = (mapping: Mapping) => changed(mapping, 'columns', () => ({ isTaken: true }));
+  const { results, tree } = confirmed(source, FORM, { correct: takeAll });
+  assert.deepEqual(results, ['Pain, Week 4, Drug: mean 5.1 sd 1.1', 'Pain (change), Week 4, Drug: mean -1.0 sd 0.5']);
+  assert.deepEqual(tree.answers.filter(({ question }) => question === 'score').map(({ value }) => value), ['change']);
+});
+
+test('“A vs B” names the arms of an estimate, and the heading its type', () => {
+  const source = sheet('|Death, OR (95% CI)', 'Low vs placebo|0.8 (0.6–1.1)', 'High vs placebo|0.5 (0.3–0.8)');
+  const named = (mapping: Mapping) => renamed(mapping, { axis: 'table', at: 0 }, 'outcome', 'Death');
+  const { tree, open } = confirmed(source, FORM, { correct: named });
+  assert.deepEqual(open, []);
+  assert.deepEqual(answersTo(tree, 'treatmentArm'), ['Low', 'High']);
+  assert.deepEqual(answersTo(tree, 'controlArm'), ['placebo', 'placebo']);
+  assert.equal(tree.answers.find(({ question }) => question === 'estimateType')?.value, 'OR');
+});
+
+test('one choice of format holds for the open rows that are printed alike', () => {
+  const source = sheet('|Drug', 'Pain|5.1 ± 1.1', 'Sleep|7.0 ± 1.3', 'Stay|5 (3–9)');
+  const correct = (mapping: Mapping) => withFormat(source.grid, mapping, { axis: 'rows', at: 0 }, 'meanSe', [0, 1, 2]);
+  const { results, open } = confirmed(source, FORM, { correct, reply: () => 'se' });
+  assert.deepEqual(results, ['Pain, Drug: mean 5.1 se 1.1', 'Sleep, Drug: mean 7.0 se 1.3']);
+  assert.deepEqual(open, ['How is it reported?']);
+});
+
+test('a 99% interval stays with its cell as a doubt', () => {
+  const { tree } = confirmed(sheet('Outcome|HR|99% CI', 'Death|0.75|0.61–0.92'), FORM);
+  assert.match(tree.answers.map(({ notes }) => notes).join(), /To check: .*99%/);
+});
+
+test('nothing is created for a result that is left out', () => {
+  const { tree } = confirmed(sheet('Mean (SD)|Drug|Placebo', 'Pain|5.1 (1.1)|5.0 (<0.1)', 'Sleep|<1|<1'), FORM);
+  assert.deepEqual([answersTo(tree, 'arm'), answersTo(tree, 'outcome')], [['Drug'], ['Pain']]);
+});
+
+test('forms that store results inside their arms are filled too', () => {
+  const [continuous, dichotomous] = [CONTINUOUS, DICHOTOMOUS].map(({ definition }) => definition.questions as Question[]);
+  assert.deepEqual(confirmed(sheet(...PAIN), continuous!).results, [
+    'Drug, Pain, week 12: mean 5.1 sd 1.1',
+    'Placebo, Pain, week 12: mean 5.0 sd 1.3',
+  ]);
+  assert.deepEqual(confirmed(sheet('|Drug', 'Death|4/40'), dichotomous!).results, ['Drug, Death: events 4 n 40']);
+});
