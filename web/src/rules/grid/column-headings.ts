@@ -85,7 +85,11 @@ class Head {
         const block = range(start, start + length);
         const repeatsAt = (shift: number) =>
           holdsOne(start + shift, length) && block.every((at) => keys[at] && keys[at] === keys[at + shift]);
-        if (holdsOne(start, length) && (repeatsAt(length) || repeatsAt(-length))) return block;
+        let first = start;
+        while (keys[first - 1] && keys[first - 1] === keys[first - 1 + length]) first--;
+        // “After, Before” repeats as well, but not from where the repetition starts.
+        const isInStep = (start - first) % length === 0;
+        if (isInStep && holdsOne(start, length) && (repeatsAt(length) || repeatsAt(-length))) return block;
       }
     return undefined;
   }

@@ -13,7 +13,7 @@ const merged = (parts: Column[]): Column => ({
 });
 
 /** In a tight table, only a space may separate two cells. */
-function splitAt(text: string, phrase: Phrase, gutter: number): Phrase[] | undefined {
+function splitAt(text: string, phrase: Phrase, gutter: Extent): Phrase[] | undefined {
   const { words } = phrase;
   const cuts = words
     .map((_, at) => at)
@@ -21,9 +21,9 @@ function splitAt(text: string, phrase: Phrase, gutter: number): Phrase[] | undef
     .map((at) => [words.slice(0, at), words.slice(at)].map((part) => phraseOf(text, part)) as [Phrase, Phrase])
     .filter(([a, b]) => !/[([][^)\]]*$|(?:[-−–±/,\ufffd]|\bto)$/.test(a.text) && /^[-−–<]?\s?[.\d]/.test(b.text))
     .filter(([, b]) => isValue(b.text));
-  const distance = ([a, b]: [Phrase, Phrase]) => Math.abs((a.right + b.left) / 2 - gutter);
+  const distance = ([a, b]: [Phrase, Phrase]) => -overlapOf({ left: a.right, right: b.left }, gutter);
   const cut = lowest(cuts, distance);
-  return cut && distance(cut) < 2 * phrase.size ? cut : undefined;
+  return cut && distance(cut) < phrase.size ? cut : undefined;
 }
 
 /** The second part of a result, or its sign, may be aligned like a column of its own. */
@@ -51,7 +51,7 @@ export function columnsOf(text: string, lines: Line[]): Column[] {
       columns = [...columns.filter((column) => !touched.includes(column)), merged([...touched, own])];
       return;
     }
-    const parts = splitAt(text, phrase, (touched[apart - 1]!.right + touched[apart]!.left) / 2);
+    const parts = splitAt(text, phrase, { left: touched[apart - 1]!.right, right: touched[apart]!.left });
     if (parts) {
       line.phrases.splice(line.phrases.indexOf(phrase), 1, ...parts);
       for (const part of parts) add(line, part);

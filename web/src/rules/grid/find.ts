@@ -14,7 +14,7 @@ const NAMES_ROWS = /^(?:time|visit|weeks?|days?|months?|years?|dose|group|arm|tr
 const NO_TABLE = 'No table of numbers was found here. Include its headings and the labels of its rows.';
 
 const textOf = ({ phrases }: Line) => phrases.map(({ text }) => text).join(' ');
-const isEntry = ({ text }: Cell) => isValue(text) || isPlaceholder(text);
+const isEntry = ({ text }: Cell) => isValue(text) || isPlaceholder(text) || /^(?:[±/\ufffd]|to)$/.test(text);
 
 /** A heading may be a bare number too, so a line needs at least as many entries as other phrases after its label. */
 function holdsNumbers({ phrases }: Line): boolean {

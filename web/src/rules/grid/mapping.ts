@@ -67,6 +67,9 @@ function wordingsOf(grid: Grid, side: Side): Wording[] {
       wording.statistic = innermost(at) === innermost(at + 1) || /^total/i.test(innermost(at)) ? 'participants' : 'result';
     else if (wording.statistic === 'sd' && cells.every(({ text }) => shapeOf(text) !== 'single'))
       wording.statistic = 'result';
+    // B is a regression's coefficient, unless there is a group A.
+    if (String(wording.names) === 'B' && !wordings.some(({ names }) => names.includes('A')))
+      Object.assign(wording, { names: [], kind: 'estimate' });
     // “95% CI” or “SD” without a heading above belongs to the result before it.
     const isPart = !['result', 'participants', 'other'].includes(wording.statistic);
     const owner = wordings.slice(0, at).reverse().find(({ statistic }) => statistic === 'result');

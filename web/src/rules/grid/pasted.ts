@@ -13,6 +13,8 @@ const LINE_HEIGHT = 3;
 const NUMBER = String.raw`(?:[-−–+<>≤≥\ufffd] ?)?[.·]?\d[\d.,·]*%?[*†‡§]*`;
 const RESULT = String.raw`(?:[pP] ?=? ?)?${NUMBER}(?:(?: ?(?:±|\+/-|/|to|of) ?|[-–])${NUMBER}| ?[([][^)\]]*\d[^)\]]*[)\]][*†‡§]*)*`;
 const LAST_ENTRY = new RegExp(String.raw`(?:^| )(${RESULT}|[-–—]|N[ARS])$`);
+/** These may be part of a single result. */
+const NO_NAME = /^(?:N[AR]|not reported|(?:mean|median|[HOR]R)[ :=]*)$/i;
 const TIME_WORD = /\b(?:week|day|month|year|visit)$/i;
 
 /** A spreadsheet puts a field in quotes if it has a line break. */
@@ -47,14 +49,15 @@ function fieldsOfText(text: string): string[][] {
   const rows = lines.map(fieldsOfLine);
   const counts = rows.map(({ length }) => length - 1).filter(Boolean);
   const often = (count: number) => counts.filter((other) => other === count).length;
-  const count = [...counts].sort((a, b) => often(b) - often(a) || b - a)[0] ?? 0;
+  const count = [...counts].sort((a, b) => often(b) - often(a) || a - b)[0] ?? 0;
   const first = rows.findIndex(({ length }) => length > count);
-  if (rows.slice(first).some(({ length }) => length > 1 && length <= count))
+  // A label may end in a whole number.
+  const fits = (fields: string[]) => fields.length > count && fields.slice(1, -count).every((field) => /^\d+$/.test(field));
+  if (rows.slice(first).some((fields) => fields.length > 1 && !fits(fields)))
     throw new Refusal('Some lines have fewer numbers than others, and the text does not show which columns are empty.');
   return rows.map((fields, at) => {
     const headings = at < first ? splitHeadings(lines[at]!, count) : [];
     if (at < first) return headings[1] ? headings : [lines[at]!.trim()];
-    // A label may end in a number.
     return fields.length > count ? [fields.slice(0, -count).join(' '), ...fields.slice(-count)] : fields;
   });
 }
@@ -63,7 +66,7 @@ function fieldsOfText(text: string): string[][] {
 export function isPastedTable(text: string): boolean {
   const lines = text.slice(0, MAX_LENGTH).trim().split(/\r\n?|\n/);
   const rows = text.includes('\t') ? fieldsOfSheet(lines.join('\n')) : lines.map(fieldsOfLine);
-  const isName = (field: string) => /\p{L}{2}/u.test(field) && !isValue(field) && !/^(?:N[AR]|not reported)$/i.test(field);
+  const isName = (field: string) => /\p{L}{2}/u.test(field) && !isValue(field) && !NO_NAME.test(field);
   return rows.length > 1 && rows.flat().filter(isName).length > 1 && rows.some((row) => row.slice(1).some(isValue));
 }
 

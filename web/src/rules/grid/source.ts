@@ -3,7 +3,7 @@ import type { Passage, Rectangle } from '../passage';
 import type { Excerpt, Glyph, Headings } from '../printed/excerpt';
 import { termsIn, type Term } from '../printed/terms';
 import { UNKNOWN, type Span } from '../printed/tokens';
-import type { Cell, Grid } from './grid';
+import { shapeOf, type Cell, type Grid } from './grid';
 
 export type GridSource = {
   grid: Grid;
@@ -39,6 +39,12 @@ function headingsOf({ grid, paper }: GridSource, row: number, column: number, ta
   };
 }
 
+/** As in “0.80, 1.51”, which its cell encloses as brackets would. */
+const isBareInterval = ({ text }: Cell) => shapeOf(text) === 'bounds' && !/[([]/.test(text);
+
+/** What the reader quotes from the cell's excerpt, as it is printed. */
+export const quoteIn = (cell: Cell, quote: string): string => (isBareInterval(cell) ? quote.replace(/[()]/g, '') : quote);
+
 /** An excerpt has its cell in one piece, followed by examples of the table's decimal signs, which say what 1,234 is. */
 export function excerptsOf(source: GridSource): (row: number, column: number) => Excerpt {
   const { grid, paper } = source;
@@ -49,19 +55,20 @@ export function excerptsOf(source: GridSource): (row: number, column: number) =>
   const table = [grid.corner, headings, ...labels, grid.notes].join('\n');
   return (row, column) => {
     const cell = grid.cells[row]![column]!;
+    const own = isBareInterval(cell) ? `(${cell.text})` : cell.text;
     // Two tabs keep a dash apart from the next number.
-    const text = `\t${[cell.text, ...examples].join('\t\t')}`;
-    const span = { start: 1, end: 1 + cell.text.length };
+    const text = `\t${[own, ...examples].join('\t\t')}`;
+    const span = { start: 1, end: 1 + own.length };
     const origins = cell.spans.flatMap((each) => offsetsOfUnknown(source.text, each));
     const glyphs = offsetsOfUnknown(text, span).flatMap((offset, at): [number, Glyph][] => {
       const glyph = paper?.glyphs.get(origins[at]!);
       return glyph ? [[offset, glyph]] : [];
     });
-    const own = headingsOf(source, row, column, table);
+    const around = headingsOf(source, row, column, table);
     return {
       ...span,
       text,
-      paper: { glyphs: new Map(glyphs), conventions: paper?.conventions ?? [], isBeside: () => false, headingsAt: () => own },
+      paper: { glyphs: new Map(glyphs), conventions: paper?.conventions ?? [], isBeside: () => false, headingsAt: () => around },
     };
   };
 }

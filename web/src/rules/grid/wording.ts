@@ -62,7 +62,7 @@ const STATISTIC_HEADINGS: [Wording['statistic'], RegExp][] = [
 const STATISTIC_WORD =
   /^(?:means?|medians?|average|m|sd|sem?|iqr|range|ci|\d\d|n|nos?|number|total|of|or|and|with|events?|cases|patients|participants|percent(?:age)?|yes|values?|ls|adjusted|standard|deviation|error|interquartile|confidence|interval|correlation|coefficient|min|max)$/;
 const ESTIMATE =
-  /\b(?:[Dd]ifferences?|[Rr]atios?|[Ee]stimates?|[Cc]ontrast|(?:[Tt]reatment|[Ii]ntervention) [Ee]ffect|[Rr]elative [Rr]isk|a?(?:[HOR]R|IRR)|S?MD|RD)\b|^(?:B|β|[Bb]eta)(?:$| \()/;
+  /\b(?:[Dd]ifferences?|[Rr]atios?|[Ee]stimates?|[Cc]ontrast|(?:[Tt]reatment|[Ii]ntervention) [Ee]ffect|[Rr]elative [Rr]isk|a?(?:[HOR]R|IRR)|S?MD|RD)\b|^(?:β|[Bb]eta)(?:$| \()/;
 const CHANGE = /(?:\b(?:mean|absolute|ls) )*(?:\bchanges?\b|Δ)(?: scores?)?(?: from baseline)?(?: (?:in|to|at)\b)?/i;
 export const VERSUS = / (?:vs\.?|versus|v\.?) /i;
 

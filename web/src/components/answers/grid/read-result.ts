@@ -2,7 +2,7 @@
 import type { Cell } from '../../../rules/grid/grid';
 import { sizeIn } from '../../../rules/grid/mapping';
 import type { Entry, Result } from '../../../rules/grid/results';
-import type { GridSource } from '../../../rules/grid/source';
+import { quoteIn, type GridSource } from '../../../rules/grid/source';
 import { STATISTICS, type Statistic } from '../../../rules/grid/wording';
 import { OpenDoubt, Refusal, type Doubt } from '../../../rules/printed/doubt';
 import { readable, type Excerpt } from '../../../rules/printed/excerpt';
@@ -133,7 +133,7 @@ export function editsOf({ paper }: GridSource, tree: FormTree, row: Row, parts: 
       const node = numbersOf(row)[column]!;
       return !isEqual(tree, row, node, text) || !readCell(tree, row, node).answer?.quotes?.[0];
     };
-    const quotes = paper ? withPassage([], { ...paper.passageOf(part.cell), text: part.fill.quote }) : [];
+    const quotes = paper ? withPassage([], { ...paper.passageOf(part.cell), text: quoteIn(part.cell, part.fill.quote) }) : [];
     const written = new Set([...valuesOf(row, [part]).keys()].map((node) => keyOf(placeOf(node))));
     // Without this, the copy of the arm's n could replace the n of another part.
     return target
