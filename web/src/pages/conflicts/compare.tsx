@@ -15,6 +15,7 @@ import { Button } from '../../ui/controls';
 import { useAction, useLoad, useNavigate, useRedraw } from '../../ui/hooks';
 import { ErrorNote, Loaded, Note, Page } from '../../ui/layout';
 import { useQueryState } from '../../ui/location';
+import { TableReader } from '../../components/answers/grid/table-reader';
 import { FigureReader } from '../../components/figures/figure-reader';
 import { Pane } from '../../components/viewer/pane';
 import { Workspace } from '../../components/viewer/workspace';
@@ -161,6 +162,7 @@ function Editor({ stage, opened, reopen }: EditorProps) {
       <FormToolbar>
         {finding && <FindingNote id={finding} />}
         {!action.busy && <CellTools form={form} />}
+        {!action.busy && <TableReader form={form} />}
         <FigureReader form={form} disabled={action.busy} />
         {problemOf(action.error ?? autosave.error, 'StaleBase') ? null : action.error ? (
           <SubmitError error={action.error} tree={tree} />

@@ -19,6 +19,7 @@ import { Button } from '../../ui/controls';
 import { askToConfirm } from '../../ui/dialog';
 import { useAction, useLoad, useNavigate, useRedraw } from '../../ui/hooks';
 import { Badge, ErrorNote, Loaded, Note } from '../../ui/layout';
+import { TableReader } from '../../components/answers/grid/table-reader';
 import { FigureReader } from '../../components/figures/figure-reader';
 import { Pane } from '../../components/viewer/pane';
 import { Workspace } from '../../components/viewer/workspace';
@@ -139,6 +140,7 @@ function Editor({
       </Pane>
       <FormToolbar>
         {canEdit && <CellTools form={form} />}
+        {canEdit && <TableReader form={form} />}
         <FigureReader form={form} disabled={!canEdit} />
         <DraftWarnings {...shared} />
         <SubmitError error={action.error} tree={tree} />

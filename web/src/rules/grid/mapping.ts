@@ -1,6 +1,7 @@
 // What each row and column of a grid means, and a proposal for it. Where the headings leave doubt, it is left empty. Pure.
 import { foldName } from '../folding';
 import type { Format } from '../outcome-table';
+import { matchTime, timeIn } from '../printed/times';
 import { isPlaceholder, shapeOf, SIZE, type Cell, type Grid } from './grid';
 import {
   sameName,
@@ -164,14 +165,24 @@ function outcomesOf(paths: string[][], known: Known) {
   };
 }
 
-const knownTime = (time: string, { times }: Known) => times.find((name) => timeKey(name) === timeKey(time)) ?? time;
+/** The form's name for a printed time point: the same one, or one that it fits and none of the `others` does. */
+function knownTime(time: string, { times }: Known, others: string[] = []): string {
+  const fitOf = (each: string) => {
+    const printed = timeIn(each);
+    return times.find((name) => timeKey(name) === timeKey(each)) ?? (printed && matchTime(printed, times));
+  };
+  const fit = fitOf(time);
+  const isShared = others.some((other) => timeKey(other) !== timeKey(time) && fitOf(other) === fit);
+  return fit && (timeKey(fit) === timeKey(time) || !isShared) ? fit : time;
+}
 
 /** A change or a comparison without a time point of its own is at the only one after baseline. */
 function timesOf(wordings: Wording[], known: Known): string[] {
-  const later = distinct(wordings.map(({ time }) => time)).filter((time) => timeKey(time) !== 'baseline');
+  const all = distinct(wordings.map(({ time }) => time));
+  const later = all.filter((time) => timeIn(time)?.kind !== 'baseline');
   return wordings.map(({ time, kind }) => {
     const own = time ?? (kind !== 'final' && later.length === 1 ? later[0] : undefined);
-    return own ? knownTime(own, known) : '';
+    return own ? knownTime(own, known, all) : '';
   });
 }
 

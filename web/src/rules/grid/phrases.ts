@@ -16,6 +16,7 @@ export type Line = { baseline: number; size: number; phrases: Phrase[] };
 // In font sizes.
 const MAX_SPACE = 0.65;
 const MAX_SCRIPT_SHIFT = 0.75;
+const MIN_RAISE = 0.1;
 const MAX_LINE_SHIFT = 0.35;
 /** A table may align its minus signs far from their digits. */
 const MAX_SIGN_GAP = 1.5;
@@ -49,7 +50,16 @@ function wordsOf({ start, text, left, right, baseline, size }: Stretch): Word[] 
 export function phraseOf(text: string, words: Word[]): Phrase {
   const { baseline, size } = lowest(words, (word) => -Math.round(4 * word.size))!;
   const span = { start: words[0]!.start, end: words.at(-1)!.end };
-  return { ...extentOf(words), baseline, size, words, spans: [span], text: text.slice(span.start, span.end) };
+  // The page's text marks raised digits only. A raised letter after a word would become part of a name.
+  const mark = words.find(
+    (word) =>
+      word.baseline < baseline - MIN_RAISE * size &&
+      /^[a-z](?:,[a-z]?)*$/.test(text.slice(word.start, word.end)) &&
+      /\p{L}{2}/u.test(text.slice(span.start, word.start)),
+  );
+  const cut = mark?.start ?? span.end;
+  const printed = mark ? `${text.slice(span.start, cut).trimEnd()}^${text.slice(cut, span.end)}` : text.slice(span.start, cut);
+  return { ...extentOf(words), baseline, size, words, spans: [span], text: printed };
 }
 
 function continuesPhrase(text: string, before: Word, after: Word): boolean {

@@ -1,5 +1,6 @@
 // What the headings of one row or column say: a name, a time point, a statistic and an n. Pure.
 import { foldName } from '../folding';
+import { timeIn } from '../printed/times';
 import { SIZE, withoutMarks, withoutSize, type Cell, type Track } from './grid';
 
 /** A value at a time point, its change from baseline, or a comparison of two arms. */
@@ -74,12 +75,11 @@ const WHOLE_TIME = new RegExp(String.raw`^(?:time |at )?(${TIME})(?: \(${TIME}\)
 const TIME_AT_END = new RegExp(String.raw`(?:,? (?:at|after|by|on)|,| —) (${TIME})(?=$|,| [(—])| \((${TIME})\)`, 'i');
 const TIME_AT_START = new RegExp(String.raw`^(baseline|(?:week|month|day) \d+|\d+[- ](?:week|month|day|year)s?) (?=\p{L})`, 'iu');
 
-/** The same for “Week 36” and “36 weeks”. */
+/** The same for “Week 36” and “36 weeks”, and for “Before” and “Baseline”. Day 0 may follow a baseline. */
 export function timeKey(time: string): string {
-  const name = foldName(time);
-  if (/^(?:baseline|before\b.*|pre(?:[- ]?\w+)?)$/.test(name)) return 'baseline';
-  const [amount, unit] = [new RegExp(AMOUNT).exec(name)?.[0], new RegExp(String.raw`(?<!\p{L})${UNIT}\b`, 'u').exec(name.replace(/\d/g, ' '))?.[0]];
-  return amount && unit && WHOLE_TIME.test(name) ? `${amount} ${unit.startsWith('m') ? unit.slice(0, 2) : unit[0]}` : name;
+  const found = WHOLE_TIME.test(time) && !/\d ?[-–] ?\d/.test(time) ? timeIn(time) : undefined;
+  if (found?.days === undefined) return foldName(time);
+  return /\d/.test(time) ? `${found.days} days` : 'baseline';
 }
 
 /** The time point of a whole table, if its caption names just one. */
@@ -93,7 +93,7 @@ export function timeOfCaption(caption: string): string | undefined {
 export const plain = (text: string): string =>
   withoutSize(withoutMarks(text.normalize('NFKC')))
     .replace(/(?<=\bm)\^2/g, '²')
-    .replace(/(?<=\p{L}{3}|\))\^[\d,–]+|\^|(?<=\)) ?[a-h]$/gu, '')
+    .replace(/(?<=\p{L}{3}|\))\^[\d,–]+|\^[a-z](?:, ?[a-z])*\b|\^|(?<=\)) ?[a-h]$/gu, '')
     .replace(/[\u2010\u2011]/g, '-')
     .replace(/\ufffd/g, '?')
     .replace(/\s+/g, ' ')
