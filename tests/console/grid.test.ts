@@ -85,13 +85,18 @@ story('the keys draw a box and correct the grid, and a typed number is replaced 
   await grid.getByRole('button', { name: 'Fill in 8 cells' }).press('Enter');
   await sees(page, 'Filled in: 8 cells');
   const rows = await rowsInForm(page);
-  assert.deepEqual(rows.slice(0, 4), PAIN.map((row) => row.replace('Aspirin', 'ASA')));
+  assert.deepEqual(
+    rows.slice(0, 4),
+    PAIN.map((row) => row.replace('Aspirin', 'ASA')),
+  );
   assert.equal(rows.at(-1), 'Sleep, 12 weeks, Placebo: 6.3 0.7 41');
   await submit(page, 'Complete');
 });
 
 story('a sideways table is boxed by two clicks', async () => {
-  const page = await extracting(`<div style="width: 480px; transform: translateY(480px) rotate(-90deg); transform-origin: 0 0">${TABLE}</div>`);
+  const page = await extracting(
+    `<div style="width: 480px; transform: translateY(480px) rotate(-90deg); transform-origin: 0 0">${TABLE}</div>`,
+  );
   await click(page, 'Read a table');
   const sheet = page.locator('.page');
   const { width, height } = (await sheet.boundingBox())!;
@@ -118,7 +123,8 @@ story('a misnamed sign is asked about once for the whole grid', async () => {
 });
 
 story('a minus that is only drawn is asked about, as in a single selection', async () => {
-  const minus = '<span style="display: inline-block; width: 6px; margin-right: 1px; border-top: 1px solid; vertical-align: 3px"></span>';
+  const minus =
+    '<span style="display: inline-block; width: 6px; margin-right: 1px; border-top: 1px solid; vertical-align: 3px"></span>';
   const page = await extracting(TABLE.replace('3.2', `${minus}3.2`));
   await drawBox(page, 1, WHOLE_PAGE);
   await click(gridOf(page), 'Answer the questions');
@@ -134,7 +140,10 @@ story('a pasted range with headings opens the same grid', async () => {
   await paste(textbox(page, 'Add an outcome'), 'Pain 5 (1) 6 (2)\nDeath 7 (1)');
   await sees(page.getByRole('alertdialog'), 'Some lines have fewer numbers');
   await click(page, 'Close');
-  await paste(textbox(page, 'Add an outcome'), '\tAspirin\t\tPlacebo\r\n\tEvents\tTotal\tEvents\tTotal\r\nDeath\t4\t40\t8\t41\r\n');
+  await paste(
+    textbox(page, 'Add an outcome'),
+    '\tAspirin\t\tPlacebo\r\n\tEvents\tTotal\tEvents\tTotal\r\nDeath\t4\t40\t8\t41\r\n',
+  );
   await gridOf(page).waitFor();
   await audit(page, 'grid-pasted');
   await click(gridOf(page), 'Fill in 4 cells');

@@ -31,7 +31,10 @@ export const rowsInForm = (page: Page): Promise<string[]> =>
   page.locator('.outcome tbody tr').evaluateAll((rows) =>
     rows.flatMap((row) => {
       const boxes = [...row.querySelectorAll<HTMLInputElement>('.number input')].filter(({ value }) => value);
-      const name = boxes[0]?.closest('[role=group]')!.getAttribute('aria-label')!.replace(/: [^:]*$/, '');
+      const name = boxes[0]
+        ?.closest('[role=group]')!
+        .getAttribute('aria-label')!
+        .replace(/: [^:]*$/, '');
       return name ? `${name}: ${boxes.map(({ value }) => value).join(' ')}` : [];
     }),
   );

@@ -22,7 +22,10 @@ Values are mean (SD) or numbers of patients, of whom 2 were lost.`,
                  Drug                 Placebo
           Before     After      Before     After      P
 Pain      5.1 (1)    3.2 (1)    5.0 (2)    4.8 (2)    0.01`,
-    ['Drug > Before | Drug > After | Placebo > Before | Placebo > After | P', 'Pain: 5.1 (1) | 3.2 (1) | 5.0 (2) | 4.8 (2) | 0.01'],
+    [
+      'Drug > Before | Drug > After | Placebo > Before | Placebo > After | P',
+      'Pain: 5.1 (1) | 3.2 (1) | 5.0 (2) | 4.8 (2) | 0.01',
+    ],
   ],
   [
     'left-aligned headings span up to the next',
@@ -78,7 +81,12 @@ Outcome   Week    Drug     Placebo
 Pain      4       5 (1)    6 (2)
           12      4 (1)    6 (3)
 Sleep     4       7 (2)    8 (2)`,
-    ['Drug | Placebo', 'Pain > Week 4: 5 (1) | 6 (2)', 'Pain > Week 12: 4 (1) | 6 (3)', 'Sleep > Week 4: 7 (2) | 8 (2)'],
+    [
+      'Drug | Placebo',
+      'Pain > Week 4: 5 (1) | 6 (2)',
+      'Pain > Week 12: 4 (1) | 6 (3)',
+      'Sleep > Week 4: 7 (2) | 8 (2)',
+    ],
   ],
   [
     'an outer label stands in the middle of its rows',
@@ -145,7 +153,11 @@ const PASTED: [name: string, text: string, grid: string[]][] = [
   [
     'lines from another PDF viewer are split into results',
     'Outcome Drug (n = 40) Placebo (n = 41)\nPain\nWeek 4 12.1 ± 3.4 15.2 ± 3.9\nSF 36 61 (50 to 70) −3 (−5 to 1)',
-    ['Drug (n = 40) | Placebo (n = 41)', 'Pain > Week 4: 12.1 ± 3.4 | 15.2 ± 3.9', 'Pain > SF 36: 61 (50 to 70) | −3 (−5 to 1)'],
+    [
+      'Drug (n = 40) | Placebo (n = 41)',
+      'Pain > Week 4: 12.1 ± 3.4 | 15.2 ± 3.9',
+      'Pain > SF 36: 61 (50 to 70) | −3 (−5 to 1)',
+    ],
   ],
   [
     'headings that cannot be split name no column',

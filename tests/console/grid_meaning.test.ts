@@ -12,7 +12,9 @@ import { OUTCOMES } from './templates.js';
 const FORM = OUTCOMES.definition.questions as Question[];
 const listing = (label: string, outcome: NonNullable<Question['options']>[number]['outcome']) =>
   FORM.map((asked) =>
-    asked.measures === 'listedOutcome' ? { ...asked, options: [{ id: 'o', label, outcome }, ...asked.options!] } : asked,
+    asked.measures === 'listedOutcome'
+      ? { ...asked, options: [{ id: 'o', label, outcome }, ...asked.options!] }
+      : asked,
   );
 /** A bar parts the cells of a line. */
 const sheet = (...lines: string[]) => pastedGrid(lines.join('\n').replaceAll('|', '\t'));
@@ -22,7 +24,11 @@ const answersTo = (tree: FormTree, id: string) =>
 const TABLES: [name: string, lines: string[], results: string[], open?: string[]][] = [
   [
     'arms span times, and each n holds for its arm',
-    ['|Drug|||Placebo', 'Mean (SD)|n|Before|After|n|Before|After|P', 'Pain|40|5.1 (1.1)|3.2 (1.2)|41|5.0 (1.3)|4.8 (1.4)|0.01'],
+    [
+      '|Drug|||Placebo',
+      'Mean (SD)|n|Before|After|n|Before|After|P',
+      'Pain|40|5.1 (1.1)|3.2 (1.2)|41|5.0 (1.3)|4.8 (1.4)|0.01',
+    ],
     [
       'Pain, Before, Drug: mean 5.1 sd 1.1 n 40',
       'Pain, Before, Placebo: mean 5.0 sd 1.3 n 41',
@@ -32,7 +38,10 @@ const TABLES: [name: string, lines: string[], results: string[], open?: string[]
   ],
   [
     'the total and the estimate are left out, and a heading gives n',
-    ['|Everyone (n=81)|A (n=40)|B (n=41)|RR|95% CI', 'Death at 30 days — no. (%)|12 (14.8)|4 (10.0)|8 (19.5)|0.51|0.17–1.57'],
+    [
+      '|Everyone (n=81)|A (n=40)|B (n=41)|RR|95% CI',
+      'Death at 30 days — no. (%)|12 (14.8)|4 (10.0)|8 (19.5)|0.51|0.17–1.57',
+    ],
     ['Death, 30 days, A: events 4 n 40', 'Death, 30 days, B: events 8 n 41'],
   ],
   [
@@ -130,7 +139,9 @@ test('each number has the quote of its cell, and n that of its heading', () => {
 
 test('only listed outcomes are taken, at the list’s time point', () => {
   const form = listing('Pain', { type: 'meanSd', times: ['12 weeks'] });
-  const { results, plan } = confirmed(sheet('|Drug', 'Pain score (VAS), week 12|5.1 ± 1.1', 'Sleep|7 ± 1'), form, { reply: () => 'sd' });
+  const { results, plan } = confirmed(sheet('|Drug', 'Pain score (VAS), week 12|5.1 ± 1.1', 'Sleep|7 ± 1'), form, {
+    reply: () => 'sd',
+  });
   assert.deepEqual(results, ['Pain, 12 weeks, Drug: mean 5.1 sd 1.1']);
   assert.deepEqual(plan.added, { arms: ['Drug'], outcomes: ['Pain'], times: [] });
 });
@@ -142,9 +153,15 @@ test('a result without a time does not go to the outcome’s time point unasked'
 
 test('a heading that is none of the form’s arms is asked about, once for all its columns', () => {
   const { tree } = confirmed(sheet(...PAIN), FORM);
-  const source = sheet('|Active||Placebo', 'Mean (SD)|Day 1|Day 2|Day 1|Day 2', 'Sleep|1.0 (1)|2.0 (1)|3.0 (1)|4.0 (1)');
+  const source = sheet(
+    '|Active||Placebo',
+    'Mean (SD)|Day 1|Day 2|Day 1|Day 2',
+    'Sleep|1.0 (1)|2.0 (1)|3.0 (1)|4.0 (1)',
+  );
   assert.deepEqual(confirmed(source, tree).open, ['Which arm?']);
-  const corrected = confirmed(source, tree, { correct: (mapping) => renamed(mapping, { axis: 'columns', at: 0 }, 'arm', 'Drug') });
+  const corrected = confirmed(source, tree, {
+    correct: (mapping) => renamed(mapping, { axis: 'columns', at: 0 }, 'arm', 'Drug'),
+  });
   assert.deepEqual(corrected.open, []);
   assert.deepEqual(answersTo(corrected.tree, 'arm'), ['Drug', 'Placebo']);
 });
@@ -171,7 +188,10 @@ test('a change beside final values gets an outcome of its own', () => {
   const takeAll = (mapping: Mapping) => changed(mapping, 'columns', () => ({ isTaken: true }));
   const { results, tree } = confirmed(source, FORM, { correct: takeAll });
   assert.deepEqual(results, ['Pain, Week 4, Drug: mean 5.1 sd 1.1', 'Pain (change), Week 4, Drug: mean -1.0 sd 0.5']);
-  assert.deepEqual(tree.answers.filter(({ question }) => question === 'score').map(({ value }) => value), ['change']);
+  assert.deepEqual(
+    tree.answers.filter(({ question }) => question === 'score').map(({ value }) => value),
+    ['change'],
+  );
 });
 
 test('“A vs B” names the arms of an estimate, and the heading its type', () => {
@@ -203,7 +223,9 @@ test('nothing is created for a result that is left out', () => {
 });
 
 test('forms that store results inside their arms are filled too', () => {
-  const [continuous, dichotomous] = [CONTINUOUS, DICHOTOMOUS].map(({ definition }) => definition.questions as Question[]);
+  const [continuous, dichotomous] = [CONTINUOUS, DICHOTOMOUS].map(
+    ({ definition }) => definition.questions as Question[],
+  );
   assert.deepEqual(confirmed(sheet(...PAIN), continuous!).results, [
     'Drug, Pain, week 12: mean 5.1 sd 1.1',
     'Placebo, Pain, week 12: mean 5.0 sd 1.3',

@@ -78,6 +78,8 @@ export function confirmed(source: GridSource, form: FormTree | Question[], { cor
   const reader = { source, excerptAt: excerptsOf(source), replyTo: (_: unknown, id: string) => reply?.(id) };
   const plan = planOf(reader, before, correct?.(proposal) ?? proposal, replaces ?? false);
   const tree = before.withAnswers(plan.edits().filter((edit: Edit): edit is Answer => edit.value !== undefined));
-  const reasons = plan.cells.flatMap((cell) => (cell.isFilled ? [] : (cell.problem ?? cell.doubt?.text ?? cell.replaces ?? [])));
+  const reasons = plan.cells.flatMap((cell) =>
+    cell.isFilled ? [] : (cell.problem ?? cell.doubt?.text ?? cell.replaces ?? []),
+  );
   return { plan, tree, results: resultsIn(tree), open: [...new Set(reasons)] };
 }

@@ -57,7 +57,7 @@ async function opened(file: string, outcomes: Parameters<typeof listing>[0] = {}
   const { review, ada, show } = await trial(listing(outcomes), `${papers.path}/${file}.pdf`);
   const page = await show(ada, 'extract');
   await page.locator('.textLayer .endOfContent').first().waitFor({ state: 'attached' });
-  const session = `${review.path}/studies/${review.studies[0]}/forms/${review.form}/session`;
+  const session = review.session(review.studies[0]);
   return { page, stored: async (): Promise<Schemas['AnswerView'][]> => (await body(ada.get(session))).answers };
 }
 
@@ -66,7 +66,11 @@ async function box(page: Page, number: number, edges: number[]): Promise<void> {
     const scale = Number(getComputedStyle(sheet).getPropertyValue('--scale-factor'));
     return [sheet.clientWidth / scale, sheet.clientHeight / scale];
   });
-  await drawBox(page, number, edges.map((edge, at) => edge / (at % 2 ? height! : width!)));
+  await drawBox(
+    page,
+    number,
+    edges.map((edge, at) => edge / (at % 2 ? height! : width!)),
+  );
   await gridOf(page).waitFor();
 }
 
@@ -81,8 +85,13 @@ const digitsUnder = (page: Page, { page: number, rectangles }: Schemas['QuoteInp
           range.setStart(firstChild!, index);
           range.setEnd(firstChild!, index + 1);
           const { x, y, width, height } = range.getBoundingClientRect();
-          const [across, down] = [(x + width / 2 - own.x) / own.width, (y + height / 2 - own.y) / own.height].map((part) => part * 10_000);
-          return areas.some((area) => across! > area.x && across! < area.x + area.width && down! > area.y && down! < area.y + area.height);
+          const [across, down] = [(x + width / 2 - own.x) / own.width, (y + height / 2 - own.y) / own.height].map(
+            (part) => part * 10_000,
+          );
+          return areas.some(
+            (area) =>
+              across! > area.x && across! < area.x + area.width && down! > area.y && down! < area.y + area.height,
+          );
         }),
       )
       .join('');
@@ -113,8 +122,11 @@ const LEE = {
   'LV mass index': ['61.2 16.1', '65.4 19.6', '58.6 16.2', '64.1 18.3'],
   'LV global function index': ['23.4 7.7', '23.6 7.4', '24.4 7.9', '24.8 7.5'],
 };
-const KERRIGAN = `-80.8 0.8|-80.5 0.7|-11.5 3.2|-12.1 3.8|1.6 0.7|1.6 0.8|96.6 25.5|102.1 31.7|122.1 36.1|128.2 46.8|16.7 4.0|16.3 7.2
-15.7 3.9|15.0 5.8|20.2 5.7|18.9 8.2|26.9 7.4|25.6 7.2|451.7 80.5|468.2 93.4|0.7 0.1|0.6 0.1|-59.6 4.1|-60.6 3.4`.split(/[|\n]/);
+const KERRIGAN =
+  `-80.8 0.8|-80.5 0.7|-11.5 3.2|-12.1 3.8|1.6 0.7|1.6 0.8|96.6 25.5|102.1 31.7|122.1 36.1|128.2 46.8|16.7 4.0|16.3 7.2
+15.7 3.9|15.0 5.8|20.2 5.7|18.9 8.2|26.9 7.4|25.6 7.2|451.7 80.5|468.2 93.4|0.7 0.1|0.6 0.1|-59.6 4.1|-60.6 3.4`.split(
+    /[|\n]/,
+  );
 
 function stories(): void {
   story('6 outcomes, 2 arms and 2 times take 3 actions', async () => {
@@ -131,7 +143,9 @@ function stories(): void {
     const rows = ['Baseline, Empagliflozin', 'Baseline, Placebo', '36 weeks, Empagliflozin', '36 weeks, Placebo'];
     assert.deepEqual(
       await rowsInForm(page),
-      Object.entries(LEE).flatMap(([name, values]) => values.map((value, at) => `${name}, ${rows[at]}: ${value} ${at % 2 ? 50 : 42}`)),
+      Object.entries(LEE).flatMap(([name, values]) =>
+        values.map((value, at) => `${name}, ${rows[at]}: ${value} ${at % 2 ? 50 : 42}`),
+      ),
     );
     assert.equal(await checkQuotes(page, stored), 36);
     await submit(page, 'Complete');
@@ -141,7 +155,8 @@ function stories(): void {
     const { page, stored } = await opened('kerrigan-2014');
     const actions = await countActions(page);
     await box(page, 4, [297, 582, 558, 743]);
-    for (const name of ['Answer the questions', '− (minus or dash)', '±', 'Fill in 24 cells']) await click(gridOf(page), name);
+    for (const name of ['Answer the questions', '− (minus or dash)', '±', 'Fill in 24 cells'])
+      await click(gridOf(page), name);
     await sees(page, 'Filled in');
     assert.equal(await actions(), 6);
     const rows = await rowsInForm(page);
@@ -163,7 +178,10 @@ function stories(): void {
         found.push(`${name}: ${size}, ${await grid.getByRole('button', { name: 'Fill in' }).innerText()}`);
         await click(grid, 'Cancel');
       }
-      assert.deepEqual(found, tables.map(([name, , , size, cells]) => `${name}: ${size}, Fill in ${cells} cells`));
+      assert.deepEqual(
+        found,
+        tables.map(([name, , , size, cells]) => `${name}: ${size}, Fill in ${cells} cells`),
+      );
     });
 }
 

@@ -45,7 +45,10 @@ export async function areaOf(
     .sort((a, b) => b.inside.length - a.inside.length);
   if (!main?.inside[0]) return undefined;
   const { angle, box, inside } = main;
-  const printed = await printedWithin(paper, pdfPage, pageText, { start: inside[0]!.start, end: endOf(inside.at(-1)!) });
+  const printed = await printedWithin(paper, pdfPage, pageText, {
+    start: inside[0]!.start,
+    end: endOf(inside.at(-1)!),
+  });
   const upright = (360 - angle) % 360;
   const rectanglesOf = (spans: Span[]) =>
     spans.flatMap(({ start, end }) =>
@@ -66,7 +69,8 @@ export async function areaOf(
     box,
     rectanglesOf,
     placeOf,
-    picture: async () => (await draw(pdfPage, [inPixels(pdfPage, area, upright)], upright, FRAME)).context.canvas.toDataURL(),
+    picture: async () =>
+      (await draw(pdfPage, [inPixels(pdfPage, area, upright)], upright, FRAME)).context.canvas.toDataURL(),
     pictureOf: (rectangles) => pictureOf(pdfPage, rectangles, upright),
   };
 }

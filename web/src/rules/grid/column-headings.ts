@@ -32,7 +32,9 @@ function headingsIn(lines: Line[]): Heading[] {
       const upper = parts.at(-1)!;
       const [only, other] = below(upper);
       const isStatistic = /^(?:n|no\.?) ?(?:[(/]|$)/i.test(phrase.text);
-      return only === phrase && !other && !isStatistic && (followsInText(upper, phrase) || readsOn(upper.text, phrase.text));
+      return (
+        only === phrase && !other && !isStatistic && (followsInText(upper, phrase) || readsOn(upper.text, phrase.text))
+      );
     });
     if (cell) cell.push(phrase);
     else cells.push([phrase]);
@@ -129,7 +131,8 @@ export function headingsOf(lines: Line[], columns: Extent[], stubs: number): Cel
       const spanned = head.stacks[own]![0] ? head.spanned(heading, level) : head.covered(heading);
       return spanned.filter((at) => at >= stubs);
     });
-    for (const [at, heading] of level.entries()) for (const column of placed[at]!) head.stacks[column]!.unshift(heading);
+    for (const [at, heading] of level.entries())
+      for (const column of placed[at]!) head.stacks[column]!.unshift(heading);
   }
   return head.stacks.map((stack) => stack.map(({ text, spans }) => ({ text, spans })));
 }

@@ -35,7 +35,10 @@ function belongTogether(left: Column, right: Column): boolean {
   const leadsOn = (text: string) => /(?:^−|±|\bto|\ufffd)$/.test(text) && (hasNumbers(left) || text.length < 3);
   return (
     (hasNumbers(left) && isAll(right, /^(?:[([±/]|to\b|\ufffd$)/)) ||
-    (hasNumbers(left) && hasNumbers(right) && !shareLine(left, right) && right.left - left.right < right.phrases[0]!.size) ||
+    (hasNumbers(left) &&
+      hasNumbers(right) &&
+      !shareLine(left, right) &&
+      right.left - left.right < right.phrases[0]!.size) ||
     left.phrases.some(({ text }) => leadsOn(text))
   );
 }

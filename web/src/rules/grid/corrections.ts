@@ -28,7 +28,8 @@ export function renamed(mapping: Mapping, { axis, at }: Position, facet: Facet, 
   const isAlike = (other: Meaning) =>
     own.printed[facet] !== '' && other.printed[facet] === own.printed[facet] && other[facet] === own[facet];
   const isAlone = own[facet] !== '' && all.some((other) => other[facet] === name);
-  const isTaken = (other: Meaning) => other.isTaken || other === own || !all.some((each) => isAlike(each) && each.isTaken);
+  const isTaken = (other: Meaning) =>
+    other.isTaken || other === own || !all.some((each) => isAlike(each) && each.isTaken);
   return changed(
     mapping,
     axis,
@@ -37,9 +38,20 @@ export function renamed(mapping: Mapping, { axis, at }: Position, facet: Facet, 
 }
 
 /** `open` are the outcomes' rows or columns that have no format yet. Those of them that are printed alike get it too. */
-export function withFormat(grid: Grid, mapping: Mapping, { axis, at }: Position, format: Format | undefined, open: number[]): Mapping {
+export function withFormat(
+  grid: Grid,
+  mapping: Mapping,
+  { axis, at }: Position,
+  format: Format | undefined,
+  open: number[],
+): Mapping {
   const outline = (index: number) => {
-    const texts = axis === 'table' ? [] : cellsOf(grid, axis, index).map(({ text }) => text).filter(isValue);
+    const texts =
+      axis === 'table'
+        ? []
+        : cellsOf(grid, axis, index)
+            .map(({ text }) => text)
+            .filter(isValue);
     const first = texts.find((text) => shapeOf(text) !== 'single') ?? texts[0] ?? '';
     // A whole number before brackets may be a count.
     return `${shapeOf(first)} ${shapeOf(first) === 'bracket' && /^[\d,]+ ?[([]/.test(first)}`;

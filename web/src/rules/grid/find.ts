@@ -28,7 +28,9 @@ function listsTimes(line: Line, next: Line | undefined): boolean {
   const rises = numbers.every((text, at) => /^\d+$/.test(text) && (at === 0 || Number(text) > Number(numbers[at - 1])));
   const label = line.phrases.find((phrase) => !isEntry(phrase))?.text;
   const isOwnRow = label !== undefined && !NAMES_ROWS.test(label);
-  return numbers.length > 1 && rises && !isOwnRow && Boolean(next?.phrases.some(({ text }) => /\d[.,·]\d|\(/.test(text)));
+  return (
+    numbers.length > 1 && rises && !isOwnRow && Boolean(next?.phrases.some(({ text }) => /\d[.,·]\d|\(/.test(text)))
+  );
 }
 
 /** The lines of numbers, without stray ones such as a page number. */
@@ -46,7 +48,8 @@ function countStubs(columns: Column[], head: Line[]): number {
   const headings = headingsOf(head, columns, columns.length);
   const isStub = ({ phrases }: Column, at: number) =>
     phrases.filter(isEntry).length < 0.7 * phrases.length ||
-    (at < columns.length - 1 && headings[at]!.some(({ text }) => NAMES_ROWS.test(text) && !/\d|\(%/.test(text)) &&
+    (at < columns.length - 1 &&
+      headings[at]!.some(({ text }) => NAMES_ROWS.test(text) && !/\d|\(%/.test(text)) &&
       phrases.every(({ text }) => !/[(±/]/.test(text)));
   return [...columns.map(isStub), false].indexOf(false);
 }
@@ -94,7 +97,9 @@ function bodyOf(lines: Line[], numbers: Line[], columns: Column[], stubs: number
 /** Prose starts at the table's left edge and runs on over its numbers. */
 const isProse = (line: Line, columns: Column[]) =>
   CAPTION.test(textOf(line)) ||
-  line.phrases.some(({ left, right, text }) => left < columns[0]!.right && right > columns[1]!.left && text.length > 45);
+  line.phrases.some(
+    ({ left, right, text }) => left < columns[0]!.right && right > columns[1]!.left && text.length > 45,
+  );
 
 /** The lines above the first row of numbers, without the caption. */
 function headOf(above: Line[], columns: Column[]): Line[] {
@@ -142,7 +147,8 @@ export function findGrid(text: string, phrases: Phrase[]): Grid {
   const isNumber = (cell?: Cell) => cell && (isValue(cell.text) || (SIZE.test(cell.text) && !withoutSize(cell.text)));
   const kept = columns.slice(stubs).flatMap((_, at) => (cells.some((row) => isNumber(row[at])) ? [at] : []));
   if (kept.length === 0) throw new Refusal(NO_TABLE);
-  if (rows.length * kept.length > MAX_CELLS) throw new Refusal(`This has more than ${MAX_CELLS} cells. Take a part of it.`);
+  if (rows.length * kept.length > MAX_CELLS)
+    throw new Refusal(`This has more than ${MAX_CELLS} cells. Take a part of it.`);
 
   const corners = headings.slice(0, stubs).map((stack) => joinCells(stack).text);
   const corner = corners.join(' ').trim();
@@ -151,9 +157,7 @@ export function findGrid(text: string, phrases: Phrase[]): Grid {
     bottom: own.at(-1)!.baseline,
     start: parts.flat()[0]!.spans[0]!.start,
   }));
-  const named = labels.map((column, at) =>
-    column.map((line) => ({ ...line, ...withUnit(line, corners[at]!) })),
-  );
+  const named = labels.map((column, at) => column.map((line) => ({ ...line, ...withUnit(line, corners[at]!) })));
   return {
     columns: kept.map((at) => ({ headings: headings[stubs + at]!.map((heading) => withUnit(heading, corner)) })),
     rows: labelsOfRows(named, banners, bands).map((own) => ({ headings: own })),

@@ -65,7 +65,8 @@ function wordingsOf(grid: Grid, side: Side): Wording[] {
       wording.statistic = 'result';
       if (TOTAL.test(innermost(at))) wording.names.push(innermost(at));
     } else if (wording.statistic === 'participants' && /^(?:\(?%\)?|N|Total)$/.test(innermost(at + 1)))
-      wording.statistic = innermost(at) === innermost(at + 1) || /^total/i.test(innermost(at)) ? 'participants' : 'result';
+      wording.statistic =
+        innermost(at) === innermost(at + 1) || /^total/i.test(innermost(at)) ? 'participants' : 'result';
     else if (wording.statistic === 'sd' && cells.every(({ text }) => shapeOf(text) !== 'single'))
       wording.statistic = 'result';
     // B is a regression's coefficient, unless there is a group A.
@@ -73,8 +74,17 @@ function wordingsOf(grid: Grid, side: Side): Wording[] {
       Object.assign(wording, { names: [], kind: 'estimate' });
     // “95% CI” or “SD” without a heading above belongs to the result before it.
     const isPart = !['result', 'participants', 'other'].includes(wording.statistic);
-    const owner = wordings.slice(0, at).reverse().find(({ statistic }) => statistic === 'result');
-    if (owner && isPart && !wording.time && wording.kind === 'final' && wording.names.every((name) => owner.names.includes(name)))
+    const owner = wordings
+      .slice(0, at)
+      .reverse()
+      .find(({ statistic }) => statistic === 'result');
+    if (
+      owner &&
+      isPart &&
+      !wording.time &&
+      wording.kind === 'final' &&
+      wording.names.every((name) => owner.names.includes(name))
+    )
       Object.assign(wording, { names: owner.names, time: owner.time, kind: owner.kind, size: owner.size });
   }
   return wordings;
@@ -82,7 +92,9 @@ function wordingsOf(grid: Grid, side: Side): Wording[] {
 
 /** How strongly a name looks like an arm's. */
 const armScore = (name: string, { arms }: Known) =>
-  sameName(name, arms) ? 3 : Number(name.split(' ').length <= MAX_ARM_WORDS && (CONTROL.test(name) || ARM_WORD.test(name)));
+  sameName(name, arms)
+    ? 3
+    : Number(name.split(' ').length <= MAX_ARM_WORDS && (CONTROL.test(name) || ARM_WORD.test(name)));
 
 function axesOf(grid: Grid, wordings: Wordings, known: Known): Mapping['axes'] {
   const used = (side: Side) => wordings[side].filter(({ statistic }) => statistic !== 'other');
@@ -141,7 +153,11 @@ function armsOf(paths: string[][], wordings: Wording[], known: Known) {
       !sameName(name, known.arms) &&
       (TOTAL.test(name) || (sizes.size > 2 && 2 * sizes.get(name)! === sum)),
   );
-  const matches = matched(printed.filter((_, at) => !isTotal[at] && wordings[at]!.kind !== 'estimate'), known.arms, true);
+  const matches = matched(
+    printed.filter((_, at) => !isTotal[at] && wordings[at]!.kind !== 'estimate'),
+    known.arms,
+    true,
+  );
   const isOpen = (at: number) => matches.size < known.arms.length && wordings[at]!.kind !== 'estimate';
   return { arms: printed.map((name, at) => matches.get(name) ?? (isOpen(at) ? '' : name)), printed, isTotal };
 }
@@ -200,7 +216,11 @@ function meaningsOf(side: Side, wordings: Wording[], axes: Mapping['axes'], know
       results.some((other) => other.kind === kind && (axes.outcome !== side || outcomes[other.at] === outcomes[at])),
     );
   const isWanted = (at: number) =>
-    axes.outcome !== side || isKnown[at]! || !outcomes[at] || (!known.hasList && !isKnown.includes(true)) || distinct(outcomes).length === 1;
+    axes.outcome !== side ||
+    isKnown[at]! ||
+    !outcomes[at] ||
+    (!known.hasList && !isKnown.includes(true)) ||
+    distinct(outcomes).length === 1;
   return wordings.map(({ kind, statistic, size, time = '' }, at) => ({
     printed: { outcome: printedOutcomes[at]!, arm: printedArms[at]!, time },
     outcome: outcomes[at]!,
@@ -217,14 +237,17 @@ function meaningsOf(side: Side, wordings: Wording[], axes: Mapping['axes'], know
   }));
 }
 
-const captionOf = ({ notes }: Grid) => /^\W*Tab\w*\.? ?\w+[.:]?\s[^]*?(?=\.\s|$(?![^]))/im.exec(notes)?.[0].replace(/\s+/g, ' ').slice(0, 200) ?? '';
+const captionOf = ({ notes }: Grid) =>
+  /^\W*Tab\w*\.? ?\w+[.:]?\s[^]*?(?=\.\s|$(?![^]))/im.exec(notes)?.[0].replace(/\s+/g, ' ').slice(0, 200) ?? '';
 
 /** `chosen` has the axes that the reviewer has corrected. */
 export function propose(grid: Grid, known: Known, chosen: Partial<Mapping['axes']> = {}): Mapping {
   const wordings = { rows: wordingsOf(grid, 'rows'), columns: wordingsOf(grid, 'columns') };
   const axes = { ...axesOf(grid, wordings, known), ...chosen };
   const caption = captionOf(grid);
-  const isAllFinal = [...wordings.rows, ...wordings.columns].every(({ kind, time }) => kind !== 'change' && timeKey(time ?? '') !== 'baseline');
+  const isAllFinal = [...wordings.rows, ...wordings.columns].every(
+    ({ kind, time }) => kind !== 'change' && timeKey(time ?? '') !== 'baseline',
+  );
   if (isAllFinal && /^\W*\w+\.? \w+\W+(?:\w+ )?changes? (?:from baseline|in)\b/i.test(caption))
     for (const column of wordings.columns) if (column.kind === 'final') column.kind = 'change';
   const [outcome = '', other] = similarNames(`${caption} ${grid.corner}`, known.outcomes);

@@ -39,7 +39,9 @@ function fieldsOfLine(line: string): string[] {
 
 /** Spaces do not show where a heading ends, so it is split only where that gives one for each column. */
 function splitHeadings(line: string, count: number): string[] {
-  const headings = line.trim().split(/(?<!\b(?:Week|Day|Month|Year|Group)|[=,]) (?=\p{Lu}(?![ID]\b| ?=)|p[- ]value|\d+ \p{Ll})/u);
+  const headings = line
+    .trim()
+    .split(/(?<!\b(?:Week|Day|Month|Year|Group)|[=,]) (?=\p{Lu}(?![ID]\b| ?=)|p[- ]value|\d+ \p{Ll})/u);
   if (headings.length === count) return ['', ...headings];
   return headings.length === count + 1 ? headings : [];
 }
@@ -52,7 +54,8 @@ function fieldsOfText(text: string): string[][] {
   const count = [...counts].sort((a, b) => often(b) - often(a) || a - b)[0] ?? 0;
   const first = rows.findIndex(({ length }) => length > count);
   // A label may end in a whole number.
-  const fits = (fields: string[]) => fields.length > count && fields.slice(1, -count).every((field) => /^\d+$/.test(field));
+  const fits = (fields: string[]) =>
+    fields.length > count && fields.slice(1, -count).every((field) => /^\d+$/.test(field));
   if (rows.slice(first).some((fields) => fields.length > 1 && !fits(fields)))
     throw new Refusal('Some lines have fewer numbers than others, and the text does not show which columns are empty.');
   return rows.map((fields, at) => {
@@ -64,7 +67,10 @@ function fieldsOfText(text: string): string[][] {
 
 /** Whether the text has several lines, and words that could say what its numbers are. */
 export function isPastedTable(text: string): boolean {
-  const lines = text.slice(0, MAX_LENGTH).trim().split(/\r\n?|\n/);
+  const lines = text
+    .slice(0, MAX_LENGTH)
+    .trim()
+    .split(/\r\n?|\n/);
   const rows = text.includes('\t') ? fieldsOfSheet(lines.join('\n')) : lines.map(fieldsOfLine);
   const isName = (field: string) => /\p{L}{2}/u.test(field) && !isValue(field) && !NO_NAME.test(field);
   return rows.length > 1 && rows.flat().filter(isName).length > 1 && rows.some((row) => row.slice(1).some(isValue));

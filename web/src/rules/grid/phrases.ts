@@ -30,7 +30,10 @@ export const extentOf = (parts: Extent[]): Extent => ({
 
 /** The first of those with the lowest score. */
 export const lowest = <T>(items: T[], score: (item: T) => number): T | undefined =>
-  items.reduce<T | undefined>((best, item) => (best === undefined || score(item) < score(best) ? item : best), undefined);
+  items.reduce<T | undefined>(
+    (best, item) => (best === undefined || score(item) < score(best) ? item : best),
+    undefined,
+  );
 
 /** A PDF gives the width of a stretch only, so its words are placed by rough widths of their characters. */
 const widthOf = (text: string) => text.length - (text.match(/[ .,·()[\]iljt]/g)?.length ?? 0) / 2;
@@ -58,7 +61,9 @@ export function phraseOf(text: string, words: Word[]): Phrase {
       /\p{L}{2}/u.test(text.slice(span.start, word.start)),
   );
   const cut = mark?.start ?? span.end;
-  const printed = mark ? `${text.slice(span.start, cut).trimEnd()}^${text.slice(cut, span.end)}` : text.slice(span.start, cut);
+  const printed = mark
+    ? `${text.slice(span.start, cut).trimEnd()}^${text.slice(cut, span.end)}`
+    : text.slice(span.start, cut);
   return { ...extentOf(words), baseline, size, words, spans: [span], text: printed };
 }
 

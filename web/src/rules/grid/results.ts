@@ -115,7 +115,8 @@ function formatsOf(grid: Grid, result: Result, conventions: Term[]): Format[] {
   const texts = textsAround(grid, main);
   const named = (...possible: Term[]): Format[] => {
     // Under “median (IQR) or mean (SD)”, an interval is not a mean's.
-    const isPaired = (term: Term, terms: Term[]) => term === 'mean' && terms.includes('median') && !terms.includes('ci');
+    const isPaired = (term: Term, terms: Term[]) =>
+      term === 'mean' && terms.includes('median') && !terms.includes('ci');
     const found = [...texts.map(termsIn), conventions].map((terms) =>
       possible.filter((term) => terms.includes(term) && !isPaired(term, terms)),
     );
@@ -139,7 +140,8 @@ function formatsOf(grid: Grid, result: Result, conventions: Term[]): Format[] {
       return [];
     case 'single':
       if (given[0]) return given.slice(0, 1);
-      if (result.entries.some(({ statistic }) => statistic.startsWith('ci'))) return [says(/median/i) ? 'median' : 'meanCi'];
+      if (result.entries.some(({ statistic }) => statistic.startsWith('ci')))
+        return [says(/median/i) ? 'median' : 'meanCi'];
       if (says(/correlation/i)) return ['correlation'];
       return isCount && says(/\b(?:events|cases|deaths)\b|^n$| n$|\(%\)/i) ? ['events'] : [];
   }
@@ -158,7 +160,11 @@ export function formatOf(grid: Grid, results: Result[], conventions: Term[], exp
 export function estimateTypeOf(grid: Grid, { entries }: Result): string | undefined {
   const typesIn = (text: string) => [
     ...ratiosIn(text),
-    ...(/standardi[sz]ed mean diff|\bSMD\b/i.test(text) ? ['SMD'] : /mean diff|\bMD\b/i.test(text.normalize('NFKC')) ? ['MD'] : []),
+    ...(/standardi[sz]ed mean diff|\bSMD\b/i.test(text)
+      ? ['SMD']
+      : /mean diff|\bMD\b/i.test(text.normalize('NFKC'))
+        ? ['MD']
+        : []),
     ...(/risk diff|\bRD\b/i.test(text) ? ['RD'] : []),
   ];
   const main = entries.find(({ statistic }) => statistic === 'result') ?? entries[0]!;

@@ -63,7 +63,8 @@ function spread(labels: Label[], rows: Band[]): (Label | undefined)[] {
 function parentsOf(sections: Label[], own: (Label | undefined)[], rows: Band[]): Label[][] {
   const labels = [...new Set(own)].flatMap((label) => label ?? []);
   const isAligned = (a: Label, b: Label) => Math.abs(a.left - b.left) < INDENT * a.size;
-  const isCentred = labels.filter((label, at) => at > 0 && !isAligned(label, labels[at - 1]!)).length > labels.length / 2;
+  const isCentred =
+    labels.filter((label, at) => at > 0 && !isAligned(label, labels[at - 1]!)).length > labels.length / 2;
   const isIndented = (label: Label, parent: Label) => !isCentred && label.left > parent.left + INDENT * parent.size;
   let open: { label: Label; isSection: boolean; hasIndented?: boolean }[] = [];
   const waiting = [...sections];

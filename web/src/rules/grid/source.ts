@@ -43,16 +43,19 @@ function headingsOf({ grid, paper }: GridSource, row: number, column: number, ta
 const isBareInterval = ({ text }: Cell) => shapeOf(text) === 'bounds' && !/[([]/.test(text);
 
 /** What the reader quotes from the cell's excerpt, as it is printed. */
-export const quoteIn = (cell: Cell, quote: string): string => (isBareInterval(cell) ? quote.replace(/[()]/g, '') : quote);
+export const quoteIn = (cell: Cell, quote: string): string =>
+  isBareInterval(cell) ? quote.replace(/[()]/g, '') : quote;
 
 /** An excerpt has its cell in one piece, followed by examples of the table's decimal signs, which say what 1,234 is. */
 export function excerptsOf(source: GridSource): (row: number, column: number) => Excerpt {
   const { grid, paper } = source;
   const numbers = grid.cells.flatMap((cells) => cells.map((cell) => cell?.text)).join('\t');
   const examples = [/\d[.·]\d\d?(?!\d)/, /\d,\d\d?(?![\d.·])|\b0,\d/].map((pattern) => pattern.exec(numbers)?.[0]);
-  const labels = grid.rows.map(({ headings }) => headings.at(-1)?.text);
+  const lines = grid.rows.map(({ headings }, at) =>
+    [headings.at(-1), ...grid.cells[at]!].map((cell) => cell?.text).join('\t'),
+  );
   const headings = grid.columns.map((track) => track.headings.map((cell) => cell.text).join(' ')).join('\t');
-  const table = [grid.corner, headings, ...labels, grid.notes].join('\n');
+  const table = [grid.corner, headings, ...lines, grid.notes].join('\n');
   return (row, column) => {
     const cell = grid.cells[row]![column]!;
     const own = isBareInterval(cell) ? `(${cell.text})` : cell.text;
@@ -68,7 +71,12 @@ export function excerptsOf(source: GridSource): (row: number, column: number) =>
     return {
       ...span,
       text,
-      paper: { glyphs: new Map(glyphs), conventions: paper?.conventions ?? [], isBeside: () => false, headingsAt: () => around },
+      paper: {
+        glyphs: new Map(glyphs),
+        conventions: paper?.conventions ?? [],
+        isBeside: () => false,
+        headingsAt: () => around,
+      },
     };
   };
 }

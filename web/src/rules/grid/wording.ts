@@ -41,8 +41,14 @@ export type Wording = {
 };
 
 const STATISTIC_HEADINGS: [Wording['statistic'], RegExp][] = [
-  ['other', /^(?:\w+ )?p(?:\W?val(?:ue)?s?\b.*| for .*| ?\(.*)?$|^sig(?:\.|nificance)|^(?:%|percent(?:age)?|[tzf]|df|χ2|bias|nnt)$|^cohen|^effect size/i],
-  ['participants', /^(?:n|nos?\.?|number|total|sample size)(?: (?:of )?(?:patients|participants|subjects|animals|analy[sz]ed|at risk))?$|^(?:patients|participants)(?:, n)?$/i],
+  [
+    'other',
+    /^(?:\w+ )?p(?:\W?val(?:ue)?s?\b.*| for .*| ?\(.*)?$|^sig(?:\.|nificance)|^(?:%|percent(?:age)?|[tzf]|df|χ2|bias|nnt)$|^cohen|^effect size/i,
+  ],
+  [
+    'participants',
+    /^(?:n|nos?\.?|number|total|sample size)(?: (?:of )?(?:patients|participants|subjects|animals|analy[sz]ed|at risk))?$|^(?:patients|participants)(?:, n)?$/i,
+  ],
   ['sd', /^(?:s\.?d\.?|st(?:andar)?d\.? dev(?:iation|\.)?)$/i],
   ['se', /^(?:s\.?e\.?m?\.?|st(?:andar)?d\.? err(?:or|\.)?)$/i],
   ['ciLower', /^(?:lower\b(?: (?:limit|bound|\d\d ?%|C[IL]))*|L[CL]L?)$/i],
@@ -73,7 +79,10 @@ const MOMENT = String.raw`baseline|before|after|(?:pre|post)(?:[- ]?(?:test|trea
 const TIME = String.raw`(?:(?:${UNIT}|visit) ?${AMOUNT}|${AMOUNT}[- ]?${UNIT}(?: follow[- ]?up)?|T\d|${MOMENT})`;
 const WHOLE_TIME = new RegExp(String.raw`^(?:time |at )?(${TIME})(?: \(${TIME}\))?$`, 'i');
 const TIME_AT_END = new RegExp(String.raw`(?:,? (?:at|after|by|on)|,| —) (${TIME})(?=$|,| [(—])| \((${TIME})\)`, 'i');
-const TIME_AT_START = new RegExp(String.raw`^(baseline|(?:week|month|day) \d+|\d+[- ](?:week|month|day|year)s?) (?=\p{L})`, 'iu');
+const TIME_AT_START = new RegExp(
+  String.raw`^(baseline|(?:week|month|day) \d+|\d+[- ](?:week|month|day|year)s?) (?=\p{L})`,
+  'iu',
+);
 
 /** The same for “Week 36” and “36 weeks”, and for “Before” and “Baseline”. Day 0 may follow a baseline. */
 export function timeKey(time: string): string {
@@ -125,7 +134,9 @@ function takeTime(text: string): { rest: string; time?: string } {
 /** In a row's label, “ratio” and “HR” mostly belong to the outcome, as in “Waist-hip ratio”. */
 const namesEstimate = (text: string, isRow: boolean) =>
   isRow
-    ? /^(?:(?:mean|adjusted|between-group|treatment|hazard|odds|risk|rate) )*(?:differences?|ratios?)\b|^a?[HOR]R\W+\d\d ?%/i.test(text)
+    ? /^(?:(?:mean|adjusted|between-group|treatment|hazard|odds|risk|rate) )*(?:differences?|ratios?)\b|^a?[HOR]R\W+\d\d ?%/i.test(
+        text,
+      )
     : ESTIMATE.test(text);
 
 export function wordingOf({ headings }: Track, isRow: boolean): Wording {
@@ -154,7 +165,10 @@ export function wordingOf({ headings }: Track, isRow: boolean): Wording {
 }
 
 const FILLER = /^(?:the|group|arm|scores?|scale|levels?|mean)$/;
-const essence = (name: string) => wordsIn(name).filter((word) => !FILLER.test(word)).join(' ');
+const essence = (name: string) =>
+  wordsIn(name)
+    .filter((word) => !FILLER.test(word))
+    .join(' ');
 
 /** The one of `known` that is the printed name, perhaps without its unit or its abbreviation. */
 export function sameName(printed: string, known: string[]): string | undefined {
@@ -167,6 +181,7 @@ export function sameName(printed: string, known: string[]): string | undefined {
 /** Those of `known` that are part of the printed name or contain it, unless it is negated there. */
 export function similarNames(printed: string, known: string[]): string[] {
   const holds = (whole: string, part: string) =>
-    essence(part) !== '' && ` ${essence(whole)} `.replace(/ (?:non?|not|without) \S+/g, ' -').includes(` ${essence(part)} `);
+    essence(part) !== '' &&
+    ` ${essence(whole)} `.replace(/ (?:non?|not|without) \S+/g, ' -').includes(` ${essence(part)} `);
   return known.filter((name) => holds(printed, name) || holds(name, printed));
 }

@@ -20,7 +20,9 @@ export const styleOf = (rectangle: Rectangle) => {
 };
 
 export function BoxPanel({ pdf: { view }, problem, isBusy, onDrawn }: Props) {
-  const box = useDrawnBox(view, ({ page, shown }) => onDrawn(page, rotated(shown, -view.pageView(page)!.viewport.rotation)));
+  const box = useDrawnBox(view, ({ page, shown }) =>
+    onDrawn(page, rotated(shown, -view.pageView(page)!.viewport.rotation)),
+  );
   const [layer] = useState(() => document.createElement('div'));
   const sheet = box && view.pageView(box.page)!.div;
   useLayoutEffect(() => void (layer.parentNode === sheet || sheet?.append(layer)));
@@ -31,7 +33,9 @@ export function BoxPanel({ pdf: { view }, problem, isBusy, onDrawn }: Props) {
   return (
     <div class="box-panel" role="status">
       <b class={problem && 'error'}>
-        {isBusy ? 'Reading the table…' : (problem ?? 'Drag a box around the table and its headings, or click two opposite corners.')}
+        {isBusy
+          ? 'Reading the table…'
+          : (problem ?? 'Drag a box around the table and its headings, or click two opposite corners.')}
       </b>
       <small>
         With keys: the arrows move the top left corner, Shift and the arrows the bottom right. Enter reads the table.

@@ -8,7 +8,14 @@ import { addOutcome, listedOutcomes, nestsByOutcome, outcomesOf } from '../outco
 import { folded, measuring, nameOf, newInstance, type Outcome } from '../outcomes/outcome';
 import { isNumeric, type Row } from '../table/cells';
 
-export type Destination = { outcome: string; arm: string; time: string; kind: Kind; format?: Format; estimateType?: string };
+export type Destination = {
+  outcome: string;
+  arm: string;
+  time: string;
+  kind: Kind;
+  format?: Format;
+  estimateType?: string;
+};
 /** What the form has, or its list says, about an outcome. `kind` is set once it has numbers, which fix its format. */
 export type Standing = { times: string[]; format?: Format; kind?: Kind };
 
@@ -49,7 +56,9 @@ function outcomesIn(tree: FormTree): Outcome[] {
 
 const settingOf = ({ fields }: Outcome, measure: Question['measures']) => measuring(fields, measure)?.answer?.value;
 const hasNumbers = ({ times }: Outcome) =>
-  times.some(({ rows }) => rows.some(({ nodes }) => nodes.some(({ question, answer }) => answer && isNumeric(question))));
+  times.some(({ rows }) =>
+    rows.some(({ nodes }) => nodes.some(({ question, answer }) => answer && isNumeric(question))),
+  );
 
 /** By the outcome's name, for those of the study and of the review's list. */
 export function standingsOf(tree: FormTree): Map<string, Standing> {
@@ -112,7 +121,9 @@ export class Staging {
   #write(edits: Edit[]): void {
     if (edits.length === 0) return;
     this.edits.push(...edits);
-    this.tree = this.tree.withAnswers(edits.flatMap(({ value, ...edit }) => (value === undefined ? [] : { ...edit, value })));
+    this.tree = this.tree.withAnswers(
+      edits.flatMap(({ value, ...edit }) => (value === undefined ? [] : { ...edit, value })),
+    );
     this.#outcomes = undefined;
   }
 
@@ -132,8 +143,12 @@ export class Staging {
       format === 'estimate' ? arm.split(VERSUS) : needsArm(this.tree, format) ? [arm] : [],
     );
     const names = node ? unique(wanted, folded).filter((name) => name && !this.#arm(name)) : [];
-    const flag = node && this.tree.inside(node.question.id).find(({ measures, kind }) => measures === 'control' && kind === 'boolean');
-    const hasControl = node?.elements.some(({ children }) => children.some((child) => child.question === flag && child.answer?.value));
+    const flag =
+      node &&
+      this.tree.inside(node.question.id).find(({ measures, kind }) => measures === 'control' && kind === 'boolean');
+    const hasControl = node?.elements.some(({ children }) =>
+      children.some((child) => child.question === flag && child.answer?.value),
+    );
     const controls = hasControl || !flag ? [] : names.filter((name) => CONTROL.test(name));
     const isControl = (name: string) => controls.length === 1 && controls[0] === name;
     this.added.arms = names.map((name) => (isControl(name) ? `${name} (the control)` : name));
@@ -172,15 +187,17 @@ export class Staging {
   /** The unnamed time point of an outcome without numbers takes the first name. */
   #addTimes(destinations: Destination[]): void {
     const renamed = new Set<Outcome>();
-    const edits = unique(destinations, ({ outcome, time }) => `${folded(outcome)}\n${timeKey(time)}`).flatMap((each) => {
-      const outcome = this.#outcome(each)!;
-      if (outcome.times.some(({ name }) => timeKey(name) === timeKey(each.time))) return [];
-      if (each.time && !this.added.times.includes(each.time)) this.added.times.push(each.time);
-      const unnamed = outcome.times.find(({ name }) => !name);
-      if (!unnamed || hasNumbers(outcome) || renamed.has(outcome)) return outcome.addTime!(each.time || NO_TIME);
-      renamed.add(outcome);
-      return unnamed.rename(each.time);
-    });
+    const edits = unique(destinations, ({ outcome, time }) => `${folded(outcome)}\n${timeKey(time)}`).flatMap(
+      (each) => {
+        const outcome = this.#outcome(each)!;
+        if (outcome.times.some(({ name }) => timeKey(name) === timeKey(each.time))) return [];
+        if (each.time && !this.added.times.includes(each.time)) this.added.times.push(each.time);
+        const unnamed = outcome.times.find(({ name }) => !name);
+        if (!unnamed || hasNumbers(outcome) || renamed.has(outcome)) return outcome.addTime!(each.time || NO_TIME);
+        renamed.add(outcome);
+        return unnamed.rename(each.time);
+      },
+    );
     this.#write(edits);
   }
 
@@ -188,7 +205,8 @@ export class Staging {
   #addResultsToArms(destinations: Destination[]): void {
     const { tree } = this;
     const unit = resultsInArms(tree)!;
-    const asked = (measure: Question['measures']) => tree.inside(unit.id).find(({ measures }) => measure && measures === measure);
+    const asked = (measure: Question['measures']) =>
+      tree.inside(unit.id).find(({ measures }) => measure && measures === measure);
     const arms = armResults(armsNode(tree)!, unit);
     const edits = destinations.flatMap((each): Edit[] => {
       const outcome = this.#outcome(each);
@@ -208,12 +226,18 @@ export class Staging {
   /** The row of the estimate for “A”, or for “A vs B”. */
   #comparisonRow(rows: Row[], arms: string): Row {
     const model = rows[0]!.nodes;
-    const links = arms.split(VERSUS).slice(0, 2).flatMap((name, at) => {
-      const [link, arm] = [measuring(model, at === 0 ? 'treatment' : 'comparator'), this.#arm(name)];
-      return link && arm ? { question: link.question.id, value: [elementOf(arm.answer)!] } : [];
-    });
+    const links = arms
+      .split(VERSUS)
+      .slice(0, 2)
+      .flatMap((name, at) => {
+        const [link, arm] = [measuring(model, at === 0 ? 'treatment' : 'comparator'), this.#arm(name)];
+        return link && arm ? { question: link.question.id, value: [elementOf(arm.answer)!] } : [];
+      });
     const isLinked = ({ instance }: Row) =>
-      links.every(({ question, value }) => instance && String(this.tree.answerAt({ question, path: instance.path })?.value) === value[0]);
+      links.every(
+        ({ question, value }) =>
+          instance && String(this.tree.answerAt({ question, path: instance.path })?.value) === value[0],
+      );
     const stored = rows.find(isLinked);
     if (stored) return stored;
     const { path } = model[0]!;

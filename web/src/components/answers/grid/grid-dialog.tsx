@@ -20,7 +20,10 @@ const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 
 
 function additionsOf({ added }: Plan): string {
   const list = (noun: string, names: string[]) =>
-    names[0] && (names.length > MAX_NAMED ? counted(names.length, `new ${noun}`) : `New ${noun}${names[1] ? 's' : ''}: ${names.join('; ')}`);
+    names[0] &&
+    (names.length > MAX_NAMED
+      ? counted(names.length, `new ${noun}`)
+      : `New ${noun}${names[1] ? 's' : ''}: ${names.join('; ')}`);
   const parts = [list('arm', added.arms), list('outcome', added.outcomes), list('time point', added.times)];
   return parts.map((part) => (part ? `${part}. ` : '')).join('');
 }
@@ -51,7 +54,8 @@ export function GridDialog({ form, source, onClose }: Props) {
 
   function close(result: string) {
     const summary = `${counted(filled.length, 'cell')} of the table${leftOut > 0 ? `, without ${leftOut} others` : ''}`;
-    if (result === 'fill') form.cursor.applyFill(plan.edits(), summary, [...new Set(filled.flatMap(({ warnings = [] }) => warnings))]);
+    if (result === 'fill')
+      form.cursor.applyFill(plan.edits(), summary, [...new Set(filled.flatMap(({ warnings = [] }) => warnings))]);
     onClose();
   }
 
@@ -66,7 +70,11 @@ export function GridDialog({ form, source, onClose }: Props) {
       <div class="grid-body">
         {paper && <GridPicture paper={paper} marked={question?.entry.cell ?? pointed} />}
         <div class="grid-side">
-          <GridLayout state={state} rowsHaveStatistic={rowsHaveStatistic} onRowStatistics={() => setRowStatistics(!rowsHaveStatistic)} />
+          <GridLayout
+            state={state}
+            rowsHaveStatistic={rowsHaveStatistic}
+            onRowStatistics={() => setRowStatistics(!rowsHaveStatistic)}
+          />
           <GridTable state={state} rowsHaveStatistic={rowsHaveStatistic} onPoint={setPointed} onAsk={setAsked} />
         </div>
       </div>

@@ -17,7 +17,10 @@ export function GridLayout({ state, rowsHaveStatistic, onRowStatistics }: Props)
         <div key={facet}>
           <label>
             <b>{FACET_LABELS[facet]}</b>
-            <select value={axes[facet]} onChange={({ currentTarget }) => state.setAxis(facet, currentTarget.value as Axis)}>
+            <select
+              value={axes[facet]}
+              onChange={({ currentTarget }) => state.setAxis(facet, currentTarget.value as Axis)}
+            >
               {Object.entries(AXES).map(([axis, label]) => (
                 <option key={axis} value={axis}>
                   {label}

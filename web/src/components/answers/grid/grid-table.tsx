@@ -22,7 +22,11 @@ function Status({ planned, onAsk }: { planned: Planned; onAsk: Props['onAsk'] })
   const { entry, numbers, warnings = [], doubt, problem, replaces, isFilled } = planned;
   if (doubt)
     return (
-      <button type="button" aria-label={`Answer the question about ${shown(entry.cell.text)}`} onClick={() => onAsk(entry.cell)}>
+      <button
+        type="button"
+        aria-label={`Answer the question about ${shown(entry.cell.text)}`}
+        onClick={() => onAsk(entry.cell)}
+      >
         Answer
       </button>
     );

@@ -73,7 +73,10 @@ export function NamePicker({ label, none, value, known, fresh, isMissing, onChan
     >
       <option value="">{none}</option>
       {group('In the form', known)}
-      {group('New', [...new Set([value, ...fresh])].filter((name) => name && !known.includes(name)))}
+      {group(
+        'New',
+        [...new Set([value, ...fresh])].filter((name) => name && !known.includes(name)),
+      )}
       <option value={TYPE}>Type a name…</option>
     </select>
   );

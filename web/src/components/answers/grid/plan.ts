@@ -18,13 +18,22 @@ export type Plan = {
 
 type Job = { result: Result; destination: Destination; isFixed: boolean; problem?: string };
 
-export const QUESTIONS = { outcome: 'Which outcome?', format: 'How is it reported?', arm: 'Which arm?', time: 'Which time point?' };
+export const QUESTIONS = {
+  outcome: 'Which outcome?',
+  format: 'How is it reported?',
+  arm: 'Which arm?',
+  time: 'Which time point?',
+};
 
 const SUFFIXES: Record<Kind, string> = { final: 'final value', change: 'change', estimate: 'effect estimate' };
 const KINDS = Object.keys(SUFFIXES) as Kind[];
 
 /** The first question that the reviewer must answer before the result has a place. */
-function openQuestion(tree: FormTree, { outcome, arm, time, format }: Destination, isTimed: boolean): string | undefined {
+function openQuestion(
+  tree: FormTree,
+  { outcome, arm, time, format }: Destination,
+  isTimed: boolean,
+): string | undefined {
   if (!outcome) return QUESTIONS.outcome;
   if (!format && formatsOf(tree).length > 0) return QUESTIONS.format;
   if (!arm && needsArm(tree, format)) return QUESTIONS.arm;
@@ -43,12 +52,20 @@ function jobsOf({ source }: Reader, tree: FormTree, results: Result[]): Job[] {
     const outcome = printed && isApart ? `${printed} (${SUFFIXES[kind]})` : printed;
     const standing: Standing = standings.get(folded(outcome)) ?? { times: [] };
     const isFixed = Boolean(standing.kind && standing.format);
-    const chosen = kind === 'estimate' ? undefined : group.flatMap(({ entries }) => entries).find((entry) => entry.format)?.format;
-    const format = isFixed ? standing.format : (chosen ?? formatOf(source.grid, group, source.paper?.conventions ?? [], standing.format));
+    const chosen =
+      kind === 'estimate' ? undefined : group.flatMap(({ entries }) => entries).find((entry) => entry.format)?.format;
+    const format = isFixed
+      ? standing.format
+      : (chosen ?? formatOf(source.grid, group, source.paper?.conventions ?? [], standing.format));
     const isTimed = standing.times.length > 0 || group.some(({ time }) => time);
     const types = new Set(group.map((result) => kind === 'estimate' && estimateTypeOf(source.grid, result)));
     return group.map((result) => {
-      const destination = { ...result, outcome, format, estimateType: (types.size === 1 && [...types][0]) || undefined };
+      const destination = {
+        ...result,
+        outcome,
+        format,
+        estimateType: (types.size === 1 && [...types][0]) || undefined,
+      };
       return { result, destination, isFixed, problem: openQuestion(tree, destination, isTimed) };
     });
   });
@@ -79,7 +96,10 @@ export function planOf(reader: Reader, tree: FormTree, mapping: Mapping, replace
     const row: Row | undefined = problem ? undefined : trial.rowFor(destination);
     const { readings, parts } = row
       ? readResult(reader, trial.tree, row, result)
-      : { readings: new Map<Entry, Reading>(result.entries.map((entry) => [entry, { problem: problem ?? NO_ROW }])), parts: undefined };
+      : {
+          readings: new Map<Entry, Reading>(result.entries.map((entry) => [entry, { problem: problem ?? NO_ROW }])),
+          parts: undefined,
+        };
     const isFilled = parts !== undefined && (replaces || [...readings.values()].every((reading) => !reading.replaces));
     if (isFilled) ready.push({ destination, parts });
     // An n that several results share shows the reading of one that is filled, unless it would replace a number.
@@ -88,9 +108,17 @@ export function planOf(reader: Reader, tree: FormTree, mapping: Mapping, replace
         cells.set(entry, { ...reading, entry, format: destination.format, isFixed, isFilled });
   }
   // Nothing is created for a result that is left out.
-  const staging = ready.length === placed.length ? trial : new Staging(tree, ready.map(({ destination }) => destination));
+  const staging =
+    ready.length === placed.length
+      ? trial
+      : new Staging(
+          tree,
+          ready.map(({ destination }) => destination),
+        );
   function edits(): Edit[] {
-    const numbers = ready.flatMap(({ destination, parts }) => editsOf(reader.source, staging.tree, staging.rowFor(destination)!, parts));
+    const numbers = ready.flatMap(({ destination, parts }) =>
+      editsOf(reader.source, staging.tree, staging.rowFor(destination)!, parts),
+    );
     return [...new Map([...staging.edits, ...numbers].map((edit) => [keyOf(edit), edit])).values()];
   }
   return { cells: [...cells.values()], added: staging.added, edits };

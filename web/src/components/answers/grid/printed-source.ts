@@ -17,7 +17,9 @@ export async function printedSource({ view, sha256 }: OpenPdf, page: number, box
   // pdf.js may draw the page again while the grid is open, so the places are measured now.
   const places = new Map(cells.map((cell) => [cell, area.rectanglesOf(cell?.spans ?? [])]));
   const rectanglesOf = (cell: Cell) => places.get(cell)!;
-  const { table = '', scope } = paper.headingsAt(cells.find((cell) => cell && isValue(cell.text))?.spans[0] ?? { start: 0, end: 0 });
+  const { table = '', scope } = paper.headingsAt(
+    cells.find((cell) => cell && isValue(cell.text))?.spans[0] ?? { start: 0, end: 0 },
+  );
   // The caption and the notes count even if the box leaves them out.
   const outside = table.split('\n').filter((line) => !line.includes('\t') && !grid.notes.includes(line.trim()));
   const isLabel = (line: string) => cells.some((cell) => cell?.text.includes(line.trim().replace(/-$/, '')));

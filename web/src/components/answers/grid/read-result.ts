@@ -34,7 +34,12 @@ export type Reader = {
 export type Part = { cell: Cell; fill: Fill };
 
 const FIRST_NUMBERS = ['events', 'cases', 'eventCount', 'mean', 'median', 'estimate', 'correlation', 'truePositives'];
-const STARTS: Partial<Record<Statistic, string[]>> = { result: FIRST_NUMBERS, ci: ['ciLower'], iqr: ['q1'], range: ['minimum'] };
+const STARTS: Partial<Record<Statistic, string[]>> = {
+  result: FIRST_NUMBERS,
+  ci: ['ciLower'],
+  iqr: ['q1'],
+  range: ['minimum'],
+};
 const ORDERS = [
   ['ciLower', 'mean', 'estimate', 'ciUpper'],
   ['minimum', 'q1', 'median', 'q3', 'maximum'],
@@ -57,7 +62,10 @@ function readEntry(reader: Reader, tree: FormTree, row: Row, entry: Entry, earli
   const target = tableTarget(tree, [row], start).rows[0]!;
   const values = valuesOf(row, earlier);
   // The place is confirmed, so no heading is checked against it. A percentage is checked against the table's own n.
-  const columns = target.columns.map((column, at) => ({ ...column, value: values.get(numbersOf(row)[at]!) ?? column.value }));
+  const columns = target.columns.map((column, at) => ({
+    ...column,
+    value: values.get(numbersOf(row)[at]!) ?? column.value,
+  }));
   const fill = fillOf(reader.excerptAt(entry.row, entry.column), [{ label: row.label, columns, at: target.at }], (id) =>
     reader.replyTo(entry, id),
   );
@@ -74,10 +82,14 @@ function sizeOfHeading(row: Row, cell: Cell | undefined): Part[] {
 /** What only shows when the cells of a result are taken together. */
 function contradictionIn(row: Row, parts: Part[]): string | undefined {
   const values = [...valuesOf(row, parts)];
-  const differing = parts.flatMap((part) => [...valuesOf(row, [part])]).find(([node, text]) => valuesOf(row, parts).get(node) !== text);
+  const differing = parts
+    .flatMap((part) => [...valuesOf(row, [part])])
+    .find(([node, text]) => valuesOf(row, parts).get(node) !== text);
   if (differing) return `Two cells give a different “${differing[0].question.label}” for this result.`;
   const isReversed = ORDERS.map((order) =>
-    order.flatMap((measure) => values.filter(([{ question }]) => question.measures === measure).map(([, text]) => Number(text))),
+    order.flatMap((measure) =>
+      values.filter(([{ question }]) => question.measures === measure).map(([, text]) => Number(text)),
+    ),
   ).some((amounts) => amounts.some((amount, at) => at > 0 && amount < amounts[at - 1]!));
   return isReversed ? 'The interval is reversed or does not hold its value. A sign may be missing.' : undefined;
 }
@@ -95,11 +107,18 @@ function replacedBy(tree: FormTree, row: Row, part: Part): string | undefined {
   const different = [...valuesOf(row, [part])].filter(
     ([node, text]) => ownValue(tree, row, node) !== undefined && !isEqual(tree, row, node, text),
   );
-  return different.map(([node]) => `${node.question.label} ${String(ownValue(tree, row, node))}`).join(', ') || undefined;
+  return (
+    different.map(([node]) => `${node.question.label} ${String(ownValue(tree, row, node))}`).join(', ') || undefined
+  );
 }
 
 /** `parts` is missing unless all cells of the result can be read, since half a result would pass for a whole one. */
-export function readResult(reader: Reader, tree: FormTree, row: Row, result: Result): { readings: Map<Entry, Reading>; parts?: Part[] } {
+export function readResult(
+  reader: Reader,
+  tree: FormTree,
+  row: Row,
+  result: Result,
+): { readings: Map<Entry, Reading>; parts?: Part[] } {
   const readings = new Map<Entry, Reading>();
   const sizeCell = startOf(row, 'participants');
   const entries = result.entries.filter(({ statistic }) => sizeCell ?? statistic !== 'participants');
@@ -110,7 +129,11 @@ export function readResult(reader: Reader, tree: FormTree, row: Row, result: Res
     try {
       const part = readEntry(reader, tree, row, entry, [...heading, ...parts]);
       parts.push(part);
-      readings.set(entry, { numbers: describe(row, part), warnings: part.fill.warnings, replaces: replacedBy(tree, row, part) });
+      readings.set(entry, {
+        numbers: describe(row, part),
+        warnings: part.fill.warnings,
+        replaces: replacedBy(tree, row, part),
+      });
     } catch (error) {
       if (error instanceof OpenDoubt) readings.set(entry, { doubt: error.doubt });
       else if (error instanceof Refusal) readings.set(entry, { problem: error.message });
@@ -133,7 +156,9 @@ export function editsOf({ paper }: GridSource, tree: FormTree, row: Row, parts: 
       const node = numbersOf(row)[column]!;
       return !isEqual(tree, row, node, text) || !readCell(tree, row, node).answer?.quotes?.[0];
     };
-    const quotes = paper ? withPassage([], { ...paper.passageOf(part.cell), text: quoteIn(part.cell, part.fill.quote) }) : [];
+    const quotes = paper
+      ? withPassage([], { ...paper.passageOf(part.cell), text: quoteIn(part.cell, part.fill.quote) })
+      : [];
     const written = new Set([...valuesOf(row, [part]).keys()].map((node) => keyOf(placeOf(node))));
     // Without this, the copy of the arm's n could replace the n of another part.
     return target

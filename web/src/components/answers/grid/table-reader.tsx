@@ -72,7 +72,7 @@ export function TableReader({ form }: { form: LiveForm }) {
     <>
       {pdf &&
         createPortal(
-          <button type="button" class="table-toggle" onClick={({ detail }) => detail < 2 && toggle()}>
+          <button type="button" onClick={({ detail }) => detail < 2 && toggle()}>
             {isDrawing ? 'Cancel the box' : 'Read a table'}
           </button>,
           pdf.buttonSlot,

@@ -19,8 +19,11 @@ export function TrackHead({ state, side, at, hasStatistic }: Props) {
   const number = `${side === 'rows' ? 'row' : 'column'} ${at + 1}`;
   const field = { state, position: { axis: side, at }, name: [number, ...texts].join(', ') };
   // Choosing one of the form's outcomes takes the row in the same step.
-  const facets = FACETS.filter((facet) => mapping.axes[facet] === side && (meaning.isTaken || (facet === 'outcome' && side === 'rows')));
-  const isRepeated = side === 'rows' && at > 0 && String(textsOf(grid.rows[at - 1]!).slice(0, -1)) === String(texts.slice(0, -1));
+  const facets = FACETS.filter(
+    (facet) => mapping.axes[facet] === side && (meaning.isTaken || (facet === 'outcome' && side === 'rows')),
+  );
+  const isRepeated =
+    side === 'rows' && at > 0 && String(textsOf(grid.rows[at - 1]!).slice(0, -1)) === String(texts.slice(0, -1));
   return (
     <th scope={side === 'rows' ? 'row' : 'col'} class={meaning.isTaken ? undefined : 'left-out'}>
       <div class="track">
@@ -29,7 +32,9 @@ export function TrackHead({ state, side, at, hasStatistic }: Props) {
             type="checkbox"
             aria-label={`Take ${field.name}`}
             checked={meaning.isTaken}
-            onChange={() => setMapping(changed(mapping, side, (other) => other === meaning && { isTaken: !other.isTaken }))}
+            onChange={() =>
+              setMapping(changed(mapping, side, (other) => other === meaning && { isTaken: !other.isTaken }))
+            }
           />
           <span>
             {texts[1] && !isRepeated && <small>{texts.slice(0, -1).join(' › ')}</small>}

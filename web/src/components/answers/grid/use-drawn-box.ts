@@ -30,7 +30,12 @@ function pointOn(view: PdfView, page: number, { clientX, clientY }: PointerEvent
 function visibleBox(view: PdfView): DrawnBox {
   const { x, y, width, height } = view.pageView(view.page)!.div.getBoundingClientRect();
   const frame = view.container.getBoundingClientRect();
-  const [left, top, across, down] = withinPage([(frame.x - x) / width, (frame.y - y) / height, frame.width / width, frame.height / height]);
+  const [left, top, across, down] = withinPage([
+    (frame.x - x) / width,
+    (frame.y - y) / height,
+    frame.width / width,
+    frame.height / height,
+  ]);
   const inset = (side: number) => Math.max(side - 2 * MARGIN, MIN_SIDE);
   return { page: view.page, shown: [left + MARGIN, top + MARGIN, inset(across), inset(down)] };
 }
@@ -39,7 +44,10 @@ function visibleBox(view: PdfView): DrawnBox {
 function nudged([x, y, width, height]: Rectangle, [right, down]: [number, number], isFarCorner: boolean): Rectangle {
   if (isFarCorner)
     return [x, y, clamped(width + right * STEP, MIN_SIDE, 1 - x), clamped(height + down * STEP, MIN_SIDE, 1 - y)];
-  const [left, top] = [clamped(x + right * STEP, 0, x + width - MIN_SIDE), clamped(y + down * STEP, 0, y + height - MIN_SIDE)];
+  const [left, top] = [
+    clamped(x + right * STEP, 0, x + width - MIN_SIDE),
+    clamped(y + down * STEP, 0, y + height - MIN_SIDE),
+  ];
   return [left, top, x + width - left, y + height - top];
 }
 
