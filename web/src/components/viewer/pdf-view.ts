@@ -144,8 +144,18 @@ export class PdfView {
   }
 
   /** The text in a box on a page that is shown. Undefined if there is none. */
-  textIn(page: number, box: Rectangle): Promise<TextArea | undefined> {
+  async textIn(page: number, box: Rectangle): Promise<TextArea | undefined> {
+    await this.#textShown(page);
     return areaOf(this.#paper, this.#pageView(page)!.pdfPage as PDFPageProxy, this.#textOf(page), box);
+  }
+
+  /** After a zoom or a resize, pdf.js hides a page's text until it has drawn the page again. */
+  async #textShown(page: number): Promise<void> {
+    const { div } = this.#pageView(page)!;
+    const isShown = () => div.querySelector('.textLayer:not([hidden]) .endOfContent');
+    if (!isShown()) this.#viewer.currentPageNumber = page;
+    while (!isShown() && !this.failedPages.has(page) && !this.#options.signal.aborted)
+      await new Promise(requestAnimationFrame);
   }
 
   #followViewer(): void {
