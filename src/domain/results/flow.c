@@ -1,8 +1,8 @@
+/* Counts each record under its source and where it ended. flow_previous.c follows the previous version. */
 #include "evidenced/domain/results/flow.h"
 
-#include "evidenced/base/buffer.h"
+#include "domain/results/flow_tally.h"
 #include "evidenced/base/sha256.h"
-#include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/imported/origin.h"
 #include "evidenced/domain/results/study_label.h"
 #include "evidenced/domain/stages/position.h"
@@ -11,9 +11,7 @@
 
 #include <assert.h>
 
-enum { MAX_PARTS = 200, MAX_WARNINGS = 18, MAX_REPEAT_WARNINGS = 8, EXPECTED_SOURCES = 64, EXPECTED_STUDIES = 32768 };
-enum { MAX_NAMED_STUDIES = 10, NAMED_STUDY_BYTES = 100 };
-enum column { DATABASES, OTHER_METHODS, COLUMNS };
+enum { MAX_PARTS = 200, MAX_REPEAT_WARNINGS = 8, EXPECTED_SOURCES = 64 };
 
 const char *const evd_flow_keys[] = {
 #define EVD_FLOW_COUNT(name, total, key, label) key,
@@ -41,74 +39,6 @@ static const struct evd_text no_label = EVD_TEXT_INIT(EVD_FLOW_NO_LABEL), overfl
 static const struct evd_flow_result duplicate = {.key = EVD_FLOW_DUPLICATES, .reason = {NULL, 0}},
                                     unusable = {.key = EVD_FLOW_REMOVED,
                                                 .reason = EVD_TEXT_INIT("Incomplete or unreadable")};
-
-/* How the warnings about an update begin. */
-#define CHANGED_WARNING   "Decisions, merges or links have changed since the previous version."
-#define RECOUNTED_WARNING "Records of earlier searches that are counted again"
-#define FOUND_AGAIN_LABEL "Set aside, but also found by other methods"
-
-struct source {
-    enum evd_flow_key key;
-    struct evd_text name;
-    bool is_ignored; /* an update or an undone import: counts only for studies without another record */
-};
-
-/* What the previous version of the review made of a study. */
-enum past {
-    WAS_FOUND = 1,
-    WAS_WAITING = 2,
-    WAS_INCLUDED = 4,
-    WAS_EXCLUDED = 8,
-    WAS_SET_ASIDE = 16,
-    WAS_NOT_RETRIEVED = 32
-};
-
-struct counted_study {
-    evd_uuid id, merged_into, main_report;
-    unsigned past;                              /* enum past, of itself and then of its aliases too */
-    bool is_counted;                            /* a main report: its study is */
-    bool is_previous_study, is_previous_report; /* it stands for one of those that the previous version counted */
-    bool has_included_report;                   /* a main report: its study has */
-    bool is_as_imported;
-    int origin;           /* an origin_status; 0 unless it came with the project */
-    struct evd_text name; /* only if the previous version may have included it */
-    struct evd_flow_result result;
-    const struct source *source;
-    uint32_t records[COLUMNS];
-    struct counted_study *representative[COLUMNS]; /* itself, or else an alias, with a record in that column */
-    struct counted_study *next;
-};
-
-/* The studies that a warning names. */
-struct names {
-    struct evd_buffer text;
-    int64_t count;
-};
-
-struct evd_flow_tally {
-    struct evd_arena *arena;
-    struct evd_flow_count counts[EVD_FLOW_NONE];
-    struct evd_buffer entries;
-    struct evd_uuid_map sources, files, studies_by_id;
-    struct evd_text warnings[MAX_WARNINGS];
-    size_t warning_count;
-    struct counted_study *studies;
-    size_t study_count;
-    bool is_importing;
-    struct {
-        const struct evd_flow_report *report; /* NULL: this is no update */
-        struct evd_uuid_map pasts;            /* by study: an enum past, from the newest version that reports it */
-        struct evd_uuids studies, reports;    /* that it lists as included */
-        int64_t reopened;                     /* its records that are counted again */
-        struct names reincluded;              /* those of them that are included now */
-    } previous;
-    bool has_imported;   /* studies came with the project */
-    bool is_from_review; /* whose file had analyses, so it is an earlier version and no mere sheet */
-    bool lacks_search;   /* and nothing says how they were found */
-    int64_t unreported;  /* of those, the ones that await a decision which was begun here */
-    int64_t unextracted; /* included studies whose main report is not included */
-    int64_t still_extracted, found_again;
-};
 
 struct evd_flow_tally *evd_flow_tally_new(struct evd_arena *arena) {
     struct evd_flow_tally *tally = EVD_NEW(arena, struct evd_flow_tally);
@@ -156,12 +86,7 @@ struct evd_uuids evd_flow_studies_of(struct evd_text entries, enum evd_flow_key 
     return (struct evd_uuids){.items = (evd_uuid *)ids.bytes, .count = ids.size_bytes / sizeof last};
 }
 
-static bool is_waiting(enum evd_flow_key key) {
-    return key == EVD_FLOW_UNSCREENED || key == EVD_FLOW_UNASSESSED || key == EVD_FLOW_OTHER_UNSCREENED ||
-           key == EVD_FLOW_OTHER_UNASSESSED;
-}
-
-static bool has_label(struct evd_flow_entry entry, struct evd_text label) {
+bool evd_flow_entry_has_label(struct evd_flow_entry entry, struct evd_text label) {
     return memcmp(entry.label_hash, evd_flow_entry_of(entry.study, entry.key, label).label_hash,
                   sizeof entry.label_hash) == 0;
 }
@@ -170,72 +95,8 @@ struct evd_text evd_flow_entry_label(const struct evd_flow *flow, struct evd_flo
     assert(entry.key < flow->counts.count);
     const struct evd_flow_count *count = &flow->counts.items[entry.key];
     for (size_t i = 0; i < count->parts.count; i++)
-        if (has_label(entry, count->parts.items[i].label)) return count->parts.items[i].label;
+        if (evd_flow_entry_has_label(entry, count->parts.items[i].label)) return count->parts.items[i].label;
     return no_label;
-}
-
-static bool is_in_either_column(enum evd_flow_key key, enum evd_flow_key count) {
-    return key == count || key == of_other_methods[count];
-}
-
-/* 0 for an entry that does not say how the study's screening ended. */
-static unsigned past_of_entry(struct evd_flow_entry entry) {
-    if (evd_flow_adds_to(entry.key, EVD_FLOW_TOTAL_REPORTS)) return WAS_INCLUDED;
-    if (is_waiting(entry.key)) return WAS_WAITING;
-    if (is_in_either_column(entry.key, EVD_FLOW_NOT_RETRIEVED)) return WAS_NOT_RETRIEVED;
-    if (is_in_either_column(entry.key, EVD_FLOW_SCREENED_OUT)) return WAS_EXCLUDED;
-    bool is_excluded = is_in_either_column(entry.key, EVD_FLOW_EXCLUDED);
-    if (!is_excluded && !is_in_either_column(entry.key, EVD_FLOW_AUTOMATION)) return 0;
-    if (has_label(entry, EVD_TEXT(EVD_SET_ASIDE_LABEL)) || has_label(entry, EVD_TEXT(FOUND_AGAIN_LABEL)))
-        return WAS_SET_ASIDE;
-    return is_excluded ? WAS_EXCLUDED : 0;
-}
-
-static void put_past(struct evd_flow_tally *tally, evd_uuid study, unsigned past) {
-    if (past != 0 && evd_uuid_map_get(&tally->previous.pasts, study) == NULL)
-        evd_uuid_map_put(&tally->previous.pasts, study, evd_arena_copy(tally->arena, &past, sizeof past));
-}
-
-void evd_flow_add_earlier(struct evd_flow_tally *tally, struct evd_text entries) {
-    assert(tally->previous.report != NULL);
-    struct evd_flow_entry entry;
-    for (size_t at = 0; at + sizeof entry <= entries.size_bytes; at += sizeof entry) {
-        memcpy(&entry, entries.bytes + at, sizeof entry);
-        unsigned past = past_of_entry(entry);
-        /* A later version would have listed the study, had it still been included or waiting. */
-        put_past(tally, entry.study, past == WAS_INCLUDED || past == WAS_WAITING ? WAS_FOUND : past);
-    }
-}
-
-void evd_flow_set_previous(struct evd_flow_tally *tally, const struct evd_flow_report *report,
-                           struct evd_text entries) {
-    tally->previous.report = report;
-    evd_uuid_map_init(&tally->previous.pasts, tally->arena, EXPECTED_STUDIES);
-    tally->previous.studies = evd_flow_studies_of(entries, EVD_FLOW_TOTAL_STUDIES, tally->arena);
-    tally->previous.reports = evd_flow_studies_of(entries, EVD_FLOW_TOTAL_REPORTS, tally->arena);
-    struct evd_flow_entry entry;
-    for (size_t at = 0; at + sizeof entry <= entries.size_bytes; at += sizeof entry) {
-        memcpy(&entry, entries.bytes + at, sizeof entry);
-        put_past(tally, entry.study, past_of_entry(entry));
-    }
-}
-
-static bool is_previous(const struct evd_flow_tally *tally, int64_t time_ms) {
-    return tally->previous.report != NULL && time_ms <= evd_flow_report_end_ms(tally->previous.report);
-}
-
-/* The file that a project came from is its previous version, until one that was saved here says more. */
-static unsigned past_of_origin(const struct evd_flow_tally *tally, int status) {
-    if (status == EVD_ORIGIN_INCLUDED) return tally->previous.report == NULL ? WAS_INCLUDED : 0;
-    return status == EVD_ORIGIN_EXCLUDED ? WAS_EXCLUDED : WAS_WAITING;
-}
-
-static unsigned past_of(const struct evd_flow_tally *tally, const struct evd_study *study) {
-    bool is_earlier = is_previous(tally, study->added_at);
-    const unsigned *past = is_earlier ? evd_uuid_map_get(&tally->previous.pasts, study->base.id) : NULL;
-    if (past != NULL) return WAS_FOUND | *past;
-    if (study->origin != NULL) return WAS_FOUND | past_of_origin(tally, study->origin->status.value);
-    return is_earlier ? WAS_FOUND : 0;
 }
 
 static struct evd_flow_part *part_of(struct evd_flow_count *count, struct evd_text label, struct evd_arena *arena) {
@@ -254,7 +115,8 @@ struct evd_text evd_flow_label(struct evd_text text) {
 }
 
 /* A nil study: the records are counted but cannot be listed. */
-static void add(struct evd_flow_tally *tally, enum evd_flow_key key, struct evd_text label, evd_uuid study, int64_t n) {
+void evd_tally_add(struct evd_flow_tally *tally, enum evd_flow_key key, struct evd_text label, evd_uuid study,
+                   int64_t n) {
     if (n == 0) return;
     struct evd_flow_part *part = part_of(&tally->counts[key], evd_flow_label(label), tally->arena);
     struct evd_flow_entry entry = evd_flow_entry_of(study, key, part->label);
@@ -268,9 +130,13 @@ static void add(struct evd_flow_tally *tally, enum evd_flow_key key, struct evd_
     }
 }
 
+enum evd_flow_key evd_flow_key_of_other_methods(enum evd_flow_key key) {
+    return of_other_methods[key];
+}
+
 static void add_result(struct evd_flow_tally *tally, enum column column, struct evd_flow_result result, evd_uuid study,
                        int64_t n) {
-    add(tally, column == DATABASES ? result.key : of_other_methods[result.key], result.reason, study, n);
+    evd_tally_add(tally, column == DATABASES ? result.key : of_other_methods[result.key], result.reason, study, n);
 }
 
 static enum column column_of(const struct source *source) {
@@ -280,7 +146,7 @@ static enum column column_of(const struct source *source) {
 static void add_unlisted(struct evd_flow_tally *tally, const struct source *source, struct evd_flow_result result,
                          int64_t n) {
     if (source->is_ignored) return;
-    add(tally, source->key, source->name, evd_uuid_nil(), n);
+    evd_tally_add(tally, source->key, source->name, evd_uuid_nil(), n);
     add_result(tally, column_of(source), result, evd_uuid_nil(), n);
 }
 
@@ -323,7 +189,7 @@ bool evd_flow_is_other_method(const struct evd_import_source *source) {
     return source != NULL && column_of(&(struct source){.key = key_of_source(source->type)}) == OTHER_METHODS;
 }
 
-static void warn(struct evd_flow_tally *tally, struct evd_text sentence) {
+void evd_tally_warn(struct evd_flow_tally *tally, struct evd_text sentence) {
     assert(tally->warning_count < MAX_WARNINGS);
     tally->warnings[tally->warning_count++] = sentence;
 }
@@ -336,10 +202,11 @@ static void add_file(struct evd_flow_tally *tally, struct source *source, const 
         char id[EVD_UUID_TEXT_BYTES + 1];
         evd_uuid_format(import->base.id, id);
         struct evd_text name = source->name.size_bytes == 0 ? no_label : source->name;
-        warn(tally, evd_text_print(tally->arena,
-                                   "Import %s (" EVD_TEXT_FMT ") repeats an earlier file, so its records are counted "
-                                   "twice. Undo it, or give it the source type \"update\".",
-                                   id, EVD_TEXT_ARG(name)));
+        evd_tally_warn(tally, evd_text_print(tally->arena,
+                                             "Import %s (" EVD_TEXT_FMT
+                                             ") repeats an earlier file, so its records are counted "
+                                             "twice. Undo it, or give it the source type \"update\".",
+                                             id, EVD_TEXT_ARG(name)));
     }
 }
 
@@ -356,8 +223,8 @@ void evd_flow_add_operation(struct evd_flow_tally *tally, const struct evd_opera
     if (operation->report == NULL) add_unlisted(tally, source, duplicate, operation->matched);
 }
 
-static void add_record(struct evd_flow_tally *tally, struct counted_study *study, const struct source *source) {
-    add(tally, source->key, source->name, study->id, 1);
+void evd_tally_add_record(struct evd_flow_tally *tally, struct counted_study *study, const struct source *source) {
+    evd_tally_add(tally, source->key, source->name, study->id, 1);
     study->records[column_of(source)]++;
     study->representative[column_of(source)] = study;
 }
@@ -367,7 +234,7 @@ void evd_flow_add_study(struct evd_flow_tally *tally, const struct evd_study *st
     if (result.reason.size_bytes > 0) result.reason = evd_text_copy(tally->arena, result.reason);
     *counted = (struct counted_study){.id = study->base.id,
                                       .main_report = evd_link_main(study),
-                                      .past = past_of(tally, study),
+                                      .past = evd_tally_past_of(tally, study),
                                       .result = result,
                                       .source = source_of(tally, study->imported_by),
                                       .next = tally->studies};
@@ -382,7 +249,7 @@ void evd_flow_add_study(struct evd_flow_tally *tally, const struct evd_study *st
     tally->study_count++;
     tally->still_extracted += result.is_still_extracted;
     evd_uuid_map_put(&tally->studies_by_id, counted->id, counted);
-    if (!counted->source->is_ignored && counted->past == 0) add_record(tally, counted, counted->source);
+    if (!counted->source->is_ignored && counted->past == 0) evd_tally_add_record(tally, counted, counted->source);
 }
 
 void evd_flow_add_citation(struct evd_flow_tally *tally, const struct evd_citation *citation) {
@@ -390,7 +257,7 @@ void evd_flow_add_citation(struct evd_flow_tally *tally, const struct evd_citati
     struct counted_study *study = evd_uuid_map_get(&tally->studies_by_id, citation->study);
     const struct source *source = source_of(tally, citation->import);
     if (study != NULL && !source->is_ignored && !is_previous(tally, citation->added_at))
-        add_record(tally, study, source);
+        evd_tally_add_record(tally, study, source);
 }
 
 void evd_flow_drop_match(struct evd_flow_tally *tally, const struct evd_citation *citation) {
@@ -422,11 +289,11 @@ void evd_flow_add_step(struct evd_flow_tally *tally, const struct evd_external_s
     if (kinds[step->kind.value].has_source)
         add_unlisted(tally, &source, result, step->count);
     else if (step->kind.value != EVD_NONE_OF_external_step_kind)
-        add(tally, result.key, no_label, evd_uuid_nil(), step->count);
+        evd_tally_add(tally, result.key, no_label, evd_uuid_nil(), step->count);
 }
 
 /* Bounded, in case damaged aliases form a cycle. */
-static struct counted_study *primary_of(const struct evd_flow_tally *tally, struct counted_study *study) {
+struct counted_study *evd_tally_primary_of(const struct evd_flow_tally *tally, struct counted_study *study) {
     for (size_t depth = 0; depth < tally->study_count; depth++) {
         struct counted_study *next = evd_uuid_map_get(&tally->studies_by_id, study->merged_into);
         if (next == NULL) break;
@@ -435,43 +302,10 @@ static struct counted_study *primary_of(const struct evd_flow_tally *tally, stru
     return study;
 }
 
-static bool is_still_included(const struct counted_study *study) {
-    return (study->past & WAS_INCLUDED) != 0 && study->result.key == EVD_FLOW_INCLUDED;
-}
-
-/* Did the previous version settle the study, in a way that leaves nothing to report now? */
-static bool is_settled(const struct counted_study *study) {
-    if (study->past == 0) return false;
-    if (study->result.key == EVD_FLOW_INCLUDED) return is_still_included(study);
-    if (study->is_as_imported) return true;
-    if ((study->past & WAS_WAITING) != 0 || is_waiting(study->result.key)) return false;
-    if ((study->past & (WAS_INCLUDED | WAS_EXCLUDED)) != 0) return true;
-    if ((study->past & WAS_NOT_RETRIEVED) != 0) return study->result.key == EVD_FLOW_NOT_RETRIEVED;
-    return (study->past & WAS_SET_ASIDE) == 0 || study->result.is_set_aside || study->result.key == EVD_FLOW_REMOVED;
-}
-
 /* Other methods are there to find what the searches and their screening missed. */
 static bool is_found_again(const struct counted_study *study) {
     return study->result.is_set_aside && study->representative[OTHER_METHODS] != NULL &&
            (study->representative[DATABASES] != NULL || study->past != 0);
-}
-
-static void add_name(struct names *names, const struct counted_study *study, struct evd_arena *arena) {
-    if (study == NULL || study->name.size_bytes == 0 || names->count++ >= MAX_NAMED_STUDIES) return;
-    if (names->count == 1) evd_buffer_init(&names->text, arena, EVD_KIB);
-    evd_buffer_print(&names->text, "%s" EVD_TEXT_FMT, names->count > 1 ? "; " : "",
-                     EVD_TEXT_ARG(evd_text_cut(study->name, NAMED_STUDY_BYTES)));
-}
-
-/* " Heading: Smith 2020; Jones 2021.", or nothing without names. */
-static const char *name_sentence(const char *heading, const struct names *names, struct evd_arena *arena) {
-    if (names->count == 0) return "";
-    const char *more =
-        names->count <= MAX_NAMED_STUDIES
-            ? ""
-            : evd_text_print(arena, "; and %lld more", (long long)(names->count - MAX_NAMED_STUDIES)).bytes;
-    return evd_text_print(arena, " %s: " EVD_TEXT_FMT "%s.", heading, EVD_TEXT_ARG(evd_buffer_text(&names->text)), more)
-        .bytes;
 }
 
 /* One record of a study and its aliases goes on, from a database or register if possible. The rest are duplicates. */
@@ -481,31 +315,27 @@ static void add_primary(struct evd_flow_tally *tally, struct counted_study *stud
         tally->found_again++;
     }
     if (study->representative[DATABASES] == NULL && study->representative[OTHER_METHODS] == NULL) {
-        add_record(tally, study, study->source);
+        evd_tally_add_record(tally, study, study->source);
         tally->previous.reopened += study->past != 0;
         if (study->past != 0 && study->result.key == EVD_FLOW_INCLUDED)
-            add_name(&tally->previous.reincluded, study, tally->arena);
+            evd_tally_add_name(&tally->previous.reincluded, study, tally->arena);
     }
     enum column column = study->representative[DATABASES] != NULL ? DATABASES : OTHER_METHODS;
     study->representative[column]->records[column]--;
     add_result(tally, column, study->result, study->id, 1);
 }
 
-static struct counted_study *main_of(const struct evd_flow_tally *tally, struct counted_study *report) {
-    struct counted_study *main = evd_uuid_map_get(&tally->studies_by_id, report->main_report);
-    return main == NULL ? report : main;
-}
-
 /* A study is counted with the first of its included reports. */
 static void add_included(struct evd_flow_tally *tally, struct counted_study *report) {
     struct counted_study *main = main_of(tally, report);
     bool is_old = report->is_previous_report;
-    add(tally, is_old ? EVD_FLOW_PREVIOUS_REPORTS : EVD_FLOW_NEW_REPORTS, no_label, report->id, 1);
+    evd_tally_add(tally, is_old ? EVD_FLOW_PREVIOUS_REPORTS : EVD_FLOW_NEW_REPORTS, no_label, report->id, 1);
     if (!main->is_counted) {
-        add(tally, main->is_previous_study ? EVD_FLOW_PREVIOUS_STUDIES : EVD_FLOW_NEW_STUDIES, no_label, report->id, 1);
+        evd_tally_add(tally, main->is_previous_study ? EVD_FLOW_PREVIOUS_STUDIES : EVD_FLOW_NEW_STUDIES, no_label,
+                      report->id, 1);
         tally->unextracted += main->result.key != EVD_FLOW_INCLUDED;
     } else if (!is_old) {
-        add(tally, EVD_FLOW_ADDITIONAL_REPORTS, no_label, report->id, 1);
+        evd_tally_add(tally, EVD_FLOW_ADDITIONAL_REPORTS, no_label, report->id, 1);
     }
     main->is_counted = true;
 }
@@ -520,10 +350,6 @@ static int by_rank(const void *a, const void *b) {
     return rank_of(left) != rank_of(right) ? rank_of(left) - rank_of(right) : evd_uuid_compare(left->id, right->id);
 }
 
-static bool is_included(const struct counted_study *study) {
-    return evd_uuid_is_nil(study->merged_into) && study->result.key == EVD_FLOW_INCLUDED;
-}
-
 static void add_all_included(struct evd_flow_tally *tally) {
     struct counted_study **reports = EVD_NEW_ARRAY(tally->arena, struct counted_study *, tally->study_count + 1);
     size_t count = 0;
@@ -534,159 +360,18 @@ static void add_all_included(struct evd_flow_tally *tally) {
         add_included(tally, reports[i]);
 }
 
-/* The previous version. */
-
-static int64_t identified(const struct evd_flow_tally *tally, bool is_listed) {
-    static const enum evd_flow_key keys[] = {EVD_FLOW_DATABASES, EVD_FLOW_REGISTERS, EVD_FLOW_WEBSITES,
-                                             EVD_FLOW_ORGANISATIONS, EVD_FLOW_CITATIONS};
-    int64_t n = 0;
-    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
-        n += is_listed ? tally->counts[keys[i]].n - tally->counts[keys[i]].unlisted : tally->counts[keys[i]].unlisted;
-    return n;
-}
-
-static bool has_previous(const struct evd_flow_tally *tally) {
-    return tally->previous.report != NULL || tally->previous.reports.count > 0;
-}
-
-/*
- * Without a saved version, the studies that came with the project are the previous ones of any search made here. Before
- * that, they are the records of the search that was entered as steps, or else of one that is not known.
- */
-static void place_imported(struct evd_flow_tally *tally) {
-    bool is_update = identified(tally, true) > 0;
-    struct evd_uuids *studies = &tally->previous.studies, *reports = &tally->previous.reports;
-    tally->lacks_search = !is_update && identified(tally, false) == 0;
-    if (is_update && !tally->is_from_review && tally->counts[EVD_FLOW_PREVIOUS_STUDIES].unlisted == 0) {
-        tally->counts[EVD_FLOW_PREVIOUS_STUDIES].label = EVD_TEXT("Studies included from the imported file");
-        tally->counts[EVD_FLOW_PREVIOUS_REPORTS].label = EVD_TEXT("Reports of studies included from the imported file");
-    }
-    studies->items = EVD_NEW_ARRAY(tally->arena, evd_uuid, tally->study_count);
-    reports->items = EVD_NEW_ARRAY(tally->arena, evd_uuid, tally->study_count);
-    for (struct counted_study *study = tally->studies; study != NULL; study = study->next) {
-        if (study->origin == 0) continue;
-        if (is_update && study->origin == EVD_ORIGIN_INCLUDED) {
-            reports->items[reports->count++] = study->id;
-            if (evd_uuid_is_nil(study->main_report)) studies->items[studies->count++] = study->id;
-        }
-        if (!is_update && !tally->lacks_search && !(study->is_as_imported && is_waiting(study->result.key))) {
-            study->past = 0;
-            add_record(tally, study, study->source);
-        }
-    }
-}
-
-struct drops {
-    struct names names;
-    int64_t excused; /* additional reports that were entered as a number, and whose place links have not yet taken */
-};
-
-static void drop_study(struct evd_flow_tally *tally, struct drops *drops, evd_uuid id, struct evd_text reason) {
-    const struct counted_study *study = evd_uuid_map_get(&tally->studies_by_id, id);
-    add(tally, EVD_FLOW_DROPPED_STUDIES, reason, id, 1);
-    add_name(&drops->names, study, tally->arena);
-}
-
-static struct evd_text drop_reason(const struct counted_study *then, const struct counted_study *now) {
-    if (now == NULL) return EVD_TEXT(EVD_FLOW_UNDONE_LABEL);
-    if (!is_included(now)) return evd_flow_drop_reason(now->result);
-    return then == now ? EVD_TEXT("Report of another included study") : EVD_TEXT("Duplicate of another included one");
-}
-
-static void follow_reports(struct evd_flow_tally *tally) {
-    const struct evd_uuids reports = tally->previous.reports;
-    for (int pass = 0; pass < 2; pass++) /* those that were not merged come first */
-        for (size_t i = 0; i < reports.count; i++) {
-            struct counted_study *then = evd_uuid_map_get(&tally->studies_by_id, reports.items[i]);
-            struct counted_study *now = then == NULL ? NULL : primary_of(tally, then);
-            if ((then != now) != pass) continue;
-            if (now != NULL && is_included(now) && !now->is_previous_report)
-                now->is_previous_report = true;
-            else
-                add(tally, EVD_FLOW_DROPPED_REPORTS, drop_reason(then, now), reports.items[i], 1);
-        }
-}
-
-static void follow_studies(struct evd_flow_tally *tally, struct drops *drops) {
-    const struct evd_uuids studies = tally->previous.studies;
-    for (struct counted_study *study = tally->studies; study != NULL; study = study->next)
-        main_of(tally, study)->has_included_report |= is_included(study);
-    for (int pass = 0; pass < 2; pass++) /* those that were neither merged nor linked come first */
-        for (size_t i = 0; i < studies.count; i++) {
-            struct counted_study *then = evd_uuid_map_get(&tally->studies_by_id, studies.items[i]);
-            struct counted_study *now = then == NULL ? NULL : primary_of(tally, then);
-            struct counted_study *main = now == NULL ? NULL : main_of(tally, now);
-            if ((then != main) != pass) continue;
-            if (main != NULL && main->has_included_report && !main->is_previous_study)
-                main->is_previous_study = true;
-            else if (main != now && is_included(now) && drops->excused > 0)
-                drops->excused--;
-            else
-                drop_study(tally, drops, studies.items[i], drop_reason(then, now));
-        }
-}
-
-/* What the previous version published for one of the totals. */
-static struct evd_flow_count published(const struct evd_flow_tally *tally, enum evd_flow_key total) {
-    if (tally->previous.report != NULL) return tally->previous.report->flow->counts.items[total];
-    const struct evd_uuids listed = total == EVD_FLOW_TOTAL_STUDIES ? tally->previous.studies : tally->previous.reports;
-    return (struct evd_flow_count){.n = (int64_t)listed.count};
-}
-
-static struct drops follow_previous(struct evd_flow_tally *tally) {
-    const struct evd_flow_count studies = published(tally, EVD_FLOW_TOTAL_STUDIES);
-    struct drops drops = {.excused = (int64_t)tally->previous.studies.count + studies.unlisted - studies.n};
-    follow_reports(tally);
-    follow_studies(tally, &drops);
-    return drops;
-}
-
-/* The previous version gets the counts that it published, and the totals leave out what is no longer included. */
-static void finish_previous(struct evd_flow_tally *tally, struct drops drops) {
-    const struct evd_flow_count studies = published(tally, EVD_FLOW_TOTAL_STUDIES),
-                                reports = published(tally, EVD_FLOW_TOTAL_REPORTS);
-    struct evd_flow_count *now = tally->counts;
-    int64_t kept = now[EVD_FLOW_PREVIOUS_STUDIES].n - now[EVD_FLOW_PREVIOUS_STUDIES].unlisted;
-    int64_t additional = drops.excused < kept ? drops.excused : kept - (kept > 0);
-    add(tally, EVD_FLOW_PREVIOUS_STUDIES, no_label, evd_uuid_nil(), studies.unlisted);
-    add(tally, EVD_FLOW_PREVIOUS_REPORTS, no_label, evd_uuid_nil(), reports.unlisted);
-    now[EVD_FLOW_TOTAL_STUDIES].n -= additional;
-    now[EVD_FLOW_DROPPED_STUDIES].n = studies.n - (kept + studies.unlisted - additional);
-    now[EVD_FLOW_PREVIOUS_STUDIES].n += now[EVD_FLOW_DROPPED_STUDIES].n - additional;
-    now[EVD_FLOW_PREVIOUS_REPORTS].n += now[EVD_FLOW_DROPPED_REPORTS].n;
-    if (now[EVD_FLOW_DROPPED_STUDIES].n > 0 || now[EVD_FLOW_DROPPED_REPORTS].n > 0)
-        warn(tally, evd_text_print(
-                        tally->arena,
-                        CHANGED_WARNING
-                        " Its studies: %lld then, %lld still included. Its reports: %lld then, %lld still included.%s",
-                        (long long)studies.n, (long long)(studies.n - now[EVD_FLOW_DROPPED_STUDIES].n),
-                        (long long)reports.n, (long long)(reports.n - now[EVD_FLOW_DROPPED_REPORTS].n),
-                        name_sentence("No longer included", &drops.names, tally->arena)));
-    if (tally->previous.reopened > 0)
-        warn(tally, evd_text_print(tally->arena,
-                                   RECOUNTED_WARNING ", because the previous version "
-                                                     "had not decided on them or the decision has changed: %lld.%s",
-                                   (long long)tally->previous.reopened,
-                                   name_sentence("Now included", &tally->previous.reincluded, tally->arena)));
-}
-
-bool evd_flow_warning_is_of_update(struct evd_text warning) {
-    return evd_text_starts_with(warning, EVD_TEXT(CHANGED_WARNING)) ||
-           evd_text_starts_with(warning, EVD_TEXT(RECOUNTED_WARNING));
-}
-
 /* The whole flow. */
 
 static void add_results(struct evd_flow_tally *tally) {
     for (struct counted_study *study = tally->studies; study != NULL; study = study->next) {
-        struct counted_study *primary = primary_of(tally, study);
+        struct counted_study *primary = evd_tally_primary_of(tally, study);
         primary->past |= study->past;
         for (enum column column = DATABASES; column < COLUMNS; column++)
             if (primary->representative[column] == NULL)
                 primary->representative[column] = study->representative[column];
     }
     for (struct counted_study *study = tally->studies; study != NULL; study = study->next) {
-        if (!evd_uuid_is_nil(study->merged_into) || (is_settled(study) && !is_found_again(study))) continue;
+        if (!evd_uuid_is_nil(study->merged_into) || (evd_tally_is_settled(study) && !is_found_again(study))) continue;
         if (tally->lacks_search && study->origin != 0)
             tally->unreported += is_waiting(study->result.key);
         else
@@ -708,27 +393,30 @@ static void mark_unknown(struct evd_flow_tally *tally) {
 static void check_links(struct evd_flow_tally *tally) {
     const struct evd_flow_count *additional = &tally->counts[EVD_FLOW_ADDITIONAL_REPORTS];
     if (tally->unextracted > 0)
-        warn(tally, evd_text_print(tally->arena,
-                                   "Included studies that nobody extracts, because their main report is not included: "
-                                   "%lld. Make an included report the main one.",
-                                   (long long)tally->unextracted));
+        evd_tally_warn(
+            tally, evd_text_print(tally->arena,
+                                  "Included studies that nobody extracts, because their main report is not included: "
+                                  "%lld. Make an included report the main one.",
+                                  (long long)tally->unextracted));
     if (additional->unlisted > 0 && additional->n > additional->unlisted)
-        warn(tally, EVD_TEXT("Additional reports are both linked and entered as a step. Withdraw the step if it "
-                             "counts the same reports."));
+        evd_tally_warn(tally,
+                       EVD_TEXT("Additional reports are both linked and entered as a step. Withdraw the step if it "
+                                "counts the same reports."));
 }
 
 static void check_dropped(struct evd_flow_tally *tally) {
     if (tally->still_extracted > 0)
-        warn(tally,
-             evd_text_print(tally->arena,
-                            "Studies that are not included here, but still count in a form and its results: %lld. Make "
-                            "the form's stage take only the studies included at the last screening stage.",
-                            (long long)tally->still_extracted));
+        evd_tally_warn(
+            tally,
+            evd_text_print(tally->arena,
+                           "Studies that are not included here, but still count in a form and its results: %lld. Make "
+                           "the form's stage take only the studies included at the last screening stage.",
+                           (long long)tally->still_extracted));
     if (tally->found_again > 0)
-        warn(tally,
-             evd_text_print(tally->arena,
-                            FOUND_AGAIN_LABEL ": %lld. Reopen screening, screen these records, and close it again.",
-                            (long long)tally->found_again));
+        evd_tally_warn(tally, evd_text_print(tally->arena,
+                                             FOUND_AGAIN_LABEL
+                                             ": %lld. Reopen screening, screen these records, and close it again.",
+                                             (long long)tally->found_again));
 }
 
 static int largest_first(const void *a, const void *b) {
@@ -761,25 +449,27 @@ static bool check_entered_counts(struct evd_flow_tally *tally, int64_t most_addi
     size_t before = tally->warning_count;
     for (size_t i = 0; i < sizeof bounds / sizeof *bounds; i++)
         if (counts[bounds[i].key].n > bounds[i].most)
-            warn(tally, evd_text_print(tally->arena, "%s: %lld were entered, but the other numbers allow at most %lld.",
-                                       definitions[bounds[i].key].label, (long long)counts[bounds[i].key].n,
-                                       (long long)bounds[i].most));
+            evd_tally_warn(tally, evd_text_print(tally->arena,
+                                                 "%s: %lld were entered, but the other numbers allow at most %lld.",
+                                                 definitions[bounds[i].key].label, (long long)counts[bounds[i].key].n,
+                                                 (long long)bounds[i].most));
     int64_t old_studies = counts[EVD_FLOW_PREVIOUS_STUDIES].n, old_reports = counts[EVD_FLOW_PREVIOUS_REPORTS].n;
     if ((old_studies == 0) != (old_reports == 0) || old_reports < old_studies)
-        warn(tally, evd_text_print(tally->arena,
-                                   "The previous version has %lld studies in %lld reports. Enter both numbers, with at "
-                                   "least one report for each study.",
-                                   (long long)old_studies, (long long)old_reports));
+        evd_tally_warn(
+            tally, evd_text_print(tally->arena,
+                                  "The previous version has %lld studies in %lld reports. Enter both numbers, with at "
+                                  "least one report for each study.",
+                                  (long long)old_studies, (long long)old_reports));
     return tally->warning_count == before;
 }
 
 struct evd_flow *evd_flow_finish(struct evd_flow_tally *tally, const struct evd_flow_rules *rules,
                                  struct evd_text *ret_entries) {
     struct evd_flow_count *counts = tally->counts;
-    if (tally->has_imported && tally->previous.report == NULL) place_imported(tally);
-    const struct drops drops = follow_previous(tally);
+    if (tally->has_imported && tally->previous.report == NULL) evd_tally_place_imported(tally);
+    const struct drops drops = evd_tally_follow_previous(tally);
     add_results(tally);
-    if (has_previous(tally)) finish_previous(tally, drops);
+    if (has_previous(tally)) evd_tally_finish_previous(tally, drops);
     mark_unknown(tally);
     check_links(tally);
     check_dropped(tally);
