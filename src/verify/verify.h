@@ -32,7 +32,8 @@ struct evd_verification {
         int64_t used_bytes, usage_version; /* the sum so far, and the version of the usage record when it began */
     } files;
     struct evd_verification_summary sum;
-    int64_t form_seq; /* versions of the form that comes next that were looked at */
+    int64_t imported[EVD_END_OF_origin_status]; /* studies that came with the project, by their status in its file */
+    int64_t form_seq;                           /* versions of the form that comes next that were looked at */
     evd_uuid last_study;
     evd_stamp last_stamp; /* of the last version of that study */
     struct evd_buffer *out;
@@ -60,7 +61,7 @@ extern const struct evd_verify_part evd_verify_statistics, evd_verify_reports, e
 extern const struct evd_verify_part evd_verify_inbox, evd_verify_intents, evd_verify_timers, evd_verify_rankings;
 
 extern const struct evd_verify_part evd_verify_files, evd_verify_file_contents;
-extern const struct evd_verify_part evd_verify_protocol;
+extern const struct evd_verify_part evd_verify_protocol, evd_verify_retractions, evd_verify_origins;
 extern const struct evd_verify_part evd_verify_tags, evd_verify_analyses, evd_verify_grade;
 
 /* The page of a part; in the attempt's state. */

@@ -391,10 +391,51 @@ START_TEST(a_ranking_with_a_label_that_no_study_has_is_found) {
 }
 END_TEST
 
+static size_t report_findings(const char *record) {
+    struct streamed streamed = verify(PAGE);
+    json_t *lines = lines_of(&streamed);
+    size_t count = count_findings(lines, "report", record);
+    json_decref(lines);
+    streamed_done(&streamed);
+    return count;
+}
+
+START_TEST(imported_studies_must_agree_with_the_projects_file) {
+    begin();
+    struct evd_study *study = BEHIND_READ(&house, study, studies[0], &arena);
+    study->origin =
+        &(struct evd_study_origin){.label = EVD_TEXT("Lund 2020"), .status = evd_name_of(EVD_ORIGIN_INCLUDED)};
+    BEHIND_REPLACE(&house, study, study);
+
+    for (int64_t included = 1; included <= 2; included++) {
+        struct evd_project *project = BEHIND_READ(&house, project, house.project, &arena);
+        project->origin =
+            &(struct evd_project_origin){.kind = evd_name_of(EVD_ORIGIN_SHEET), .imported_at = 1, .included = included};
+        BEHIND_REPLACE(&house, project, project);
+        ck_assert_uint_eq(report_findings("project"), included > 1);
+    }
+    end();
+}
+END_TEST
+
+START_TEST(a_finished_comparison_with_the_retractions_needs_its_record) {
+    begin();
+    struct evd_retraction_cursor cursor = {.base.id = house.project, .generation = first, .has_reached_end = true};
+    BEHIND_INSERT(&house, retraction_cursor, &cursor);
+    ck_assert_uint_eq(report_findings("retractionCursor"), 1);
+
+    struct evd_retraction_check check = {.base.id = first, .rows = 1, .loaded_at = 1, .at = 1};
+    BEHIND_INSERT(&house, retraction_check, &check);
+    ck_assert_uint_eq(report_findings("retractionCursor"), 0);
+    end();
+}
+END_TEST
+
 EVD_TEST_MAIN("commands: verification", nothing_is_found_in_a_healthy_project,
               nothing_is_found_whatever_reviewers_have_done, the_exposures_of_a_session_are_checked_across_pages,
               a_form_with_the_longest_name_is_checked_once, nothing_is_found_in_a_project_with_nothing_in_it,
               each_kind_of_damage_is_found_where_it_is_and_told_without_answers_or_names,
               missing_and_stale_index_entries_are_found, every_check_has_a_damage_that_it_finds,
               more_findings_than_are_shown_are_counted, administrators_and_the_operator_may_verify_and_nobody_else,
-              a_ranking_with_a_label_that_no_study_has_is_found)
+              a_ranking_with_a_label_that_no_study_has_is_found, imported_studies_must_agree_with_the_projects_file,
+              a_finished_comparison_with_the_retractions_needs_its_record)
