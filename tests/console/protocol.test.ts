@@ -8,6 +8,7 @@ import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
 import { attach, audit, card, click, MARKUP, sees, textbox, visit } from './browser.js';
 import { daemon, open, story } from './stories.js';
+import { listing } from './tables.js';
 
 const protocolOf = (review: Review) => body(review.admin.get(`${review.path}/protocol`));
 const save = (page: Page, title: string) => click(card(page, title), 'Save');
@@ -99,4 +100,33 @@ story('the overview of an imported review asks for no screening until an update 
   await body(admin.post(`${path}/studies/batch`, { studies: [{ title: 'A new trial' }] }));
   await page.reload();
   await sees(card(page, 'Title and abstract'), '1 study to screen');
+});
+
+story('an analysis is planned before any study is extracted', async () => {
+  const review = await Review.create(daemon);
+  await review.addForm(
+    { target: 1 },
+    listing({
+      Death: { type: 'events', direction: 'lower' },
+      Pain: { type: 'meanSd', unit: 'mm', direction: 'lower', times: ['6 weeks'] },
+    }),
+  );
+  const page = await open(review.admin, `/projects/${review.project}/protocol`);
+  await click(page, 'Plan an analysis');
+  const dialog = page.getByRole('dialog');
+  await dialog.getByLabel('Outcome').selectOption({ label: 'Pain' });
+  await textbox(page, 'Intervention').fill('Exercise');
+  await textbox(page, 'Compared with').fill('Usual care');
+  await audit(page, 'protocol-plan');
+  await click(page, 'Add the analysis');
+  await sees(page, 'Exercise versus Usual care');
+  const { items } = await body(review.admin.get(`${review.path}/analyses`));
+  const { name, outcomes, times, measure, unit, better } = items[0].definition;
+  assert.deepEqual(
+    [name, outcomes, times, measure, unit, better],
+    ['Pain at 6 weeks', ['Pain'], ['6 weeks'], 'MD', 'mm', 'lower'],
+  );
+
+  await page.getByRole('link', { name }).click();
+  await sees(page, 'Edit the analysis');
 });

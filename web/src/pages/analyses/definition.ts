@@ -1,5 +1,6 @@
 // Changes to an analysis's definition, and its settings in words. Pure.
 import type { Schemas } from '@evidenced/client';
+import { type MeasureChoice, comparesArms, nameKey, sameName } from '../../rules/analysis';
 import { readNumber } from '../../rules/numbers';
 
 export type Analysis = Schemas['Analysis'];
@@ -11,23 +12,7 @@ export type ReportedName = Schemas['ReportedName'];
 type Scale = Schemas['AnalysisScale'];
 
 /** The editor offers a measure or a model with its variants as one choice. */
-export type MeasureChoice = Measure | 'peto' | 'ratioOfMeans';
 export type ModelChoice = Model | 'mantelHaenszelRandom' | 'threeLevel';
-
-export const MEASURES: Record<MeasureChoice, string> = {
-  RR: 'Risk ratio',
-  OR: 'Odds ratio',
-  peto: 'Peto odds ratio',
-  RD: 'Risk difference',
-  MD: 'Mean difference',
-  SMD: 'Standardised mean difference',
-  ratioOfMeans: 'Ratio of means',
-  HR: 'Hazard ratio',
-  IRR: 'Rate ratio',
-  proportion: 'Proportion in one group',
-  rate: 'Rate in one group',
-  correlation: 'Correlation',
-};
 
 export const MODELS: Record<ModelChoice, string> = {
   reml: 'Random effects (REML)',
@@ -84,10 +69,8 @@ export const SETTINGS: Record<keyof Definition, string> = {
   axisTo: 'Right end of the axis',
 };
 
-export const comparesArms = ({ measure }: Definition) => !['proportion', 'rate', 'correlation'].includes(measure);
 export const convertsUnits = ({ measure, ratioOfMeans }: Definition) =>
   (measure === 'MD' && !ratioOfMeans) || measure === 'rate';
-export const hasUnit = ({ measure }: Definition) => ['MD', 'SMD', 'rate'].includes(measure);
 
 export const measureOf = ({ measure, peto, ratioOfMeans }: Definition): MeasureChoice =>
   (peto && 'peto') || (ratioOfMeans && 'ratioOfMeans') || measure;
@@ -145,9 +128,6 @@ export function groupingChange({ totals }: Definition, grouping?: string): Parti
     totals: totals === 'none' ? totals : undefined,
   };
 }
-
-export const nameKey = (name = '') => name.trim().normalize().toLowerCase();
-export const sameName = (a?: string, b?: string) => nameKey(a) === nameKey(b);
 
 /** Without the settings that its other settings rule out, which the editor hides. */
 export function applicable(input: Definition): Definition {

@@ -1,7 +1,12 @@
 import type { Schemas } from '@evidenced/client';
+import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
+import { Button } from '../../ui/controls';
 import { Table } from '../../ui/layout';
+import { PlanDialog } from './plan-dialog';
+import { plannableOutcomes } from './planned-analysis';
 import { Section } from './section';
+import type { FormOutcomes } from './use-definitions';
 
 const MODELS: Record<Schemas['PoolingModel'], string> = {
   reml: 'Random effects',
@@ -15,8 +20,12 @@ function methodText({ measure, model, peto, mantelHaenszelRandom, ratioOfMeans }
   return `${effects}, ${ratioOfMeans ? 'ratio of means' : measure}`;
 }
 
-export function AnalysesSection({ plan: { items, sorting } }: { plan: Schemas['AnalysisList'] }) {
+type Props = { plan: Schemas['AnalysisList']; forms: FormOutcomes[] };
+
+export function AnalysesSection({ plan: { items, sorting }, forms }: Props) {
   const { archived, link } = useProject();
+  const [isPlanning, setPlanning] = useState(false);
+  const outcomes = plannableOutcomes(forms);
   const comparisonOf = ({ interventionId, comparatorId }: Schemas['AnalysisDefinition']) =>
     [interventionId, comparatorId]
       .flatMap((id) => sorting.interventions.find((each) => each.id === id)?.name ?? [])
@@ -24,7 +33,10 @@ export function AnalysesSection({ plan: { items, sorting } }: { plan: Schemas['A
   return (
     <Section id="analyses" title="Planned analyses">
       {items.length === 0 ? (
-        <p class="muted">No analysis is stored.</p>
+        <p class="muted">
+          No analysis is stored.
+          {outcomes.length === 0 && ' To plan one ahead, first list the outcomes in the extraction form.'}
+        </p>
       ) : (
         <Table
           columns={['Analysis', 'Comparison', 'Outcomes', 'Method']}
@@ -38,11 +50,13 @@ export function AnalysesSection({ plan: { items, sorting } }: { plan: Schemas['A
       )}
       {!archived && (
         <div class="row">
+          {outcomes.length > 0 && <Button onClick={() => setPlanning(true)}>Plan an analysis</Button>}
           <a class="button" href={link('analyses')}>
             Open the analyses
           </a>
         </div>
       )}
+      {isPlanning && <PlanDialog outcomes={outcomes} sorting={sorting} onClose={() => setPlanning(false)} />}
     </Section>
   );
 }

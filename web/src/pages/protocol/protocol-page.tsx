@@ -37,7 +37,7 @@ export function ProtocolPage() {
                 />
                 <CriteriaSection criteria={criteria} />
                 <OutcomesSection forms={outcomes} />
-                {plan && <AnalysesSection plan={plan} />}
+                {plan && <AnalysesSection plan={plan} forms={outcomes} />}
                 {mayExport && <SearchesSection protocol={protocol} />}
                 {mayExport && <AmendmentsSection protocol={protocol} />}
                 <StatementsSection

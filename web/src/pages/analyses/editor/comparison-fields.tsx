@@ -1,5 +1,6 @@
+import { comparesArms, MEASURES } from '../../../rules/analysis';
 import { armsText, type Sorting } from '../sorting/sorting';
-import { comparesArms, groupingChange, measureChange, measureOf, MEASURES, SETTINGS } from '../definition';
+import { groupingChange, measureChange, measureOf, SETTINGS } from '../definition';
 import { Select } from '../../../ui/select';
 import { optionsOf, type FieldsProps } from './fields';
 

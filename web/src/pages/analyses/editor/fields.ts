@@ -1,6 +1,7 @@
 // What the sections of the editor share.
 import type { Schemas } from '@evidenced/client';
-import { sameName, type Definition } from '../definition';
+import { sameName } from '../../../rules/analysis';
+import { type Definition } from '../definition';
 
 export type FieldsProps = {
   definition: Definition;

@@ -1,4 +1,5 @@
-import { comparesArms, groupingChange, groupingOf, hasUnit, isGrouped, SETTINGS, BY_BIAS, WITHIN } from '../definition';
+import { comparesArms, hasUnit } from '../../../rules/analysis';
+import { groupingChange, groupingOf, isGrouped, SETTINGS, BY_BIAS, WITHIN } from '../definition';
 import { Select } from '../../../ui/select';
 import { formOf, type FieldsProps } from './fields';
 

@@ -1,6 +1,7 @@
 import type { Schemas } from '@evidenced/client';
+import { sameName } from '../../../rules/analysis';
 import { Button, Choice } from '../../../ui/controls';
-import { distinctNames, sameName, SETTINGS } from '../definition';
+import { distinctNames, SETTINGS } from '../definition';
 import { Select } from '../../../ui/select';
 import { armsOf, type Sorting } from '../sorting/sorting';
 import { chosenOutcomes, formOf, type FieldsProps } from './fields';

@@ -1,12 +1,10 @@
+import { comparesArms, hasUnit, sameName } from '../../../rules/analysis';
 import { DIRECTIONS } from '../../../rules/outcome-table';
 import { Field } from '../../../ui/controls';
 import {
-  comparesArms,
   convertsUnits,
   directionChange,
   distinctNames,
-  hasUnit,
-  sameName,
   scaleChange,
   scaleOf,
   SETTINGS,

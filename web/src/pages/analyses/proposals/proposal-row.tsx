@@ -1,9 +1,10 @@
 import type { Schemas } from '@evidenced/client';
+import { comparesArms, hasUnit, MEASURES } from '../../../rules/analysis';
 import { useProject } from '../../../api/context';
 import { Button } from '../../../ui/controls';
 import type { Action } from '../../../ui/hooks';
 import { armsText, type Arm, type Sorting } from '../sorting/sorting';
-import { comparesArms, convertsUnits, hasUnit, MEASURES, type ReportedName } from '../definition';
+import { convertsUnits, type ReportedName } from '../definition';
 import { comparisonText, studiesText, timeText, unitText } from '../wording';
 
 type Props = {

@@ -1,8 +1,9 @@
 import { useState } from 'preact/hooks';
+import { nameKey } from '../../../rules/analysis';
 import { toggled } from '../../../rules/format';
 import { Button, Choice } from '../../../ui/controls';
 import { Badge, Card, Empty } from '../../../ui/layout';
-import { nameKey, type Analysis } from '../definition';
+import { type Analysis } from '../definition';
 import { armText, studiesText } from '../wording';
 import { RenameDialog } from './rename-dialog';
 import { comparedIds, groupsOf, NOT_ANALYSED, type Arm, type Sorting, type Step } from './sorting';

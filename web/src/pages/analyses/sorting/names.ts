@@ -1,6 +1,7 @@
 // Sorting outcomes and times into the review's own names, with the steps that sort arms. Pure.
 import type { Schemas } from '@evidenced/client';
-import { nameKey, sameName, type Definition } from '../definition';
+import { nameKey, sameName } from '../../../rules/analysis';
+import { type Definition } from '../definition';
 import type { Sorting, Step } from './sorting';
 import type { TabStep } from './subjects';
 

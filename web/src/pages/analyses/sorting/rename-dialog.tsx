@@ -1,8 +1,8 @@
+import { sameName, interventionNamed } from '../../../rules/analysis';
 import { Button } from '../../../ui/controls';
 import { Dialog } from '../../../ui/dialog';
 import { RenameForm } from '../../../ui/rename-form';
-import { sameName } from '../definition';
-import { interventionNamed, type Sorting, type Step } from './sorting';
+import { type Sorting, type Step } from './sorting';
 import type { Subject } from './subjects';
 
 type Props = { subject: Subject; sorting: Sorting; from: string; onStep: (step: Step) => void; onClose: () => void };

@@ -1,7 +1,8 @@
 // Sorting arms into interventions. Pure.
 import type { Schemas } from '@evidenced/client';
+import { interventionNamed, nameKey, withIntervention } from '../../../rules/analysis';
 import { compareNames, groupBy } from '../../../rules/tree';
-import { nameKey, sameName, type Analysis } from '../definition';
+import { type Analysis } from '../definition';
 import { armText } from '../wording';
 
 export type Sorting = Schemas['ArmSorting'];
@@ -17,17 +18,6 @@ export type Step =
   | { kind: 'dropException'; names: string[]; studyId: string };
 
 export const NOT_ANALYSED = 'Not analysed';
-
-export const interventionNamed = ({ interventions }: Sorting, name: string) =>
-  interventions.find((each) => sameName(each.name, name));
-
-function withIntervention(sorting: Sorting, name: string): Sorting {
-  if (interventionNamed(sorting, name)) return sorting;
-  const ids = new Set(sorting.interventions.map(({ id }) => id));
-  let number = ids.size + 1;
-  while (ids.has(`i${number}`)) number++;
-  return { ...sorting, interventions: [...sorting.interventions, { id: `i${number}`, name }] };
-}
 
 export function applyStep(sorting: Sorting, step: Step): Sorting {
   if (step.kind === 'rename') {

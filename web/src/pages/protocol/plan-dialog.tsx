@@ -1,0 +1,68 @@
+import type { Schemas } from '@evidenced/client';
+import { useState } from 'preact/hooks';
+import { useProject } from '../../api/context';
+import { explainStale } from '../../api/failure';
+import { comparesArms, MEASURES } from '../../rules/analysis';
+import { Button, Field, Form, textOf } from '../../ui/controls';
+import { Dialog } from '../../ui/dialog';
+import { Select } from '../../ui/select';
+import { MEASURES_OF, plannedAnalysis, type ListedOutcome } from './planned-analysis';
+
+type Measure = Schemas['EffectMeasure'];
+type Props = { outcomes: ListedOutcome[]; sorting: Schemas['ArmSorting']; onClose: () => void };
+
+export function PlanDialog({ outcomes, sorting, onClose }: Props) {
+  const { api } = useProject();
+  const [at, setAt] = useState(0);
+  const [chosen, setChosen] = useState<Measure>();
+  const outcome = outcomes[at]!;
+  const measures = MEASURES_OF[outcome.type];
+  const measure = chosen && measures.includes(chosen) ? chosen : measures[0]!;
+  const [intervention, comparator] = sorting.interventions;
+  async function save(data: FormData) {
+    const plan = {
+      outcome,
+      measure,
+      time: textOf(data, 'time'),
+      intervention: textOf(data, 'intervention'),
+      comparator: textOf(data, 'comparator'),
+    };
+    await api.post('/analyses', {}, plannedAnalysis(plan, sorting)).catch(explainStale);
+    onClose();
+  }
+  return (
+    <Dialog title="Plan an analysis" onClose={onClose}>
+      <Form submit="Add the analysis" onSubmit={save}>
+        <Select
+          label="Outcome"
+          options={outcomes.map(({ label }, index) => [String(index), label])}
+          value={String(at)}
+          onChange={(index) => setAt(Number(index))}
+        />
+        <Field label="Time point" hint="As the reviewers will enter it, such as “12 weeks”.">
+          <input key={at} name="time" defaultValue={outcome.times?.[0] ?? ''} />
+        </Field>
+        <Select
+          label="Effect measure"
+          options={measures.map((each) => [each, MEASURES[each]])}
+          value={measure}
+          onChange={setChosen}
+        />
+        {comparesArms({ measure }) && (
+          <div class="columns">
+            <Field label="Intervention">
+              <input name="intervention" required defaultValue={intervention?.name ?? ''} />
+            </Field>
+            <Field label="Compared with">
+              <input name="comparator" required defaultValue={comparator?.name ?? ''} />
+            </Field>
+          </div>
+        )}
+        <p class="muted">
+          It uses a random-effects model. Open the analysis afterwards to change that, or to add subgroups.
+        </p>
+      </Form>
+      <Button onClick={onClose}>Cancel</Button>
+    </Dialog>
+  );
+}

@@ -1,0 +1,51 @@
+// An analysis of a listed outcome, defined before any study has results. Pure.
+import type { Schemas } from '@evidenced/client';
+import { comparesArms, hasUnit, interventionNamed, withIntervention } from '../../rules/analysis';
+import type { FormOutcomes } from './use-definitions';
+
+type Measure = Schemas['EffectMeasure'];
+type Sorting = Schemas['ArmSorting'];
+export type ListedOutcome = { form: string; label: string } & Schemas['ListedOutcome'];
+export type Plan = { outcome: ListedOutcome; time: string; measure: Measure; intervention: string; comparator: string };
+
+const OF_MEANS: Measure[] = ['MD', 'SMD'];
+
+/** The usual one comes first. */
+export const MEASURES_OF: Record<ListedOutcome['type'], Measure[]> = {
+  events: ['RR', 'OR', 'RD'],
+  meanSd: OF_MEANS,
+  meanSe: OF_MEANS,
+  meanCi: OF_MEANS,
+  median: OF_MEANS,
+  rate: ['IRR'],
+  estimate: ['HR', 'RR', 'OR', 'RD', 'IRR', 'MD', 'SMD'],
+  proportion: ['proportion'],
+  incidence: ['rate'],
+  correlation: ['correlation'],
+  diagnostic: [],
+};
+
+export const plannableOutcomes = (forms: FormOutcomes[]): ListedOutcome[] =>
+  forms
+    .flatMap(({ form, outcomes }) =>
+      outcomes.flatMap(({ label, outcome }) => (outcome ? { form, label, ...outcome } : [])),
+    )
+    .filter(({ type }) => MEASURES_OF[type].length > 0);
+
+export function plannedAnalysis({ outcome, time, measure, intervention, comparator }: Plan, stored: Sorting) {
+  const sorting = comparesArms({ measure })
+    ? withIntervention(withIntervention(stored, intervention), comparator)
+    : undefined;
+  const definition: Schemas['AnalysisDefinition'] = {
+    name: time ? `${outcome.label} at ${time}` : outcome.label,
+    formId: outcome.form,
+    interventionId: sorting && interventionNamed(sorting, intervention)!.id,
+    comparatorId: sorting && interventionNamed(sorting, comparator)!.id,
+    outcomes: [outcome.label],
+    times: [time],
+    measure,
+    unit: hasUnit({ measure }) ? outcome.unit : undefined,
+    better: outcome.direction,
+  };
+  return { definition, sorting };
+}
