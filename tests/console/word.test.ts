@@ -91,12 +91,12 @@ test('a gap is highlighted, and citations and cross-references point to bookmark
   assert.match(xml, /<w:instrText>REF (\w+) .*<w:bookmarkStart [^>]*w:name="\1"/);
 });
 
-test('each page of a figure is 190 mm wide, and has a description and a caption', async () => {
+test('each page of a figure is as wide as the text, and has a description and a caption', async () => {
   const word = await wordOf(FIGURE);
   const widths = [...partOf(word).matchAll(/<wp:extent cx="(\d+)"/g)].map(([, emus]) =>
     Math.round(Number(emus) / 36_000),
   );
-  assert.deepEqual(widths, [190, 190]);
+  assert.deepEqual(widths, [170, 170]);
   assert.equal(textsOf(word, 'Figure')[1], 'Three "trials" <pooled>. Page 2 of 2.');
   assert.deepEqual(textsOf(word, 'Caption'), ['Figure 1. Pain', 'Figure 1 (continued)']);
 });

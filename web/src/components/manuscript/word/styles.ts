@@ -3,9 +3,10 @@ import { AlignmentType, convertMillimetersToTwip as twips, LevelFormat, PageOrie
 import type { INumberingOptions, IStylesOptions } from 'docx';
 
 const A4 = { width: twips(210), height: twips(297) };
-const MARGIN = twips(25);
+const MARGIN_MM = 20;
+const MARGIN = twips(MARGIN_MM);
 const LANDSCAPE_MARGIN = twips(18);
-const WIDEST_FIGURE = twips(190);
+export const TEXT_WIDTH_MM = 210 - 2 * MARGIN_MM;
 
 /** In twentieths of a point, like all lengths here. */
 export const textWidth = (isLandscape: boolean): number =>
@@ -28,8 +29,6 @@ const heading = (points: number, outlineLevel: number, italics = false) => ({
   run: { size: halfPoints(points), bold: true, italics, color: '000000' },
   paragraph: { keepNext: true, keepLines: true, outlineLevel, spacing: { before: 26 * points, after: 100 } },
 });
-
-const figureOverhang = -Math.ceil((WIDEST_FIGURE - textWidth(false)) / 2) - 20;
 
 export const STYLES: IStylesOptions = {
   default: {
@@ -56,7 +55,6 @@ export const STYLES: IStylesOptions = {
         paragraph: {
           keepNext: true,
           alignment: AlignmentType.CENTER,
-          indent: { left: figureOverhang, right: figureOverhang },
           spacing: { before: 120 },
         },
       },

@@ -4,7 +4,7 @@ import { PageNumber, Paragraph, TextRun, type FileChild, type ISectionOptions } 
 import { MM_PER_INCH, MM_PER_SVG_PIXEL, sizeOf } from '../../exports/raster';
 import { altText, doiUrl, printable } from '../model';
 import type { Block, Figure, Manuscript, Reference, Section } from '../model';
-import { NUMBERING, pageOf, STYLES } from './styles';
+import { NUMBERING, pageOf, STYLES, TEXT_WIDTH_MM } from './styles';
 import { needsLandscape, tableOf } from './table';
 import { captionOf, continuedCaption, referenceBookmark, runsOf, textRuns, type Bookmarks } from './text';
 
@@ -18,7 +18,7 @@ type Context = { references: Reference[]; bookmarks: Bookmarks; images: Map<stri
 function figureOf(figure: Figure, { bookmarks, images }: Context): Paragraph[] {
   return figure.pages.flatMap(({ file, svg }, at) => {
     const { width, height } = sizeOf(svg);
-    const scale = Math.min(MM_PER_SVG_PIXEL, TALLEST_FIGURE_MM / height) * PIXELS_PER_MM;
+    const scale = Math.min(MM_PER_SVG_PIXEL, TEXT_WIDTH_MM / width, TALLEST_FIGURE_MM / height) * PIXELS_PER_MM;
     const image = new ImageRun({
       type: 'png',
       data: images.get(file)!,
