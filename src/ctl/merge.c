@@ -64,6 +64,7 @@ static enum evd_ctl_exit remove_study(struct evd_ctl *ctl) {
 const struct evd_ctl_verb evd_ctl_verb_study_remove = {
     EVD_CTL_PROJECT_VERB("study remove", "", TEXT, 0, EVD_CTL_CHANGING, EVD_CTL_TAKES(STUDY) | EVD_CTL_TAKES(REASON)),
     .summary = "Take a study out of the review. Its work is kept. The PRISMA diagram prints the reason.",
+    .details = "Name no person in the reason. A saved version keeps it for good, also after that person is erased.",
     .run = remove_study,
 };
 

@@ -190,7 +190,8 @@ const struct evd_ctl_verb evd_ctl_verb_person_erase = {
     ONE_ID("INVESTIGATOR"),
     .takes = EVD_CTL_READING,
     .summary = "Erase a person's name and address, and end their sessions. Their work and roles remain.",
-    .details = "Erasing another person needs the control socket.",
+    .details = "Erasing another person needs the control socket. A name that somebody typed into a note or a reason "
+               "stays, also in saved versions.",
     .run = erase,
 };
 

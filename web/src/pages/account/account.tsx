@@ -61,7 +61,11 @@ export function AccountPage(user: User) {
         }
       </Loaded>
       <Card title="Personal data">
-        <p>Erasing removes your name, email address and password. Your votes and answers stay, under your id.</p>
+        <p>
+          Erasing removes your name, email address and password. Your votes and answers stay, under your id. It does not
+          change text that somebody typed: if a note, a reason or a saved version of a review names you, your name stays
+          there.
+        </p>
         <small>
           The person who runs this server may ask for that id: <code>{user.me.id}</code>
         </small>

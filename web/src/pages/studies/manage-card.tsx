@@ -40,7 +40,7 @@ export function ManageCard({ study }: { study: Study }) {
       {task === 'remove' && (
         <ReasonDialog
           title="Remove this study?"
-          about="It leaves the stages and the exports. Its votes and answers are kept, and you can restore it. Your reason is printed in the PRISMA diagram and the manuscript, so write it for readers."
+          about="It leaves the stages and the exports. Its votes and answers are kept, and you can restore it. Your reason is printed in the PRISMA diagram and the manuscript, so write it for readers and name no person. A saved version keeps it, even if that person’s name is erased."
           submit="Remove the study"
           onSubmit={(reason) => api.post('/studies/{study}/remove', ids, { reason })}
           onClose={close}

@@ -39,6 +39,10 @@ export function SaveVersionPage() {
         </>
       )}
       <Card>
+        <p>
+          A version keeps the reasons that the manuscript prints, as they were typed. Check that they name nobody:
+          erasing a person does not change a version.
+        </p>
         <Form submit="Save this version" onSubmit={save}>
           <Field label="Name" hint="Such as “First submission”. A version cannot be changed, renamed or deleted.">
             <input name="name" required />
