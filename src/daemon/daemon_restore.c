@@ -14,6 +14,7 @@
 #include "evidenced/commands/integrity.h"
 #include "evidenced/commands/sign_in.h"
 #include "evidenced/records/dictionary.h"
+#include "evidenced/runtime/access_log.h"
 #include "evidenced/store/embedded.h"
 #include "evidenced/store/transfer.h"
 
@@ -221,6 +222,11 @@ static bool detect_restore(const struct evd_daemon *daemon, char *ret_error) {
     append_password_note(&detected, note);
     const struct evd_log_field field = EVD_LOG_FIELD_TEXT("detail", evd_text_from(note));
     if (detected.has_accounts) evd_log_event(daemon->log, EVD_LOG_WARN, "accounts-restored", &field, 1);
+    const struct evd_log_field advice =
+        EVD_LOG_FIELD_TEXT("detail", EVD_TEXT("This daemon has no " EVD_ACCESS_LOG
+                                              " file. Repeat every change of access that was made after the backup."));
+    if (detected.is_recorded && faccessat(daemon->data, EVD_ACCESS_LOG, F_OK, 0) != 0)
+        evd_log_event(daemon->log, EVD_LOG_ERROR, "access-unknown-after-restore", &advice, 1);
     return true;
 }
 

@@ -38,6 +38,7 @@ struct evd_restore {
     enum evd_restore_reason reason;
     bool clears_passwords;
     bool has_accounts; /* set by evd_replace_sign_in_key */
+    bool is_recorded;  /* likewise */
 };
 
 /** Writes an evd_restore into a project's history and makes the project read-only. A repetition does nothing. */
@@ -48,6 +49,9 @@ extern const struct evd_command evd_find_undone_loss;
 
 /** Disables the account of an evd_access_loss. Outside all projects. */
 extern const struct evd_command evd_hold_account;
+
+/** Sets an evd_retraction_list's `rows` and `loaded_at` from the store, if it has a list. */
+extern const struct evd_command evd_measure_retraction_list;
 
 /** Copy an evd_store_origin's `fingerprint` and `is_moving` from the store, and its `fingerprint` to the store. */
 extern const struct evd_command evd_get_origin, evd_set_origin;
