@@ -29570,6 +29570,8 @@ paths:
               - total_reports_ma
               - dropped_studies
               - dropped_reports
+              - awaiting_classification
+              - ongoing_studies
         - name: part
           in: query
           description: Only the source or reason with this label.
@@ -52341,8 +52343,9 @@ components:
           maxItems: 500
           items:
             $ref: "#/components/schemas/FlowCount"
-          description: Every count, including those that are zero. Only a flow with a previous version has `dropped_studies` and
-            `dropped_reports`.
+          description: Every count, including those that are zero. A flow without a previous version may lack `dropped_studies`
+            and `dropped_reports`. Only an imported review with such studies has `awaiting_classification` and
+            `ongoing_studies`.
         studiesDigest:
           type: string
           maxLength: 64
@@ -57862,7 +57865,7 @@ components:
       description: |-
         The first that applies. `yours`: work waits for the caller. `others`: work waits. `unknown`: the step is partial.
         `later`: an earlier step may bring work. `blinded`: the caller may not know whether work waits. `optional`: the step was
-        not taken, and need not be. Otherwise `done`.
+        not taken, or not for every study, and need not be. Otherwise `done`.
       enum:
         - yours
         - others
@@ -61677,6 +61680,11 @@ components:
           type: string
           format: date-time
           description: When a whole file last changed the list.
+        warning:
+          type: string
+          maxLength: 300
+          x-max-bytes: 300
+          description: Why the file may have been cut short or outdated. Absent if its size and date are plausible.
     RetractionListViewOrNull:
       type:
         - object
@@ -61699,6 +61707,11 @@ components:
           type: string
           format: date-time
           description: When a whole file last changed the list.
+        warning:
+          type: string
+          maxLength: 300
+          x-max-bytes: 300
+          description: Why the file may have been cut short or outdated. Absent if its size and date are plausible.
     RetractionLoadReceipt:
       type: object
       description: What a load did.
@@ -66636,6 +66649,9 @@ components:
         retracted:
           type: boolean
           description: It was marked as retracted.
+        expressionOfConcern:
+          type: boolean
+          description: It was marked with one.
     VoteOrNull:
       type:
         - object

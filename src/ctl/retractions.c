@@ -9,7 +9,7 @@ enum { LOADING_SECONDS = 900 }; /* the service stores the whole list before it r
 
 static void print_list(const json_t *list) {
     long long notices = json_integer_value(json_object_get(list, "notices"));
-    const char *newest = evd_ctl_member(list, "newestNotice");
+    const char *newest = evd_ctl_member(list, "newestNotice"), *warning = evd_ctl_member(list, "warning");
     if (notices == 0) {
         evd_ctl_print_line("No list of retractions is loaded.");
         return;
@@ -18,6 +18,7 @@ static void print_list(const json_t *list) {
                  evd_ctl_member(list, "loadedAt"));
     if (newest[0] != '\0') (void)printf(" The newest is dated %.10s.", newest);
     (void)putchar('\n');
+    if (warning[0] != '\0') (void)printf("Warning: %s Download it again.\n", warning);
 }
 
 static void print_receipt(const json_t *receipt) {

@@ -10,6 +10,7 @@
 #include "evidenced/commands/integrity.h"
 #include "evidenced/commands/table.h"
 #include "evidenced/metrics/integrity.h"
+#include "evidenced/metrics/retractions.h"
 
 enum { ROUND_MS = 60000, RETRY_MS = 1000, START_WAIT_MS = 5000, PROGRESS_MS = 10000, REST_EVERY_MS = 20 };
 
@@ -80,6 +81,14 @@ static bool check_project(struct evd_checker *checker, const struct evd_checked_
     return true;
 }
 
+/* Another daemon may have loaded it. */
+static void measure_retraction_list(const struct evd_daemon *daemon) {
+    struct evd_retraction_list list = {0};
+    if (evd_daemon_call(daemon->runtime, &evd_measure_retraction_list, evd_uuid_nil(), &list) != EVD_OK) return;
+    evd_figures_retractions(daemon->figures)->notices = list.rows;
+    evd_figures_retractions(daemon->figures)->loaded_at_ms = list.loaded_at;
+}
+
 enum round { ROUND_IDLE, ROUND_CHECKED, ROUND_INCOMPLETE };
 
 static enum round run_round(struct evd_checker *checker, struct evd_check_schedule schedule) {
@@ -87,6 +96,7 @@ static enum round run_round(struct evd_checker *checker, struct evd_check_schedu
     struct evd_check_page page = {0};
     int64_t projects[EVD_INTEGRITY_STATES] = {0};
     bool any_due = false, any_failed = false;
+    measure_retraction_list(daemon);
     do {
         if (evd_daemon_call(daemon->runtime, &evd_list_checks, evd_uuid_nil(), &page) != EVD_OK)
             return ROUND_INCOMPLETE;

@@ -47,9 +47,12 @@ static void present_read(struct evd_call *call, const struct evd_export_stream *
 
 /* A saved version. */
 
-static struct evd_uuids read_retracted(struct evd_call *call, const struct evd_version_content *content) {
+static void read_marks(struct evd_call *call, struct evd_reader_page *page) {
+    const struct evd_version_content *content = page->content;
     const size_t count = content->studies.count;
-    struct evd_uuids retracted = {.items = EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, count)};
+    struct evd_uuids *retracted = &page->retracted_now, *doubted = &page->doubted_now;
+    retracted->items = EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, count);
+    doubted->items = EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, count);
     if (count > EVD_BATCH_RECORDS) evd_reader_begin_long(call);
     for (size_t first = 0; first < count; first += EVD_BATCH_RECORDS) {
         const struct evd_study *studies[EVD_BATCH_RECORDS] = {0};
@@ -60,11 +63,12 @@ static struct evd_uuids read_retracted(struct evd_call *call, const struct evd_v
         for (size_t i = 0; i < EVD_BATCH_RECORDS && first + i < count; i++) {
             const struct evd_study *primary = evd_study_primary_read(call, studies[i]);
             if (primary != NULL && evd_study_is_retracted(primary))
-                retracted.items[retracted.count++] = content->studies.items[first + i].id;
+                retracted->items[retracted->count++] = content->studies.items[first + i].id;
+            if (primary != NULL && primary->concern.size_bytes > 0)
+                doubted->items[doubted->count++] = content->studies.items[first + i].id;
         }
         evd_reader_scope_end(call, &scope);
     }
-    return retracted;
 }
 
 /* Reads the file of GetVersionContent, and replaces it with the page. */
@@ -81,8 +85,8 @@ static void version_read(struct evd_call *call, const struct evd_export_stream *
         file->outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT);
         return;
     }
-    const struct evd_reader_page page = {
-        .content = &content, .title = project->name, .retracted_now = read_retracted(call, &content)};
+    struct evd_reader_page page = {.content = &content, .title = project->name};
+    read_marks(call, &page);
     file->outcome = write_page(call, page, &file->content);
 }
 

@@ -35,6 +35,15 @@ static const struct evd_stage_rules *stage_of(const struct evd_workflow *workflo
     return found;
 }
 
+static struct evd_text reasons_of(const struct evd_profile_definition *definition, struct evd_arena *arena) {
+    struct evd_buffer labels;
+    evd_buffer_init(&labels, arena, EVD_KIB);
+    for (size_t i = 0; i < definition->reasons.count; i++)
+        evd_buffer_print(&labels, "%s" EVD_TEXT_FMT, i > 0 ? "; " : "",
+                         EVD_TEXT_ARG(definition->reasons.items[i].label));
+    return evd_buffer_text(&labels);
+}
+
 struct evd_report_methods *evd_report_methods_new(struct evd_report *report) {
     assert(report->rules != NULL);
     const struct evd_flow_rules *rules = report->rules;
@@ -52,8 +61,10 @@ struct evd_report_methods *evd_report_methods_new(struct evd_report *report) {
         const struct evd_stage_rules *stage = stage_of(rules->workflow, profile);
         if (stage != NULL) evd_stopping_report_init(&screening->priority, stage, arena);
         screening->ratings = (struct evd_rating_table){.id = profile->base.id, .counters = &draft->counters};
-        if (profile->published_seq > 0 && rules->profiles[i].versions[0] != NULL)
+        if (profile->published_seq > 0 && rules->profiles[i].versions[0] != NULL) {
             screening->criteria = evd_text_copy(arena, rules->profiles[i].versions[0]->definition->criteria);
+            screening->reasons = reasons_of(rules->profiles[i].versions[0]->definition, arena);
+        }
         if (screening->is_full_text && rules->count - rules->screens > 1)
             screening->name = evd_text_copy(arena, profile->name);
     }

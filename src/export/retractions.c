@@ -101,7 +101,10 @@ static void retractions_read(struct evd_call *call, const struct evd_export_stre
     if (check != NULL && coverage.ended_at == 0) {
         listing->view.list = EVD_NEW(evd_call_arena(call), struct evd_retraction_list_view);
         *listing->view.list = (struct evd_retraction_list_view){
-            .rows = check->rows, .newest_date = check->newest_date, .loaded_at = check->loaded_at};
+            .rows = check->rows,
+            .newest_date = check->newest_date,
+            .loaded_at = check->loaded_at,
+            .warning = evd_retraction_list_warning(check->rows, check->newest_date, check->loaded_at)};
     }
     read_marked(call, listing);
     if (listing->outcome.code == EVD_OK) add_impacts(call, listing);

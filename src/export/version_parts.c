@@ -84,7 +84,8 @@ static struct evd_version_study study_of(const struct evd_study *study, evd_stam
                                       .title = copied(study->title, arena),
                                       .doi = copied(study->doi, arena),
                                       .main_report = main,
-                                      .is_retracted = evd_study_is_retracted(study)};
+                                      .is_retracted = evd_study_is_retracted(study),
+                                      .has_concern = study->concern.size_bytes > 0};
 }
 
 static int by_label(const void *a, const void *b) {

@@ -52,9 +52,9 @@ static const struct row rows[] = {
 };
 
 static const enum evd_flow_key extra_rows[] = {
-    EVD_FLOW_UNSCREENED,       EVD_FLOW_UNASSESSED,       EVD_FLOW_OTHER_DUPLICATES,
-    EVD_FLOW_OTHER_REMOVED,    EVD_FLOW_OTHER_UNSCREENED, EVD_FLOW_OTHER_SCREENED_OUT,
-    EVD_FLOW_OTHER_UNASSESSED, EVD_FLOW_DROPPED_STUDIES,  EVD_FLOW_DROPPED_REPORTS};
+    EVD_FLOW_UNSCREENED,       EVD_FLOW_UNASSESSED,         EVD_FLOW_OTHER_DUPLICATES, EVD_FLOW_OTHER_REMOVED,
+    EVD_FLOW_OTHER_UNSCREENED, EVD_FLOW_OTHER_SCREENED_OUT, EVD_FLOW_OTHER_UNASSESSED, EVD_FLOW_DROPPED_STUDIES,
+    EVD_FLOW_DROPPED_REPORTS,  EVD_FLOW_AWAITING_STUDIES,   EVD_FLOW_ONGOING_STUDIES};
 
 /* The package pastes labels into a Graphviz string, which either kind of quote ends. */
 static void write_label_byte(char byte, struct evd_buffer *out) {

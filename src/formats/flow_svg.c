@@ -9,7 +9,17 @@
 enum { BOX_WIDTH = 300, PADDING = 10, GAP = 32, MARGIN = 12, BAND = 28, INDENT = 12, ARROW = 8, INCLUDED_HEIGHT = 72 };
 enum { NARROW_PADDING = 6, NARROW_GAP = 20, NARROW_INDENT = 6, MANY_PARTS = 32 };
 enum column { PREVIOUS, MAIN, MAIN_SIDE, OTHER, OTHER_SIDE, COLUMNS };
-enum row { IDENTIFIED, SCREENED, SOUGHT, ASSESSED, INCLUDED, TOTAL, POOLED, ROWS };
+enum row {
+    IDENTIFIED,
+    SCREENED,
+    SOUGHT,
+    ASSESSED,
+    INCLUDED,
+    TOTAL,
+    POOLED,
+    PENDING,
+    ROWS
+}; /* no arrow leads to PENDING */
 
 static const char yellow[] = "#ffc000", grey[] = "#dcdcdc", blue[] = "#a9c9ec";
 
@@ -82,6 +92,11 @@ static int width_of(const struct diagram *diagram, enum row row, enum column col
     return row >= INCLUDED && column == MAIN ? diagram->included_width : diagram->box_width;
 }
 
+static const char *heading_of(enum row row, enum column column) {
+    if (row == PENDING) return "Also listed in the imported review";
+    return column == MAIN_SIDE ? "Records removed before screening" : "Records identified from";
+}
+
 static void fill(struct diagram *diagram) {
     static const struct line {
         enum row row;
@@ -124,12 +139,14 @@ static void fill(struct diagram *diagram) {
         {TOTAL, MAIN, EVD_FLOW_TOTAL_REPORTS, PLAIN},
         {POOLED, MAIN, EVD_FLOW_POOLED_STUDIES, UNLESS_ZERO},
         {POOLED, MAIN, EVD_FLOW_POOLED_REPORTS, UNLESS_ZERO},
+        {PENDING, MAIN, EVD_FLOW_AWAITING_STUDIES, UNLESS_ZERO},
+        {PENDING, MAIN, EVD_FLOW_ONGOING_STUDIES, UNLESS_ZERO},
     };
     for (const struct line *line = lines; line < lines + sizeof lines / sizeof *lines; line++) {
         if (line->style == UNLESS_ZERO && evd_flow_n(diagram->flow, line->key) == 0) continue;
         struct evd_flow_count count = diagram->flow->counts.items[line->key];
         struct evd_svg_block *box = &diagram->boxes[line->row][line->column];
-        int indent = line->style == INDENTED ? diagram->indent : 0;
+        int indent = line->style == INDENTED || line->row == PENDING ? diagram->indent : 0;
         if (line->key == EVD_FLOW_DROPPED_REPORTS) count.parts.count = 0;
         if (!diagram->has_other && line->column >= OTHER) continue;
         if (!diagram->has_previous && (line->column == PREVIOUS || line->row == TOTAL)) continue;
@@ -137,12 +154,10 @@ static void fill(struct diagram *diagram) {
             count.label = evd_text_from(line->key == EVD_FLOW_NEW_STUDIES ? "Studies included in review"
                                                                           : "Reports of included studies");
         if (box->height == 0) {
-            const char *heading =
-                line->column == MAIN_SIDE ? "Records removed before screening" : "Records identified from";
             box->width =
                 line->row >= INCLUDED && line->column == MAIN ? diagram->included_text_width : diagram->text_width;
             evd_buffer_init(&box->markup, diagram->out->arena, EVD_KIB);
-            if (indent > 0) evd_svg_paragraph(box, 0, evd_text_from(heading), ":");
+            if (indent > 0) evd_svg_paragraph(box, 0, evd_text_from(heading_of(line->row, line->column)), ":");
         }
         add_count(diagram, box, indent, &count, line->column >= OTHER);
     }
@@ -195,9 +210,9 @@ static void draw_arrows(const struct diagram *diagram, enum row row, enum column
         return;
     }
     enum row below = row + 1, joins = column == PREVIOUS ? TOTAL : INCLUDED;
-    while (below < ROWS && height_of(diagram, below, column) == 0)
+    while (below < PENDING && height_of(diagram, below, column) == 0)
         below++;
-    if (below < ROWS)
+    if (below < PENDING)
         draw_arrow(diagram->out, centre, y + height, centre, diagram->top[below]);
     else if (column != MAIN)
         draw_arrow(diagram->out, centre, y + height,

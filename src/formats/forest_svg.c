@@ -327,6 +327,11 @@ struct evd_text evd_forest_describe(const struct evd_forest_layout *layout, stru
     const struct evd_meta_result *result = layout->report->result;
     const char *count = evd_meta_count(result->overall.row_count, result->overall.study_count, arena);
     if (layout->report->excess_row_count > 0) return evd_text_from(evd_meta_excess(layout->report, arena));
+    if (result->row_count == 0) return EVD_TEXT("No study has a result.");
+    if (result->overall.row_count == 0)
+        return evd_text_print(
+            arena, "%s, without an estimate.",
+            evd_meta_count(result->overall.left_out.row_count, result->overall.left_out.study_count, arena));
     if (!evd_meta_fit_pools(&result->overall))
         return evd_text_print(arena, "%s, %s.", count,
                               evd_meta_survey_of(result).has_subtotal ? "pooled only within subgroups"

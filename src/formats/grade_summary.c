@@ -238,8 +238,9 @@ static void show_row(struct run *run, const struct evd_grade_table *table, struc
                        EVD_META_PRINT(arena, "Follow-up: %s", evd_meta_name(stored->follow_up, "", arena)));
     if (evd_uuid_is_nil(stored->analysis)) {
         show_narrative(&cells, stored);
-        if (run->sources.included_count != NULL && (size_t)stored->study_count > *run->sources.included_count)
-            row->request = EVD_TEXT("Correct the number of studies, which is more than the review includes.");
+        if (run->sources.included_count != NULL && stored->study_count > *run->sources.included_count)
+            row->request = evd_text_print(arena, "Correct the number of studies: the review includes only %lld.",
+                                          (long long)*run->sources.included_count);
     } else {
         const struct evd_evidence evidence = evidence_of(run, table->definition, stored);
         if (evidence.problem == NULL) {

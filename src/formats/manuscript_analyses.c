@@ -1,5 +1,6 @@
 /* The analyses in a manuscript. What several have in common is said once. */
 #include "evidenced/domain/grade/manuscript.h"
+#include "evidenced/domain/imported/origin.h"
 #include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/formats/manuscript_sections.h"
 #include "formats/manuscript_figure.h"
@@ -147,6 +148,15 @@ static void set_measure(struct scope *scope, size_t first) {
         scope_set(scope, at, evd_text_equal(scope->items[at].measure, scope->items[first].measure));
 }
 
+static void ask_for_outcome_names(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    struct scope scope = scope_new(analyses, builder);
+    for (size_t i = 0; i < analyses.count; i++)
+        scope_set(&scope, i, evd_text_starts_with(analyses.items[i].outcome, EVD_TEXT(EVD_UNNAMED_OUTCOME)));
+    if (scope.count > 0)
+        evd_builder_gap(builder, EVD_PLACE_ANALYSES, "Name the outcome of %s %s.",
+                        scope.count == 1 ? "analysis" : "analyses", numbers_of(scope, builder));
+}
+
 static void add_measures(struct evd_written_analyses analyses, struct evd_builder *builder) {
     struct scope scope = scope_new(analyses, builder);
     size_t measure_count = 0;
@@ -165,7 +175,8 @@ static void add_measures(struct evd_written_analyses analyses, struct evd_builde
     }
     evd_builder_print(builder, ", with 95%% confidence intervals (CI). ");
     evd_builder_refer(builder, "analyses-table");
-    evd_builder_print(builder, " gives the comparison, outcome and times of each analysis.");
+    evd_builder_print(builder, " gives the comparison, outcome and times of each analysis. ");
+    ask_for_outcome_names(analyses, builder);
     evd_builder_table(builder, "analyses-table");
     evd_builder_print(builder, "The analyses");
     evd_builder_headings(builder, (const char *const[]){"Analysis", "Comparison", "Outcome", "Measure", NULL});

@@ -17,7 +17,7 @@ static void write_question(const struct evd_meta_report *report, struct evd_buff
     evd_meta_add_if(evd_meta_times_differ(report, true), "The forest plot gives the time of each result.", out);
 }
 
-/* A sentence that is shared between analyses has no count, and leaves the scale to a sentence of its own. */
+/* A sentence that is shared between analyses has no count, and the interval and the scale have their own. */
 static void write_model(const struct evd_meta_result *result, bool is_shared, struct evd_buffer *out) {
     static const char *const scales[] = {
         [EVD_META_LINEAR] = "",
@@ -40,6 +40,9 @@ static void write_model(const struct evd_meta_result *result, bool is_shared, st
                          fit->row_count == 0 ? "No" : "Only one");
     else if (survey.has_total && fit->shown.is_exact)
         evd_buffer_print(out, " We pooled %s.", count);
+    else if (survey.has_total && is_shared)
+        evd_buffer_print(out, " We pooled %s in a %s. Pooled estimates have 95%% %s confidence intervals.", count,
+                         model, fit->is_hartung_knapp ? "Hartung-Knapp" : "Wald");
     else if (survey.has_total)
         evd_buffer_print(out, " We pooled %s%s in a %s, with a 95%% %s confidence interval.", count, scale, model,
                          fit->is_hartung_knapp ? "Hartung-Knapp" : "Wald");
@@ -50,7 +53,13 @@ static void write_model(const struct evd_meta_result *result, bool is_shared, st
         evd_buffer_print(out, " We arranged %s in subgroups, and calculated no overall total.", count);
     else
         evd_buffer_print(out, " We showed %s without pooling them.", count);
-    if (!(survey.has_total && !fit->shown.is_exact) && (survey.has_wald || survey.has_hartung_knapp))
+    bool has_only_subtotals =
+        !(survey.has_total && !fit->shown.is_exact) && (survey.has_wald || survey.has_hartung_knapp);
+    if (has_only_subtotals && is_shared)
+        evd_buffer_print(out,
+                         " Within subgroups, we pooled in a %s. Pooled estimates have 95%% %s confidence intervals.",
+                         model, interval);
+    else if (has_only_subtotals)
         evd_buffer_print(out, " Within subgroups, we pooled%s in a %s, with 95%% %s confidence intervals.", scale,
                          model, interval);
     if (is_shared && used_scale[0] != '\0' && (survey.has_wald || survey.has_hartung_knapp))

@@ -32,11 +32,22 @@ const char *evd_meta_scale_title(const struct evd_meta_report *report, struct ev
     return evd_meta_axis_title(report, arena);
 }
 
+/* "1.01×10¹⁰", as a journal prints it. */
+static const char *three_digits(double number, struct evd_arena *arena) {
+    static const char *const raised[] = {"⁰", "¹", "²", "³", "⁴", "⁵", "⁶", "⁷", "⁸", "⁹"};
+    const char *text = EVD_META_PRINT(arena, "%.3g", evd_round_significant(number, 3)), *exponent = strchr(text, 'e');
+    if (exponent == NULL) return text;
+    text = EVD_META_PRINT(arena, "%.*s×10%s", (int)(exponent - text), text, exponent[1] == '-' ? "⁻" : "");
+    for (const char *digit = exponent + strspn(exponent, "e+-0"); *digit != '\0'; digit++)
+        text = EVD_META_PRINT(arena, "%s%s", text, raised[*digit - '0']);
+    return text;
+}
+
 const char *evd_meta_fixed(double number, int decimals, struct evd_arena *arena) {
     assert(decimals >= 0);
     const char *sign = number < 0 ? "−" : "";
     if (fabs(number) >= 1e9 || decimals > MAX_DECIMALS)
-        return EVD_META_PRINT(arena, "%s%.3g", sign, evd_round_significant(fabs(number), 3));
+        return EVD_META_PRINT(arena, "%s%s", sign, three_digits(fabs(number), arena));
     const char *digits = EVD_META_PRINT(arena, "%.*f", decimals, evd_round(fabs(number), decimals));
     return digits[strcspn(digits, "123456789")] == '\0' ? digits : EVD_META_PRINT(arena, "%s%s", sign, digits);
 }

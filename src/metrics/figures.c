@@ -9,6 +9,7 @@
 #include "evidenced/metrics/integrity.h"
 #include "evidenced/metrics/metrics.h"
 #include "evidenced/metrics/ranking.h"
+#include "evidenced/metrics/retractions.h"
 #include "evidenced/operation/driver.h"
 #include "evidenced/runtime/runtime.h"
 #include "evidenced/store/backup.h"
@@ -95,6 +96,7 @@ struct evd_figures {
     struct evd_counter *rejected_tokens, *key_failures;
     struct evd_integrity_metrics integrity;
     struct evd_ranking_metrics ranking;
+    struct evd_retraction_metrics retractions;
     struct reading readings[SOURCE_COUNT];
     time_t begun;
     atomic_bool ready;
@@ -338,6 +340,7 @@ struct evd_figures *evd_figures_new(const struct evd_command *const *commands, s
     evd_lock_metrics_declare(figures->metrics, &figures->runtime);
     evd_integrity_metrics_declare(figures->metrics, &figures->integrity);
     evd_ranking_metrics_declare(figures->metrics, &figures->ranking);
+    evd_retraction_metrics_declare(figures->metrics, &figures->retractions);
     declare_sources(figures);
     evd_metrics_seal(figures->metrics);
     return figures;
@@ -394,6 +397,10 @@ struct evd_ranking_metrics *evd_figures_ranking(struct evd_figures *figures) {
 
 struct evd_integrity_metrics *evd_figures_integrity(struct evd_figures *figures) {
     return &figures->integrity;
+}
+
+struct evd_retraction_metrics *evd_figures_retractions(struct evd_figures *figures) {
+    return &figures->retractions;
 }
 
 void evd_figures_mail(struct evd_figures *figures, size_t result) {

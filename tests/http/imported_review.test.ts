@@ -1,8 +1,11 @@
 // What becomes of imported studies afterwards: their history, their checks and a new search.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { Caller } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
+import { expectFlow } from './support/flow.js';
+import { manuscriptOf, textOf } from './support/manuscript.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
 import { verified } from './support/upgrade.js';
@@ -139,4 +142,38 @@ Berg 2019,Rest,Fatigue,MFIS,39,9,50
   assert.deepEqual([label, outcome.unit], ['Fatigue', undefined]);
   const [{ id }] = (await get('/analyses')).items;
   assert.match((await get(`/analyses/${id}/result`)).pooled.estimate, /^-0\.99/);
+});
+
+test('awaiting and ongoing studies have a box of their own, also after a search', async () => {
+  const { review, get, search } = await imported(readFileSync('tests/fixtures/revman/zinc.rm5', 'utf8'), []);
+  const pending = { awaiting_classification: 1, ongoing_studies: 1, dbr_awaiting_assessment: 0 };
+  const { complete, counts } = (await get('/prisma')).flow;
+  assert.deepEqual(
+    [complete, ...counts.slice(-2).map(({ key, n }: any) => `${key} ${n}`)],
+    [true, 'awaiting_classification 1', 'ongoing_studies 1'],
+  );
+  assert.equal((await get('/prisma/studies?count=ongoing_studies')).items.length, 1);
+  const manuscript = await manuscriptOf(review);
+  assert.match(textOf(manuscript, 'flow'), /no decision on 1 study awaiting classification and 1 ongoing study,/);
+  assert.doesNotMatch(textOf(manuscript, 'flow'), /carried over/);
+  assert.match(JSON.stringify(manuscript), /Ongoing studies \(n = 1\)/);
+
+  await search();
+  await expectFlow(review, { ...pending, database_results: 3 });
+
+  const [{ studyId }] = (await get('/prisma/studies?count=ongoing_studies')).items;
+  await body(review.admin.post(`${review.path}/studies/${studyId}/remove`, { reason: 'Abandoned' }));
+  await expectFlow(review, { awaiting_classification: 1, ongoing_studies: 0 });
+  await verified(review);
+});
+
+test('the plot of an analysis without any event counts its studies', async () => {
+  const { get } = await imported(SHEET.replace(/Death,\d+/g, 'Death,0'));
+  const [{ id }] = (await get('/analyses')).items;
+  assert.match((await get(`/analyses/${id}/result`)).forestSvg, /<desc>3 studies, without an estimate\./);
+});
+
+test('the manuscript asks for the name of an outcome that the sheet lacks', async () => {
+  const { review } = await imported(SHEET.replace('Outcome,', '').replaceAll('Death,', ''));
+  assert.match(textOf(await manuscriptOf(review), 'measures'), /\[Name the outcome of analysis 1\.\]/);
 });

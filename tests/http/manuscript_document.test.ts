@@ -57,14 +57,17 @@ test('an analysis is reported with the numbers of its result, and shared methods
   const review = await reviewOf(daemon, [...trials, pain(21, 'High')], TRIAL_QUESTIONS);
   const main = await confirm(review, { name: 'All', biasFormId: review.form });
   const alone = await checked(review);
-  assert.match(textOf(alone, 'synthesis'), /in a random-effects model \(REML\), with a 95% Wald confidence interval\./);
+  assert.match(
+    textOf(alone, 'synthesis'),
+    /in a random-effects model \(REML\)\. Pooled estimates have 95% Wald confidence intervals\./,
+  );
   assert.doesNotMatch(textOf(alone, 'synthesis'), /high risk|Subgroups|\(analys/);
   assert.doesNotMatch(textOf(alone, 'reporting-bias-methods'), /no funnel plot/i);
 
   const { definition } = (await pooled(review, main)).analysis;
   const vary = (changes: object) =>
     body(review.admin.post(`${review.path}/analyses`, { definition: { ...definition, ...changes } }));
-  await vary({ name: 'Sound', withoutHighRisk: true });
+  await vary({ name: 'Sound', withoutHighRisk: true, hartungKnapp: true });
   await vary({ name: 'By age', subgroupQuestionId: 'children', model: 'inverseVariance' });
   const manuscript = await checked(review);
   const { pooled: total, rows, forestSvg } = await pooled(review, main);
@@ -87,7 +90,11 @@ test('an analysis is reported with the numbers of its result, and shared methods
 
   const synthesis = textOf(manuscript, 'synthesis');
   assert.match(synthesis, /Studies at high risk of bias were left out \(analysis 2\)\./);
-  assert.match(synthesis, /\(REML\), with a 95% Wald confidence interval \(analyses 1 and 2\)\./);
+  assert.deepEqual(synthesis.match(/random-effects model[^.]*/g), ['random-effects model (REML) (analyses 1 and 2)']);
+  assert.match(
+    synthesis,
+    /Wald confidence intervals \(analyses 1 and 3\)\..*Knapp confidence intervals \(analysis 2\)\./,
+  );
   assert.match(synthesis, /\nAnalysis 3\. Subgroups by in children were pooled separately/);
   assert.equal(synthesis.split('We repeated the analysis without each study in turn.').length, 2);
   assert.match(
@@ -239,7 +246,10 @@ test('a scoping review has fewer sections, and shows what is unfinished', async 
     [],
   );
   assert.match(textOf(manuscript, 'open-findings'), /\[Undecided studies \(1 open finding\)\./);
-  assert.match(textOf(manuscript, 'criteria'), /as follows\.\nGhana$/);
+  assert.match(
+    textOf(manuscript, 'criteria'),
+    /as follows\.\nGhana\nThe listed reasons for exclusion of full texts were: Population\.$/,
+  );
   assert.match(
     textOf(manuscript, 'selection'),
     /^Titles and abstracts were screened by one reviewer \(2 records\)\.\n/,

@@ -89,9 +89,9 @@ Berg 2019,Yoga,1 week,1,60
 Berg 2019,Rest,1 week,2,60`);
   assert.deepEqual(
     analyses.map(({ name }: any) => name),
-    ['Outcome at 1 year: Yoga v Rest', 'Outcome at 1 year: Walking v Rest'],
+    ['Unnamed outcome at 1 year: Yoga v Rest', 'Unnamed outcome at 1 year: Walking v Rest'],
   );
-  assert.equal(notTaken[0].where, 'Outcome at 1 year: Yoga v Rest');
+  assert.equal(notTaken[0].where, 'Unnamed outcome at 1 year: Yoga v Rest');
   assert.match(notTaken[0].reason, /^Berg 2019 is imported, but not pooled\. Reports this outcome at other times/);
 });
 

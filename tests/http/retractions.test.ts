@@ -99,7 +99,7 @@ test('a cut, older or foreign file is refused, and only the operator may load on
   writeFileSync(file, whole);
   assert.match(
     verb(0, 'load', file),
-    /^New notices: 2\nThe list has 2 notices, and was loaded on .* The newest is dated 2023-07-12\.\n$/,
+    /^New notices: 2\nThe list has 2 notices, and was loaded on .* The newest is dated 2023-07-12\.\nWarning: .*\n$/,
   );
   const before = (await asOperator(daemon, 'GET', '/v1/server/retractions')).json;
 
@@ -210,4 +210,21 @@ test('a sample of the real database loads', { skip: sample.skip }, async (contex
   await review.addStudies([{ title: 'Motor noise', pmid: '36035816' }]);
   assert.match(ctl(['retractions', 'load', sample.path, '--control', daemon.control]), /^New notices: 20\n/);
   await marked(review, 0, `${RETRACTED} (doi: 10.1155/2023/9756480)`);
+});
+
+test('a first file that is too short gets a warning, and the metrics give its size and age', async (context) => {
+  const daemon = await Daemon.start({ 'verify-interval-seconds': '1' });
+  context.after(() => daemon.done());
+  const metric = async (name: string) => {
+    const text = await (await fetch(`${daemon.admin}/metrics`)).text();
+    return Number(new RegExp(`^evidenced_retraction_list_${name} (.*)`, 'm').exec(text)![1]);
+  };
+  assert.deepEqual([await metric('notices'), await metric('loaded_timestamp_seconds')], [0, 0]);
+
+  const { list } = await load(daemon, [{ doi: '10.5555/a' }, { pmid: '77' }]);
+  assert.match(list.warning, /may have been cut short/);
+  assert.match(ctl(['retractions', 'status', '--control', daemon.control]), /has 2 notices.*\nWarning: The whole/);
+  await until('the metrics', async () => (await metric('loaded_timestamp_seconds')) > 0);
+  assert.equal(await metric('notices'), 2);
+  assert.ok(Math.abs((await metric('loaded_timestamp_seconds')) - Date.parse(list.loadedAt) / 1000) < 1);
 });

@@ -178,6 +178,7 @@ test('a row outlives its analysis, and keeps its rating through edits that chang
 
 test('a review without analyses rates a narrative, and has at most 50 tables', async () => {
   const review = await Review.create(daemon);
+  await review.addStudies([{ title: 'One' }, { title: 'Two' }, { title: 'Three' }]);
   const rows = [
     { id: 'a', outcome: 'Sleep', narrative: 'All three found longer sleep', studyCount: 3, participants: 1200 },
     { id: 'b', outcome: 'Cost', narrative: 'No study reported it.' },
@@ -193,7 +194,6 @@ test('a review without analyses rates a narrative, and has at most 50 tables', a
     'Sleep|1,200 (3 non-randomised studies)|Not pooled|–|–|–|Moderate^a^b|All three found longer sleep.',
   );
   assert.deepEqual([(await row(1)).certaintyText, (await summaryOf(review)).unratedCount], ['No evidence', 0]);
-  assert.match(await certaintyText(review), /\[Sleep: Correct the number of studies/);
   assert.doesNotMatch(await certaintyText(review), /With the comparator/);
   const create = () => review.admin.post(`${review.path}/grade-tables`, { definition: { rows } });
   for (let count = 1; count < 50; count++) await body(create());
@@ -245,4 +245,21 @@ test('evidencectl stores, shows, changes and deletes a table', async () => {
   assert.match(run('list'), new RegExp(`${id} +2 +Main comparison`));
   run('delete', id, '--base-version', '2');
   assert.deepEqual((await summaryOf(review)).tables, []);
+});
+
+test('a narrative cannot claim more studies than the review has, and asks for a correction when it comes to', async () => {
+  const review = await Review.create(daemon);
+  await review.addStudies([{ title: 'One' }, { title: 'Two' }]);
+  const claiming = (studyCount: number) => ({ rows: [{ id: 'a', outcome: 'Sleep', narrative: 'Longer', studyCount }] });
+  assert.equal(
+    await refusal(review.admin.post(`${review.path}/grade-tables`, { definition: claiming(3) })),
+    'ValidationFailed /definition/rows/0/studyCount',
+  );
+  const { row, path } = await tabled(review, claiming(2));
+  assert.equal((await row()).request, undefined);
+
+  await body(review.admin.post(`${review.path}/studies/${review.studies[0]}/remove`, { reason: 'Not a trial' }));
+  assert.equal((await row()).request, 'Correct the number of studies: the review includes only 1.');
+  assert.match(await certaintyText(review), /\[Sleep: Correct the number of studies/);
+  await body(review.admin.post(path, { baseVersion: 1, definition: { ...claiming(2), title: 'Pets' } }));
 });

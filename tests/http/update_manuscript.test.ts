@@ -15,11 +15,11 @@ const sectionOf = async ({ review }: Published, id: string) => textOf(await manu
 
 test('the methods do not pass off earlier strategies as those of the update', async () => {
   const published = await Published.of(daemon, [30, 33]);
-  const search = (source: string) =>
+  const search = (source: string, searchedOn = '2025-01-10') =>
     published.post('protocol/searches', {
       baseVersion: 0,
       source,
-      details: { searchedOn: '2025-01-10', strategy: 'pain' },
+      details: { searchedOn, strategy: 'pain' },
     });
   await search('Embase');
   assert.match(await sectionOf(published, 'sources'), /The strategies are given as they were run/);
@@ -32,7 +32,11 @@ test('the methods do not pass off earlier strategies as those of the update', as
   );
   assert.doesNotMatch(unsearched, /Records were identified|Add the date/);
 
-  await search('MEDLINE');
+  await search('CENTRAL');
+  assert.match(await sectionOf(published, 'sources'), /\[No search is recorded for this update/);
+  assert.match(await sectionOf(published, 'strategies'), /CENTRAL, searched on 10 January 2025 \(before this update\)/);
+
+  await search('MEDLINE', new Date().toISOString().slice(0, 10));
   const searched = await sectionOf(published, 'sources');
   assert.match(searched, /covered MEDLINE .*The strategies of this update and of earlier searches/);
   assert.doesNotMatch(searched, /No search is recorded/);

@@ -198,7 +198,7 @@ test('an update without new records says what is of the previous version, and wh
 
   const manuscript = await manuscriptOf(review);
   assert.match(textOf(manuscript, 'strategies'), /Embase, searched on 10 January 2025 \(before this update\):/);
-  assert.match(textOf(manuscript, 'strategies'), /MEDLINE, searched on 10 January 2025:/);
+  assert.match(textOf(manuscript, 'strategies'), /MEDLINE, searched on 10 January 2025 \(before this update\):/);
   assert.doesNotMatch(textOf(manuscript, 'sources'), /Embase/);
   assert.match(textOf(manuscript, 'selection'), /The previous version reports on the records of earlier searches/);
   assert.doesNotMatch(textOf(manuscript, 'selection'), /no decision is final/);

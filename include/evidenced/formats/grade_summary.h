@@ -10,7 +10,7 @@ struct evd_grade_sources {
     const struct evd_grade_set *set;
     const struct evd_analysis_plan *plan;
     const struct evd_review_data *data; /* of all the plan's analyses */
-    const size_t *included_count;       /* of reports; NULL: not known */
+    const int64_t *included_count;      /* of studies; NULL: not known */
     /* Only for the people who rate. It adds proposals, suggested sentences and the facts of each domain. */
     const struct evd_protocol_statements *protocol;
 };

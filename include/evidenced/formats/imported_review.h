@@ -17,7 +17,7 @@ struct evd_review_file {
     size_t choice_count;
     /* For tables that go into an existing form. */
     bool needs_design;                       /* ask for the studies' design, unless the table gives it */
-    bool needs_outcome_names;                /* ask for an outcome's name, rather than calling it "Outcome" */
+    bool needs_outcome_names;                /* ask for an outcome's name, rather than calling it unnamed */
     struct evd_text only_column, only_value; /* in a sheet with this heading, read only the rows with this value */
 };
 

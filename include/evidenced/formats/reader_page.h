@@ -15,6 +15,7 @@ struct evd_reader_page {
     struct evd_text title;          /* for content without a manuscript */
     struct evd_text authors;        /* may be empty */
     struct evd_uuids retracted_now; /* reports that are marked today, whatever the content says */
+    struct evd_uuids doubted_now;   /* likewise, with an expression of concern */
 };
 
 /**

@@ -1,5 +1,6 @@
 /* Listing and editing summary-of-findings tables. */
 #include "commands/grade/stored.h"
+#include "evidenced/export/grade_result.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/analysis_plan.h"
 
@@ -8,7 +9,13 @@ struct edit {
     struct evd_grade_definition *definition; /* NULL: delete */
     struct evd_grade_stored stored;
     const struct evd_analysis_plan *plan;
+    bool counts_studies; /* a long read, so this part writes nothing and the next one commits */
+    const int64_t *included_count;
 };
+
+static const struct evd_grade_definition *stored_definition(const struct edit *edit) {
+    return edit->stored.table == NULL ? NULL : edit->stored.table->definition;
+}
 
 static void edit_read(struct evd_call *call, struct edit request) {
     struct edit *edit = EVD_CALL_STATE(call, edit);
@@ -17,6 +24,10 @@ static void edit_read(struct evd_call *call, struct edit request) {
     if (edit->definition != NULL) EVD_WANT(call, ANALYSIS_HEAD, call->ids.project, &analyses);
     evd_grade_stored_read(call, &edit->stored);
     edit->plan = evd_analysis_plan_at(call, analyses, INT64_MAX);
+    edit->counts_studies = call->parts.committed == 0 && edit->definition != NULL &&
+                           evd_authority_has(call->membership, call->command->needs) &&
+                           evd_grade_claims_more(edit->definition, stored_definition(edit));
+    if (edit->counts_studies) edit->included_count = evd_grade_included_read(call);
 }
 
 static struct evd_grade_table next_table(struct evd_call *call, const struct edit *edit) {
@@ -45,12 +56,18 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
     struct evd_errors *errors = EVD_NEW(evd_call_arena(call), struct evd_errors);
     evd_errors_init(errors, evd_call_arena(call));
     evd_grade_definition_check(edit->definition, errors);
-    evd_grade_references_check(edit->definition, stored == NULL ? NULL : stored->definition, edit->plan, errors);
+    evd_grade_references_check(edit->definition, stored_definition(edit), edit->plan, errors);
+    if (edit->included_count != NULL)
+        evd_grade_claims_check(edit->definition, stored_definition(edit), *edit->included_count, errors);
     return evd_errors_outcome(errors);
 }
 
 static void edit_derive(struct evd_call *call) {
     const struct edit *edit = call->state;
+    if (edit->counts_studies) {
+        evd_call_continue(call);
+        return;
+    }
     const struct evd_grade_table next = next_table(call, edit);
     evd_grade_stored_write(call, &edit->stored, &next, next.version);
 }

@@ -1,6 +1,8 @@
-/* Internal commands on the store as a whole: its projects with their checks, and its origin. */
+/* Internal commands on the store as a whole: its projects with their checks, its list of retractions, and its origin.
+ */
 #include "commands/support.h"
 #include "evidenced/commands/integrity.h"
+#include "evidenced/domain/references/retraction_list.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/job.h"
 
@@ -32,6 +34,23 @@ static void list_derive(struct evd_call *call) {
 
 const struct evd_command evd_list_checks = {
     .name = "ListChecks", .commit = EVD_COMMIT_READ, .of_service = true, .read = list_read, .derive = list_derive};
+
+static void measure_read(struct evd_call *call) {
+    EVD_WANT(call, RETRACTION_LIST, evd_retraction_list_id(), &call->state);
+}
+
+static void measure_derive(struct evd_call *call) {
+    const struct evd_retraction_list *stored = call->state;
+    if (stored == NULL) return;
+    *(struct evd_retraction_list *)call->request =
+        (struct evd_retraction_list){.rows = stored->rows, .loaded_at = stored->loaded_at};
+}
+
+const struct evd_command evd_measure_retraction_list = {.name = "MeasureRetractionList",
+                                                        .commit = EVD_COMMIT_READ,
+                                                        .of_service = true,
+                                                        .read = measure_read,
+                                                        .derive = measure_derive};
 
 static void origin_read(struct evd_call *call) {
     const struct evd_store_origin fresh = {.base.id = evd_service_id()}, *stored;

@@ -42,6 +42,7 @@ types:
       notices: The rows of the latest whole file.
       newestNotice: The date of that file's newest notice.
       loadedAt: When a whole file last changed the list.
+      warning: Why the file may have been cut short or outdated. Absent if its size and date are plausible.
   retraction_load_receipt:
     description: What a load did.
     members:

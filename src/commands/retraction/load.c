@@ -50,7 +50,10 @@ static struct evd_outcome caller_refuse(struct evd_call *call) {
 static struct evd_retraction_list_view view_of(const struct evd_retraction_list *list) {
     if (list == NULL) return (struct evd_retraction_list_view){.rows = 0};
     return (struct evd_retraction_list_view){
-        .rows = list->rows, .newest_date = list->newest_date, .loaded_at = list->loaded_at};
+        .rows = list->rows,
+        .newest_date = list->newest_date,
+        .loaded_at = list->loaded_at,
+        .warning = evd_retraction_list_warning(list->rows, list->newest_date, list->loaded_at)};
 }
 
 static void list_derive(struct evd_call *call) {

@@ -147,7 +147,7 @@ types:
     members: {items: In the order of their first searches.}
   version_study:
     description: An included report.
-    members: {id: Its id., label: Its study's name in tables and plots., title: Its title., doi: Its DOI., mainReportId: Its study's main report. Absent for that itself., retracted: It was marked as retracted.}
+    members: {id: Its id., label: Its study's name in tables and plots., title: Its title., doi: Its DOI., mainReportId: Its study's main report. Absent for that itself., retracted: It was marked as retracted., expressionOfConcern: It was marked with one.}
   version_content:
     description: All that a version holds.
     members:

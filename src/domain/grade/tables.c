@@ -189,3 +189,26 @@ void evd_grade_references_check(const struct evd_grade_definition *definition,
         check_rules(rules, sizeof rules / sizeof *rules, row_pointer(i, errors->arena), errors);
     }
 }
+
+static bool claims_more(const struct evd_grade_row *row, const struct evd_grade_definition *stored) {
+    const struct evd_grade_row *before = stored == NULL ? NULL : evd_grade_row_find(stored, row->id);
+    return row->study_count > (before == NULL ? 0 : before->study_count);
+}
+
+bool evd_grade_claims_more(const struct evd_grade_definition *definition, const struct evd_grade_definition *stored) {
+    for (size_t i = 0; i < definition->rows.count; i++)
+        if (claims_more(&definition->rows.items[i], stored)) return true;
+    return false;
+}
+
+void evd_grade_claims_check(const struct evd_grade_definition *definition, const struct evd_grade_definition *stored,
+                            int64_t included_count, struct evd_errors *errors) {
+    const char *message = evd_text_print(errors->arena, "This is more studies than the review includes (%lld).",
+                                         (long long)included_count)
+                              .bytes;
+    for (size_t i = 0; i < definition->rows.count; i++) {
+        const struct evd_grade_row *row = &definition->rows.items[i];
+        const struct rule rule = {claims_more(row, stored) && row->study_count > included_count, "studyCount", message};
+        check_rules(&rule, 1, row_pointer(i, errors->arena), errors);
+    }
+}

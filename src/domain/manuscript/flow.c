@@ -20,8 +20,7 @@ static void add_identification(const struct evd_methods *methods, struct evd_bui
         {"with the help of automation", evd_flow_n(methods->flow, EVD_FLOW_AUTOMATION)},
         {"for other reasons",
          evd_flow_n(methods->flow, EVD_FLOW_REMOVED) + evd_flow_n(methods->flow, EVD_FLOW_OTHER_REMOVED)}};
-    bool has_sheet_apart =
-        evd_methods_continue_sheet(methods) && methods->flow->counts.count > EVD_FLOW_DROPPED_STUDIES;
+    bool has_sheet_apart = evd_methods_continue_sheet(methods) && evd_flow_follows_previous(methods->flow);
     if (has_sheet_apart || (searched + other == 0 && methods->imported_records > 0))
         evd_builder_gap(builder, EVD_PLACE_FLOW,
                         "The imported file does not say how many records were found and screened. Add those numbers. ");
@@ -74,7 +73,7 @@ static void add_assessment(const struct evd_methods *methods, struct evd_builder
 
 /* Where the included studies came from, and how many left. */
 static void add_origins(const struct evd_methods *methods, struct evd_builder *builder) {
-    if (methods->flow->counts.count <= EVD_FLOW_DROPPED_STUDIES) return;
+    if (!evd_flow_follows_previous(methods->flow)) return;
     int64_t added = evd_flow_n(methods->flow, EVD_FLOW_NEW_STUDIES),
             kept = evd_flow_n(methods->flow, EVD_FLOW_TOTAL_STUDIES) - added,
             dropped = evd_flow_n(methods->flow, EVD_FLOW_DROPPED_STUDIES);
@@ -115,6 +114,18 @@ static void add_inclusion(const struct evd_methods *methods, struct evd_builder 
         evd_builder_print(builder, "Of the included studies, %s in a meta-analysis. ", how_many_were(pooled, builder));
 }
 
+static void add_pending(const struct evd_methods *methods, struct evd_builder *builder) {
+    int64_t awaiting = evd_flow_n(methods->flow, EVD_FLOW_AWAITING_STUDIES),
+            ongoing = evd_flow_n(methods->flow, EVD_FLOW_ONGOING_STUDIES);
+    if (awaiting + ongoing == 0) return;
+    evd_builder_print(builder, "We made no decision on %s%s%s, which the imported review also listed. ",
+                      awaiting == 0 ? ""
+                                    : evd_prose_count(builder, awaiting, "study awaiting classification",
+                                                      "studies awaiting classification"),
+                      awaiting > 0 && ongoing > 0 ? " and " : "",
+                      ongoing == 0 ? "" : evd_prose_count(builder, ongoing, "ongoing study", "ongoing studies"));
+}
+
 void evd_studies_write_flow(const struct evd_methods *methods, struct evd_builder *builder) {
     evd_builder_refer(builder, "flow-diagram");
     evd_builder_print(builder, " shows the selection of the studies. ");
@@ -122,6 +133,7 @@ void evd_studies_write_flow(const struct evd_methods *methods, struct evd_builde
     add_screening(methods, builder);
     add_assessment(methods, builder);
     add_inclusion(methods, builder);
+    add_pending(methods, builder);
     evd_prose_counted_gap(builder, EVD_PLACE_OVERVIEW, "Records still await a decision", evd_methods_awaiting(methods),
                           "These numbers will change.");
 }

@@ -36,6 +36,29 @@ void evd_methods_add_criteria(const struct evd_methods *methods, struct evd_buil
     }
 }
 
+/* A list that nobody here has screened with may be only the default. */
+static bool states_reasons(const struct evd_methods_screening *screening) {
+    return screening->reasons.size_bytes > 0 && screening->team.reviewers.count > 0;
+}
+
+static void add_reasons(const struct evd_methods *methods, struct evd_builder *builder) {
+    const struct evd_methods_screening *steps = methods->screenings;
+    bool are_shared = true;
+    for (size_t i = 0; i < methods->screening_count; i++)
+        are_shared &= states_reasons(&steps[i]) && evd_text_equal(steps[i].reasons, steps[0].reasons);
+    for (size_t i = 0; i < methods->screening_count && (i == 0 || !are_shared); i++) {
+        if (!states_reasons(&steps[i])) continue;
+        evd_builder_paragraph(builder);
+        evd_builder_print(builder, "The listed reasons for exclusion");
+        if (!are_shared)
+            evd_builder_print(builder, " of %s", steps[i].is_full_text ? "full texts" : "titles and abstracts");
+        if (!are_shared && steps[i].name.size_bytes > 0)
+            evd_builder_print(builder, " (“" EVD_TEXT_FMT "”)", EVD_TEXT_ARG(steps[i].name));
+        evd_builder_print(builder, " were: ");
+        evd_prose_sentence(builder, steps[i].reasons);
+    }
+}
+
 static void add_element(const char *name, struct evd_text text, struct evd_builder *builder) {
     if (evd_prose_is_blank(text)) return;
     evd_builder_list_item(builder);
@@ -56,6 +79,7 @@ void evd_methods_write_question(const struct evd_methods *methods, struct evd_bu
     if (!evd_methods_have_criteria(methods))
         evd_builder_gap(builder, EVD_PLACE_PROTOCOL, "Add the eligibility criteria.");
     evd_methods_add_criteria(methods, builder);
+    add_reasons(methods, builder);
 }
 
 static void add_software(const char *version, struct evd_builder *builder) {

@@ -35,7 +35,8 @@ void evd_methods_add_extraction(const struct evd_methods_form *form, struct evd_
     evd_prose_counted_gap(builder, EVD_PLACE_OVERVIEW, "Some studies have no final answers yet", form->unfinished,
                           "They are not counted here.");
     evd_prose_counted_gap(builder, EVD_PLACE_CHECKS, "The final answers of some studies are outdated or queried",
-                          form->in_doubt, "They are not counted here, or in the effect table.");
+                          form->in_doubt,
+                          "They are not counted here. The results that are in doubt are left out of the analyses.");
 }
 
 /* Items. */

@@ -71,8 +71,12 @@ static void add_settlements(const struct evd_methods_screening *screening, struc
                       "A further decision settled other doubts, such as Maybe votes or duplicates with different "
                       "outcomes",
                       screening->other_doubts, "");
-    evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS, "The reviewers' decision was overruled", screening->overruled,
-                          "Say by whom and why.");
+    if (evd_builder_unit(builder)->one != NULL)
+        evd_prose_counted(builder, "A lead of the review overruled the reviewers' decision, and recorded the reason",
+                          screening->overruled, "");
+    else /* methods.txt keeps its released sentence */
+        evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS, "The reviewers' decision was overruled", screening->overruled,
+                              "Say by whom and why.");
     evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS, "Some decisions were made without a reviewer's vote",
                           screening->without_votes, "Say by whom and why.");
     evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS, "Some of these decisions were made in another tool",

@@ -1,6 +1,7 @@
 /* The sources, and how and when they were searched. */
 #include "domain/manuscript/methods_parts.h"
 
+#include "evidenced/domain/protocol/protocol.h"
 #include "evidenced/records/list.h"
 
 struct source {
@@ -50,7 +51,7 @@ static bool is_named(struct evd_text name) {
 }
 
 static bool is_of_previous_version(const struct evd_methods *methods, const struct evd_protocol_search *search) {
-    return methods->previous_end_ms != 0 && search->recorded_at <= methods->previous_end_ms;
+    return evd_search_precedes_update(search, methods->protocol, methods->origin, methods->previous_end_ms);
 }
 
 /* Those with records come first. */
@@ -59,7 +60,7 @@ static struct sources sources_of(const struct evd_methods *methods, struct evd_a
                                              EVD_FLOW_ORGANISATIONS, EVD_FLOW_CITATIONS};
     const struct evd_protocol *protocol = methods->protocol;
     /* In an update, the flow has the imported records among those of the previous version. */
-    int64_t imported = methods->flow->counts.count > EVD_FLOW_DROPPED_STUDIES ? 0 : methods->imported_records;
+    int64_t imported = evd_flow_follows_previous(methods->flow) ? 0 : methods->imported_records;
     struct sources sources = {0};
     for (size_t i = 0; i < COUNT(keys); i++) {
         const struct evd_flow_count *count = &methods->flow->counts.items[keys[i]];
@@ -222,6 +223,23 @@ void evd_methods_add_sources(const struct evd_methods *methods, bool asks_for_st
                           counts[EVD_FLOW_AUTOMATION].unlisted, "Describe it.");
 }
 
+static void ask_about_old_searches(const struct evd_methods *methods, struct evd_builder *builder) {
+    for (size_t i = 0; i < methods->protocol->searches.count; i++) {
+        const struct evd_protocol_search *search = &methods->protocol->searches.items[i];
+        if (is_of_previous_version(methods, search) ||
+            !evd_search_is_dated_earlier(search, methods->protocol, methods->origin, methods->previous_end_ms))
+            continue;
+        const struct evd_text name = evd_flow_label(search->source),
+                              day = evd_prose_date(search->details->date, evd_builder_arena(builder));
+        evd_builder_gap(builder, EVD_PLACE_SEARCHES,
+                        "The search of %s on " EVD_TEXT_FMT
+                        " is older than the previous version, but its records were added "
+                        "later and count as this update's. Correct its date, or say why. ",
+                        is_named(name) ? evd_text_copy(evd_builder_arena(builder), name).bytes : "the unnamed source",
+                        EVD_TEXT_ARG(day));
+    }
+}
+
 void evd_methods_write_sources(const struct evd_methods *methods, struct evd_builder *builder) {
     bool has_own = false, has_previous = false;
     for (size_t i = 0; i < methods->protocol->searches.count; i++) {
@@ -232,6 +250,7 @@ void evd_methods_write_sources(const struct evd_methods *methods, struct evd_bui
     }
     evd_prose_section(builder, 2, "sources", "Information sources and searches");
     evd_methods_add_sources(methods, false, builder);
+    ask_about_old_searches(methods, builder);
     if (!has_own && !has_previous) return;
     const char *whose = has_own ? " of this update and of earlier searches" : " of the searches before this update";
     evd_builder_print(builder, "The strategies%s are given as they were run, under “", has_previous ? whose : "");

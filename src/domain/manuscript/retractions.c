@@ -2,6 +2,7 @@
 
 #include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/domain/references/retraction.h"
+#include "evidenced/domain/references/retraction_list.h"
 #include "evidenced/records/list.h"
 
 void evd_retraction_facts_add(struct evd_retraction_facts *facts, const struct evd_study *report,
@@ -40,6 +41,10 @@ void evd_retractions_write_methods(const struct evd_retraction_facts *facts, str
         evd_builder_print(builder, "; the newest was dated " EVD_TEXT_FMT,
                           EVD_TEXT_ARG(evd_prose_date(check->newest_date, arena)));
     evd_builder_print(builder, "). ");
+    const struct evd_text warning = evd_retraction_list_warning(check->rows, check->newest_date, check->loaded_at);
+    if (warning.size_bytes > 0)
+        evd_builder_gap(builder, EVD_PLACE_AUTHORS,
+                        EVD_TEXT_FMT " Ask the person who runs this server to load it again. ", EVD_TEXT_ARG(warning));
     if (facts->unidentified > 0)
         evd_builder_print(builder, "This was not possible for %s without either identifier. ",
                           evd_prose_count(builder, facts->unidentified, "report", "reports"));

@@ -115,3 +115,43 @@ size_t evd_searches_join(struct evd_protocol_search *items, size_t count, struct
     }
     return kept;
 }
+
+/* Dates may lack their day or month. Only what both have is compared. */
+static int compare_dates(struct evd_text a, struct evd_text b) {
+    return evd_text_compare(evd_text_cut(a, b.size_bytes), evd_text_cut(b, a.size_bytes));
+}
+
+static bool repeats_search(const struct evd_protocol_search *search, const struct evd_protocol *protocol,
+                           int64_t previous_end_ms) {
+    bool repeats = false;
+    for (size_t i = 0; i < protocol->searches.count; i++) {
+        const struct evd_protocol_search *earlier = &protocol->searches.items[i];
+        if (earlier->recorded_at > previous_end_ms || earlier->details->date.size_bytes == 0 ||
+            !evd_text_equal_ignoring_case(earlier->source, search->source))
+            continue;
+        if (compare_dates(search->details->date, earlier->details->date) <= 0) return false;
+        repeats = true;
+    }
+    return repeats;
+}
+
+bool evd_search_is_dated_earlier(const struct evd_protocol_search *search, const struct evd_protocol *protocol,
+                                 const struct evd_project_origin *origin, int64_t previous_end_ms) {
+    const struct evd_text date = search->details->date;
+    char saved[EVD_TIME_TEXT_BYTES + 1];
+    if (previous_end_ms == 0 || date.size_bytes == 0 || repeats_search(search, protocol, previous_end_ms)) return false;
+    bool has_own_search = protocol->searches.count > 0 && protocol->searches.items[0].recorded_at <= previous_end_ms;
+    if (origin != NULL && !has_own_search) {
+        const struct evd_text last = origin->searched_on.size_bytes > 0 ? origin->searched_on : origin->published_on;
+        return last.size_bytes > 0 && compare_dates(date, last) <= 0;
+    }
+    evd_time_format(previous_end_ms, saved);
+    return compare_dates(date, evd_text_from(saved)) < 0;
+}
+
+bool evd_search_precedes_update(const struct evd_protocol_search *search, const struct evd_protocol *protocol,
+                                const struct evd_project_origin *origin, int64_t previous_end_ms) {
+    if (previous_end_ms != 0 && search->recorded_at <= previous_end_ms) return true;
+    return search->origin.value == EVD_SEARCH_STATED && search->imports.count == 0 &&
+           evd_search_is_dated_earlier(search, protocol, origin, previous_end_ms);
+}

@@ -1,5 +1,6 @@
 #include "evidenced/domain/references/retraction_list.h"
 
+#include "evidenced/base/clock.h"
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/references/study_identity.h"
 #include "evidenced/domain/stages/summary.h"
@@ -73,6 +74,18 @@ enum evd_retraction_fit evd_retraction_file_fit(const struct evd_retraction_file
     if (list == NULL) return EVD_RETRACTIONS_FIT;
     if (file->rows * 100 < list->rows * 99) return EVD_RETRACTIONS_FEWER;
     return evd_text_compare(file->newest_date, list->newest_date) < 0 ? EVD_RETRACTIONS_OLDER : EVD_RETRACTIONS_FIT;
+}
+
+struct evd_text evd_retraction_list_warning(int64_t rows, struct evd_text newest_date, int64_t loaded_at_ms) {
+    enum { FEWEST_ROWS = 50000, MOST_QUIET_DAYS = 90, DAY_MS = 86400000 };
+    char oldest[EVD_TIME_TEXT_BYTES + 1];
+    if (loaded_at_ms == 0) return (struct evd_text){0};
+    if (rows < FEWEST_ROWS)
+        return EVD_TEXT("The whole database has more than 50,000 notices, so this copy may have been cut short.");
+    evd_time_format(loaded_at_ms - (int64_t)MOST_QUIET_DAYS * DAY_MS, oldest);
+    if (evd_text_compare(newest_date, evd_text_from(oldest)) >= 0) return (struct evd_text){0};
+    return EVD_TEXT(
+        "This copy has no notice from the three months before it was loaded, so it may be outdated or cut short.");
 }
 
 static size_t find_notice(const struct evd_retraction_shard *shard, const struct evd_listed_notice *notice) {

@@ -463,6 +463,13 @@ static bool check_entered_counts(struct evd_flow_tally *tally, int64_t most_addi
     return tally->warning_count == before;
 }
 
+/* A flow ends before the counts that it does not need, so that it stays what earlier releases gave. */
+static size_t used_count(const struct evd_flow_tally *tally) {
+    if (tally->counts[EVD_FLOW_AWAITING_STUDIES].n + tally->counts[EVD_FLOW_ONGOING_STUDIES].n > 0)
+        return EVD_FLOW_NONE;
+    return has_previous(tally) ? EVD_FLOW_AWAITING_STUDIES : EVD_FLOW_DROPPED_STUDIES;
+}
+
 struct evd_flow *evd_flow_finish(struct evd_flow_tally *tally, const struct evd_flow_rules *rules,
                                  struct evd_text *ret_entries) {
     struct evd_flow_count *counts = tally->counts;
@@ -470,6 +477,7 @@ struct evd_flow *evd_flow_finish(struct evd_flow_tally *tally, const struct evd_
     const struct drops drops = evd_tally_follow_previous(tally);
     add_results(tally);
     if (has_previous(tally)) evd_tally_finish_previous(tally, drops);
+    evd_tally_add_pending(tally);
     mark_unknown(tally);
     check_links(tally);
     check_dropped(tally);
@@ -495,7 +503,7 @@ struct evd_flow *evd_flow_finish(struct evd_flow_tally *tally, const struct evd_
     struct evd_flow flow = {.complete = unfinished == 0 && !tally->is_importing && is_consistent,
                             .warnings = {tally->warnings, tally->warning_count},
                             .profiles = {EVD_NEW_ARRAY(tally->arena, evd_uuid, rules->count), rules->count},
-                            .counts = {counts, has_previous(tally) ? EVD_FLOW_NONE : EVD_FLOW_DROPPED_STUDIES},
+                            .counts = {counts, used_count(tally)},
                             .studies_digest = evd_flow_entries_digest(*ret_entries, tally->arena)};
     if (tally->previous.report != NULL) flow.previous = tally->previous.report->base.id;
     for (size_t i = 0; i < rules->count; i++)
@@ -528,6 +536,11 @@ struct evd_flow *evd_flow_with_pooled(const struct evd_flow *flow, struct evd_uu
     *entries = evd_buffer_text(&all);
     copy->studies_digest = evd_flow_entries_digest(*entries, arena);
     return copy;
+}
+
+int64_t evd_flow_reportable_studies(const struct evd_flow *flow) {
+    int64_t unscreened = evd_flow_n(flow, EVD_FLOW_UNSCREENED) + evd_flow_n(flow, EVD_FLOW_OTHER_UNSCREENED);
+    return evd_flow_n(flow, EVD_FLOW_TOTAL_STUDIES) + (flow->profiles.count == 0 ? unscreened : 0);
 }
 
 struct evd_text evd_flow_entries_digest(struct evd_text entries, struct evd_arena *arena) {

@@ -235,3 +235,21 @@ bool evd_flow_warning_is_of_update(struct evd_text warning) {
     return evd_text_starts_with(warning, EVD_TEXT(CHANGED_WARNING)) ||
            evd_text_starts_with(warning, EVD_TEXT(RECOUNTED_WARNING));
 }
+
+void evd_tally_add_pending(struct evd_flow_tally *tally) {
+    for (const struct counted_study *study = tally->studies; study != NULL; study = study->next) {
+        bool is_main = evd_uuid_is_nil(study->merged_into) && evd_uuid_is_nil(study->main_report);
+        if (!is_main || !study->is_as_imported || !is_waiting(study->result.key)) continue;
+        if (study->origin == EVD_ORIGIN_AWAITING)
+            evd_tally_add(tally, EVD_FLOW_AWAITING_STUDIES, EVD_TEXT(""), study->id, 1);
+        if (study->origin == EVD_ORIGIN_ONGOING)
+            evd_tally_add(tally, EVD_FLOW_ONGOING_STUDIES, EVD_TEXT(""), study->id, 1);
+    }
+}
+
+bool evd_flow_follows_previous(const struct evd_flow *flow) {
+    if (flow->counts.count <= EVD_FLOW_DROPPED_STUDIES) return false;
+    const struct evd_flow_count *reports = &flow->counts.items[EVD_FLOW_PREVIOUS_REPORTS];
+    return flow->counts.count <= EVD_FLOW_AWAITING_STUDIES || !evd_uuid_is_nil(flow->previous) ||
+           reports->n > reports->unlisted;
+}

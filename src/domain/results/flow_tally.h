@@ -128,4 +128,7 @@ void evd_tally_place_imported(struct evd_flow_tally *tally);
 struct drops evd_tally_follow_previous(struct evd_flow_tally *tally);
 void evd_tally_finish_previous(struct evd_flow_tally *tally, struct drops drops);
 
+/** Counts the imported studies that are still awaiting classification or ongoing. They are no records of a search. */
+void evd_tally_add_pending(struct evd_flow_tally *tally);
+
 #endif

@@ -1,4 +1,5 @@
 /* When each source was last searched. */
+#include "evidenced/domain/protocol/protocol.h"
 #include "evidenced/domain/results/flow.h"
 #include "evidenced/domain/versions/changes.h"
 
@@ -29,7 +30,7 @@ struct evd_searched_sources evd_searched_sources_of(const struct evd_protocol *p
         if (search->details->date.size_bytes == 0 || evd_text_compare(search->details->date, source->searched_on) > 0)
             source->searched_on = search->details->date;
         source->recorded_at = search->recorded_at;
-        source->is_searched_again = search->recorded_at > since_ms;
+        source->is_searched_again |= !evd_search_precedes_update(search, protocol, origin, since_ms);
     }
     return sources;
 }

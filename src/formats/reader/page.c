@@ -21,16 +21,21 @@ static void write_head(const struct evd_page_writer *writer) {
     evd_html_markup(writer->out, "</style>\n</head>\n<body>\n");
 }
 
-static void write_retractions(const struct evd_page_writer *writer) {
+/* A retraction makes an expression of concern about the same report needless. */
+static void write_marks(const struct evd_page_writer *writer, bool is_of_retractions) {
+    const char *start =
+        is_of_retractions
+            ? "<p class=\"notice alert\"><strong>This review includes retracted work:</strong> "
+            : "<p class=\"notice\"><strong>This review includes work with an expression of concern:</strong> ";
     size_t count = 0;
     for (size_t i = 0; i < writer->content->studies.count; i++) {
         const struct evd_version_study *study = &writer->content->studies.items[i];
-        if (!evd_page_reports_of(writer, study->id)->is_retracted) continue;
-        evd_html_markup(writer->out, count++ > 0 ? "; "
-                                                 : "<p class=\"notice alert\"><strong>This review includes "
-                                                   "retracted work:</strong> ");
+        const struct evd_page_report *report = evd_page_reports_of(writer, study->id);
+        if (is_of_retractions ? !report->is_retracted : report->is_retracted || !report->has_concern) continue;
+        bool was_marked = is_of_retractions ? study->is_retracted : study->has_concern;
+        evd_html_markup(writer->out, count++ > 0 ? "; " : start);
         evd_html_text(writer->out, "<bdi>", study->label,
-                      study->is_retracted ? "</bdi>" : "</bdi> (marked after this version was saved)");
+                      was_marked ? "</bdi>" : "</bdi> (marked after this version was saved)");
     }
     if (count > 0) evd_html_markup(writer->out, ". No result was adjusted for it.</p>\n");
 }
@@ -47,7 +52,8 @@ static void write_header(const struct evd_page_writer *writer, struct evd_text a
     else
         evd_html_markup(out, "Working copy, not a saved version");
     evd_html_text(out, " · As recorded in evidenced on ", evd_prose_day(content->as_of, writer->arena), "</p>\n");
-    write_retractions(writer);
+    write_marks(writer, true);
+    write_marks(writer, false);
     if (evd_page_is_unfinished(writer->manuscript))
         evd_html_markup(out, "<p class=\"notice\"><strong>This review is not finished.</strong> Some of its work or "
                              "checks were still open, so its results may change.</p>\n");

@@ -42,14 +42,15 @@ static const struct evd_manuscript *manuscript_of(const struct evd_reader_page *
     return manuscript;
 }
 
-static void index_reports(struct evd_page_writer *writer, struct evd_uuids retracted_now) {
+static void index_reports(struct evd_page_writer *writer, const struct evd_reader_page *page) {
     const size_t count = writer->content->studies.count;
     struct evd_page_report *reports = EVD_NEW_ARRAY(writer->arena, struct evd_page_report, count);
     evd_uuid_map_init(&writer->reports, writer->arena, count + 1);
     for (size_t i = 0; i < count; i++) {
         const struct evd_version_study *study = &writer->content->studies.items[i];
         reports[i].study = study;
-        reports[i].is_retracted = study->is_retracted || evd_uuids_contain(retracted_now, study->id);
+        reports[i].is_retracted = study->is_retracted || evd_uuids_contain(page->retracted_now, study->id);
+        reports[i].has_concern = study->has_concern || evd_uuids_contain(page->doubted_now, study->id);
         evd_uuid_map_put(&writer->reports, study->id, &reports[i]);
     }
     for (size_t i = count; i-- > 0;) {
@@ -89,7 +90,7 @@ static void index_analyses(struct evd_page_writer *writer) {
 void evd_page_writer_init(struct evd_page_writer *writer, const struct evd_reader_page *page, struct evd_buffer *out) {
     *writer = (struct evd_page_writer){
         .out = out, .arena = out->arena, .content = page->content, .manuscript = manuscript_of(page, out->arena)};
-    index_reports(writer, page->retracted_now);
+    index_reports(writer, page);
     index_analyses(writer);
 }
 

@@ -1,4 +1,5 @@
 /* The results in one block of one row. */
+#include "evidenced/domain/imported/origin.h"
 #include "formats/sheets/sheets.h"
 
 #include <math.h>
@@ -12,9 +13,9 @@ static struct evd_text outcome_of_sheet(struct evd_sheet_reader *reader, const s
                                         struct evd_text in_headings) {
     const struct evd_text id = evd_sheet_question_id(reader, "outcome", sheet->name),
                           *asked = evd_sheet_asked(reader, id);
-    if (asked != NULL) return asked->size_bytes > 0 ? *asked : EVD_TEXT("Outcome");
+    if (asked != NULL) return asked->size_bytes > 0 ? *asked : EVD_TEXT(EVD_UNNAMED_OUTCOME);
     const struct evd_text names[] = {sheet->name, until(reader->file->name, ".")};
-    struct evd_text name = evd_text_from(reader->file->needs_outcome_names ? "" : "Outcome");
+    struct evd_text name = evd_text_from(reader->file->needs_outcome_names ? "" : EVD_UNNAMED_OUTCOME);
     for (size_t i = sizeof names / sizeof *names; i-- > 0;) {
         const struct evd_text word = head(names[i], span_letters(names[i]));
         bool is_generic = is_listed(word, "sheet|tabelle|feuil|hoja|planilha|foglio|blad|book|data|dat|dataset|results|"
@@ -27,7 +28,7 @@ static struct evd_text outcome_of_sheet(struct evd_sheet_reader *reader, const s
                    "|adjusted|adj|unadjusted|crude|fully adjusted|multivariable|multivariate|reported|raw"))
         name = in_headings;
     const struct evd_text where = evd_sheet_where(reader, sheet, NULL, NULL);
-    reader->renamed_from = name.size_bytes > 0 ? name : EVD_TEXT("Outcome");
+    reader->renamed_from = name.size_bytes > 0 ? name : EVD_TEXT(EVD_UNNAMED_OUTCOME);
     reader->renamed_to = evd_sheet_ask(
         reader,
         (struct evd_imported_question){

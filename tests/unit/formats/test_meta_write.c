@@ -491,6 +491,8 @@ START_TEST(any_numbers_give_a_finite_result_and_valid_files) {
 END_TEST
 
 START_TEST(rounding_leaves_no_false_sign_digits_or_zero) {
+    ck_assert_str_eq(evd_meta_fixed(1.0071e10, 2, &arena), "1.01×10¹⁰");
+    ck_assert_str_eq(evd_meta_fixed(-2.5e-9, 11, &arena), "−2.5×10⁻⁹");
     ck_assert_str_eq(evd_meta_fixed(-0.0004, 3, &arena), "0.000");
     ck_assert_str_eq(evd_meta_fixed(-0.0006, 3, &arena), "−0.001");
     ck_assert_str_eq(evd_meta_number(1200 * 0.0833333, &arena), "100.0");

@@ -117,6 +117,17 @@ START_TEST(a_number_says_where_it_comes_from) {
 }
 END_TEST
 
+START_TEST(the_top_names_an_expression_of_concern_unless_the_report_is_retracted) {
+    struct review *review = review_new();
+    review->study.has_concern = true;
+    LACKS(html_of(review), "expression of concern");
+    review = review_new();
+    review->study.has_concern = true;
+    review->study.is_retracted = false;
+    HAS(html_of(review), "work with an expression of concern:</strong> <bdi>" ESCAPED "</bdi>. No result was adjusted");
+}
+END_TEST
+
 START_TEST(a_gap_is_marked_without_its_text) {
     struct review *review = review_new();
     evd_builder_gap(review->builder, EVD_PLACE_PROTOCOL, "Add the funding. ");
@@ -151,4 +162,5 @@ START_TEST(a_page_past_the_limit_is_refused) {
 END_TEST
 
 EVD_TEST_MAIN("formats: the reader's page", hostile_text_stays_text, a_number_says_where_it_comes_from,
-              a_gap_is_marked_without_its_text, a_plots_rows_become_links, a_page_past_the_limit_is_refused)
+              the_top_names_an_expression_of_concern_unless_the_report_is_retracted, a_gap_is_marked_without_its_text,
+              a_plots_rows_become_links, a_page_past_the_limit_is_refused)

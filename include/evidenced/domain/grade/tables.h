@@ -32,4 +32,11 @@ void evd_grade_references_check(const struct evd_grade_definition *definition,
 /** Drops the ratings of rows that the definition lacks. The new list is in the arena. */
 void evd_grade_table_prune(struct evd_grade_table *table, struct evd_arena *arena);
 
+/** Does a narrative row claim more studies than it did in `stored`, which may be NULL? */
+bool evd_grade_claims_more(const struct evd_grade_definition *definition, const struct evd_grade_definition *stored);
+
+/** Notes each such row that claims more than `included_count`. One that was stored so does not block other edits. */
+void evd_grade_claims_check(const struct evd_grade_definition *definition, const struct evd_grade_definition *stored,
+                            int64_t included_count, struct evd_errors *errors);
+
 #endif

@@ -4,6 +4,9 @@
 
 #include "evidenced/records/dictionary.h"
 
+/* Of a sheet that does not name its outcome. A manuscript asks for the name. */
+#define EVD_UNNAMED_OUTCOME "Unnamed outcome"
+
 /** Did the study come with its project, and has nobody voted on it or overruled the file since? */
 bool evd_study_is_as_imported(const struct evd_study *study);
 

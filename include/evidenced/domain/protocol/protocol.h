@@ -29,4 +29,20 @@ bool evd_step_has_search(const struct evd_external_step *step);
  */
 size_t evd_searches_join(struct evd_protocol_search *items, size_t count, struct evd_arena *arena);
 
+/**
+ * Is the search dated within the time of the previous version, which ends at `previous_end_ms`? That is before the day
+ * on which it was saved. If its only search is that of an imported file, it is up to the date that the file gives.
+ * False without a date, and for a newer search of one of that version's sources: a version may be saved long after it
+ * was published. `origin` may be NULL.
+ */
+bool evd_search_is_dated_earlier(const struct evd_protocol_search *search, const struct evd_protocol *protocol,
+                                 const struct evd_project_origin *origin, int64_t previous_end_ms);
+
+/**
+ * Does the search belong to the previous version? It does if it was entered by then. One that was entered later does if
+ * it is dated earlier and has no records, because the flow counts later records as the update's.
+ */
+bool evd_search_precedes_update(const struct evd_protocol_search *search, const struct evd_protocol *protocol,
+                                const struct evd_project_origin *origin, int64_t previous_end_ms);
+
 #endif

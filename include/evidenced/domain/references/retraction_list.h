@@ -43,6 +43,12 @@ enum evd_retraction_fit {
 enum evd_retraction_fit evd_retraction_file_fit(const struct evd_retraction_file *file,
                                                 const struct evd_retraction_list *list);
 
+/**
+ * A sentence if a list is too small or too old to be the whole database as of its load, and otherwise empty. A first
+ * file that was cut between two rows shows in no other way.
+ */
+struct evd_text evd_retraction_list_warning(int64_t rows, struct evd_text newest_date, int64_t loaded_at_ms);
+
 struct evd_shard_change {
     struct evd_retraction_shard shard;
     int64_t added, changed; /* rows */

@@ -103,6 +103,12 @@ static inline int64_t evd_flow_n(const struct evd_flow *flow, enum evd_flow_key 
     return (size_t)key < flow->counts.count ? flow->counts.items[key].n : 0;
 }
 
+/** Does the flow follow the studies of a saved version or an imported file, and not only numbers that were entered? */
+bool evd_flow_follows_previous(const struct evd_flow *flow);
+
+/** How many studies the review can report on: the included ones, or every one if nothing is screened here. */
+int64_t evd_flow_reportable_studies(const struct evd_flow *flow);
+
 /** The studies whose packed entries add to `total`, each once, in the order of their ids. In the arena. */
 struct evd_uuids evd_flow_studies_of(struct evd_text entries, enum evd_flow_key total, struct evd_arena *arena);
 

@@ -18,6 +18,7 @@ struct evd_methods_team {
 struct evd_methods_screening {
     struct evd_text name; /* empty unless several profiles assess full texts */
     struct evd_text criteria;
+    struct evd_text reasons; /* the labels of those for an exclusion, with "; " between them */
     struct evd_stopping_report priority;
     bool is_full_text;
     struct evd_methods_team team;

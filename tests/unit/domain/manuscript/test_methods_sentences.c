@@ -251,7 +251,11 @@ START_TEST(each_way_of_settling_has_its_words) {
     review.steps[0].other_doubts = 1;
     adds("A further decision settled other doubts");
     review.steps[0].overruled = 1;
-    adds("[The reviewers' decision was overruled (n = 1).");
+    adds("A lead of the review overruled the reviewers' decision, and recorded the reason (1 record).");
+    review.steps[0].reasons = EVD_TEXT("Children; Not randomised");
+    adds("The listed reasons for exclusion of titles and abstracts were: Children; Not randomised.");
+    review.steps[0].reasons = review.steps[1].reasons = EVD_TEXT("Children");
+    adds("The listed reasons for exclusion were: Children.");
     review.steps[0].without_votes = 1;
     adds("[Some decisions were made without a reviewer's vote (n = 1).");
     review.steps[0].adopted = 1;

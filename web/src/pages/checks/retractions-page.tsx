@@ -46,6 +46,7 @@ export function RetractionsPage() {
                 Studies with a DOI or PMID are compared with the Retraction Watch database:{' '}
                 {count(list.notices, 'notice')}, loaded on {dateTime(list.loadedAt!)}.
                 {list.newestNotice && ` The newest is dated ${list.newestNotice}.`}
+                {list.warning && ` ${list.warning}`}
               </Note>
             ) : (
               <Note tone="warn">

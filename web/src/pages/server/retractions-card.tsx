@@ -46,6 +46,7 @@ export function RetractionsCard({ client }: { client: Client }) {
           )
         }
       </Loaded>
+      {list.value?.warning && <Note tone="warn">{list.value.warning} Download it again.</Note>}
       <Form submit="Load the list" onSubmit={load}>
         <Field
           label="Retraction Watch database"
