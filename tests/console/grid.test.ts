@@ -1,6 +1,7 @@
 // A whole table goes into the form through its grid: boxed with the mouse, the keys or two taps, or pasted.
 import assert from 'node:assert/strict';
 import { upload } from '../http/support/full_texts.js';
+import { complete } from '../http/support/results.js';
 import { body } from '../http/support/screening.js';
 import { audit, click, sees, textbox } from './browser.js';
 import { drawBox, gridOf, rowsInForm } from './grid.js';
@@ -132,6 +133,19 @@ story('a minus that is only drawn is asked about, as in a single selection', asy
   await click(gridOf(page), 'Fill in 4 cells');
   await sees(page, 'Filled in');
   assert.equal((await rowsInForm(page))[2], 'Pain, 12 weeks, Aspirin: -3.2 1.2 40');
+});
+
+story('a reconciler takes a table into the final answers, and undoes it', async () => {
+  const { review, ada, ben, show } = await trial(FORM);
+  await complete(review, ada, review.studies[0]!, { design: 'parallel' });
+  await complete(review, ben, review.studies[0]!, { design: 'crossover' });
+  const page = await show(ada, 'reconcile');
+  await paste(textbox(page, 'Add an outcome'), '\tAspirin\tPlacebo\nDeath\t4/40\t8/41');
+  await click(gridOf(page), 'Fill in 2 cells');
+  await sees(page, 'Filled in');
+  assert.deepEqual(await rowsInForm(page), ['Death, Aspirin: 4 40', 'Death, Placebo: 8 41']);
+  await click(page, 'Undo');
+  await page.locator('.outcome').waitFor({ state: 'detached' });
 });
 
 story('a pasted range with headings opens the same grid', async () => {

@@ -50,6 +50,14 @@ Pain    5.1    1.2    5.0    1.3     4.1    1.4    4.9    1.5`,
     ],
   ],
   [
+    'a unit below two headings is part of neither',
+    `
+           Drug (N=40)    Placebo (N=41)
+             number of patients (%)
+Death      4 (10.0)       8 (19.5)`,
+    ['Drug (N=40) > number of patients (%) | Placebo (N=41) > number of patients (%)', 'Death: 4 (10.0) | 8 (19.5)'],
+  ],
+  [
     'labels, headings and cells wrap',
     `
                   Drug        Mean difference

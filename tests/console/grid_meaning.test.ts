@@ -99,6 +99,27 @@ const TABLES: [name: string, lines: string[], results: string[], open?: string[]
     ['Test|TP|FP|FN|TN', 'Ultrasound|45|5|3|97'],
     ['Ultrasound: truePositives 45 falsePositives 5 falseNegatives 3 trueNegatives 97'],
   ],
+  [
+    'an n above several arms is none of theirs',
+    ['|Week 4 (n = 81)', 'Mean (SD)|Drug|Placebo', 'Pain|5.1 (1.1)|5.0 (1.3)'],
+    ['Pain, Week 4, Drug: mean 5.1 sd 1.1', 'Pain, Week 4, Placebo: mean 5.0 sd 1.3'],
+  ],
+  [
+    '“No” is a category, and no number of participants',
+    ['Events|Drug', 'Relapse', 'Yes|4', 'No|36'],
+    ['Relapse, No, Drug: events 36', 'Relapse, Yes, Drug: events 4'],
+  ],
+  [
+    'a percentage that fits one arm by chance settles nothing',
+    ['Mean (SD) or n (%)|A (n = 500)|B (n = 300)', 'Age|50 (10)|51 (11)'],
+    [],
+    ['How is it reported?'],
+  ],
+  [
+    'a sub-heading may name the statistic above the numbers',
+    ['|Drug', 'Hospital|Median (IQR)', 'Stay|5 (3–9)'],
+    ['Stay, Drug: median 5 q1 3 q3 9'],
+  ],
   ['SD or SE is not guessed', ['|Drug|Placebo', 'Pain|5.1 ± 1.1|5.0 ± 1.3'], [], ['How is it reported?']],
   ['an arm is not guessed', ['|Mean (SD)', 'Pain|5.1 (1.1)', 'Sleep|7.0 (1.3)'], [], ['Which arm?']],
   [
@@ -124,7 +145,7 @@ const TABLES: [name: string, lines: string[], results: string[], open?: string[]
 for (const [name, lines, results, open = []] of TABLES)
   test(name, () => {
     const filled = confirmed(sheet(...lines), FORM);
-    assert.deepEqual({ results: filled.results.sort(), open: filled.open }, { results: results.sort(), open });
+    assert.deepEqual({ results: filled.results, open: filled.open }, { results: results.sort(), open });
   });
 
 const PAIN = ['Mean (SD)|Drug|Placebo', 'Pain at week 12|5.1 (1.1)|5.0 (1.3)'];
@@ -144,6 +165,26 @@ test('only listed outcomes are taken, at the list’s time point', () => {
   });
   assert.deepEqual(results, ['Pain, 12 weeks, Drug: mean 5.1 sd 1.1']);
   assert.deepEqual(plan.added, { arms: ['Drug'], outcomes: ['Pain'], times: [] });
+});
+
+test('a name of the form is not taken apart', () => {
+  const form = listing('30-day mortality', { type: 'events' });
+  assert.deepEqual(confirmed(sheet('|Drug', '30-day mortality|4/40'), form).results, [
+    '30-day mortality, Drug: events 4 n 40',
+  ]);
+});
+
+test('a footnote’s 99% holds only for the row that refers to it', () => {
+  const source = sheet(
+    '|HR (95% CI)',
+    'Death|0.75 (0.61–0.92)',
+    'Stroke†|0.80 (0.50–1.28)',
+    '† For this secondary outcome, the interval is a 99% confidence interval.',
+  );
+  assert.deepEqual(
+    confirmed(source, FORM).plan.cells.map(({ warnings }) => /99%/.test(String(warnings))),
+    [false, true],
+  );
 });
 
 test('a result without a time does not go to the outcome’s time point unasked', () => {
@@ -187,7 +228,7 @@ test('a change beside final values gets an outcome of its own', () => {
   const source = sheet('|Drug', 'Mean (SD)|Week 4|Change', 'Pain|5.1 (1.1)|−1.0 (0.5)');
   const takeAll = (mapping: Mapping) => changed(mapping, 'columns', () => ({ isTaken: true }));
   const { results, tree } = confirmed(source, FORM, { correct: takeAll });
-  assert.deepEqual(results, ['Pain, Week 4, Drug: mean 5.1 sd 1.1', 'Pain (change), Week 4, Drug: mean -1.0 sd 0.5']);
+  assert.deepEqual(results, ['Pain (change), Week 4, Drug: mean -1.0 sd 0.5', 'Pain, Week 4, Drug: mean 5.1 sd 1.1']);
   assert.deepEqual(
     tree.answers.filter(({ question }) => question === 'score').map(({ value }) => value),
     ['change'],

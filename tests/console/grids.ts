@@ -62,7 +62,7 @@ export function resultsIn(tree: FormTree, show = ({ value }: Answer) => String(v
       .join(', ');
     lines.set(name, `${lines.get(name) ?? `${name}:`} ${measures === 'participants' ? 'n' : measures} ${show(answer)}`);
   }
-  return [...lines.values()];
+  return [...lines.values()].sort();
 }
 
 export type Options = {

@@ -6,7 +6,7 @@ import { excerptOf } from './headings';
 import type { PageText } from './page-text';
 import type { PaperText } from './paper-text';
 import type { Rectangle } from './passage';
-import { enclosing, rotated } from './rectangles';
+import { enclosing, rotated, withinPage } from './rectangles';
 import { endOf, type Run } from './runs';
 import { draw, inPixels, pictureOf, printedWithin } from './selection';
 
@@ -31,6 +31,25 @@ const FRAME = { marginX: 0, marginY: 0, maxWidth: 1000, maxHeight: 1000 };
 const touches = ({ left, right, baseline, size }: Run, [x, y, width, height]: Rectangle) =>
   right > x && left < x + width && baseline > y && baseline - size < y + height;
 
+/** The part of `area` that its text takes, with a margin. `box` is the area among the `runs`. */
+function trimmed(area: Rectangle, box: Rectangle, runs: Run[], upright: number): Rectangle {
+  const padded = ({ left, right, baseline, size }: Run): Rectangle => [
+    left - size,
+    baseline - 2 * size,
+    right - left + 2 * size,
+    3 * size,
+  ];
+  const [x, y, width, height] = enclosing(runs.map(padded));
+  const [left, top, across, down] = withinPage([
+    (x - box[0]) / box[2],
+    (y - box[1]) / box[3],
+    width / box[2],
+    height / box[3],
+  ]);
+  const whole = rotated(area, upright);
+  return rotated([whole[0] + left * whole[2], whole[1] + top * whole[3], across * whole[2], down * whole[3]], -upright);
+}
+
 /** `area` is in fractions of the unrotated page. */
 export async function areaOf(
   paper: PaperText,
@@ -50,6 +69,7 @@ export async function areaOf(
     end: endOf(inside.at(-1)!),
   });
   const upright = (360 - angle) % 360;
+  const pictured = trimmed(area, box, inside, upright);
   const rectanglesOf = (spans: Span[]) =>
     spans.flatMap(({ start, end }) =>
       pageText.rectangles(
@@ -59,7 +79,7 @@ export async function areaOf(
     );
   function placeOf(rectangles: Rectangle[]): Rectangle {
     const [x, y, width, height] = rotated(enclosing(rectangles), upright);
-    const [left, top, across, down] = rotated(area, upright);
+    const [left, top, across, down] = rotated(pictured, upright);
     return [(x - left) / across, (y - top) / down, width / across, height / down];
   }
   return {
@@ -70,7 +90,7 @@ export async function areaOf(
     rectanglesOf,
     placeOf,
     picture: async () =>
-      (await draw(pdfPage, [inPixels(pdfPage, area, upright)], upright, FRAME)).context.canvas.toDataURL(),
+      (await draw(pdfPage, [inPixels(pdfPage, pictured, upright)], upright, FRAME)).context.canvas.toDataURL(),
     pictureOf: (rectangles) => pictureOf(pdfPage, rectangles, upright),
   };
 }

@@ -28,14 +28,20 @@ function headingsIn(lines: Line[]): Heading[] {
   const cells: Phrase[][] = [];
   const below = (upper: Phrase) => phrases.filter((other) => isNextLine(upper, other) && overlapOf(upper, other) > 0);
   for (const phrase of phrases) {
-    const cell = cells.find((parts) => {
-      const upper = parts.at(-1)!;
-      const [only, other] = below(upper);
-      const isStatistic = /^(?:n|no\.?) ?(?:[(/]|$)/i.test(phrase.text);
-      return (
-        only === phrase && !other && !isStatistic && (followsInText(upper, phrase) || readsOn(upper.text, phrase.text))
-      );
-    });
+    const isShared = phrases.filter((upper) => below(upper).includes(phrase)).length > 1;
+    const cell = isShared
+      ? undefined
+      : cells.find((parts) => {
+          const upper = parts.at(-1)!;
+          const [only, other] = below(upper);
+          const isStatistic = /^(?:n|no\.?) ?(?:[(/]|$)/i.test(phrase.text);
+          return (
+            only === phrase &&
+            !other &&
+            !isStatistic &&
+            (followsInText(upper, phrase) || readsOn(upper.text, phrase.text))
+          );
+        });
     if (cell) cell.push(phrase);
     else cells.push([phrase]);
   }

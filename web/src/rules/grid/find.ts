@@ -1,5 +1,6 @@
 // Finds the rows, columns and headings of a table from the positions of its text. Pure.
 import { Refusal } from '../printed/doubt';
+import { termsIn } from '../printed/terms';
 import { headingsOf } from './column-headings';
 import { columnAt, columnsOf, type Column } from './columns';
 import { isPlaceholder, isValue, MAX_CELLS, SIZE, withoutSize, type Cell, type Grid } from './grid';
@@ -88,7 +89,7 @@ function bodyOf(lines: Line[], numbers: Line[], columns: Column[], stubs: number
       last.lines.push(line);
       parts.forEach((cell, at) => last.parts[at]!.push(...cell));
     } else if (isNumbers && parts.flat().some(isEntry)) rows.push({ lines: [line], parts });
-    else if (!own.flat()[0]) banners.push(...asOne(parts.flat()));
+    else if (!own.flat()[0] || termsIn(joinCells(parts.flat()).text)[0]) banners.push(...asOne(parts.flat()));
     own.forEach((cell, at) => labels[at]!.push(...asOne(cell)));
   }
   return { rows, labels, banners };

@@ -36,7 +36,7 @@ export function isValue(printed: string): boolean {
   const marked = withoutMarks(withUsualSigns(printed)).replace(/\^\S*/g, '');
   const text = withoutSize(marked);
   if (!/^(?:[pP] ?(?=[=<>\ufffd]))?[-−–+±=<>≤≥([\s\ufffd]*[.·]?\d/.test(text)) return false;
-  const words = text.replace(/^[pP]|\b(?:to|of|N[ARE])\b|(?<=[\d)])[a-h](?:,[a-h])*\b/g, '');
+  const words = text.replace(/^[pP]|\b(?:to|of|N[ARE])\b|(?<=[\d)])[a-h](?:,?[a-h]){0,2}\b/g, '');
   const hasTwoParts =
     /\d[%\s]*(?:\p{L}{1,4} )?[±([/\ufffd][-−–\s\ufffd]*(?:S[DE]M? |(?:IQR|range|95% CI),? )?[-−–]?[.·]?\d/u;
   return hasTwoParts.test(text) || (text === marked && !/\p{L}/u.test(words));

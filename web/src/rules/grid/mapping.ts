@@ -54,8 +54,8 @@ export const cellsOf = (grid: Grid, side: Side, at: number): Cell[] =>
 export const sizeIn = ({ text }: Cell): number => Number(SIZE.exec(text)![1]!.replace(/\D/g, ''));
 
 /** The cells and the neighbours settle what “n”, “Total” and a missing heading mean. */
-function wordingsOf(grid: Grid, side: Side): Wording[] {
-  const wordings = grid[side].map((track) => wordingOf(track, side === 'rows'));
+function wordingsOf(grid: Grid, side: Side, { arms, outcomes }: Known): Wording[] {
+  const wordings = grid[side].map((track) => wordingOf(track, side === 'rows', [...arms, ...outcomes]));
   const innermost = (at: number) => grid[side][at]?.headings.at(-1)?.text ?? '';
   for (const [at, wording] of wordings.entries()) {
     const cells = cellsOf(grid, side, at);
@@ -70,7 +70,7 @@ function wordingsOf(grid: Grid, side: Side): Wording[] {
     else if (wording.statistic === 'sd' && cells.every(({ text }) => shapeOf(text) !== 'single'))
       wording.statistic = 'result';
     // B is a regression's coefficient, unless there is a group A.
-    if (String(wording.names) === 'B' && !wordings.some(({ names }) => names.includes('A')))
+    if (String(wording.names) === 'B' && !arms.includes('B') && !wordings.some(({ names }) => names.includes('A')))
       Object.assign(wording, { names: [], kind: 'estimate' });
     // “95% CI” or “SD” without a heading above belongs to the result before it.
     const isPart = !['result', 'participants', 'other'].includes(wording.statistic);
@@ -215,6 +215,8 @@ function meaningsOf(side: Side, wordings: Wording[], axes: Mapping['axes'], know
     (['final', 'change', 'estimate'] as const).find((kind) =>
       results.some((other) => other.kind === kind && (axes.outcome !== side || outcomes[other.at] === outcomes[at])),
     );
+  const isOfOneArm = ({ spans }: Cell) =>
+    distinct(printedArms.filter((_, at) => wordings[at]!.size?.spans[0]!.start === spans[0]!.start)).length < 2;
   const isWanted = (at: number) =>
     axes.outcome !== side ||
     isKnown[at]! ||
@@ -228,7 +230,7 @@ function meaningsOf(side: Side, wordings: Wording[], axes: Mapping['axes'], know
     time: times[at]!,
     kind,
     statistic: statistic === 'other' ? 'result' : statistic,
-    size,
+    size: size && isOfOneArm(size) ? size : undefined,
     isTaken:
       statistic !== 'other' &&
       !(axes.arm === side && isTotal[at]) &&
@@ -242,7 +244,7 @@ const captionOf = ({ notes }: Grid) =>
 
 /** `chosen` has the axes that the reviewer has corrected. */
 export function propose(grid: Grid, known: Known, chosen: Partial<Mapping['axes']> = {}): Mapping {
-  const wordings = { rows: wordingsOf(grid, 'rows'), columns: wordingsOf(grid, 'columns') };
+  const wordings = { rows: wordingsOf(grid, 'rows', known), columns: wordingsOf(grid, 'columns', known) };
   const axes = { ...axesOf(grid, wordings, known), ...chosen };
   const caption = captionOf(grid);
   const isAllFinal = [...wordings.rows, ...wordings.columns].every(

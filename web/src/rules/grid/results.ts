@@ -98,12 +98,13 @@ const BY_TERM: Partial<Record<Term, Format>> = {
   mean: 'meanCi',
 };
 
-/** Whether “58 (19)” is 58 of the result's n, with its percentage. */
-function isShareOfSize({ text }: Cell, { entries, size }: Result): boolean {
+/** Whether “58 (19)” is 58 of the result's n, with its percentage. Undefined without an n. */
+function isShareOfSize({ text }: Cell, { entries, size }: Result): boolean | undefined {
   const own = entries.find(({ statistic }) => statistic === 'participants')?.cell.text.replace(/\D/g, '');
   const total = own ? Number(own) : size && sizeIn(size);
-  const [, count, whole, decimals = ''] = /^([\d,]+) ?\((\d+)(?:[.·](\d+))?\)/.exec(text) ?? [];
-  const share = (100 * Number(count?.replaceAll(',', ''))) / (total ?? NaN);
+  if (!total) return undefined;
+  const [, count, whole, decimals = ''] = /^([\d,]+) ?\((\d+)(?:[.,·](\d+))?\)/.exec(text) ?? [];
+  const share = (100 * Number(count?.replaceAll(',', ''))) / total;
   return Math.abs(share - Number(`${whole}.${decimals}`)) < 10 ** -decimals.length;
 }
 
@@ -123,7 +124,7 @@ function formatsOf(grid: Grid, result: Result, conventions: Term[]): Format[] {
     return (found.find(({ length }) => length > 0) ?? possible).map((term) => BY_TERM[term]!);
   };
   const says = (pattern: RegExp) => texts.slice(0, -1).some((text) => pattern.test(text));
-  const isCount = /^\d[\d, ]*[([]\d{1,3}(?:[.·]\d+)?[)\]]|^\d[\d, ]*$/.test(main.cell.text);
+  const isCount = /^\d[\d, ]*[([]\d{1,3}(?:[.,·]\d+)?[)\]]|^\d[\d, ]*$/.test(main.cell.text);
   switch (shapeOf(main.cell.text)) {
     case 'plusMinus':
       return named('sd', 'se');
@@ -133,9 +134,13 @@ function formatsOf(grid: Grid, result: Result, conventions: Term[]): Format[] {
       return [says(/(?:person|patient)\W(?:year|month|day|time)/i) ? 'rate' : 'events'];
     case 'interval':
       return named('median', 'iqr', 'range', 'ci', 'mean');
-    case 'bracket':
+    case 'bracket': {
       if (!isCount) return named('sd', 'se');
-      return isShareOfSize(main.cell, result) && !says(/\bmean\b/i) ? ['events'] : named('sd', 'se', 'percent');
+      const [possible, isShare] = [named('sd', 'se', 'percent'), isShareOfSize(main.cell, result)];
+      if (isShare && (possible.includes('events') || !says(/\bmean\b/i))) return ['events'];
+      // A percentage of only some participants is named as one.
+      return isShare === false && possible.length === 2 ? possible.filter((format) => format !== 'events') : possible;
+    }
     case 'bounds':
       return [];
     case 'single':

@@ -47,7 +47,7 @@ const STATISTIC_HEADINGS: [Wording['statistic'], RegExp][] = [
   ],
   [
     'participants',
-    /^(?:n|nos?\.?|number|total|sample size)(?: (?:of )?(?:patients|participants|subjects|animals|analy[sz]ed|at risk))?$|^(?:patients|participants)(?:, n)?$/i,
+    /^(?:n|nos?\.|no(?= of)|number|total|sample size)(?: (?:of )?(?:patients|participants|subjects|animals|analy[sz]ed|at risk))?$|^(?:patients|participants)(?:, n)?$/i,
   ],
   ['sd', /^(?:s\.?d\.?|st(?:andar)?d\.? dev(?:iation|\.)?)$/i],
   ['se', /^(?:s\.?e\.?m?\.?|st(?:andar)?d\.? err(?:or|\.)?)$/i],
@@ -112,7 +112,11 @@ const wordsIn = (text: string): string[] => foldName(text).match(/[\p{L}\d]+/gu)
 
 function isStatistic(text: string): boolean {
   const words = wordsIn(text);
-  return words.every((word) => STATISTIC_WORD.test(word)) && words.some((word) => !/^(?:\d+|m|min|total)$/.test(word));
+  return (
+    words.every((word) => STATISTIC_WORD.test(word)) &&
+    words.some((word) => !/^(?:\d+|m|min|total)$/.test(word)) &&
+    !/^(?:yes|no)$/i.test(text)
+  );
 }
 
 /** “Age, mean (SD), y” is “Age”. */
@@ -139,11 +143,17 @@ const namesEstimate = (text: string, isRow: boolean) =>
       )
     : ESTIMATE.test(text);
 
-export function wordingOf({ headings }: Track, isRow: boolean): Wording {
+/** A heading that is one of the `known` names is not taken apart, as “30-day mortality” would be. */
+export function wordingOf({ headings }: Track, isRow: boolean, known: string[]): Wording {
   const wording: Wording = { names: [], kind: 'final', statistic: 'result' };
   for (const heading of headings) {
     if (SIZE.test(heading.text)) wording.size = heading;
     const text = plain(heading.text);
+    const whole = withoutStatistic(text);
+    if (whole && known.some((name) => foldName(name) === foldName(whole))) {
+      wording.names.push(whole);
+      continue;
+    }
     const bare = text.replace(/^[([](.*)[)\]]$/, '$1');
     const statistic = STATISTIC_HEADINGS.find(([, pattern]) => pattern.test(bare))?.[0];
     const isInnermost = heading === headings.filter((each) => plain(each.text)).at(-1);

@@ -2,7 +2,8 @@
 import { changed } from '../../../rules/grid/corrections';
 import type { Cell } from '../../../rules/grid/grid';
 import type { Plan } from './plan';
-import { shown, TrackHead } from './track-head';
+import { PrintedText, spoken } from './printed-text';
+import { TrackHead } from './track-head';
 import type { GridState } from './use-grid';
 
 type Planned = Plan['cells'][number];
@@ -24,7 +25,7 @@ function Status({ planned, onAsk }: { planned: Planned; onAsk: Props['onAsk'] })
     return (
       <button
         type="button"
-        aria-label={`Answer the question about ${shown(entry.cell.text)}`}
+        aria-label={`Answer the question about ${spoken(entry.cell.text)}`}
         onClick={() => onAsk(entry.cell)}
       >
         Answer
@@ -74,7 +75,7 @@ export function GridTable({ state, rowsHaveStatistic, onPoint, onAsk }: Props) {
                 const own = cell && planned.get(cell);
                 return (
                   <td key={column} class={toneOf(own)} onPointerEnter={() => onPoint(cell)}>
-                    <span>{cell && shown(cell.text)}</span>
+                    <span>{cell && <PrintedText text={cell.text} />}</span>
                     {own && <Status planned={own} onAsk={onAsk} />}
                   </td>
                 );

@@ -3,21 +3,19 @@ import { changed } from '../../../rules/grid/corrections';
 import type { Track } from '../../../rules/grid/grid';
 import { FACETS, type Side } from '../../../rules/grid/mapping';
 import { FacetField, FormatField, StatisticField } from './meaning-fields';
+import { PrintedText, spoken } from './printed-text';
 import type { GridState } from './use-grid';
 
 type Props = { state: GridState; side: Side; at: number; hasStatistic: boolean };
 
-/** An unknown sign is a box, as in the questions about it. */
-export const shown = (text: string): string => text.replaceAll('\ufffd', '□').replaceAll('^', '');
-
-const textsOf = ({ headings }: Track) => headings.map(({ text }) => shown(text));
+const textsOf = ({ headings }: Track) => headings.map(({ text }) => text);
 
 export function TrackHead({ state, side, at, hasStatistic }: Props) {
   const { grid, mapping, setMapping } = state;
   const meaning = mapping[side][at]!;
   const texts = textsOf(grid[side][at]!);
   const number = `${side === 'rows' ? 'row' : 'column'} ${at + 1}`;
-  const field = { state, position: { axis: side, at }, name: [number, ...texts].join(', ') };
+  const field = { state, position: { axis: side, at }, name: spoken([number, ...texts].join(', ')) };
   // Choosing one of the form's outcomes takes the row in the same step.
   const facets = FACETS.filter(
     (facet) => mapping.axes[facet] === side && (meaning.isTaken || (facet === 'outcome' && side === 'rows')),
@@ -37,8 +35,12 @@ export function TrackHead({ state, side, at, hasStatistic }: Props) {
             }
           />
           <span>
-            {texts[1] && !isRepeated && <small>{texts.slice(0, -1).join(' › ')}</small>}
-            {texts.at(-1) ?? <small>No heading</small>}
+            {texts[1] && !isRepeated && (
+              <small>
+                <PrintedText text={texts.slice(0, -1).join(' › ')} />
+              </small>
+            )}
+            {texts[0] ? <PrintedText text={texts.at(-1)!} /> : <small>No heading</small>}
           </span>
         </label>
         <div class="fields">
