@@ -1,5 +1,5 @@
 /* A batch of a form's studies with their gold, usually in three store calls. */
-#include "evidenced/workflow/gold_state.h"
+#include "evidenced/workflow/gold_amendments.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/revisions.h"
 #include "export/export.h"
@@ -91,6 +91,11 @@ static bool arrange(const struct evd_dataset *dataset, const struct evd_answers 
     return true;
 }
 
+/* May some of the study's results or judgements be analysed, although its gold is outdated? */
+static bool is_amended(const struct evd_result_form *form, const struct evd_gold_trust *trust) {
+    return trust->versions.count > 0 && (form->effects.has_results || form->bias.count > 0);
+}
+
 static bool tabulate(const struct reading *reading) {
     const struct evd_result_form *form = &reading->form->results;
     struct evd_arena *arena = evd_call_arena(reading->call);
@@ -104,9 +109,19 @@ static bool tabulate(const struct reading *reading) {
             .study = study->study, .snapshot = study->gold, .revisions = reading->answers[i].revisions};
     }
     if (count == 0) return true;
-    const enum evd_gold_state *state = evd_gold_states_read(reading->call, form->id, reading->stamp, subjects, count);
-    for (size_t i = 0; i < reading->count; i++)
-        if (reading->studies[i].gold != NULL) evd_result_study_tabulate(&reading->studies[i], form, *state++, arena);
+    const struct evd_gold_trust *trusts =
+        evd_gold_trusts_read(reading->call, form->id, reading->stamp, subjects, count);
+    for (size_t i = 0; i < count; i++)
+        if (is_amended(form, &trusts[i])) evd_gold_waiting_want(reading->call, &subjects[i], &trusts[i]);
+    for (size_t i = 0, at = 0; i < reading->count; i++) {
+        struct evd_result_study *study = &reading->studies[i];
+        if (study->gold == NULL) continue;
+        if (is_amended(form, &trusts[at])) {
+            struct evd_waiting *waiting = evd_waiting_new(&form->effects, &form->bias, &study->elements, arena);
+            if (evd_gold_waiting_read(reading->call, &subjects[at], &trusts[at], waiting)) study->waiting = waiting;
+        }
+        evd_result_study_tabulate(study, form, trusts[at++].state, arena);
+    }
     return true;
 }
 

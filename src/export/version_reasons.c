@@ -1,8 +1,14 @@
-/* Why a final answer was changed: an accepted query on it, or else the reason for withdrawing the study's answers. */
+/*
+ * Why a final answer was changed: the reason that it was published with, or else an accepted query on it, or else the
+ * reason for withdrawing the study's answers.
+ */
+#include "evidenced/domain/forms/answer.h"
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/batch.h"
 #include "export/version_parts.h"
+
+#include <assert.h>
 
 enum { MOST_SNAPSHOTS = 100 };
 
@@ -62,35 +68,73 @@ static void read_queries(struct reasons *reasons, evd_uuid form) {
     }
 }
 
-static void read_withdrawal(struct reasons *reasons, const struct evd_number_correction *correction, evd_uuid key) {
+/* What a snapshot's reason explains: an answer's context, or one of these. */
+static evd_uuid removal(void) {
+    const struct evd_text nothing = EVD_TEXT("");
+    return evd_uuid_derive("removal", &nothing, 1);
+}
+
+static evd_uuid withdrawal(void) {
+    return evd_uuid_nil();
+}
+
+static evd_uuid published_key(const struct evd_number_correction *correction, evd_uuid what) {
+    const struct evd_text parts[] = {evd_uuid_part(&correction->study), evd_uuid_part(&correction->form),
+                                     evd_uuid_part(&what)};
+    return evd_uuid_derive("publishedReason", parts, sizeof parts / sizeof *parts);
+}
+
+/* Snapshots come newest first, and the newest reason counts. */
+static void add_publication(struct reasons *reasons, const struct evd_number_correction *correction,
+                            const struct evd_gold_snapshot *gold) {
+    if (gold->reason.size_bytes == 0) return;
+    struct evd_text *reason = EVD_NEW(reasons->by_key.arena, struct evd_text);
+    *reason = evd_text_copy(reasons->by_key.arena, gold->reason);
+    for (size_t i = 0; i <= gold->corrections.count; i++) {
+        const struct evd_gold_correction *own = i < gold->corrections.count ? &gold->corrections.items[i] : NULL;
+        if (own != NULL && !evd_uuid_equal(own->snapshot, gold->base.id)) continue;
+        const evd_uuid key = published_key(correction, own != NULL ? own->context : removal());
+        if (evd_uuid_map_get(&reasons->by_key, key) == NULL) evd_uuid_map_put(&reasons->by_key, key, reason);
+    }
+}
+
+static void read_snapshots(struct reasons *reasons, const struct evd_number_correction *correction) {
     struct evd_call *call = reasons->call;
     const struct evd_study *study;
-    struct evd_text reason = {0};
+    struct evd_text retraction = {0};
     struct evd_reader_scope scope = evd_reader_scope_begin(call);
     EVD_WANT(call, STUDY, correction->study, &study);
     evd_reader_fetch(call);
-    evd_uuid id = study == NULL ? evd_uuid_nil() : evd_task_find(study, correction->form)->gold;
-    for (size_t i = 0; i < MOST_SNAPSHOTS && !evd_uuid_is_nil(id) && reason.size_bytes == 0; i++) {
+    evd_uuid id = study == NULL ? evd_uuid_nil() : evd_task_latest_snapshot(evd_task_find(study, correction->form));
+    for (size_t i = 0; i < MOST_SNAPSHOTS && !evd_uuid_is_nil(id); i++) {
         const struct evd_gold_snapshot *gold;
         EVD_WANT(call, GOLD_SNAPSHOT, id, &gold);
         evd_reader_fetch(call);
         if (gold == NULL || gold->base.stamp <= reasons->from) break;
-        if (gold->base.stamp <= reasons->to) reason = gold->retraction;
         id = gold->previous;
+        if (gold->base.stamp > reasons->to) continue;
+        if (retraction.size_bytes == 0) retraction = gold->retraction;
+        add_publication(reasons, correction, gold);
     }
-    put(reasons, key, reason);
+    put(reasons, published_key(correction, withdrawal()), retraction);
     evd_reader_scope_end(call, &scope);
 }
 
 static struct evd_text reason_of(struct reasons *reasons, const struct evd_number_correction *correction) {
-    const struct evd_analysis_number *number = correction->before != NULL ? correction->before : correction->after;
-    const evd_uuid key = answer_key(correction->study, correction->form, EVD_TEXT(""), NULL, 0);
-    const struct evd_text *reason =
-        evd_uuid_map_get(&reasons->by_key, answer_key(correction->study, correction->form, number->question,
-                                                      number->path.items, number->path.count));
-    if (reason != NULL) return *reason;
-    if (evd_uuid_map_get(&reasons->by_key, key) == NULL) read_withdrawal(reasons, correction, key);
-    return *(const struct evd_text *)evd_uuid_map_get(&reasons->by_key, key);
+    const struct evd_analysis_number *after = correction->after,
+                                     *number = correction->before != NULL ? correction->before : after;
+    const evd_uuid what =
+        after == NULL ? removal() : evd_answer_context(after->question, after->path.items, after->path.count);
+    const evd_uuid keys[] = {
+        published_key(correction, what),
+        answer_key(correction->study, correction->form, number->question, number->path.items, number->path.count),
+        published_key(correction, withdrawal())};
+    if (evd_uuid_map_get(&reasons->by_key, keys[2]) == NULL) read_snapshots(reasons, correction);
+    const struct evd_text *reason = NULL;
+    for (size_t i = 0; reason == NULL && i < sizeof keys / sizeof *keys; i++)
+        reason = evd_uuid_map_get(&reasons->by_key, keys[i]);
+    assert(reason != NULL); /* read_snapshots stores the last, even if it is empty */
+    return *reason;
 }
 
 void evd_correction_reasons_read(struct evd_call *call, evd_stamp from, evd_stamp to,

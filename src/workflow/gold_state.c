@@ -168,25 +168,56 @@ static enum evd_gold_state state_of(struct evd_call *call, struct reading *readi
     return is_queried(call, reading, subject) ? EVD_GOLD_QUERIED : EVD_GOLD_CURRENT;
 }
 
-enum evd_gold_state *evd_gold_states_read(struct evd_call *call, evd_uuid form, evd_stamp stamp,
-                                          const struct evd_gold_subject *subjects, size_t count) {
-    enum evd_gold_state *states = EVD_NEW_ARRAY(evd_call_arena(call), enum evd_gold_state, count);
+/* Returns each subject's sessions. */
+static struct sessions *begin(struct evd_call *call, const struct evd_gold_subject *subjects, size_t count,
+                              struct reading *reading) {
     struct sessions *members = EVD_NEW_ARRAY(evd_call_arena(call), struct sessions, count);
     const struct evd_form *head;
-    EVD_WANT(call, FORM, form, &head);
+    EVD_WANT(call, FORM, reading->form, &head);
     for (size_t i = 0, keys = 0; i < count; i++) {
-        members[i] = want_members(call, subjects[i].study, form);
+        members[i] = want_members(call, subjects[i].study, reading->form);
         keys += evd_shared_sessions_want(call, subjects[i].study);
         if (keys < KEYS_PER_FETCH) continue;
         evd_reader_fetch(call);
         keys = 0;
     }
     evd_reader_fetch(call);
-    struct reading reading = {.form = form,
-                              .stamp = stamp,
-                              .history = evd_form_history_read(call, head),
-                              .shared = {.form = form, .stamp = stamp}};
+    reading->history = evd_form_history_read(call, head);
+    reading->shared = (struct evd_shared_reader){.form = reading->form, .stamp = reading->stamp};
+    return members;
+}
+
+enum evd_gold_state *evd_gold_states_read(struct evd_call *call, evd_uuid form, evd_stamp stamp,
+                                          const struct evd_gold_subject *subjects, size_t count) {
+    enum evd_gold_state *states = EVD_NEW_ARRAY(evd_call_arena(call), enum evd_gold_state, count);
+    struct reading reading = {.form = form, .stamp = stamp};
+    const struct sessions *members = begin(call, subjects, count, &reading);
     for (size_t i = 0; i < count; i++)
         states[i] = state_of(call, &reading, &subjects[i], members[i]);
     return states;
+}
+
+static struct evd_gold_trust trust_of(struct evd_call *call, struct reading *reading,
+                                      const struct evd_gold_subject *subject, struct sessions members) {
+    struct evd_gold_trust trust = {.state = state_of(call, reading, subject, members)};
+    if (trust.state != EVD_GOLD_OUTDATED) return trust;
+    const struct candidates current = candidates_at(call, reading, subject->study, members, reading->stamp);
+    if (current.versions.count != subject->snapshot->inputs.count || has_stale_option(call, reading, subject) ||
+        is_queried(call, reading, subject))
+        return trust;
+    trust.versions = current.versions;
+    trust.shared = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_shared_corrections, current.versions.count);
+    for (size_t i = 0; i < current.versions.count; i++)
+        trust.shared[i] = evd_shared_corrections_read(call, &reading->shared, subject->study, current.sessions[i]);
+    return trust;
+}
+
+struct evd_gold_trust *evd_gold_trusts_read(struct evd_call *call, evd_uuid form, evd_stamp stamp,
+                                            const struct evd_gold_subject *subjects, size_t count) {
+    struct evd_gold_trust *trusts = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_gold_trust, count);
+    struct reading reading = {.form = form, .stamp = stamp};
+    const struct sessions *members = begin(call, subjects, count, &reading);
+    for (size_t i = 0; i < count; i++)
+        trusts[i] = trust_of(call, &reading, &subjects[i], members[i]);
+    return trusts;
 }

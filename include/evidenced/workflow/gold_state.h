@@ -6,6 +6,7 @@
 #define EVIDENCED_WORKFLOW_GOLD_STATE_H
 
 #include "evidenced/workflow/answers.h"
+#include "evidenced/workflow/shared_answers.h"
 
 struct evd_gold_subject {
     const struct evd_study *study;
@@ -16,6 +17,17 @@ struct evd_gold_subject {
 /** The state of each subject, all of one form, at `stamp` (UINT64_MAX: now). Usually two store calls. */
 enum evd_gold_state *evd_gold_states_read(struct evd_call *call, evd_uuid form, evd_stamp stamp,
                                           const struct evd_gold_subject *subjects, size_t count);
+
+struct evd_gold_trust {
+    enum evd_gold_state state;
+    /* The current candidates, if the gold is outdated only by their changes, and they are as many as it had. */
+    struct evd_uuids versions;
+    struct evd_shared_corrections *shared; /* by version */
+};
+
+/** As evd_gold_states_read, for a reader that goes on to ask which results wait. */
+struct evd_gold_trust *evd_gold_trusts_read(struct evd_call *call, evd_uuid form, evd_stamp stamp,
+                                            const struct evd_gold_subject *subjects, size_t count);
 
 /** The versions that a task would have compared at the stamp, sorted. */
 struct evd_uuids evd_task_inputs_at(struct evd_call *call, const struct evd_study *study, const struct evd_form *form,

@@ -273,6 +273,7 @@ types:
     description: An accepted answer.
     members:
       queried: "It has an open query."
+      correctedIn: "The snapshot whose `correctionReason` explains this value."
   gold_view:
     description: A gold snapshot.
     members:
@@ -284,6 +285,7 @@ types:
       state: "As in exports. A snapshot that was replaced is `outdated`."
       consensus: "One of the study's reviewers reconciled it."
       retractionReason: "Set if this snapshot is a retraction, which has no answers."
+      correctionReason: "The `reason` that it was published with."
       answers: "All accepted answers."
   query_view:
     description: A query on a gold answer.
@@ -333,6 +335,7 @@ types:
       baseVersion: "The task's `versionId` as the reconciler saw it."
       baseGold: "The task's `goldId`."
       completeAnyway: "Publish from the pinned candidates even if they have changed."
+      reason: "For Complete: why it changes gold answers or overrules all candidates. The checks then do not list those answers as `goldDiffers`."
   task_receipt:
     description: The task after the command.
     members:

@@ -171,6 +171,11 @@ static bool is_consensus(const struct evd_call *call, const struct reconciling *
     return completes(call) && evd_task_reviewer(state->read.study, call->ids.form, call->caller)->version_seq > 0;
 }
 
+static struct evd_text reason_of(const struct evd_reconcile_request *request) {
+    const struct evd_text none = {0};
+    return request->reason.size_bytes == 0 || evd_text_trim(request->reason).size_bytes == 0 ? none : request->reason;
+}
+
 /* Which answer heads to read follows from the validated result, so the checks run between the reads. */
 static struct evd_outcome prepare(struct evd_call *call, struct reconciling *state) {
     const struct evd_reconcile_request *request = call->request;
@@ -201,6 +206,7 @@ static struct evd_outcome prepare(struct evd_call *call, struct reconciling *sta
                                        .scores_all = state->based.basis.scores_all,
                                        .form_version = evd_definition_version(state->comparison.definition)->seq,
                                        .published_by = call->caller,
+                                       .reason = reason_of(request),
                                        .by_consensus = is_consensus(call, state),
                                        .completed_anyway = !evd_uuid_equal(request->inputs, state->current_etag)});
     return evd_errors_outcome(&state->errors);

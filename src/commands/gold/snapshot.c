@@ -1,5 +1,7 @@
 /* Publishing gold: revisions, pin map, snapshot and head. An unchanged answer keeps its revision. */
 #include "commands/gold/gold.h"
+#include "evidenced/domain/reconciliation/correction.h"
+#include "evidenced/domain/reconciliation/equality.h"
 
 struct gold_slot {
     evd_uuid context, head_id;
@@ -92,6 +94,21 @@ static bool keeps_value(const struct evd_gold_publication *publication, const st
     return false;
 }
 
+static void explain(struct evd_gold_publication *publication, struct evd_arena *arena) {
+    const struct evd_gold_answers *gold = &publication->gold;
+    const struct evd_gold_snapshot *previous = publication->previous;
+    if (publication->snapshot.reason.size_bytes == 0 && (previous == NULL || previous->corrections.count == 0)) return;
+    struct evd_published_answer *answers = EVD_NEW_ARRAY(arena, struct evd_published_answer, gold->count);
+    for (size_t i = 0; i < gold->count; i++) {
+        const struct evd_annotation_revision *current = publication->slots[i].current;
+        bool is_kept = current != NULL && evd_values_agree(NULL, &current->value, gold->answers[i].value, arena);
+        answers[i] = (struct evd_published_answer){.context = publication->slots[i].context,
+                                                   .is_changed = previous != NULL && !is_kept,
+                                                   .overrules = gold->overrules[i]};
+    }
+    evd_gold_explain(&publication->snapshot, previous, answers, gold->count, arena);
+}
+
 void evd_gold_write(struct evd_call *call, const struct evd_task_reads *read,
                     struct evd_gold_publication *publication) {
     struct evd_gold_task *task = read->task;
@@ -110,6 +127,7 @@ void evd_gold_write(struct evd_call *call, const struct evd_task_reads *read,
     snapshot->published_at = call->now_ms;
     snapshot->base.id = head.snapshot = task->gold =
         evd_made_id("goldSnapshot", head.base.id, call->command_id, (uint64_t)snapshot->seq);
+    explain(publication, evd_call_arena(call));
     struct evd_pin *pins = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_pin, count);
     for (size_t i = 0; i < count; i++)
         pins[i] = (struct evd_pin){publication->slots[i].context, write_answer(call, publication, i)};

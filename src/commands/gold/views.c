@@ -1,6 +1,7 @@
 /* Gold snapshots, and the queues of tasks, requested reviews and queries. */
 #include "commands/gold/views.h"
 
+#include "evidenced/domain/reconciliation/correction.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/stages/position.h"
 #include "evidenced/domain/studies/study.h"
@@ -122,11 +123,13 @@ static void gold_derive(struct evd_call *call) {
                                  .state = evd_name_of(state->state),
                                  .by_consensus = snapshot->by_consensus,
                                  .retraction = snapshot->retraction,
+                                 .reason = snapshot->reason,
                                  .outdated = state->state == EVD_GOLD_OUTDATED ||
                                              evd_task_state_of(state->study, call->ids.form) != EVD_TASK_RECONCILED};
     view.answers.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_gold_answer, state->answers.pins.count);
     for (size_t i = 0; i < state->answers.pins.count; i++) {
         struct evd_gold_answer answer = show_answer(state->answers.revisions[i]);
+        answer.corrected_in = evd_gold_explained_in(snapshot, state->answers.pins.items[i].context);
         for (size_t at = 0; at < task->queries.count; at++)
             answer.queried |= state->queries[at] != NULL &&
                               evd_uuid_equal(state->queries[at]->head, state->answers.revisions[i]->head);

@@ -28,6 +28,9 @@ struct evd_obstacle {
 /** Adds to its names and its detail, once, and only the first dozen. */
 void evd_obstacle_add_name(struct evd_obstacle *obstacle, struct evd_term name, struct evd_arena *arena);
 
+/** Of final answers that are missing, outdated or queried. */
+struct evd_obstacle evd_obstacle_of_gold(enum evd_omission_reason reason);
+
 bool evd_obstacle_is_finding(struct evd_obstacle obstacle);
 
 enum evd_side { EVD_SIDE_INTERVENTION, EVD_SIDE_COMPARATOR, EVD_SIDE_NEITHER, EVD_SIDE_UNSORTED };

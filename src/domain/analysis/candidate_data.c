@@ -69,6 +69,13 @@ static struct evd_obstacle check_kind(struct evd_candidate *candidate, const str
     return plain(result->is_crossover && result->type < EVD_RESULT_ESTIMATE ? EVD_UNPOOLED_CROSSOVER : EVD_POOLED);
 }
 
+static struct evd_obstacle check_waiting(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
+    (void)rules;
+    for (const struct evd_candidate_member *each = candidate->members; each != NULL; each = each->next)
+        if (each->result->is_waiting) return evd_obstacle_of_gold(EVD_OMITTED_OUTDATED);
+    return plain(EVD_POOLED);
+}
+
 static struct evd_obstacle check_members(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
     struct evd_obstacle lack = plain(EVD_UNPOOLED_ONE_SIDE);
     bool has_side[2] = {false};
@@ -282,7 +289,8 @@ static struct evd_obstacle check_effect(struct evd_candidate *candidate, const s
 
 void evd_candidate_derive(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
     static struct evd_obstacle (*const steps[])(struct evd_candidate *, const struct evd_analysis_rules *) = {
-        check_time, check_kind, check_members, take_numbers, convert_unit, align_direction, check_effect};
+        check_time,   check_kind,   check_waiting,   check_members,
+        take_numbers, convert_unit, align_direction, check_effect};
     assert(candidate->members != NULL);
     for (size_t i = 0; i < sizeof steps / sizeof *steps && candidate->obstacle.reason == EVD_POOLED; i++)
         candidate->obstacle = steps[i](candidate, rules);

@@ -45,6 +45,17 @@ static bool is_preferred(const struct evd_candidate *a, const struct evd_candida
     return score != 0 && a->first->score == score && b->first->score != score && b->first->score != 0;
 }
 
+/* Another time or score must not stand in for a result that waits for a new comparison. */
+static void hold_back_substitutes(struct evd_candidates all, const struct evd_analysis_rules *rules) {
+    for (size_t i = 0; i < all.count; i++) {
+        const struct evd_candidate *waiting = all.items[i];
+        for (size_t j = 0; waiting->obstacle.reason == EVD_UNPOOLED_NO_GOLD && j < all.count; j++)
+            if (all.items[j]->obstacle.reason == EVD_POOLED && evd_candidates_overlap(waiting, all.items[j]) &&
+                !is_preferred(all.items[j], waiting, rules->definition->score.value))
+                all.items[j]->obstacle = waiting->obstacle;
+    }
+}
+
 /* The usable candidates to which no other of the same participants is preferred. */
 static struct evd_candidates eligible_among(struct evd_candidates all, const struct evd_analysis_rules *rules) {
     struct evd_candidates eligible = {.items = EVD_NEW_ARRAY(rules->arena, struct evd_candidate *, all.count)};
@@ -271,6 +282,7 @@ struct evd_obstacle evd_candidates_select(struct evd_candidates candidates, cons
                                           struct evd_analysis_study *study) {
     if (candidates.obstacle.reason != EVD_POOLED) return candidates.obstacle;
     assert(candidates.count > 0);
+    hold_back_substitutes(candidates, rules);
     const struct evd_candidates eligible = eligible_among(candidates, rules);
     if (eligible.count == 0) return nearest_obstacle(candidates);
     struct evd_texts options = {.items = EVD_NEW_ARRAY(rules->arena, struct evd_text, eligible.count)};

@@ -28,6 +28,11 @@ void evd_obstacle_add_name(struct evd_obstacle *obstacle, struct evd_term name, 
     obstacle->detail = evd_names_join(obstacle->detail, "; ", name.name, arena);
 }
 
+struct evd_obstacle evd_obstacle_of_gold(enum evd_omission_reason reason) {
+    return (struct evd_obstacle){.reason = EVD_UNPOOLED_NO_GOLD,
+                                 .detail = evd_text_from(evd_omission_sentence(reason))};
+}
+
 bool evd_obstacle_is_finding(struct evd_obstacle obstacle) {
     return reasons[obstacle.reason].is_finding;
 }

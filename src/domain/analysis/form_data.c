@@ -19,6 +19,7 @@ struct copying {
     const struct evd_review_data *data;
     const struct evd_form_data *form;
     const struct evd_elements *elements;
+    const struct evd_waiting *waiting; /* may be NULL */
     struct evd_study_data *study;
     struct evd_study_arm **arm_of; /* by element; NULL for one that is no arm */
     struct evd_arena *arena, *scratch;
@@ -56,6 +57,16 @@ static struct evd_text *traits_of(const struct copying *copying, const struct ev
         element = element->parent;
     } while (element != NULL && element->parent != NULL);
     return traits;
+}
+
+static bool *waiting_traits_of(const struct copying *copying) {
+    const struct evd_dataset *dataset = copying->elements->dataset;
+    bool *waiting = EVD_NEW_ARRAY(copying->arena, bool, copying->form->moderator_count);
+    for (size_t i = 0; i < copying->form->moderator_count; i++) {
+        const struct evd_dataset_question *question = evd_dataset_question(dataset, copying->form->moderators[i].id);
+        waiting[i] = question != NULL && copying->waiting->questions[question - dataset->questions];
+    }
+    return waiting;
 }
 
 /* Arms. */
@@ -207,6 +218,7 @@ static struct evd_study_result copy_result(const struct copying *copying, const 
         .type = from->type,
         .reason = found->reason,
         .is_blank = from->value.size_bytes == 0,
+        .is_waiting = copying->waiting != NULL && copying->waiting->results[found->order],
         .arm = arm_of(copying, found->arm),
         .outcome = copy_name(copying, from->subject.outcome),
         .time = copy_term(copying, evd_term_of_time(from->subject.time, scratch)),
@@ -267,6 +279,7 @@ static void copy_bias(const struct copying *copying, const struct evd_result_stu
     for (size_t i = 0; i < from->bias_count; i++) {
         struct evd_bias_row row = from->bias_rows[i];
         row.name.size_bytes -= row.number_bytes; /* every judgement of a repeated result applies */
+        study->has_waiting_bias |= from->waiting != NULL && from->waiting->bias_rows[i];
         if (!row.is_complete) continue;
         row.name = copy_name(copying, row.name).name;
         row.judgements = evd_arena_copy(copying->arena, row.judgements, column_count * sizeof *row.judgements);
@@ -333,12 +346,13 @@ void evd_review_data_add(struct evd_review_data *data, const struct evd_result_f
     struct copying copying = {.data = data,
                               .form = to,
                               .elements = &study->elements,
+                              .waiting = study->waiting,
                               .study = copy,
                               .arena = data->arena,
                               .scratch = scratch};
     copy->id = study->labelled->id;
     copy->label = evd_text_copy(data->arena, study->labelled->label);
-    copy->reason = study->reason;
+    copy->reason = study->waiting != NULL ? EVD_NOT_OMITTED : study->reason;
     if (is_new(data, study->study)) copy->new_since = evd_text_copy(data->arena, data->previous_name);
     if (study->study != NULL) copy->year = (int)study->study->year;
     if (copy->reason == EVD_NOT_OMITTED) {
@@ -349,6 +363,7 @@ void evd_review_data_add(struct evd_review_data *data, const struct evd_result_f
         copy_arms(&copying);
         copy_results(&copying, &form->effects);
         copy->traits = traits_of(&copying, &study->elements.items[0]);
+        if (study->waiting != NULL) copy->waiting_traits = waiting_traits_of(&copying);
     }
     *(to->last_study == NULL ? &to->studies : &to->last_study->next) = copy;
     to->last_study = copy;

@@ -76,6 +76,7 @@ static void transfer_study(struct transfer *transfer, const struct evd_form_data
     transfer_texts(transfer, &study->new_since, 1);
     TRANSFER(transfer, study->traits, form->moderator_count);
     transfer_texts(transfer, study->traits, form->moderator_count);
+    TRANSFER(transfer, study->waiting_traits, form->moderator_count);
     TRANSFER(transfer, study->arms, study->arm_count);
     for (size_t i = 0; i < study->arm_count; i++) {
         transfer_texts(transfer, &study->arms[i].name.name, 1);

@@ -16,15 +16,31 @@ struct run {
     size_t rises, falls;           /* the changes that have one sign in both arms */
 };
 
+/* Do the subgroups or the regression use an answer that a reviewer has changed since it became final? */
+static bool needs_waiting_trait(const struct run *run, const struct evd_study_data *study) {
+    if (study->waiting_traits == NULL) return false;
+    for (size_t i = 0; i < run->rows.question_count; i++)
+        if (study->waiting_traits[run->rows.questions[i]]) return true;
+    return run->rules.question != EVD_NO_QUESTION && study->waiting_traits[run->rules.question];
+}
+
+static bool needs_waiting_risk(const struct run *run, const struct evd_study_data *study, struct evd_risk risk) {
+    const struct evd_analysis_definition *definition = run->rules.definition;
+    if (run->bias_form == NULL || (!definition->without_high_risk && !definition->subgroups_by_bias)) return false;
+    const struct evd_study_data *judged = evd_uuid_map_get(&run->bias_form->by_study, study->id);
+    return risk.judgements == NULL && judged != NULL && judged->has_waiting_bias;
+}
+
 static struct evd_candidates candidates_of(const struct run *run, const struct evd_study_data *study,
                                            struct evd_risk risk) {
     const struct evd_analysis_exclusion *exclusion = evd_uuid_map_get(&run->exclusions, study->id);
     if (exclusion != NULL)
         return (struct evd_candidates){.obstacle = {.reason = EVD_UNPOOLED_EXCLUDED, .detail = exclusion->reason}};
     if (study->reason != EVD_NOT_OMITTED)
-        return (struct evd_candidates){.obstacle = {.reason = EVD_UNPOOLED_NO_GOLD,
-                                                    .detail = evd_text_from(evd_omission_sentence(study->reason))}};
+        return (struct evd_candidates){.obstacle = evd_obstacle_of_gold(study->reason)};
     struct evd_candidates found = evd_candidates_find(&run->rules, study, NULL);
+    if (found.count > 0 && (needs_waiting_trait(run, study) || needs_waiting_risk(run, study, risk)))
+        return (struct evd_candidates){.obstacle = evd_obstacle_of_gold(EVD_OMITTED_OUTDATED)};
     if (found.count == 0 || !run->rules.definition->without_high_risk) return found;
     if (risk.judgements == NULL) return (struct evd_candidates){.obstacle.reason = EVD_UNPOOLED_NOT_JUDGED};
     return evd_risk_is_high(risk) ? ((struct evd_candidates){.obstacle.reason = EVD_UNPOOLED_HIGH_RISK}) : found;

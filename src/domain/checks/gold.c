@@ -3,6 +3,7 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/analysis/sorted_names.h"
 #include "evidenced/domain/checks/registrations.h"
+#include "evidenced/domain/reconciliation/correction.h"
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/chart.h"
@@ -35,11 +36,19 @@ static struct evd_text value_text(const struct evd_question *question, const str
     return option != NULL ? option->label : shortened(text, arena);
 }
 
+/* A reason does not cover a value that the reviewers have agreed on since. */
+static bool is_explained(const struct evd_gold_snapshot *gold, const struct evd_contradiction *found) {
+    const struct evd_annotation_revision *answer = found->gold;
+    const evd_uuid context = evd_answer_context(answer->question, answer->path.items, answer->path.count);
+    return found->was_overruled && !evd_uuid_is_nil(evd_gold_explained_in(gold, context));
+}
+
 void evd_check_contradictions(struct evd_checks *checks, const struct evd_gold_snapshot *gold,
                               struct evd_contradictions found) {
     struct evd_arena *arena = checks->scratch;
     for (size_t i = 0; i < found.count; i++) {
         const struct evd_question *question = found.items[i].question;
+        if (is_explained(gold, &found.items[i])) continue;
         struct evd_text final = value_text(question, &found.items[i].gold->value, arena),
                         agreed = value_text(question, found.items[i].agreed, arena),
                         place = shortened(found.items[i].place, arena);
@@ -171,6 +180,27 @@ static void check_overlap(const struct evd_form_checks *results, const struct ev
                 "analysis, and choose there.");
 }
 
+/* Names each outcome and time once. */
+static struct evd_text what_waits(const struct evd_result_study *study, struct evd_arena *arena) {
+    struct evd_buffer names;
+    struct evd_text last = EVD_TEXT("");
+    bool has_bias = false;
+    evd_buffer_init(&names, arena, SHOWN_BYTES);
+    for (size_t i = 0; i < study->effects.omission_count; i++) {
+        const struct evd_omission *omission = &study->effects.omissions[i];
+        const struct evd_text name = evd_names_join(omission->subject.outcome, ", ", omission->subject.time, arena);
+        if (omission->reason != EVD_OMITTED_OUTDATED || name.size_bytes == 0 || evd_text_equal(name, last)) continue;
+        evd_buffer_print(&names, "%s" EVD_TEXT_FMT, names.size_bytes > 0 ? "; " : "", EVD_TEXT_ARG(name));
+        last = name;
+    }
+    for (size_t i = 0; i < study->bias_count; i++)
+        has_bias |= study->waiting->bias_rows[i];
+    if (has_bias) evd_buffer_print(&names, "%srisk of bias", names.size_bytes > 0 ? "; " : "");
+    if (names.size_bytes == 0) return EVD_TEXT("An extraction has changed, but none of the final results.");
+    const struct evd_text list = shortened(evd_buffer_text(&names), arena);
+    return evd_text_print(arena, "Only these wait for a new comparison: " EVD_TEXT_FMT ".", EVD_TEXT_ARG(list));
+}
+
 /* Another correction or query is a new fact. */
 static void note_doubt(const struct evd_form_checks *results, const struct evd_result_study *study) {
     assert(study->gold != NULL); /* only exported gold has a state */
@@ -184,6 +214,7 @@ static void note_doubt(const struct evd_form_checks *results, const struct evd_r
                                                                (long long)summary->members.items[i].version_seq));
     for (size_t i = 0; i < queries.count; i++)
         evd_checklist_add_fact(&observed.facts, evd_uuid_part(&queries.items[i]));
+    if (study->waiting != NULL) observed.detail = what_waits(study, results->checks->scratch);
     note(results, study, observed);
 }
 
@@ -229,6 +260,10 @@ static void check_groups(struct evd_form_checks *results) {
     }
 }
 
+static bool is_doubt(enum evd_omission_reason reason) {
+    return reason == EVD_OMITTED_OUTDATED || reason == EVD_OMITTED_QUERIED;
+}
+
 void evd_form_checks_add(struct evd_form_checks *results, const struct evd_result_study *study) {
     struct evd_omission *omissions = NULL;
     add_to_groups(results, study);
@@ -239,13 +274,10 @@ void evd_form_checks_add(struct evd_form_checks *results, const struct evd_resul
     }
     evd_slip_checks_add(&results->slips, results->checks, &results->analysed, study);
     evd_check_answered_registrations(results->checks, study->labelled->id, &study->elements);
-    if (study->reason == EVD_OMITTED_OUTDATED || study->reason == EVD_OMITTED_QUERIED)
-        note_doubt(results, study);
-    else
-        for (size_t i = 0,
-                    count = evd_result_study_omissions(study, results->form, results->checks->scratch, &omissions);
-             i < count; i++)
-            note_omission(results, study, &omissions[i]);
+    if (is_doubt(study->reason)) note_doubt(results, study);
+    size_t count = evd_result_study_omissions(study, results->form, results->checks->scratch, &omissions);
+    for (size_t i = 0; i < count; i++)
+        if (!is_doubt(omissions[i].reason)) note_omission(results, study, &omissions[i]);
     for (size_t at = 0; at < study->elements.count; at++)
         for (size_t i = 0; i < study->elements.items[at].answer_count; i++)
             check_quotes(results, study, &study->elements.items[at], &study->elements.items[at].answers[i]);

@@ -284,6 +284,8 @@ static void add_agreed(const struct evd_comparison *comparison, const struct evd
         const struct evd_answer *own = evd_uuid_map_get(&given, row->context);
         if (own != NULL && row->agreed && same_value(comparison, row, own, arena))
             gold->origins[own - gold->answers] = origin;
+        else if (own != NULL)
+            gold->overrules[own - gold->answers] = row->agreed;
         if (own != NULL || below[i] || evd_uuid_map_get(&withdrawn, row->context) != NULL) continue;
         if (row->agreed && merge_notes(row, comparison->candidate_count, arena, &answers[i].notes)) {
             answers[i].value = row->value;
@@ -301,8 +303,9 @@ struct evd_gold_answers evd_resolve(const struct evd_comparison *comparison, con
     if (resolution == NULL) resolution = &no_resolution;
     struct evd_draft_content content = evd_resolution_content(resolution);
     size_t most = comparison->row_count + content.answers.count;
-    struct evd_gold_answers gold = {EVD_NEW_ARRAY(errors->arena, struct evd_answer, most),
-                                    EVD_NEW_ARRAY(errors->arena, enum evd_gold_origin, most), 0};
+    struct evd_gold_answers gold = {.answers = EVD_NEW_ARRAY(errors->arena, struct evd_answer, most),
+                                    .origins = EVD_NEW_ARRAY(errors->arena, enum evd_gold_origin, most),
+                                    .overrules = EVD_NEW_ARRAY(errors->arena, bool, most)};
     evd_draft_check_places(&content, EVD_TEXT("/resolution"), errors);
     if (errors->total > 0) return gold;
     for (; gold.count < content.answers.count; gold.count++) {

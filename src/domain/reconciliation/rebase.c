@@ -230,6 +230,15 @@ void evd_resolution_realign(const struct evd_based_resolution *stored, struct ev
     next->basis.stale = rebase.result.basis.stale;
 }
 
+static bool was_agreed(const struct rebase *rebase, const struct evd_annotation_revision *gold,
+                       const struct evd_compared *now) {
+    const struct evd_compared *then =
+        evd_comparison_find(rebase->before, evd_answer_context(gold->question, gold->path.items, gold->path.count));
+    if (then == NULL || !then->agreed) return false;
+    const struct evd_answer_value value = moved_value(rebase, *then->value);
+    return evd_values_agree(now->question, now->value, &value, rebase->arena);
+}
+
 struct evd_contradictions evd_gold_contradictions(const struct evd_candidate *gold,
                                                   const struct evd_resolution *resolution,
                                                   struct evd_comparison *before, struct evd_comparison *after,
@@ -241,10 +250,12 @@ struct evd_contradictions evd_gold_contradictions(const struct evd_candidate *go
         struct moved moved = move_answer(&rebase, evd_candidate_answer(after, gold, i, arena));
         const struct evd_compared *row = moved.row;
         if (row != NULL && row->agreed && !evd_values_agree(row->question, row->value, &moved.value, arena))
-            found.items[found.count++] = (struct evd_contradiction){.question = row->question,
-                                                                    .gold = gold->revisions[i],
-                                                                    .agreed = row->value,
-                                                                    .place = evd_compared_place(after, row, arena)};
+            found.items[found.count++] =
+                (struct evd_contradiction){.question = row->question,
+                                           .gold = gold->revisions[i],
+                                           .agreed = row->value,
+                                           .place = evd_compared_place(after, row, arena),
+                                           .was_overruled = was_agreed(&rebase, gold->revisions[i], row)};
     }
     return found;
 }

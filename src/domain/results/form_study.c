@@ -6,13 +6,19 @@ void evd_result_study_tabulate(struct evd_result_study *study, const struct evd_
                                enum evd_gold_state state, struct evd_arena *arena) {
     assert(study->gold != NULL && study->reason == EVD_NOT_OMITTED);
     study->gold_state = evd_name_of(state);
+    const struct evd_waiting *waiting = study->waiting;
+    assert(waiting == NULL || state == EVD_GOLD_OUTDATED);
     if (state != EVD_GOLD_CURRENT) {
         study->reason = state == EVD_GOLD_OUTDATED ? EVD_OMITTED_OUTDATED : EVD_OMITTED_QUERIED;
-        return;
+        if (waiting == NULL) return;
     }
-    if (form->effects.has_results) study->effects = evd_effect_table_of(&form->effects, &study->elements, arena);
+    if (form->effects.has_results)
+        study->effects = evd_effect_table_without(&form->effects, &study->elements,
+                                                  waiting == NULL ? NULL : waiting->results, arena);
     if (form->bias.count > 0)
         study->bias_count = evd_bias_rows(&form->bias, &study->elements, arena, &study->bias_rows);
+    for (size_t i = 0; waiting != NULL && i < study->bias_count; i++)
+        study->bias_rows[i].is_complete &= !waiting->bias_rows[i];
 }
 
 size_t evd_result_study_omissions(const struct evd_result_study *study, const struct evd_result_form *form,
@@ -22,14 +28,16 @@ size_t evd_result_study_omissions(const struct evd_result_study *study, const st
     size_t count = 0;
     /* results.csv has doubtful gold too, so only the tables for analysis leave it out. */
     bool is_analysed = form->effects.has_results || form->bias.count > 0;
-    if (study->reason != EVD_NOT_OMITTED && (study->gold == NULL || is_analysed))
+    if (study->reason != EVD_NOT_OMITTED && study->waiting == NULL && (study->gold == NULL || is_analysed))
         omissions[count++].reason = study->reason;
     for (size_t i = 0; i < study->effects.omission_count; i++)
         omissions[count++] = study->effects.omissions[i];
-    for (size_t i = 0; i < study->bias_count; i++)
-        if (!study->bias_rows[i].is_complete)
-            omissions[count++] =
-                (struct evd_omission){.reason = EVD_OMITTED_NO_JUDGEMENT, .subject.outcome = study->bias_rows[i].name};
+    for (size_t i = 0; i < study->bias_count; i++) {
+        if (study->bias_rows[i].is_complete) continue;
+        bool waits = study->waiting != NULL && study->waiting->bias_rows[i];
+        omissions[count++] = (struct evd_omission){.reason = waits ? EVD_OMITTED_OUTDATED : EVD_OMITTED_NO_JUDGEMENT,
+                                                   .subject.outcome = study->bias_rows[i].name};
+    }
     *ret_omissions = omissions;
     return count;
 }

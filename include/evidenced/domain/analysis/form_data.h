@@ -22,6 +22,7 @@ struct evd_study_result {
     enum evd_result_type type;
     enum evd_omission_reason reason;
     bool is_blank;                          /* nothing is entered, so `type` means nothing */
+    bool is_waiting;                        /* a reviewer has changed it since it became final */
     const struct evd_study_arm *arm;        /* of an estimate: its treatment. NULL for a single group */
     const struct evd_study_arm *comparator; /* of an estimate */
     struct evd_term outcome, time, subgroup, unit;
@@ -47,9 +48,11 @@ struct evd_study_data {
     struct evd_bias_row *bias_rows;
     size_t arm_count, result_count, bias_count;
     struct evd_text *traits;         /* its answers to the form's `moderators`; NULL with a reason */
+    bool *waiting_traits;            /* by moderator: a reviewer has changed an answer since; may be NULL */
     struct evd_term *typed_outcomes; /* the names that the form does not offer, also of results that are not kept */
     size_t typed_outcome_count;
-    int year; /* of publication, or 0 */
+    int year;              /* of publication, or 0 */
+    bool has_waiting_bias; /* a changed judgement is missing from its rows */
 };
 
 struct evd_form_data {

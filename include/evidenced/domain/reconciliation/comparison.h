@@ -102,6 +102,7 @@ const struct evd_compared *evd_comparison_find_own(const struct evd_comparison *
 struct evd_gold_answers {
     struct evd_answer *answers;
     enum evd_gold_origin *origins;
+    bool *overrules; /* all candidates give one other value */
     size_t count;
 };
 

@@ -48,6 +48,12 @@ struct evd_effect_table {
 struct evd_effect_table evd_effect_table_of(const struct evd_effect_form *form, const struct evd_elements *elements,
                                             struct evd_arena *arena);
 
+/** The same, but the results marked in `waiting` (see waiting.h; may be NULL) and their rows are omitted as outdated.
+ */
+struct evd_effect_table evd_effect_table_without(const struct evd_effect_form *form,
+                                                 const struct evd_elements *elements, const bool *waiting,
+                                                 struct evd_arena *arena);
+
 /** Equal for the names that would be paired, and different for each measure. */
 evd_uuid evd_result_name_id(enum evd_measure measure, struct evd_text name, struct evd_arena *scratch);
 

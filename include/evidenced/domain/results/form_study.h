@@ -2,9 +2,8 @@
 #ifndef EVIDENCED_DOMAIN_RESULTS_FORM_STUDY_H
 #define EVIDENCED_DOMAIN_RESULTS_FORM_STUDY_H
 
-#include "evidenced/domain/results/bias_table.h"
-#include "evidenced/domain/results/effect_table.h"
 #include "evidenced/domain/results/study_label.h"
+#include "evidenced/domain/results/waiting.h"
 
 struct evd_result_form {
     evd_uuid id;
@@ -20,12 +19,13 @@ struct evd_result_form {
 struct evd_result_study {
     const struct evd_labelled_study *labelled;
     bool is_included;                     /* it is in a stage of the form */
-    enum evd_omission_reason reason;      /* why it has no gold, or why that is not to be analysed */
+    enum evd_omission_reason reason;      /* why it has no gold, or why that is not current */
     const struct evd_study *study;        /* as it is stored now; may be NULL without gold */
     const struct evd_gold_snapshot *gold; /* NULL: it has none to export, and the rest is zero */
     struct evd_name gold_state;
     struct evd_elements elements;
-    /* These are empty unless the gold is current. */
+    const struct evd_waiting *waiting; /* of outdated gold, whose other parts are analysed; NULL: all of it waits */
+    /* These are empty unless the gold is current or has `waiting`. A judgement that waits counts as incomplete. */
     struct evd_effect_table effects;
     struct evd_bias_row *bias_rows;
     size_t bias_count;

@@ -1,0 +1,104 @@
+// Correcting final answers: reasons, and which results wait. The rule itself is in tests/unit.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { Amending } from './support/amending.js';
+import type { Schemas } from './support/caller.js';
+import { Daemon } from './support/daemon.js';
+import { cells, exported } from './support/results.js';
+import { body } from './support/screening.js';
+import { verified } from './support/upgrade.js';
+
+let daemon: Daemon;
+before(async () => {
+  daemon = await Daemon.start();
+});
+after(() => daemon.done());
+
+const at = (time: string, more = {}) => ({ name: `Pain at ${time}`, times: [time], window: undefined, ...more });
+const UNAFFECTED = 'goldOutdated: An extraction has changed, but none of the final results.';
+
+for (const [team, target] of [
+  ['a team of one', 1],
+  ['a pair', 2],
+] as const) {
+  test(`in ${team}, only the results whose answers changed wait`, async () => {
+    const made = await Amending.of(daemon, target);
+    const byAge = at('12 weeks', { name: 'By age', subgroupQuestionId: 'children' });
+    const analyses = await made.analyse(at('8 weeks'), at('12 weeks'), byAge);
+    const plots = () => Promise.all(analyses.map((id) => made.plotted(id)));
+
+    await made.change('registration', 'NCT01234567');
+    assert.equal((await made.gold()).state, 'outdated');
+    assert.deepEqual(await plots(), ['plotted', 'plotted', 'plotted']);
+    assert.deepEqual(await made.effects(), ['31', '32', '33', '34']);
+    assert.deepEqual(await made.findings(), [UNAFFECTED]);
+
+    await made.change('children', true, false);
+    assert.deepEqual(await plots(), ['plotted', 'plotted', 'noGold']);
+
+    await made.change('mean', '30', '31');
+    assert.deepEqual(await plots(), ['noGold', 'plotted', 'noGold']);
+    assert.deepEqual(await made.effects(), ['32', '33', '34']);
+    const leftOut = cells(await exported(made.review, 'left-out.csv'), 'time', 'arm', 'reason');
+    assert.deepEqual(
+      leftOut.filter((row) => row.endsWith('outdated')),
+      ['8 weeks|Drug|outdated'],
+    );
+    assert.equal((await made.findings()).at(-1), 'goldOutdated: Only these wait for a new comparison: Pain, 8 weeks.');
+
+    await made.change('control', true, false);
+    assert.deepEqual(await made.effects(), ['33', '34']);
+  });
+
+  test(`in ${team}, a correction with a reason raises no finding, and the changes print the reason`, async () => {
+    const made = await Amending.of(daemon, target);
+    const [early] = (await made.analyse(at('8 weeks'), at('12 weeks'))) as [string];
+    const version = await body(made.review.admin.post(`${made.review.path}/versions`, { name: 'Submitted' }));
+    const corrections = async () => {
+      const changes: Schemas['ReviewChanges'] = await made.get(`versions/${version.id}/changes`);
+      return changes.corrections.map(({ after, reason }) => `${after?.value}: ${reason}`).sort();
+    };
+
+    await made.finalise({ from: '31', value: '13', reason: 'Swapped digits.' });
+    assert.deepEqual(await made.findings(), []);
+    assert.equal((await made.gold()).correctionReason, 'Swapped digits.');
+
+    await made.change('registration', 'NCT01234567');
+    assert.deepEqual(await corrections(), ['13: Swapped digits.']);
+    await made.finalise({ from: '32', value: '23', reason: 'Table 2 has it.' });
+    assert.deepEqual(await made.findings(), []);
+    assert.deepEqual(await corrections(), ['13: Swapped digits.', '23: Table 2 has it.']);
+
+    await made.change('mean', '13', '31');
+    assert.equal(await made.plotted(early), 'plotted');
+    assert.deepEqual(await made.findings(), [UNAFFECTED]);
+
+    for (const reviewer of made.reviewers) await made.change('mean', '35', '32', reviewer);
+    assert.equal((await made.findings())[0], 'goldDiffers');
+    await verified(made.review);
+  });
+}
+
+test('a correction without a reason is a finding until it is finalised with one', async () => {
+  const made = await Amending.of(daemon, 2);
+  await made.finalise({ from: '31', value: '13' });
+  assert.deepEqual(await made.findings(), ['goldDiffers']);
+  await made.finalise({ from: 'no other', value: '', reason: 'Swapped digits.' });
+  assert.deepEqual(await made.findings(), []);
+});
+
+test('a less preferred time does not stand in for a result that waits, and a query holds back all', async () => {
+  const made = await Amending.of(daemon, 2);
+  const window = { from: '6 weeks', to: '14 weeks', preferred: '12 weeks' };
+  const [analysis] = (await made.analyse({ times: [], window })) as [string];
+  await made.change('mean', '30', '31');
+  assert.equal(await made.plotted(analysis), 'plotted');
+  await made.change('mean', '31', '30');
+  await made.change('mean', '30', '32');
+  assert.equal(await made.plotted(analysis), 'noGold');
+  assert.deepEqual(await made.effects(), ['31', '33', '34']);
+
+  const { revision } = (await made.gold()).answers[0]!;
+  await body(made.review.admin.post(`${made.task}/queries`, { revision, message: 'Is this right?' }));
+  assert.deepEqual(await made.effects(), ['33', '34']);
+});
