@@ -4,6 +4,7 @@ import { analysedReview, plotRow, pooled } from './analyses.js';
 import { audit, boxOf, click, picture, question, sees, visit } from './browser.js';
 import { story } from './stories.js';
 import { countActions } from './tables.js';
+import { giveReason } from './reasons.js';
 
 story('a plot takes two clicks and its source a third, and it follows a correction', async () => {
   const { page, add, addMisread } = await analysedReview();
@@ -33,6 +34,7 @@ story('a plot takes two clicks and its source a third, and it follows a correcti
   await question(page, 'Pain, 6 weeks, Ibuprofen 400 mg: Mean').locator('input:focus').waitFor();
   await page.keyboard.type('23');
   await click(page, 'Finalise');
+  await giveReason(page);
   await plotRow(page, 'Abbott', '−17.00').waitFor();
   await pooled(page, '−13.00');
 });

@@ -23,6 +23,7 @@ import {
   textbox,
   visit,
 } from './browser.js';
+import { giveReason } from './reasons.js';
 
 let page: Page, review: Review, token: string;
 
@@ -132,6 +133,7 @@ async function reconcileThroughClosedTab() {
   await reopenTab();
   await sees(page, 'Draft saved');
   await click(page, 'Finalise');
+  await giveReason(page);
   await sees(page, 'No extractions are waiting');
   const { answers } = await body(review.admin.get(`${taskPath(review)}/gold`));
   const values = (id: string) =>

@@ -8,6 +8,7 @@ import { flatten, outcomeTables } from '../http/support/results.js';
 import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
 import { asksBeforeClosing, audit, click, failRequests, sees, textbox, visit } from './browser.js';
+import { giveReason, submitCorrection } from './reasons.js';
 import { daemon, open, story } from './stories.js';
 import { submit } from './tables.js';
 
@@ -229,11 +230,35 @@ story('no difference is left when the reviewers correct their answers to the fin
     { review } = made;
   const page = await open(review.admin, `/projects/${review.project}/reconcile/${review.stage}/${review.studies[0]}`);
   await textbox(page, 'Participants').fill('1198');
-  await submit(page, 'Finalise');
+  await submitCorrection(page);
   await made.change(0, { n: 1198 });
   await page.goBack();
   assert.equal(await page.getByText(/differences? left/).innerText(), 'No differences left');
   await submit(page, 'Finalise');
   const { answers } = await body(review.admin.get(`${made.task(0)}/gold`));
   assert.equal(answers.find(({ question }: { question: string }) => question === 'n').value, 1198);
+});
+
+story('a correction is asked for its reason once, and the history shows it', async () => {
+  const made = await Extraction.done(daemon, 1),
+    { review } = made,
+    project = `/projects/${review.project}`;
+  await approve(review);
+  const page = await open(review.admin, `${project}/reconcile/${review.stage}/${review.studies[0]}`),
+    editor = page.url();
+  await textbox(page, 'Participants').fill('110');
+  await click(page, 'Finalise');
+  await sees(page.getByRole('dialog'), 'Participants: 100 → 110');
+  await click(page, 'Go back');
+  assert.equal(await textbox(page, 'Participants').inputValue(), '110');
+  await click(page, 'Finalise');
+  await giveReason(page, 'The abstract gives the completers');
+  await sees(page, 'No extractions are waiting');
+  assert.deepEqual((await body(review.admin.get(`${review.path}/checks`))).findings, []);
+
+  await page.goto(editor);
+  await submit(page, 'Finalise');
+  assert.deepEqual((await body(review.admin.get(`${review.path}/checks`))).findings, []);
+  await page.goto(`${daemon.api}/app/#${project}/studies/${review.studies[0]}?tab=history`);
+  await sees(page, 'The abstract gives the completers');
 });

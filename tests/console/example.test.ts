@@ -24,6 +24,7 @@ import {
   visit,
 } from './browser.js';
 import { voteByKeys } from './keyboard.js';
+import { giveReason } from './reasons.js';
 
 /** Clicks twice, to sign in and to open the review. `use` gets the printed shell commands. */
 async function withExample(page: Page, directory: string, use: (commands: string) => Promise<void>) {
@@ -115,12 +116,13 @@ async function correct(page: Page) {
   await sees(page, 'The quote says standard error');
   await audit(page, 'example-correction');
   await fill(page, `Asthma control, ${TREATED}: Mean`, '1.18 (0.88)');
-  await fill(page, `Asthma control, ${CONTROL}: Mean`, '1.63 (0.97)');
+  await question(page, `Asthma control, ${CONTROL}: SD`).getByRole('textbox').fill('0.97');
   await click(page, 'Finalise');
-  for (const open of ['2 open findings', '1 open finding']) {
-    await sees(page, open);
-    await click(page, 'The final answer is right');
-  }
+  const dialog = page.getByRole('dialog');
+  await sees(dialog, '“1.18 (0.88)”');
+  await sees(dialog, 'The old quote is removed from 1 number');
+  await audit(page, 'example-reason');
+  await giveReason(page, 'We entered the SEs. Table 2 has the SDs.');
   await sees(page, 'The checks found nothing to settle');
 }
 

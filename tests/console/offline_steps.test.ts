@@ -8,6 +8,7 @@ import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
 import { asksBeforeClosing, audit, card, click, failRequests, sees, textbox, visit } from './browser.js';
 import { daemon, open, story } from './stories.js';
+import { giveReason } from './reasons.js';
 
 async function ownVoteOffline() {
   const made = await Extraction.done(daemon, 1),
@@ -64,6 +65,7 @@ for (const [route, button, next] of [
     await sees(page, 'Draft saved');
     const reconnect = await failRequests(page, '/v1/');
     await click(page, button);
+    if (button === 'Finalise') await giveReason(page);
     await sees(page, new RegExp(`${button} .*: waiting for the server`));
     assert.equal(await asksBeforeClosing(page), true);
     await reconnect();

@@ -8,6 +8,7 @@ import { analysedReview, plotRow, pooled, type Trial } from '../analyses.js';
 import { audit, card, click, download, MARKUP, question, sees, textbox, visit } from '../browser.js';
 import { open, story } from '../stories.js';
 import { countActions } from '../tables.js';
+import { giveReason } from '../reasons.js';
 
 const listed = (page: Page, author: string) => page.locator('.analysis-study', { hasText: `${author} 2020` });
 const choose = (page: Page, name: string, label: string) =>
@@ -274,6 +275,7 @@ story(
     await page.keyboard.type('23');
     await audit(page, 'sources-correction');
     await click(page, 'Finalise');
+    await giveReason(page);
     await plotRow(page, 'Abbott', '−17.00').getByText('23', { exact: true }).click();
     await sees(question(page, 'Ibuprofen 400 mg: Mean'), 'Mean pain was 23 mm');
 

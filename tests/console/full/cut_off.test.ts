@@ -8,6 +8,7 @@ import { Review } from '../../http/support/review.js';
 import { body, Screening } from '../../http/support/screening.js';
 import { click, closeTab, failRequests, reloadDuring, sees, textbox } from '../browser.js';
 import { daemon, open, story } from '../stories.js';
+import { giveReason } from '../reasons.js';
 
 const manage = (review: Review, path: string) => open(review.admin, `/projects/${review.project}/${path}`);
 
@@ -38,10 +39,12 @@ for (const [route, button, next] of [
     await failRequests(page, '/v1/');
     await textbox(page, 'Participants').fill('44');
     await click(page, button);
+    if (button === 'Finalise') await giveReason(page);
     await page.reload();
     await sees(page, `Choose ${button} again`);
     assert.equal(await textbox(page, 'Participants').inputValue(), '44');
     await click(page, button);
+    if (button === 'Finalise') await giveReason(page);
     await sees(page, next);
     assert.equal(await page.getByText('not finished').count(), 0);
   });

@@ -1,8 +1,15 @@
 import { useProject } from '../../api/context';
+import type { ProjectApi } from '../../api/project-api';
 import { AnswerText } from '../../components/answers/answer-text';
 import { readFinalAnswers } from '../../components/answers/final-answer-tree';
 import { ErrorNote, Note } from '../../ui/layout';
 import { useRead } from '../../api/query';
+
+export async function readAcceptedQueries(api: ProjectApi, form: string, answers: { revision: string }[]) {
+  const accepted = await api.all('/forms/{form}/queries', { form }, { queryState: 'accepted' });
+  const revisions = new Set(answers.map(({ revision }) => revision));
+  return accepted.filter(({ target }) => revisions.has(target.revision));
+}
 
 /** The accepted queries on answers that are still final. The comparison itself may show no difference there. */
 export function AcceptedQueries({ study, form }: { study: string; form: string }) {
@@ -10,9 +17,7 @@ export function AcceptedQueries({ study, form }: { study: string; form: string }
   const { value, error } = useRead(['accepted queries', study, form], async () => {
     const final = await readFinalAnswers(api, study, form);
     if (!final) return null;
-    const accepted = await api.all('/forms/{form}/queries', { form }, { queryState: 'accepted' });
-    const revisions = new Set(final.answers.map(({ revision }) => revision));
-    return { tree: final.tree, queries: accepted.filter(({ target }) => revisions.has(target.revision)) };
+    return { tree: final.tree, queries: await readAcceptedQueries(api, form, final.answers) };
   });
   return (
     <>

@@ -27,6 +27,7 @@ import { restored, withoutHidden, type Resolution } from '../../rules/resolution
 import { ResolutionDraft, storedName } from './resolution-draft';
 import { useComparison } from './use-comparison';
 import { useCorrection } from './use-correction';
+import { useReason, type Explained } from './use-reason';
 import { outbox, tracked } from '../../api/commands';
 import { listedIfCutOff } from '../../api/unfinished';
 
@@ -81,6 +82,7 @@ function Editor({ stage, opened, reopen }: EditorProps) {
   const { tree } = form;
   const [{ finding }] = useQueryState();
   const back = useCorrection(opened.ids.study, form.lastRead);
+  const reasons = useReason(opened, action);
   const outdated =
     !autosave.claimHeld ||
     [action.error, autosave.error].some((error) => problemOf(error, 'StaleBase') || problemOf(error, 'TaskHeld'));
@@ -106,12 +108,15 @@ function Editor({ stage, opened, reopen }: EditorProps) {
 
   async function publish() {
     if (!(await confirmDoubts(form.tree, 'Finalise'))) return;
+    await reasons.explain(withoutHidden(rows, autosave.resolution, tree), send);
+  }
+
+  async function send(explained: Explained) {
     const label = 'Finalise the answers';
     await listedIfCutOff({ label, advice: 'Your choices are kept. Choose Finalise again.' }, () =>
       tracked(label, () => autosave.send(), { refresh: false }),
     );
-    const shown = withoutHidden(rows, autosave.resolution, tree);
-    const request = { ...autosave.task.bases, resolution: shown };
+    const request = { ...autosave.task.bases, ...explained };
     await api.post(`${TASK}/complete`, opened.ids, request, { resumes: true, refresh: false });
     if (back) return navigate(back.href);
     const next = await Reconciliation.next(api.client, { project: api.project, form: opened.ids.form });
@@ -161,6 +166,7 @@ function Editor({ stage, opened, reopen }: EditorProps) {
       </Pane>
       <FormToolbar>
         {finding && <FindingNote id={finding} />}
+        {reasons.dialog}
         {!action.busy && <CellTools form={form} />}
         {!action.busy && <TableReader form={form} />}
         <FigureReader form={form} disabled={action.busy} />

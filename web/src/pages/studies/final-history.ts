@@ -8,13 +8,17 @@ import type { Entry } from './history';
 
 type Version = Schemas['GoldView'] & { tree?: FormTree };
 
-function describe({ tree, consensus, retractionReason }: Version, earlier?: FormTree): Omit<Entry, 'at'> {
+function describe(
+  { tree, consensus, retractionReason, correctionReason: note }: Version,
+  earlier?: FormTree,
+): Omit<Entry, 'at'> {
   if (!tree) return { text: 'final answers retracted', note: retractionReason };
-  if (!earlier) return { text: `answers finalised${consensus ? ' by consensus' : ''}` };
+  if (!earlier) return { text: `answers finalised${consensus ? ' by consensus' : ''}`, note };
   const changes = changesBetween(earlier, tree);
   return {
     text: changes.length > 0 ? 'final answers corrected' : 'answers finalised again, with the same values',
     changes,
+    note,
   };
 }
 

@@ -1,0 +1,43 @@
+// Which answers Finalise asks a reason for, and which quotes they lose.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { correctionsOf, withoutStaleQuotes } from '../../web/src/rules/corrections.js';
+import { choose, finalAnswers, type Row } from '../../web/src/rules/resolution.js';
+import { FormTree, type Question } from '../../web/src/rules/tree.js';
+
+const QUESTIONS = [{ id: 'sd', label: 'SD', kind: 'decimal' }] as Question[];
+const SD = { question: 'sd' };
+const quote = (text: string) => ({ sha256: 'a'.repeat(64), page: 1, text });
+const OLD = quote('1.18 (SE 0.11; SD 0.9)');
+const agreed: Row[] = [{ ...SD, agreed: true, values: [{ candidate: 'A', value: '0.11', quotes: [OLD] }] }];
+
+function published(value: string, correctedIn?: string) {
+  const answers = [{ ...SD, value, revision: 'r', origin: 'reconciled' as const, correctedIn }];
+  return { answers, tree: new FormTree(QUESTIONS, answers) };
+}
+
+function finalise(value: string | undefined, gold: ReturnType<typeof published> | null, quotes = [OLD]) {
+  const resolution = choose({ answers: [] }, SD, value, null, quotes);
+  const corrections = correctionsOf(new FormTree(QUESTIONS, finalAnswers(agreed, resolution)), agreed, gold);
+  return {
+    asked: corrections.map(({ before, after }) => `${before} > ${after}`),
+    quotes: withoutStaleQuotes(resolution, corrections).answers[0]?.quotes,
+  };
+}
+
+test('a reason is asked for a changed final answer, and once for overruling the reviewers', () => {
+  assert.deepEqual(finalise('0.110', null).asked, []);
+  assert.deepEqual(finalise('0.88', null).asked, ['0.11 > 0.88']);
+  assert.deepEqual(finalise('0.88', published('0.88')).asked, ['0.11 > 0.88']);
+  assert.deepEqual(finalise('0.88', published('0.88', 'snapshot')).asked, []);
+  assert.deepEqual(finalise('0.11', published('0.88', 'snapshot')).asked, ['0.88 > 0.11']);
+  assert.deepEqual(finalise(undefined, published('0.11')).asked, ['0.11 > undefined']);
+});
+
+test('a corrected number loses only an inherited quote that does not show it', () => {
+  const added = quote('The SD is in the supplement');
+  assert.deepEqual(finalise('0.88', null).quotes, []);
+  assert.deepEqual(finalise('0.9', null).quotes, [OLD]);
+  assert.deepEqual(finalise('0.88', null, [OLD, added]).quotes, [added]);
+  assert.deepEqual(finalise('0.11', published('0.88')).quotes, [OLD]);
+});

@@ -1,0 +1,64 @@
+import type { Correction } from '../../rules/corrections';
+import { count } from '../../rules/format';
+import { Button, Field, textOf } from '../../ui/controls';
+import { Dialog } from '../../ui/dialog';
+import { Note } from '../../ui/layout';
+
+const MOST_LISTED = 6;
+/** The server takes 2,000 bytes. */
+const MAX_REASON_LENGTH = 600;
+
+type Props = {
+  corrections: Correction[];
+  suggested: string;
+  /** Without a reason if the user goes back. */
+  onClose: (reason?: string) => void;
+};
+
+export function CorrectionDialog({ corrections, suggested, onClose }: Props) {
+  const unquoted = corrections.filter(({ quotes, staleQuotes }) => staleQuotes[0] && !quotes[0]).length;
+  return (
+    <Dialog
+      title={corrections.length > 1 ? 'Why do you correct these?' : 'Why do you correct this?'}
+      onClose={() => onClose()}
+    >
+      <div>
+        {corrections.slice(0, MOST_LISTED).map(({ label, before, after, quotes: [quote] }) => (
+          <p>
+            {label}: {before} → <b>{after ?? 'no answer'}</b>
+            <br />
+            {after !== undefined && <small>{quote ? `Page ${quote.page}: “${quote.text}”` : 'No quote'}</small>}
+          </p>
+        ))}
+        {corrections.length > MOST_LISTED && <p>And {corrections.length - MOST_LISTED} more.</p>}
+      </div>
+      {unquoted > 0 && (
+        <Note tone="warn">
+          The old quote is removed from {count(unquoted, 'number', 'numbers')} that it does not show. To add the right
+          one, go back and select the number in the paper. If you calculated it, say how.
+        </Note>
+      )}
+      <form
+        class="stack"
+        onSubmit={(event) => {
+          event.preventDefault();
+          onClose(textOf(new FormData(event.currentTarget), 'reason'));
+        }}
+      >
+        <Field label="Reason" hint="Your team sees it in the study’s history and in the changes between versions.">
+          <input
+            name="reason"
+            required
+            pattern=".*\S.*"
+            maxLength={MAX_REASON_LENGTH}
+            defaultValue={suggested.slice(0, MAX_REASON_LENGTH)}
+          />
+        </Field>
+        <div class="row">
+          <button class="primary">Save the correction</button>
+          <Button onClick={() => onClose()}>Go back</Button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,60 @@
+// Asks why, before Finalise changes a final answer or overrules the reviewers.
+import { useMemo, useRef, useState } from 'preact/hooks';
+import { useProject } from '../../api/context';
+import { readFinalAnswers } from '../../components/answers/final-answer-tree';
+import { correctionsOf, withoutStaleQuotes, type Correction } from '../../rules/corrections';
+import { finalAnswers, openKeys, type Resolution, type Row } from '../../rules/resolution';
+import { FormTree, type Question } from '../../rules/tree';
+import type { Action } from '../../ui/hooks';
+import { readAcceptedQueries } from './accepted-queries';
+import { CorrectionDialog } from './correction-dialog';
+
+type Opened = {
+  ids: { study: string; form: string };
+  questions: Question[];
+  comparison: { rows: Row[]; task: { goldId: string | null } };
+};
+export type Explained = { resolution: Resolution; reason?: string };
+type Send = (explained: Explained) => Promise<void>;
+type Asking = { corrections: Correction[]; resolution: Resolution; send: Send };
+
+export function useReason({ ids, questions, comparison: { rows, task } }: Opened, action: Action) {
+  const { api } = useProject();
+  const [asking, setAsking] = useState<Asking>();
+  // A refused Finalise must not cost the reason.
+  const last = useRef('');
+
+  async function readPublished() {
+    const final = await readFinalAnswers(api, ids.study, ids.form);
+    return final && { ...final, queries: await readAcceptedQueries(api, ids.form, final.answers) };
+  }
+  // Read ahead, so that Finalise also works while the connection is lost.
+  const early = useMemo(() => (task.goldId ? readPublished().catch(() => null) : null), [task.goldId]);
+
+  /** Sends at once if nothing is corrected, and otherwise opens the dialog. */
+  async function explain(resolution: Resolution, send: Send): Promise<void> {
+    // The server refuses this one, and names the open differences.
+    if (openKeys(rows, resolution).size > 0) return send({ resolution });
+    const published = task.goldId ? ((await early) ?? (await readPublished())) : null;
+    const corrections = correctionsOf(new FormTree(questions, finalAnswers(rows, resolution)), rows, published);
+    if (corrections.length === 0) return send({ resolution });
+    last.current ||= published?.queries[0]?.message ?? '';
+    setAsking({ corrections, resolution: withoutStaleQuotes(resolution, corrections), send });
+  }
+
+  function close({ resolution, send }: Asking, reason?: string) {
+    setAsking(undefined);
+    if (reason === undefined) return;
+    last.current = reason;
+    void action.run(() => send({ resolution, reason }));
+  }
+
+  const dialog = asking && (
+    <CorrectionDialog
+      corrections={asking.corrections}
+      suggested={last.current}
+      onClose={(reason) => close(asking, reason)}
+    />
+  );
+  return { explain, dialog };
+}
