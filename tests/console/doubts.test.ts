@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import { audit, click, question, sees } from './browser.js';
 import { beside } from './selections.js';
 import { story } from './stories.js';
-import { cell, nameArms, numbers, submit } from './tables.js';
+import { cell, LAPTOP, nameArms, numbers, submit } from './tables.js';
 
 const table = (...rows: string[]) =>
   `<table style="border-spacing: 16px 0; font-size: 11px; white-space: nowrap">${rows.map((row) => `<tr>${row}`).join('')}</table>`;
@@ -48,7 +48,11 @@ story('a doubt stays until it is settled, and Complete asks about an open one', 
   await sees(page, 'Check the outcome.');
   assert.deepEqual(await doubts(page), open);
   await page.locator('.doubt').scrollIntoViewIfNeeded();
+  await page.setViewportSize({ width: 375, height: 720 });
+  await page.getByText('Form', { exact: true }).click();
+  await page.locator('.doubt').scrollIntoViewIfNeeded();
   await audit(page, 'fill-doubt');
+  await page.setViewportSize(LAPTOP);
   await page.getByRole('button', { name: 'Complete' }).click();
   await sees(page, '1 doubt is still open.');
   await page.keyboard.press('Escape');

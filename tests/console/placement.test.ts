@@ -43,6 +43,11 @@ test('each result goes to the arm and the time that its headings name, without a
     ['Pain\tBaseline\t3 months\nDrug\t«1 (5)\t2 (6)\nPlacebo\t3 (7)\t4 (8)»', ARM_BY_ARM],
     ['Outcome\tDrug\tPlacebo\nPain\nBaseline\t«1 (5)\t2 (6)\nWeek 12\t3 (7)\t4 (8)»', '1 5 / 2 6 / 3 7 / 4 8'],
     ['Outcome\tBefore\tAfter\nDrug\nPain\t«1 (5)\t2 (6)»', '1 5 /  / 2 6'],
+    ['Outcome\t \tWeek 12\nScale\tDrug\tPlacebo\nPain\t«1 (5)\t2 (6)»', ' /  / 1 5 / 2 6', '12 weeks'],
+    [
+      'Outcome\tDrug\t \t \tPlacebo\nScale\tn\tPre\tPost\tn\tPre\tPost\nPain\t«40\t1 (5)\t2 (6)\t41\t3 (7)\t4 (8)»',
+      '1 5 40 / 3 7 41 / 2 6 / 4 8',
+    ],
     ['Pain fell from «1 (5) at baseline to 2 (6)» at 12 weeks.', '1 5 /  / 2 6'],
     [
       'Outcome\tDrug\t \tPlacebo\nScale\tBefore\tAfter\tBefore\tAfter\nPain\t«1.5\t2.5\t3.5\t4.5»',
@@ -116,6 +121,7 @@ test('another outcome’s result gets a doubt', () =>
     ['Outcome\tDrug\nPain\nBaseline\t1 (5)\nMood\nBaseline\t«2 (6)»', /from the row “Mood”/],
     ['Outcome\tDrug\tPlacebo\nPain\t«1 (5)\t2 (6)\nMood\t3 (7)\t4 (8)»', /^refused: .*different outcomes/],
     ['Outcome\tDrug\nPain\nAt rest\t«1 (5)»\nSleep\t2 (6)', '1 5'],
+    ['Outcome\tDrug\nPain on\nwalking\n«1 (5)»\t3\nSleep\t2 (6)', '1 5'],
     ['Outcome\tDrug\nVAS\t«1 (5)»\nSleep\t2 (6)', '1 5'],
   ));
 

@@ -65,6 +65,13 @@ for (const [kind, html] of Object.entries({
     await page.getByTitle('Page 1: −12.1').first().waitFor();
   });
 
+story('the hyphen of a wrapped label is no sign of the number beside it', async () => {
+  const { enter } = await beside(
+    '<table cellspacing=12><tr valign=top><td>Pain on walk-<br>ing<td>12.1 (SD 3.4)</table>',
+  );
+  await enter('12.1', '3.4)', 'Filled in: Mean 12.1, SD 3.4.');
+});
+
 story('a refusal keeps its quote for the typed numbers, and a paste replaces the old quote', async () => {
   const { page, mean, select, enter, copyTo } = await beside(
     '<p>It was 8.5 (7.5 to 9.5).<p>Later it was 4.6 (SD 3.9).',

@@ -154,20 +154,20 @@ function columnHeadings(above: Heading[], box: Box): Heading[] {
   });
 }
 
-/** A line of headings has several cells and no number. */
-const rowsAbove = (lines: Piece[], table: Span, row: number): Headings['rowsAbove'] =>
-  lines
-    .slice(0, row)
-    .filter(
-      (line, at) =>
-        overlaps(line, table) &&
-        (isRow(line) ||
-          (!line.text.includes('\t') &&
-            lines.slice(0, at).some((earlier) => overlaps(earlier, table) && earlier.text.includes('\t')))),
-    )
-    .map((line) => ({ label: line.text.split('\t').filter(hasWord).join(' '), isSection: !isRow(line) }))
-    .filter(({ label }) => label)
-    .reverse();
+/** Of the lines under the first with several cells. Consecutive lines without numbers are one wrapped label. */
+function rowsAbove(lines: Piece[], table: Span, row: number): Headings['rowsAbove'] {
+  const earlier = lines.slice(0, row).filter((line) => overlaps(line, table));
+  const first = earlier.findIndex(({ text }) => text.includes('\t'));
+  const rows: NonNullable<Headings['rowsAbove']> = [];
+  for (const line of first < 0 ? [] : earlier.slice(first)) {
+    const [label, isSection] = [line.text.split('\t').filter(hasWord).join(' '), !isRow(line)];
+    if (isSection && line.text.includes('\t')) continue;
+    if (isSection && rows[0]?.isSection)
+      rows[0].label = `${rows[0].label} ${label}`.replace(/(?<=\p{Ll})- (?=\p{Ll})/u, '');
+    else rows.unshift({ label, isSection });
+  }
+  return rows.filter(({ label }) => label);
+}
 
 function captionOf(table: string): string | undefined {
   return CAPTION.test(table) ? /^[^\t]*(?=\n|$)/.exec(table)?.[0] : undefined;

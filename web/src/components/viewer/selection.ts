@@ -62,19 +62,32 @@ export async function pictureOf(page: PDFPageProxy, rectangles: Rectangle[], rot
 /** The first character of a number: its offset in the stored text, its place on the page and that of the character before it. */
 type Lead = { at: number; box: Rectangle; previous?: Rectangle };
 
-const leadsIn = (pageText: PageText, start: number, end: number): Lead[] =>
-  [...pageText.text.slice(start, end).matchAll(/(?<![\d.·])[.·]?\d/g)].flatMap(({ index }) => {
+/** The offset of the character to the left of `at`. A wrapped label's first line is stored well before its row's numbers. */
+function previousOf({ text, runs }: StoredPage, at: number): number | undefined {
+  const own = runs.find((run) => endOf(run) > at);
+  if (!own) return undefined;
+  if (own.start < at) return text.slice(0, at).trimEnd().length - 1;
+  const [nearest] = runs
+    .filter(
+      (run) => run.angle === own.angle && run.left < own.left && Math.abs(run.baseline - own.baseline) < 0.8 * own.size,
+    )
+    .sort((a, b) => b.right - a.right);
+  return nearest && endOf(nearest) - 1;
+}
+
+function leadsIn(pageText: PageText, start: number, end: number): Lead[] {
+  const { stored } = pageText;
+  return [...stored.text.slice(start, end).matchAll(/(?<![\d.·])[.·]?\d/g)].flatMap(({ index }) => {
     const at = start + index;
-    const after = pageText.text.slice(0, at).trimEnd().length;
-    const [previous] = after > 0 ? pageText.rectangles(after - 1, after) : [];
+    const before = previousOf(stored, at);
+    const [previous] = before === undefined ? [] : pageText.rectangles(before, before + 1);
     return pageText.rectangles(at, at + 1).map((box) => ({ at, box, previous }));
   });
+}
 
 /** From the previous character to the number, in heights of its box. */
-function blankBefore([x, y, , size]: Rectangle, previous?: Rectangle): number {
-  const isBeside = previous && Math.abs(previous[1] - y) < size && previous[0] < x;
-  return isBeside ? (x - previous[0] - previous[2]) / size : Infinity;
-}
+const blankBefore = ([x, , , size]: Rectangle, previous?: Rectangle): number =>
+  previous ? (x - previous[0] - previous[2]) / size : Infinity;
 
 /** Those that follow ink which the text lacks. Any may, if the page cannot be drawn there. */
 async function afterStroke(

@@ -202,11 +202,12 @@ function namedColumn(job: Job, statement: Span & { value?: Item }): number | und
 /** The statements of each row, with the column of each that stands alone. */
 type Layout = { statement: Statement; at?: number }[][];
 
-/** A column that repeats starts the next row. */
+/** A column that repeats starts the next row, and so does an n if the first result has its n before it. */
 function rowsOf(parts: Layout[number]): Layout {
   const layout: Layout = [[]];
   for (const part of parts) {
-    if (layout.at(-1)!.some(({ at }) => at === part.at)) layout.push([]);
+    const leads = part !== parts[0] && part.at !== undefined && part.at === parts[0]!.at;
+    if (leads || layout.at(-1)!.some(({ at }) => at === part.at)) layout.push([]);
     layout.at(-1)!.push(part);
   }
   return layout;

@@ -54,7 +54,7 @@ function askWhich({ replies }: Selection, what: string, heading: string, scope: 
 /** For results that the paper gives for one time: the cursor's, unless the paper contradicts it. */
 function commonTime(selection: Selection, results: Result[], times: string[]): Choice {
   const own = selection.rows[0]!.time!;
-  const printed = results[0]!.time;
+  const printed = results.find(({ time }) => time)?.time;
   if (!printed) return own;
   const match = matchTime(printed, times);
   const isClearer =
@@ -81,7 +81,9 @@ function commonTime(selection: Selection, results: Result[], times: string[]): C
 function timesOf(selection: Selection, results: Result[], times: string[]): Choice[] {
   const keyOf = ({ time }: Result) => time && `${time.kind} ${time.days}`;
   if (selection.rows[0]!.time === undefined) return results.map(() => undefined);
-  if (distinct(results.map(keyOf)).length === 1)
+  // One time may span all arms, and stand over only some of them.
+  const areArms = distinct(results.flatMap(({ arm }) => arm ?? [])).length === results.length;
+  if (distinct(results.map(keyOf).filter((key) => key ?? !areArms)).length <= 1)
     return Array<Choice>(results.length).fill(commonTime(selection, results, times));
   const matches = results.map(({ time }) => time && matchTime(time, times));
   return results.map((result, at) => {
