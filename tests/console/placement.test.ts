@@ -121,7 +121,8 @@ test('another outcome’s result gets a doubt', () =>
     ['Outcome\tDrug\nPain\nBaseline\t1 (5)\nMood\nBaseline\t«2 (6)»', /from the row “Mood”/],
     ['Outcome\tDrug\tPlacebo\nPain\t«1 (5)\t2 (6)\nMood\t3 (7)\t4 (8)»', /^refused: .*different outcomes/],
     ['Outcome\tDrug\nPain\nAt rest\t«1 (5)»\nSleep\t2 (6)', '1 5'],
-    ['Outcome\tDrug\nPain on\nwalking\n«1 (5)»\t3\nSleep\t2 (6)', '1 5'],
+    ['Outcome\tDrug\nPain on\nwalking\n\t«1 (5)»\nSleep\t2 (6)', '1 5'],
+    ['Outcome\tDrug\nAny pain\t2 (6)\nSevere pains\t«1 (5)»', '1 5'],
     ['Outcome\tDrug\nVAS\t«1 (5)»\nSleep\t2 (6)', '1 5'],
   ));
 

@@ -112,8 +112,9 @@ else
     story(`selections in ${file} fill the printed numbers`, async () => {
       const rows = labelledRows().filter((row) => row.file === file),
         shapes = [...new Set(rows.map((row) => row.shape))];
+      // A paper that names another of the form's outcomes, such as “events”, would raise a doubt.
       const { ada, show } = await trial(
-        listing(Object.fromEntries(shapes.map((type) => [type, { type } as any]))),
+        listing(Object.fromEntries(shapes.map((type) => [`As ${type}`, { type } as any]))),
         `${papers.path}/${file}`,
       );
       const page = await show(ada, 'extract'),

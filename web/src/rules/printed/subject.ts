@@ -135,12 +135,14 @@ export function subjectsOf(paper: Paper, text: string, results: Span[], names: N
 /** A doubt, if the paper names another of the form's outcomes here, or this one in another row. */
 export function outcomeDoubt({ headings, labels }: Subject, { arms, outcome, outcomes }: Names): string | undefined {
   if (!outcome) return undefined;
-  const short = (name: string) => name.replace(/(?<=.)\s*[(,].*/, '');
-  const named = (text: string) => namesIn(text, [...new Set([outcome, ...outcomes].map(short))]);
+  const singular = (text: string) => text.replace(/(?<=\p{L}{3})s\b/giu, '');
+  const short = (name: string) => singular(name.replace(/(?<=.)\s*[(,].*/, ''));
+  const named = (text: string) => namesIn(singular(text), [...new Set([outcome, ...outcomes].map(short))]);
   const texts = headings.table ? [...labels, ...headings.column, headings.caption ?? ''] : [headings.row];
   const nearest = texts.map(named).find(({ length }) => length > 0);
   if (nearest?.includes(short(outcome))) return undefined;
-  if (nearest) return `The paper seems to give this for ${quoted(nearest[0]!)}. Check that it is ${quoted(outcome)}.`;
+  const other = outcomes.find((name) => nearest?.includes(short(name)));
+  if (other) return `The paper seems to give this for ${quoted(other)}. Check that it is ${quoted(outcome)}.`;
   const label = labels.find((each) => topicOf(each, arms));
   const isElsewhere = headings.table
     ?.split('\n')
