@@ -18,11 +18,15 @@ bench-on-mongodb = MONGODB_SNAPSHOT_SECONDS=$${MONGODB_SNAPSHOT_SECONDS:-300} $(
 comma := ,
 bench-selects = $(filter $(or $(addsuffix %,$(subst $(comma), ,$(BENCH_ONLY))),%),$(1))
 
+# Rows that compare with that release.
+BESIDE_0.5.0 = complete-mongodb save-mongodb complete-embedded save-embedded
+BENCH_QUESTIONS ?= 200
+
 BENCH_SUITES = bench-commands \
     $(if $(call bench-selects,checks-scale-memory paper-scale-memory manuscript-scale-memory changes-scale-memory dump-scale-memory project-import analysis),bench-reports) \
     $(if $(call bench-selects,report-again $(addprefix trips-,idle save vote next checks paper)),bench-trips) \
     $(if $(call bench-selects,searchable-shared query verify),bench-search) \
-    $(if $(call bench-selects,peer-save-many peer-save-one peer-save-mongodb release-complete),bench-peers)
+    $(if $(call bench-selects,peer-save-many peer-save-one peer-save-mongodb release-complete $(BESIDE_0.5.0)),bench-peers)
 
 ## make bench           throughput, latency and memory; BENCH_ONLY=save-many BENCH_SECONDS=1 BENCH_ROUNDS=7 STORE=mongodb
 bench:
@@ -34,7 +38,7 @@ bench:
 bench-commands: $(BENCH) $(PROGRAMS) $(if $(filter mongodb,$(STORE)),mongodb-tool)
 	@mkdir -p $(BUILD)/bench
 	@$(bench-on-$(STORE)) $(BENCH) measure --daemon $(O)/evidenced --directory $(BUILD)/bench --out $(BUILD)/bench/results.json \
-	    --seconds $(BENCH_SECONDS) --rounds $(BENCH_ROUNDS) --only '$(BENCH_ONLY)'
+	    --seconds $(BENCH_SECONDS) --rounds $(BENCH_ROUNDS) --questions $(BENCH_QUESTIONS) --only '$(BENCH_ONLY)'
 
 # Reports and round trips. REVIEW_SCALE is the generated review's size, in usual reviews.
 
@@ -109,8 +113,8 @@ check-load-scripts load: $(PROGRAMS) $(BUILD)/load/k6
 
 # Comparisons with PostgreSQL, a Node service and the previous release. tests/load/README.md has the method.
 
-PEERS         = $(BUILD)/peers
-PEERS_RELEASE = $(PEERS)/released/0.2.0/evidenced
+PEERS          = $(BUILD)/peers
+PEERS_RELEASES = $(if $(call bench-selects,release-complete),0.2.0) $(if $(call bench-selects,$(BESIDE_0.5.0)),0.5.0)
 
 .PHONY: bench-peers peers-types
 
@@ -125,12 +129,12 @@ $(PEERS)/released/%/evidenced:
 bench-peers: BENCH_SECONDS = 5
 bench-peers: BENCH_ROUNDS = 3
 
-# bench-peers: compare with PostgreSQL, Node and the previous release; BENCH_ONLY=peer-save-one BENCH_SECONDS=5 BENCH_ROUNDS=3
-bench-peers: peers-types $(BENCH) $(PROGRAMS) mongodb-tool $(if $(call bench-selects,release-complete),$(PEERS_RELEASE))
+# bench-peers: compare with PostgreSQL, Node and earlier releases; BENCH_ONLY=peer-save-one BENCH_SECONDS=5 BENCH_ROUNDS=3 BENCH_QUESTIONS=200
+bench-peers: peers-types $(BENCH) $(PROGRAMS) mongodb-tool $(PEERS_RELEASES:%=$(PEERS)/released/%/evidenced)
 	@[ $(PROFILE) = release ] || { echo 'make bench-peers needs PROFILE=release' >&2; exit 1; }
 	@mkdir -p $(BUILD)/bench
-	@cd tests/load/peers && $(NODE) $(abspath $(PEERS)/bench.js $(BUILD)/bench $(O) $(PEERS_RELEASE)) \
-	    $(BENCH_SECONDS) $(BENCH_ROUNDS) '$(BENCH_ONLY)'
+	@cd tests/load/peers && $(NODE) $(abspath $(PEERS)/bench.js $(BUILD)/bench $(O) $(PEERS)/released) \
+	    $(BENCH_SECONDS) $(BENCH_ROUNDS) '$(BENCH_ONLY)' $(BENCH_QUESTIONS)
 
 RANKING_STUDIES ?= 100000
 

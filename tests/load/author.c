@@ -104,7 +104,7 @@ void bench_author_keep(struct bench_author *author, struct evd_text receipt) {
     if (author->types) {
         author->etag = number_in(receipt, "\"etag\":");
         author->has_typed = author->saves_typed;
-        if (!author->saves_typed) author->first = (author->first + author->changed) % BENCH_QUESTIONS;
+        if (!author->saves_typed) author->first = (author->first + author->changed) % bench_questions;
         return;
     }
     author->has_typed = false;
@@ -115,7 +115,7 @@ void bench_author_keep(struct bench_author *author, struct evd_text receipt) {
         at = find(at, receipt, "\"revision\":\"");
         memcpy(author->revisions[author->first + i], at, EVD_UUID_TEXT_BYTES);
     }
-    author->first = (author->first + author->changed) % BENCH_QUESTIONS;
+    author->first = (author->first + author->changed) % bench_questions;
 }
 
 static evd_uuid numbered(unsigned kind, uint64_t number) {

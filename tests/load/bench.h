@@ -36,12 +36,13 @@
 #include <time.h>
 
 enum {
-    BENCH_QUESTIONS = 200,
+    BENCH_QUESTIONS = 200, /* unless --questions says otherwise */
+    BENCH_MOST_QUESTIONS = 2000,
     BENCH_CHANGED = 10, /* answers of a Save */
     BENCH_MOST_CLIENTS = 64,
     BENCH_STUDIES = 500,
     BENCH_MOST_ROUNDS = 32,
-    BENCH_BODY_BYTES = 64 * 1024,
+    BENCH_BODY_BYTES = 256 * 1024,
     BENCH_PATH_BYTES = 320,
     BENCH_TEXT_BYTES = EVD_UUID_TEXT_BYTES + 1,
     BENCH_ETAG_BYTES = 24,
@@ -65,6 +66,9 @@ struct bench_setting {
     uint64_t commands;
     bool untimed; /* a soak that is too short to say whether anything grows, or slows down */
 };
+
+/* The size of the form, a multiple of BENCH_CHANGED. Set before any thread starts. */
+extern unsigned bench_questions;
 
 /** Has the name one of the prefixes that were asked for? */
 bool bench_wants(const struct bench_setting *setting, const char *name);
@@ -156,7 +160,7 @@ struct bench_author {
     unsigned writes;                /* autosaves so far */
     long long etag;                 /* of the draft */
     char version[BENCH_TEXT_BYTES]; /* the base; empty: none yet */
-    char revisions[BENCH_QUESTIONS][BENCH_TEXT_BYTES];
+    char revisions[BENCH_MOST_QUESTIONS][BENCH_TEXT_BYTES];
     char body[BENCH_BODY_BYTES];
     size_t body_bytes;
 };

@@ -39,7 +39,7 @@ static void add_members(const struct bench_asker *asker, const char *base) {
 
 static json_t *questions(void) {
     json_t *list = json_array();
-    for (unsigned i = 1; i <= BENCH_QUESTIONS; i++) {
+    for (unsigned i = 1; i <= bench_questions; i++) {
         char id[16], label[64];
         (void)snprintf(id, sizeof id, "q%u", i);
         (void)snprintf(label, sizeof label, "What does the study report on item %u?", i);
@@ -135,7 +135,7 @@ struct bench_author *bench_authors_new(const struct bench_asker *asker, const st
         struct bench_author *author = &authors[i];
         author->number = 1 + i % BENCH_MOST_CLIENTS;
         author->stage = project->stage;
-        author->changed = BENCH_QUESTIONS;
+        author->changed = bench_questions;
         bench_author_write(author);
         author->body[author->body_bytes] = '\0';
         bench_session_path(project, studies[i], BENCH_SAVE, path);

@@ -1,6 +1,6 @@
 /*
  * bench JOB --daemon BINARY --directory DIR --out FILE [--seconds S] [--rounds N] [--only PREFIX,…] [--commands N]
- *           [--untimed]
+ *           [--untimed] [--questions N]
  *
  * DIR must be on the disk that matters: a memory file system has no durability to pay for.
  */
@@ -24,6 +24,8 @@ static const struct job {
             {"soak", bench_soak, true},
             {"overload", bench_overload, true},
             {"slow-clients", bench_slow_clients, true}};
+
+unsigned bench_questions = BENCH_QUESTIONS;
 
 _Noreturn void bench_fail(const char *format, ...) {
     va_list arguments;
@@ -101,7 +103,8 @@ static const char *take_options(int argc, char *argv[], struct bench_setting *se
                                             {"rounds", required_argument, NULL, 'r'},
                                             {"only", required_argument, NULL, 'n'},
                                             {"commands", required_argument, NULL, 'c'},
-                                            {"untimed", no_argument, NULL, 'u'},
+                                            {"questions", required_argument, NULL, 'q'},
+{"untimed", no_argument, NULL, 'u'},
                                             {NULL, 0, NULL, 0}};
     const char *parent = NULL;
     for (int option; (option = getopt_long(argc, argv, "", options, NULL)) != -1;) {
@@ -113,6 +116,7 @@ static const char *take_options(int argc, char *argv[], struct bench_setting *se
         case 'r': setting->rounds = (unsigned)positive(optarg); break;
         case 'n': setting->only = optarg; break;
         case 'c': setting->commands = (uint64_t)positive(optarg); break;
+        case 'q': bench_questions = (unsigned)positive(optarg); break;
         case 'u': setting->untimed = true; break;
         default: exit(EXIT_FAILURE);
         }
@@ -120,6 +124,8 @@ static const char *take_options(int argc, char *argv[], struct bench_setting *se
     if (setting->binary == NULL || parent == NULL || setting->out == NULL)
         bench_fail("it needs --daemon, --directory and --out");
     if (setting->rounds > BENCH_MOST_ROUNDS) bench_fail("at most %d rounds", BENCH_MOST_ROUNDS);
+    if (bench_questions == 0 || bench_questions > BENCH_MOST_QUESTIONS || bench_questions % BENCH_CHANGED != 0)
+        bench_fail("--questions takes a multiple of %d, at most %d", BENCH_CHANGED, BENCH_MOST_QUESTIONS);
     return parent;
 }
 
@@ -127,6 +133,7 @@ int main(int argc, char *argv[]) {
     struct bench_setting setting = {.only = "", .seconds = 1, .rounds = 7, .commands = 1000};
     const char *parent = take_options(argc, argv, &setting);
     const struct job *job = job_named(argv[optind]);
+    if (job->run != bench_measure && bench_questions != BENCH_QUESTIONS) bench_fail("only measure takes --questions");
     make_directory(parent, setting.directory);
     bool reached = job->run(&setting);
     bench_rows_print();

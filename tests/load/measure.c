@@ -44,7 +44,7 @@ static void measure_sessions(struct bench *bench, const char *kind, unsigned cli
     for (unsigned i = 0; i < clients; i++)
         studies[i] = one_study && i > 0 ? studies[0] : bench_project_study(&bench->project);
     struct bench_author *authors = bench_authors_new(&bench->http, &bench->project, studies, clients,
-                                                     verb == BENCH_COMPLETE ? BENCH_QUESTIONS : BENCH_CHANGED);
+                                                     verb == BENCH_COMPLETE ? bench_questions : BENCH_CHANGED);
     for (unsigned i = 0; i < clients; i++)
         authors[i].types = verb == BENCH_AUTOSAVE;
     struct bench_fleet *fleet =

@@ -1,5 +1,5 @@
 // Compares evidenced with its peers and writes DIRECTORY/peers.json. `make bench-peers` runs it in this folder.
-// bench DIRECTORY BUILD RELEASED SECONDS ROUNDS ONLY: BUILD has the programs, and RELEASED is the previous release's daemon.
+// bench DIRECTORY BUILD RELEASED SECONDS ROUNDS ONLY QUESTIONS: BUILD has the programs, and RELEASED has VERSION/evidenced.
 import { execFile } from 'node:child_process';
 import cluster from 'node:cluster';
 import { randomBytes, randomInt } from 'node:crypto';
@@ -14,7 +14,8 @@ import { startPostgres, withDatabase } from './postgres.js';
 /** One way to do the work, from ten clients. Returns commands per second, or NaN if it is unavailable. */
 type Side = () => Promise<number>;
 
-const [directory = '', build = '', released = '', seconds = '', rounds = '', only = ''] = process.argv.slice(2);
+const [directory = '', build = '', released = '', seconds = '', rounds = '', only = '', questions = ''] =
+  process.argv.slice(2);
 const WARM_UP_SECONDS = '5';
 
 async function run([program = '', ...options]: string[], env: NodeJS.ProcessEnv = {}): Promise<string> {
@@ -48,6 +49,8 @@ const evidenced =
         seconds,
         '--rounds',
         '1',
+        '--questions',
+        questions,
         '--only',
         row,
       ],
@@ -117,16 +120,24 @@ const postgresAlone =
       return rateIn(await load(seconds), /^tps = ([\d.]+)/m);
     });
 
+const onMongoDB = ['../../support/with-mongodb', build];
+const release = (version: string) => join(released, version, 'evidenced');
+
 const sides = {
   'save-many': evidenced('save-many-10'),
-  'save-mongodb': evidenced('save-many-10', undefined, ['../../support/with-mongodb', build]),
+  'save-mongodb': evidenced('save-many-10', undefined, onMongoDB),
   'node-one-process': nodeService(1),
   'node-process-per-core': nodeService(availableParallelism()),
   'save-one': evidenced('save-one-10'),
   'postgres-row-lock': postgresAlone(true),
   'postgres-optimistic': postgresAlone(false),
   complete: evidenced('complete-many-10'),
-  'complete-released': evidenced('complete-many-10', released),
+  'complete-0.2.0': evidenced('complete-many-10', release('0.2.0')),
+  'complete-0.5.0': evidenced('complete-many-10', release('0.5.0')),
+  'save-0.5.0': evidenced('save-many-10', release('0.5.0')),
+  'complete-mongodb': evidenced('complete-many-10', undefined, onMongoDB),
+  'complete-mongodb-0.5.0': evidenced('complete-many-10', release('0.5.0'), onMongoDB),
+  'save-mongodb-0.5.0': evidenced('save-many-10', release('0.5.0'), onMongoDB),
 };
 type SideName = keyof typeof sides;
 
@@ -134,7 +145,11 @@ const comparisons: { name: string; ours: SideName; peers: SideName[] }[] = [
   { name: 'peer-save-many', ours: 'save-many', peers: ['node-one-process', 'node-process-per-core'] },
   { name: 'peer-save-mongodb', ours: 'save-mongodb', peers: ['node-one-process', 'node-process-per-core'] },
   { name: 'peer-save-one', ours: 'save-one', peers: ['postgres-row-lock', 'postgres-optimistic'] },
-  { name: 'release-complete', ours: 'complete', peers: ['complete-released'] },
+  { name: 'release-complete', ours: 'complete', peers: ['complete-0.2.0'] },
+  { name: 'complete-mongodb', ours: 'complete-mongodb', peers: ['complete-mongodb-0.5.0'] },
+  { name: 'save-mongodb', ours: 'save-mongodb', peers: ['save-mongodb-0.5.0'] },
+  { name: 'complete-embedded', ours: 'complete', peers: ['complete-0.5.0'] },
+  { name: 'save-embedded', ours: 'save-many', peers: ['save-0.5.0'] },
 ];
 
 function median(values: number[]): number {
@@ -158,7 +173,10 @@ async function alternate(names: SideName[]): Promise<Map<SideName, number[]>> {
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(1));
 cluster.setupPrimary({ exec: fileURLToPath(new URL('server.js', import.meta.url)) });
 const wanted = comparisons.filter(({ name }) => only.split(',').some((prefix) => name.startsWith(prefix)));
-if (wanted.some(({ name }) => name.startsWith('peer-'))) startPostgres(directory);
+if (wanted.some(({ name }) => name.startsWith('peer-'))) {
+  if (questions !== '200') throw new Error('the peers have a form of 200 questions');
+  startPostgres(directory);
+}
 const rates = await alternate([...new Set(wanted.flatMap(({ ours, peers }) => [ours, ...peers]))]);
 const rows = wanted.map(({ name, ours, peers }) => {
   const value = median(rates.get(ours)!),
