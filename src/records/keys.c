@@ -76,6 +76,15 @@ evd_uuid evd_author_head_id(evd_uuid project, evd_uuid study, evd_uuid author, e
     return evd_uuid_derive("annotationHead", parts, 5);
 }
 
+evd_uuid evd_first_head_page_id(evd_uuid project, evd_uuid study, evd_uuid author) {
+    struct evd_text parts[] = {evd_uuid_part(&project), evd_uuid_part(&study), evd_uuid_part(&author)};
+    return evd_uuid_derive("headPage", parts, 3);
+}
+
+evd_uuid evd_overflow_head_page_id(evd_uuid first_page, unsigned number) {
+    return of_one_and_number("overflowHeadPage", first_page, number);
+}
+
 evd_uuid evd_revision_id(evd_uuid head, int64_t seq, evd_uuid command_id) {
     return of_two_and_number("annotationRevision", head, command_id, (uint64_t)seq);
 }

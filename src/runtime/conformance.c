@@ -11,6 +11,7 @@
  *   - no key is written twice, and every replaced record was read
  */
 #include "evidenced/base/uuid_map.h"
+#include "evidenced/domain/sessions/head_page.h"
 #include "evidenced/records/bson.h"
 #include "runtime/private.h"
 
@@ -66,7 +67,7 @@ static const struct evd_type *type_of(const struct evd_write *write) {
 struct checking {
     struct evd_call *call;
     const struct sought *written;      /* sorted keys of all writes */
-    const struct evd_uuid_map *packed; /* the revisions in the packs that were read or are written */
+    const struct evd_uuid_map *packed; /* see packed_ids */
     const struct evd_write *write;
     const void *before; /* decoded; NULL for an insert */
 };
@@ -104,7 +105,8 @@ static bool check_reference(const void *self, evd_collection in, evd_uuid id) {
     const struct checking *checking = self;
     struct sought sought = {.in = in, .id = id};
     if (evd_reader_has(checking->call, in, id) || is_written(checking->call, checking->written, sought)) return true;
-    if (in == EVD_IN_ANNOTATION_REVISION && evd_uuid_map_get(checking->packed, id) != NULL) return true;
+    const struct sought *packed = evd_uuid_map_get(checking->packed, id);
+    if (packed != NULL && packed->in == in) return true;
     if (checking->before != NULL &&
         !walk_references(type_of(checking->write), checking->before, is_not_sought, &sought))
         return true;
@@ -143,9 +145,9 @@ static bool is_uncontended(evd_collection in) {
         EVD_IN_STUDY, EVD_IN_STUDY_IDENTITY, EVD_IN_SECONDARY_IDENTITY, EVD_IN_STUDY_FINGERPRINT, EVD_IN_EXTERNAL_ID,
         EVD_IN_CITATION, EVD_IN_STUDY_EVENT, EVD_IN_DUPLICATE_PAIR, EVD_IN_STUDY_TAGS, EVD_IN_STUDY_FILE,
         EVD_IN_FILE_CONTENT, EVD_IN_FILE_CHUNK, EVD_IN_FORM_SESSION, EVD_IN_FORM_SESSION_VERSION, EVD_IN_PIN_MAP,
-        EVD_IN_ANNOTATION_HEAD, EVD_IN_ANNOTATION_REVISION, EVD_IN_REVISION_PACK, EVD_IN_SESSION_DRAFT,
-        EVD_IN_DRAFT_COPY, EVD_IN_DRAFT_EVENT, EVD_IN_EXPOSURE, EVD_IN_DECISION, EVD_IN_OUTCOME_VERSION,
-        EVD_IN_POOL_ENTRY, EVD_IN_POOL_EVENT, EVD_IN_TASK_ENTRY, EVD_IN_RECONCILIATION_DRAFT,
+        EVD_IN_ANNOTATION_HEAD, EVD_IN_HEAD_PAGE, EVD_IN_ANNOTATION_REVISION, EVD_IN_REVISION_PACK,
+        EVD_IN_SESSION_DRAFT, EVD_IN_DRAFT_COPY, EVD_IN_DRAFT_EVENT, EVD_IN_EXPOSURE, EVD_IN_DECISION,
+        EVD_IN_OUTCOME_VERSION, EVD_IN_POOL_ENTRY, EVD_IN_POOL_EVENT, EVD_IN_TASK_ENTRY, EVD_IN_RECONCILIATION_DRAFT,
         EVD_IN_RECONCILIATION_VERSION, EVD_IN_GOLD_SNAPSHOT, EVD_IN_GOLD_HEAD, EVD_IN_GOLD_QUERY, EVD_IN_IMPACT_ENTRY,
         /* Of one person. */
         EVD_IN_REVIEWER_QUEUE, EVD_IN_TAG_NAMES, EVD_IN_INBOX_ITEM,
@@ -218,26 +220,45 @@ static const struct sought *sort_distinct_keys(struct evd_call *call) {
     return keys;
 }
 
-static void add_packed(struct evd_uuid_map *packed, const struct evd_revision_pack *pack) {
-    for (size_t i = 0; pack != NULL && i < pack->revisions.count; i++)
-        evd_uuid_map_put(packed, pack->revisions.items[i].base.id, &pack->revisions.items[i]);
+static void add_id(struct evd_uuid_map *packed, evd_collection in, evd_uuid id) {
+    evd_uuid_map_put(packed, id, evd_arena_copy(packed->arena, &(struct sought){in, id}, sizeof(struct sought)));
 }
 
-static struct evd_uuid_map packed_revisions(struct evd_call *call) {
+static void add_revisions(struct evd_uuid_map *packed, const struct evd_revision_pack *pack) {
+    for (size_t i = 0; pack != NULL && i < pack->revisions.count; i++)
+        add_id(packed, EVD_IN_ANNOTATION_REVISION, pack->revisions.items[i].base.id);
+}
+
+static void add_heads(struct evd_uuid_map *packed, const struct evd_head_page *page, bool was_read) {
+    for (size_t i = 0; page != NULL && i < evd_head_entries_count(page->heads); i++) {
+        struct evd_answer_head head = evd_head_entries_at(page->heads, i);
+        add_id(packed, EVD_IN_ANNOTATION_HEAD, head.id);
+        if (!was_read) continue;
+        add_id(packed, EVD_IN_ANNOTATION_REVISION, head.current_revision);
+        add_id(packed, EVD_IN_REVISION_PACK, head.pack);
+    }
+}
+
+/* The revisions in packs and the heads in pages that were read or are written, and what the read heads vouch for. */
+static struct evd_uuid_map packed_ids(struct evd_call *call) {
     struct evd_uuid_map packed;
-    evd_uuid_map_init(&packed, evd_call_arena(call), call->writes->count);
-    for (size_t i = 0; i < call->reads->count; i++)
-        if (call->reads->entries[i].key.in == EVD_IN_REVISION_PACK) add_packed(&packed, call->reads->entries[i].record);
+    evd_uuid_map_init(&packed, evd_call_arena(call), EVD_LIMIT_FIRST_PAGE_HEADS + 16 * call->writes->count);
+    for (size_t i = 0; i < call->reads->count; i++) {
+        const struct evd_read_entry *entry = &call->reads->entries[i];
+        if (entry->key.in == EVD_IN_REVISION_PACK) add_revisions(&packed, entry->record);
+        if (entry->key.in == EVD_IN_HEAD_PAGE) add_heads(&packed, entry->record, true);
+    }
     for (size_t i = 0; i < call->writes->count; i++) {
         const struct evd_write *write = &call->writes->items[i];
-        if (write->key.in == EVD_IN_REVISION_PACK && write->kind != EVD_DELETE)
-            add_packed(&packed, decode(call, type_of(write), write->after));
+        if (write->kind == EVD_DELETE || call->writes->copies) continue;
+        if (write->key.in == EVD_IN_REVISION_PACK) add_revisions(&packed, decode(call, type_of(write), write->after));
+        if (write->key.in == EVD_IN_HEAD_PAGE) add_heads(&packed, decode(call, type_of(write), write->after), false);
     }
     return packed;
 }
 
 void evd_conformance_check(struct evd_call *call) {
-    const struct evd_uuid_map packed = packed_revisions(call);
+    const struct evd_uuid_map packed = packed_ids(call);
     const struct sought *written = sort_distinct_keys(call);
     for (size_t i = 0; i < call->writes->count; i++)
         check_write(call, written, &packed, &call->writes->items[i]);

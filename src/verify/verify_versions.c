@@ -6,6 +6,7 @@
 #include "evidenced/domain/forms/answer.h"
 #include "evidenced/domain/forms/sharing.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/answer_heads.h"
 #include "evidenced/workflow/revisions.h"
 #include "verify/verify.h"
 
@@ -16,7 +17,7 @@ struct revision_parts {
     struct evd_pin pin;
     evd_uuid pack;
     const struct evd_annotation_revision *revision, *previous, *current;
-    const struct evd_annotation_head *head;
+    const struct evd_answer_head *head;
 };
 
 struct version_parts {
@@ -26,6 +27,7 @@ struct version_parts {
     const struct evd_command_ledger *ledger;
     const struct evd_operation *operation;
     const struct evd_pin_map *map, *base_map;
+    const struct evd_definition *definition; /* read only when a head is in a namespace */
     struct evd_pins pins;
     bool unpacked;
     struct revision_parts *changed;
@@ -84,14 +86,26 @@ static void want_changed(struct evd_call *call, struct evd_revision_reads *reads
     }
 }
 
-static void want_heads(struct evd_call *call, struct evd_revision_reads *reads, struct version_parts *found) {
+static evd_uuid expected_head_id(const struct evd_call *call, const struct evd_form_session_version *version,
+                                 const struct evd_definition *definition, const struct revision_parts *changed) {
+    evd_uuid answer_namespace = evd_question_namespace(definition, changed->revision->question);
+    return evd_author_head_id(call->ids.project, version->study, version->author,
+                              evd_head_context(answer_namespace, changed->pin.context));
+}
+
+static void want_heads(struct evd_call *call, struct evd_revision_reads *reads, struct evd_answer_heads *heads,
+                       const struct evd_form_session_version *version, struct version_parts *found) {
+    bool needs_definition = false;
+    struct evd_author_heads *author = evd_author_heads_want(call, heads, version->study, version->author);
     for (size_t i = 0; i < found->changed_count; i++) {
         struct revision_parts *changed = &found->changed[i];
         if (changed->revision == NULL) continue;
-        EVD_WANT(call, ANNOTATION_HEAD, changed->revision->head, &changed->head);
+        evd_answer_head_want(call, author, changed->revision->head, &changed->head);
         evd_revision_want(call, reads, changed->revision->previous, changed->revision->previous_pack,
                           &changed->previous);
+        needs_definition |= !evd_uuid_equal(changed->revision->head, expected_head_id(call, version, NULL, changed));
     }
+    if (needs_definition) evd_reader_want_definition(call, version->form_version, &found->definition);
 }
 
 static void want_current(struct evd_call *call, struct evd_revision_reads *reads, struct version_parts *found) {
@@ -106,6 +120,7 @@ static void versions_read(struct evd_call *call, struct evd_verification *verifi
     size_t limit = call->page.limit < VERSIONS ? call->page.limit : VERSIONS;
     struct evd_verify_page *page = evd_verify_scan(call, verification, EVD_INDEX_versions_of_study, limit);
     struct evd_revision_reads reads = {0};
+    struct evd_answer_heads heads = {.tolerates_damage = true};
     cut(page);
     struct version_parts *found = page->extra = EVD_NEW_ARRAY(evd_call_arena(call), struct version_parts, page->count);
     for (size_t i = 0; i < page->count; i++)
@@ -115,8 +130,9 @@ static void versions_read(struct evd_call *call, struct evd_verification *verifi
         want_changed(call, &reads, version_at(page, i), &found[i]);
     evd_revisions_fetch(call, &reads);
     for (size_t i = 0; i < page->count; i++)
-        want_heads(call, &reads, &found[i]);
+        want_heads(call, &reads, &heads, version_at(page, i), &found[i]);
     evd_revisions_fetch(call, &reads);
+    evd_answer_heads_fetch(call, &heads);
     for (size_t i = 0; i < page->count; i++)
         want_current(call, &reads, &found[i]);
     evd_revisions_fetch(call, &reads);
@@ -197,9 +213,13 @@ static void judge_order(struct evd_call *call, struct evd_verification *verifica
 
 /* Its answers. */
 
-static bool has_digest(const struct evd_annotation_revision *revision, struct evd_text digest) {
-    struct evd_sha256 computed = evd_revision_digest(&revision->value, revision->notes, EVD_QUOTES(revision->quotes));
-    return evd_text_equal(digest, (struct evd_text){(const char *)computed.bytes, sizeof computed.bytes});
+static struct evd_sha256 digest_of(const struct evd_annotation_revision *revision) {
+    return evd_revision_digest(&revision->value, revision->notes, EVD_QUOTES(revision->quotes));
+}
+
+static bool has_own_digest(const struct evd_annotation_revision *revision) {
+    struct evd_sha256 computed = digest_of(revision);
+    return evd_text_equal(revision->digest, (struct evd_text){(const char *)computed.bytes, sizeof computed.bytes});
 }
 
 static void judge_revision(struct evd_call *call, const struct evd_form_session_version *version,
@@ -212,7 +232,7 @@ static void judge_revision(struct evd_call *call, const struct evd_form_session_
     if (!in_place)
         evd_verify_note(call, EVD_CHECK_REVISION, EVD_IN_ANNOTATION_REVISION, id,
                         EVD_TEXT("an answer at the place it is pinned at"), EVD_TEXT("at another"));
-    if (!has_digest(revision, revision->digest))
+    if (!has_own_digest(revision))
         evd_verify_note(call, EVD_CHECK_REVISION, EVD_IN_ANNOTATION_REVISION, id,
                         EVD_TEXT("the value it was written with"), EVD_TEXT("another"));
     if (revision->base.stamp > version->base.stamp)
@@ -239,22 +259,20 @@ static void judge_previous(struct evd_call *call, const struct revision_parts *f
 }
 
 static void judge_head(struct evd_call *call, const struct evd_form_session_version *version,
-                       const struct revision_parts *found) {
-    const struct evd_annotation_head *head = found->head;
+                       const struct evd_definition *definition, const struct revision_parts *found) {
+    const struct evd_answer_head *head = found->head;
     evd_uuid id = found->revision->head;
     if (!evd_verify_there(call, EVD_CHECK_HEAD, EVD_IN_ANNOTATION_HEAD, id, head)) return;
-    if (head->scope.value == EVD_SCOPE_AUTHOR)
-        (void)evd_verify_same(call, EVD_CHECK_HEAD, EVD_IN_ANNOTATION_HEAD, id,
-                              evd_author_head_id(call->ids.project, version->study, head->author,
-                                                 evd_head_context(head->answer_namespace, found->pin.context)),
-                              id);
+    (void)evd_verify_same(call, EVD_CHECK_HEAD, EVD_IN_ANNOTATION_HEAD, id,
+                          expected_head_id(call, version, definition, found), id);
     if (!evd_verify_there(call, EVD_CHECK_HEAD, EVD_IN_ANNOTATION_REVISION, head->current_revision, found->current))
         return;
+    struct evd_sha256 digest = digest_of(found->current);
     bool is_newest = evd_uuid_equal(found->current->head, id) && found->current->seq == head->revision_seq;
-    if (!is_newest || head->revision_seq < found->revision->seq || !has_digest(found->current, head->digest))
+    if (!is_newest || head->revision_seq < found->revision->seq || !evd_answer_head_has_digest(head, &digest))
         evd_verify_note(call, EVD_CHECK_HEAD, EVD_IN_ANNOTATION_HEAD, id,
                         EVD_TEXT("its newest revision, and its digest"), EVD_TEXT("another's"));
-    if (head->base.stamp < found->current->base.stamp)
+    if (head->stamp < found->current->base.stamp)
         evd_verify_note(call, EVD_CHECK_STAMP, EVD_IN_ANNOTATION_HEAD, id,
                         EVD_TEXT("a stamp not before its revision's"), EVD_TEXT("an earlier one"));
 }
@@ -299,7 +317,7 @@ static void judge_pins(struct evd_call *call, struct evd_verification *verificat
         verification->sum.revisions += changed->revision->base.stamp == version->base.stamp; /* written with it */
         judge_revision(call, version, changed);
         judge_previous(call, changed);
-        judge_head(call, version, changed);
+        judge_head(call, version, found->definition, changed);
     }
 }
 

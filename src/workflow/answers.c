@@ -1,7 +1,6 @@
 #include "evidenced/workflow/answers.h"
 
 #include "evidenced/domain/forms/answer.h"
-#include "evidenced/records/keys.h"
 #include "evidenced/workflow/revisions.h"
 
 static bool want_revisions(struct evd_call *call, struct evd_revision_reads *reads, struct evd_answers *answers) {
@@ -22,7 +21,7 @@ void evd_answers_read(struct evd_call *call, struct evd_answers *answers) {
 
 /* Another form of the same author has changed it since, to what is current now, or taken it back. */
 static bool has_moved(const struct evd_answers *answers, size_t at) {
-    const struct evd_annotation_head *head = answers->heads[at];
+    const struct evd_answer_head *head = answers->heads[at];
     if (head == NULL) return false;
     return head->taken_back || !evd_uuid_equal(head->current_revision, answers->pins.items[at].revision);
 }
@@ -36,17 +35,15 @@ void evd_answers_read_current(struct evd_call *call, struct evd_answers *answers
     struct evd_revision_reads reads = {0};
     if (!want_revisions(call, &reads, answers)) return;
     size_t count = answers->pins.count;
-    answers->heads = EVD_NEW_ARRAY(arena, const struct evd_annotation_head *, count);
+    answers->heads = EVD_NEW_ARRAY(arena, const struct evd_answer_head *, count);
     answers->current = EVD_NEW_ARRAY(arena, const struct evd_annotation_revision *, count);
-    for (size_t i = 0; i < count; i++)
-        EVD_WANT(call, ANNOTATION_HEAD,
-                 evd_author_head_id(call->ids.project, study, author, answers->pins.items[i].context),
-                 &answers->heads[i]);
+    struct evd_answer_heads heads = {0};
+    struct evd_author_heads *own = evd_author_heads_want(call, &heads, study, author);
     evd_revisions_fetch(call, &reads);
-    for (size_t i = 0; i < count; i++) /* a store call only for heads that are in a namespace */
+    for (size_t i = 0; i < count; i++)
         if (answers->revisions[i] != NULL)
-            EVD_WANT(call, ANNOTATION_HEAD, answers->revisions[i]->head, &answers->heads[i]);
-    evd_reader_fetch(call);
+            evd_answer_head_want(call, own, answers->revisions[i]->head, &answers->heads[i]);
+    evd_answer_heads_fetch(call, &heads);
     for (size_t i = 0; i < count; i++)
         if (has_current(answers, i))
             evd_revision_want(call, &reads, answers->heads[i]->current_revision, answers->heads[i]->pack,

@@ -283,8 +283,8 @@ static void pin_views_of_session(struct evd_ids ids, const char *version) {
                                      "get sessionDraft 1\n"
                                      "get formSessionVersion 1\n"
                                      "get pinMap 1\n"
-                                     "get annotationHead 1\n"
                                      "get revisionPack 1\n"
+                                     "get headPage 1\n"
                                      "scan exposure 0\n";
     static const char *const versions = "get membership 1\n"
                                         "get formSession 1\n"
@@ -317,15 +317,16 @@ static void pin_sessions(void) {
                                         "get stage 1\n"
                                         "get study 1\n"
                                         "get formSession 1\n"
-                                        "get annotationHead 1\n"
                                         "get sessionDraft 1\n"
+                                        "get headPage 1\n"
+                                        "scan formSessionVersion 0\n"
                                         "scan formSession 0\n" ONE_STAGE "insert commandLedger 1\n"
                                         "insert formSession 1\n"
                                         "insert formSessionVersion 1\n"
                                         "insert pinMap 1\n"
-                                        "insert annotationHead 1\n"
                                         "insert sessionDraft 1\n"
                                         "insert revisionPack 1\n"
+                                        "insert headPage 1\n"
                                         "insert pendingProgress 1\n"
                                         "replace study 1\n");
     struct reply completed =
@@ -410,16 +411,15 @@ static void pin_fix_and_upgrade(void) {
     pin_view(&evd_command_get_session, extraction_ids(&house, g), person(1),
              "get membership 1\nget formSession 1\nget sessionDraft 1\n"
              "get formSessionVersion 1\nget pinMap 1\n"
-             "get annotationHead 1\nget revisionPack 1\n"
+             "get revisionPack 1\nget headPage 1\n"
              "get revisionPack 1\n" /* what it is now */
              "scan exposure 0\n");
     struct reply fixed =
         pin_in(g, &evd_command_fix, base, json_of("'answers':[{'question':'q1','revision':'%s'}]", revision),
-               ADMISSION SESSION_READ "get annotationHead 1\n"
-                                      "get sessionDraft 1\n"
-                                      "get revisionPack 1\n"
+               ADMISSION SESSION_READ "get sessionDraft 1\n"
+                                      "get headPage 1\n"
                                       "scan formSession 1\n" TWO_STAGES
-                                      "get form 1\nget taskEntry 2\n" VERSION_WRITTEN("insert pendingProgress 1\n"));
+                                      "get form 1\nget taskEntry 2\nget revisionPack 1\n" VERSION_WRITTEN("insert pendingProgress 1\n"));
     extraction_publish_again(&house, g.form);
     struct reply upgraded =
         pin_in(g, &evd_command_upgrade, text_of(&fixed, "versionId"), json_of("'formVersion':2"),
@@ -451,7 +451,6 @@ static void pin_exposures(void) {
                             "get annotationRevision 1\n"
                             "scan formSessionVersion 8\nget revisionPack 1\n" /* the search */
                             "get formSession 1\nget revisionPack 1\n"
-                            "get annotationHead 1\n"
                             "insert commandLedger 1\n"
                             "insert exposure 1\n");
     reply_done(&told);
@@ -789,16 +788,17 @@ START_TEST(the_store_calls_of_a_first_save_with_other_stages_and_reviewers_are_t
                      "get stage 1\n"
                      "get study 1\n"
                      "get formSession 1\n"
-                     "get annotationHead 3\n"
                      "get sessionDraft 1\n"
+                     "get headPage 1\n"
+                     "scan formSessionVersion 0\n"
                      "get stage 1\n"
                      "scan formSession 1\n" TWO_STAGES "get taskEntry 1\ninsert commandLedger 1\n"
                      "insert formSession 1\n"
                      "insert formSessionVersion 1\n"
                      "insert pinMap 1\n"
-                     "insert annotationHead 3\n"
                      "insert sessionDraft 1\n"
                      "insert revisionPack 1\n"
+                     "insert headPage 1\n"
                      "insert pendingProgress 1\n"
                      "replace study 1\n");
     reply_done(&reply);

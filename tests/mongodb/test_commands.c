@@ -226,13 +226,15 @@ static void count_save(unsigned who, unsigned answers, struct asked_for *ret_ask
     free(body);
 }
 
-#define SAVE_READS "aggregate \nfind stage\nfind formSession\nfind stage\naggregate \nfind taskEntry\n"
+#define SAVE_READS                                                                                                     \
+    "aggregate \nfind formSessionVersion\nfind stage\nfind formSession\nfind stage\naggregate \nfind taskEntry\n"
 
 static const char first_save[] = SAVE_READS "bulkWrite \ncommitTransaction \n";
-static const char first_save_on_7[] = SAVE_READS "update study\ninsert commandLedger\ninsert formSession\n"
-                                                 "insert formSessionVersion\ninsert pinMap\ninsert annotationHead\n"
-                                                 "insert sessionDraft\ninsert revisionPack\ninsert pendingProgress\n"
-                                                 "commitTransaction \n";
+static const char first_save_on_7[] =
+    SAVE_READS "update study\ninsert commandLedger\ninsert formSession\n"
+               "insert formSessionVersion\ninsert pinMap\n"
+               "insert sessionDraft\ninsert revisionPack\ninsert headPage\ninsert pendingProgress\n"
+               "commitTransaction \n";
 
 START_TEST(a_Save_asks_the_same_of_the_server_for_200_answers_as_for_10) {
     static struct asked_for warm, few, many;

@@ -102,7 +102,8 @@ struct sim_revisions sim_revisions_written(struct sim *sim, const struct evd_wri
 /** The write of this collection in a commit, the first one; NULL: none. */
 const struct evd_write *sim_written(const struct simulated_commit *commit, evd_collection in);
 
-/** Take a look at everything that is stored. Here and in sim_at, a packed revision is found like any record. */
+/** Take a look at everything that is stored. Here and in sim_at, a packed revision and a head in a page are
+ * found like any record. */
 void sim_look(struct sim *sim);
 
 /** The record as it is now, of those that were looked at last; NULL: there is none. */
@@ -113,6 +114,17 @@ const void *sim_at(struct sim *sim, uint64_t instant, evd_collection in, evd_uui
 
 /** All records of a collection at an instant, an array in the arena. */
 const void **sim_all(struct sim *sim, uint64_t instant, evd_collection in, size_t *ret_count);
+
+struct sim_heads {
+    const struct evd_annotation_head **items; /* in the arena; without question, path and digest */
+    size_t count;
+};
+
+/** The heads of a page that the author's first page does not supersede. */
+struct sim_heads sim_heads_of_page(struct sim *sim, uint64_t instant, const struct evd_head_page *page);
+
+/** Likewise one head of any page; NULL: none has it. */
+const struct evd_annotation_head *sim_paged_head(struct sim *sim, uint64_t instant, evd_uuid id);
 
 #define SIM_EACH(sim, COLLECTION, T, name)                                                                             \
     for (size_t at_##name = 0; at_##name < (sim)->oracle->count; at_##name++)                                          \

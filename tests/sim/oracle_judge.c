@@ -97,19 +97,35 @@ static struct sim_verdict judge_draft(const struct evd_session_draft *draft, con
     return same ? plain(EVD_OK) : stale("draft");
 }
 
+static bool is_own(const struct sim_intent *intent, evd_uuid study, evd_uuid author) {
+    return evd_uuid_equal(study, intent->ids.study) && evd_uuid_equal(author, intent->caller);
+}
+
+static bool is_at_place(struct sim *sim, uint64_t instant, const struct evd_annotation_head *head, const char *name) {
+    const struct evd_annotation_revision *revision =
+        sim_at(sim, instant, EVD_IN_ANNOTATION_REVISION, head->current_revision);
+    char other[SIM_SAID_BYTES];
+    if (revision == NULL) return false;
+    sim_name_of(revision->question, revision->path.items, revision->path.count, other);
+    return strcmp(name, other) == 0;
+}
+
 /* The author's answer at this place of this study, whichever form it was given in. */
 static const struct evd_annotation_head *head_of(struct sim *sim, const struct sim_intent *intent, uint64_t instant,
                                                  const char *name) {
     size_t count;
     const struct evd_annotation_head *const *heads =
         (const struct evd_annotation_head *const *)sim_all(sim, instant, EVD_IN_ANNOTATION_HEAD, &count);
+    for (size_t i = 0; i < count; i++)
+        if (is_own(intent, heads[i]->study, heads[i]->author) && is_at_place(sim, instant, heads[i], name))
+            return heads[i];
+    const struct evd_head_page *const *pages =
+        (const struct evd_head_page *const *)sim_all(sim, instant, EVD_IN_HEAD_PAGE, &count);
     for (size_t i = 0; i < count; i++) {
-        char other[SIM_SAID_BYTES];
-        bool own =
-            evd_uuid_equal(heads[i]->study, intent->ids.study) && evd_uuid_equal(heads[i]->author, intent->caller);
-        if (!own) continue;
-        sim_name_of(heads[i]->question, heads[i]->path.items, heads[i]->path.count, other);
-        if (strcmp(name, other) == 0) return heads[i];
+        if (!is_own(intent, pages[i]->study, pages[i]->author)) continue;
+        struct sim_heads paged = sim_heads_of_page(sim, instant, pages[i]);
+        for (size_t at = 0; at < paged.count; at++)
+            if (is_at_place(sim, instant, paged.items[at], name)) return paged.items[at];
     }
     return NULL;
 }

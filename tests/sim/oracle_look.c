@@ -96,11 +96,23 @@ static void note_record(struct sim_oracle *oracle, struct evd_key key, const voi
     *noted = (struct sim_record){key, evd_type_of_collection(key.in), record};
 }
 
+static void note_heads(struct sim *sim, const struct evd_head_page *page) {
+    struct sim_heads heads = sim_heads_of_page(sim, SIM_NOW, page);
+    for (size_t i = 0; i < heads.count; i++) {
+        struct evd_key key = {.project = sim->project, .id = heads.items[i]->base.id, .in = EVD_IN_ANNOTATION_HEAD};
+        struct evd_image separate;
+        if (simulated_store_read(sim->store, SIM_NOW, &key, &separate))
+            sim_fail(sim, "a head is in a page, and its separate record is still there");
+        note_record(sim->oracle, key, heads.items[i]);
+    }
+}
+
 static void note(void *self, const struct evd_key *key, const struct evd_image *image) {
     struct sim *sim = self;
     const void *record = decode_stored(sim, key, image);
     if (record == NULL) return;
     note_record(sim->oracle, *key, record);
+    if (key->in == EVD_IN_HEAD_PAGE) note_heads(sim, record);
     if (key->in != EVD_IN_REVISION_PACK) return;
     const struct evd_revision_pack *pack = record;
     for (size_t i = 0; i < pack->revisions.count; i++) {
@@ -163,6 +175,7 @@ static const struct evd_annotation_revision *in_noted_pack(struct sim *sim, uint
 
 const void *sim_at(struct sim *sim, uint64_t instant, evd_collection in, evd_uuid id) {
     const void *record = stored_at(sim, instant, in, id);
+    if (record == NULL && in == EVD_IN_ANNOTATION_HEAD) return sim_paged_head(sim, instant, id);
     if (record != NULL || in != EVD_IN_ANNOTATION_REVISION) return record;
     record = in_noted_pack(sim, instant, id);
     if (record != NULL) return record;

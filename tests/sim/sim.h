@@ -275,6 +275,7 @@ struct sim_faults {
     unsigned between;           /* of 1,000 calls of the store: another call runs in between */
     unsigned drop, duplicate;   /* of 1,000 messages */
     unsigned crash, skew, jump; /* of 10,000 steps */
+    unsigned move_heads;        /* of 1,000 steps */
     unsigned revoke, careless;  /* of 1,000 times */
     unsigned import;            /* of 1,000 times */
     bool frozen_clock, plain;   /* plain: only texts are typed */

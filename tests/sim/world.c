@@ -5,7 +5,9 @@
  * Attempts run one after the other on this thread; but between any two calls of one to its store, another message may
  * arrive at some host and be worked on, as far as it comes: that is how attempts come between each other.
  */
-#include "sim.h"
+#include "oracle.h"
+
+#include "../support/head_layout.h"
 
 #include "evidenced/base/limits.h"
 #include "evidenced/commands/plans.h"
@@ -227,6 +229,20 @@ static void befall(struct sim *sim, struct sim_host *host, bool calm) {
         atomic_fetch_add(&host->clock.wall_ms, (int64_t)sim_below(sim, 40000) - 20000);
 }
 
+/* An author's heads become those of an older release, or of a large form. Calls that are under way may meet that. */
+static void move_heads(struct sim *sim) {
+    size_t count;
+    const void **pages = sim_all(sim, SIM_NOW, EVD_IN_HEAD_PAGE, &count);
+    if (count == 0) return;
+    const struct evd_head_page *page = pages[sim_below(sim, (unsigned)count)];
+    enum head_layout layout = sim_chance(sim, 1, 2) ? HEAD_LAYOUT_SEPARATE : HEAD_LAYOUT_OVERFLOW;
+    simulated_store_watch(sim->store, NULL, NULL, NULL);
+    simulated_store_decide(sim->store, NULL, NULL);
+    (void)head_layout_change(sim->store, sim->project, page->study, page->author, layout, INT64_MAX);
+    simulated_store_watch(sim->store, witness, sim_attempt_of, sim);
+    simulated_store_decide(sim->store, decide, sim);
+}
+
 /* One step: usually a message arrives or time passes. */
 void sim_world_step(struct sim *sim, bool calm) {
     unsigned what = sim_below(sim, 100);
@@ -249,6 +265,7 @@ void sim_world_step(struct sim *sim, bool calm) {
         (void)simulated_store_deliver(sim->store);
     }
     befall(sim, &sim->hosts[sim_below(sim, sim->host_count)], calm);
+    if (sim_chance(sim, sim->faults.move_heads, 1000)) move_heads(sim);
     sim_calls_free(sim);
 }
 

@@ -149,6 +149,11 @@ void behind_lose(struct house *house, evd_collection in, evd_uuid id) {
     evd_arena_done(&arena);
 }
 
+void behind_move_heads(struct house *house, evd_uuid study, evd_uuid author, enum head_layout layout) {
+    int64_t deadline_ms = evd_clock_monotonic_ms(house->time) + 10000;
+    ck_assert(head_layout_change(real_store(house), house->project, study, author, layout, deadline_ms));
+}
+
 size_t behind_count(struct house *house, enum evd_index_number index, const struct evd_value *equal,
                     size_t equal_count) {
     struct evd_arena arena;

@@ -5,6 +5,7 @@
 #ifndef EVIDENCED_TESTS_SUPPORT_BEHIND_H
 #define EVIDENCED_TESTS_SUPPORT_BEHIND_H
 
+#include "head_layout.h"
 #include "house.h"
 
 #include "evidenced/base/arena.h"
@@ -33,6 +34,9 @@ void behind_damage(struct house *house, evd_collection in, evd_uuid id, const ch
 
 /** Take the record away, as no command does. */
 void behind_lose(struct house *house, evd_collection in, evd_uuid id);
+
+/** Move an author's heads on a study, which must be in pages. */
+void behind_move_heads(struct house *house, evd_uuid study, evd_uuid author, enum head_layout layout);
 
 /** How many records of that index there are in the house's project. */
 size_t behind_count(struct house *house, enum evd_index_number index, const struct evd_value *equal,

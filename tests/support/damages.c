@@ -3,6 +3,7 @@
 #include "behind.h"
 
 #include "evidenced/domain/references/study_identity.h"
+#include "evidenced/domain/sessions/head_page.h"
 #include "evidenced/domain/sessions/pins.h"
 #include "evidenced/records/keys.h"
 
@@ -221,8 +222,34 @@ static void kept_pin_in_another_pack(void) {
     CHANGE(pin_map, damaged.second, record->pack_ids.bytes = (const char *)packs);
 }
 
+static void move_heads(enum head_layout layout) {
+    const struct evd_form_session_version *version =
+        BEHIND_READ(damaged.house, form_session_version, damaged.second, damaged.arena);
+    behind_move_heads(damaged.house, version->study, version->author, layout);
+}
+
+static evd_uuid first_page(void) {
+    const struct evd_form_session_version *version =
+        BEHIND_READ(damaged.house, form_session_version, damaged.second, damaged.arena);
+    return evd_first_head_page_id(damaged.house->project, version->study, version->author);
+}
+
+static struct evd_answer_head paged_head(void) {
+    struct evd_answer_head head;
+    ck_assert(evd_head_entries_find(BEHIND_READ(damaged.house, head_page, first_page(), damaged.arena)->heads,
+                                    revision_of(damaged.second, "n")->head, &head));
+    return head;
+}
+
+static void replace_paged_head(struct evd_answer_head head) {
+    struct evd_text entry = evd_head_entries_of(&head, 1, damaged.arena);
+    CHANGE(head_page, first_page(), record->heads = evd_head_entries_merge(record->heads, entry, damaged.arena));
+}
+
 static void head_without_pack(void) {
-    CHANGE(annotation_head, revision_of(damaged.second, "n")->head, record->pack = evd_uuid_nil());
+    struct evd_answer_head head = paged_head();
+    head.pack = evd_uuid_nil();
+    replace_paged_head(head);
 }
 
 static void previous_without_pack(void) {
@@ -242,23 +269,44 @@ static void no_previous(void) {
 }
 
 static void no_head(void) {
+    move_heads(HEAD_LAYOUT_SEPARATE);
     behind_lose(damaged.house, EVD_IN_ANNOTATION_HEAD, revision_of(damaged.second, "n")->head);
+}
+
+static void no_first_page(void) {
+    behind_lose(damaged.house, EVD_IN_HEAD_PAGE, first_page());
+}
+
+static void no_overflow_page(void) {
+    unsigned number = evd_head_overflow_page(revision_of(damaged.second, "n")->head);
+    move_heads(HEAD_LAYOUT_OVERFLOW);
+    behind_lose(damaged.house, EVD_IN_HEAD_PAGE, evd_overflow_head_page_id(first_page(), number));
+}
+
+static void half_a_head(void) {
+    CHANGE(head_page, first_page(), record->heads.size_bytes -= 5);
 }
 
 static void head_of_an_old_revision(void) {
     struct evd_annotation_revision *revision = revision_of(damaged.second, "n");
-    CHANGE(annotation_head, revision->head,
-           (record->current_revision = revision->previous, record->pack = revision->previous_pack));
+    struct evd_answer_head head = paged_head();
+    head.current_revision = revision->previous;
+    head.pack = revision->previous_pack;
+    replace_paged_head(head);
 }
 
 static void head_with_another_digest(void) {
-    CHANGE(annotation_head, revision_of(damaged.second, "n")->head,
-           record->digest =
-               BEHIND_READ(damaged.house, annotation_revision, revision_of(damaged.first, "n")->base.id, damaged.arena)
-                   ->digest);
+    struct evd_answer_head head = paged_head();
+    head.digest[0]++;
+    replace_paged_head(head);
+}
+
+static void page_of_another_author(void) {
+    CHANGE(head_page, first_page(), record->author = person(8));
 }
 
 static void head_of_another_author(void) {
+    move_heads(HEAD_LAYOUT_SEPARATE);
     CHANGE(annotation_head, revision_of(damaged.second, "n")->head, record->author = person(8));
 }
 
@@ -285,7 +333,7 @@ static void revision_before_its_previous(void) {
 }
 
 static void head_before_its_revision(void) {
-    CHANGE(annotation_head, revision_of(damaged.second, "n")->head, record->base.stamp = 1);
+    CHANGE(head_page, first_page(), record->base.stamp = 1);
 }
 
 static void ledger_at_another_time(void) {
@@ -434,6 +482,10 @@ const struct damage damages[] = {
     {"another place", another_place, "revision", "annotationRevision"},
     {"no previous", no_previous, "revision", "annotationRevision"},
     {"no head", no_head, "head", "annotationHead"},
+    {"no first page of heads", no_first_page, "head", "annotationHead"},
+    {"no overflow page", no_overflow_page, "head", "annotationHead"},
+    {"half a head", half_a_head, "head", "annotationHead"},
+    {"page of another author", page_of_another_author, "head", "annotationHead"},
     {"head of an old revision", head_of_an_old_revision, "head", "annotationHead"},
     {"head with another digest", head_with_another_digest, "head", "annotationHead"},
     {"head of another author", head_of_another_author, "head", "annotationHead"},

@@ -244,7 +244,7 @@ struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const str
     step(&run, &evd_command_get_pool_history, 0, 9, NULL);
     step(&run, &evd_command_decide, 2, 16, json_of("{'profileVersion':1,'decision':'exclude'}"));
     struct quoted first = quote(imports_id(&run.last, "decisionId")), stage = quote(run.ids.stage);
-    step(&run, &evd_command_complete_and_decide, 1, 31, json_of(COMPLETE_AND_DECIDE, stage.text));
+    step(&run, &evd_command_complete_and_decide, 1, 32, json_of(COMPLETE_AND_DECIDE, stage.text));
     struct quoted second = quote(imports_id(&run.last, "decisionId"));
     struct quoted base =
         quote(imports_id(&(struct reply){.body = json_object_get(run.last.body, "session")}, "versionId"));

@@ -77,6 +77,10 @@
 #define EVD_LIMIT_OPEN_QUERIES          100   /* on one study's form */
 #define EVD_LIMIT_COMPARED_ANSWERS      30000 /* of all candidates of a task */
 #define EVD_LIMIT_EXPOSURES             2000
+#define EVD_LIMIT_FIRST_PAGE_HEADS      256 /* every Save rewrites these */
+#define EVD_LIMIT_PAGE_HEADS            4096
+#define EVD_LIMIT_AUTHOR_HEADS          120000 /* on one study; about so many fit before one of 32 pages is full */
+#define EVD_HEAD_ENTRY_BYTES            72
 #define EVD_LIMIT_DRAFT_COPIES          8     /* kept at once for one session; a Save's own comes on top */
 #define EVD_LIMIT_DRAFT_LEASE_MS        90000 /* how long a tab holds a draft it does not touch */
 #define EVD_LIMIT_STUDY_LABELS          50

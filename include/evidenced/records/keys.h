@@ -34,6 +34,8 @@ evd_uuid evd_session_version_id(evd_uuid session, int64_t seq, evd_uuid command_
 
 /** An author's head at a context (see domain/forms/answer.h) of a study. */
 evd_uuid evd_author_head_id(evd_uuid project, evd_uuid study, evd_uuid author, evd_uuid context);
+evd_uuid evd_first_head_page_id(evd_uuid project, evd_uuid study, evd_uuid author);
+evd_uuid evd_overflow_head_page_id(evd_uuid first_page, unsigned number);
 evd_uuid evd_revision_id(evd_uuid head, int64_t seq, evd_uuid command_id);
 
 /** A pack of the revisions that a version wrote; they are numbered from 0. */

@@ -5,6 +5,7 @@
 #include "commands/support.h"
 #include "evidenced/domain/studies/external.h"
 #include "evidenced/records/list.h"
+#include "evidenced/workflow/answer_heads.h"
 #include "evidenced/workflow/definition.h"
 
 enum { EVD_PROBLEM_BYTES = 500 };
@@ -25,7 +26,8 @@ struct evd_adoption {
 struct evd_adopted_session {
     const struct evd_external_value *values;
     size_t count;
-    const struct evd_annotation_head **heads; /* of questions that another form shares */
+    struct evd_author_heads *author;
+    const struct evd_answer_head **heads; /* of questions that another form shares */
     const struct evd_annotation_revision **current;
     const struct evd_form_session *stored;
     const struct evd_session_draft *draft;

@@ -28,7 +28,8 @@ static void group_values(const struct evd_adoption *adoption, struct evd_adopted
     }
 }
 
-static void want_sessions(const struct evd_adoption *adoption, struct evd_adopted_study *adopted) {
+static void want_sessions(const struct evd_adoption *adoption, struct evd_answer_heads *heads,
+                          struct evd_adopted_study *adopted) {
     struct evd_call *call = adoption->call;
     struct evd_arena *arena = evd_call_arena(call);
     const struct evd_study *study = adopted->study;
@@ -42,10 +43,12 @@ static void want_sessions(const struct evd_adoption *adoption, struct evd_adopte
         evd_uuid id = session_id(adoption, study, session->values->reviewer);
         EVD_WANT(call, FORM_SESSION, id, &session->stored);
         EVD_WANT(call, SESSION_DRAFT, id, &session->draft);
-        session->heads = EVD_NEW_ARRAY(arena, const struct evd_annotation_head *, session->count);
+        session->author = evd_author_heads_want(call, heads, study->base.id, session->values->reviewer);
+        session->heads = EVD_NEW_ARRAY(arena, const struct evd_answer_head *, session->count);
         session->current = EVD_NEW_ARRAY(arena, const struct evd_annotation_revision *, session->count);
         for (size_t i = 0; i < session->count; i++)
-            EVD_WANT(call, ANNOTATION_HEAD, head_id(adoption, study->base.id, &session->values[i]), &session->heads[i]);
+            evd_answer_head_want(call, session->author, head_id(adoption, study->base.id, &session->values[i]),
+                                 &session->heads[i]);
     }
     if (adopted->member_count > EVD_LIMIT_SUMMARY_MEMBERS / 2) evd_reader_fetch(call); /* the reader's limit */
 }
@@ -54,12 +57,13 @@ struct evd_adopted_study *evd_adopted_studies_read(const struct evd_adoption *ad
                                                    const struct evd_study *const *studies, size_t count) {
     struct evd_call *call = adoption->call;
     struct evd_adopted_study *adopted = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_adopted_study, count);
+    struct evd_answer_heads heads = {0};
     for (size_t i = 0; i < count; i++) {
         adopted[i].study = studies[i];
         group_values(adoption, &adopted[i]);
-        if (adopted[i].sessions != NULL) want_sessions(adoption, &adopted[i]);
+        if (adopted[i].sessions != NULL) want_sessions(adoption, &heads, &adopted[i]);
     }
-    evd_reader_fetch(call);
+    evd_answer_heads_fetch(call, &heads);
     struct evd_revision_reads reads = {0};
     for (size_t i = 0; i < count; i++)
         for (const struct evd_adopted_session *session = adopted[i].sessions; session != NULL; session = session->next)
@@ -173,34 +177,23 @@ static evd_uuid write_answer(const struct evd_adoption *adoption, const struct e
     const struct evd_adopted_session *session = adopted->sessions;
     if (session->current[at] != NULL) return session->current[at]->base.id;
     struct evd_sha256 digest = evd_answer_digest(answer->value, answer->notes);
-    struct evd_annotation_head head = {
-        .base.id = head_id(adoption, adopted->study->base.id, &session->values[at]),
-        .study = adopted->study->base.id,
-        .scope = evd_name_of(EVD_SCOPE_AUTHOR),
-        .author = session->values->reviewer,
-        .question = answer->question,
-        .answer_namespace = evd_question_namespace(adoption->definition, answer->question),
-        .path = {evd_arena_copy(evd_call_arena(call), answer->path, answer->path_count * sizeof *answer->path),
-                 answer->path_count}};
-    if (session->heads[at] != NULL) head = *session->heads[at];
-    head.revision_seq++;
-    head.taken_back = false;
-    head.digest = (struct evd_text){(const char *)digest.bytes, sizeof digest.bytes};
+    const struct evd_answer_head *previous = session->heads[at];
+    struct evd_answer_head head = evd_answer_head_next(head_id(adoption, adopted->study->base.id, &session->values[at]),
+                                                       previous, adoption->command_id, &digest);
     struct evd_annotation_revision revision = {
-        .base.id = evd_revision_id(head.base.id, head.revision_seq, adoption->command_id),
-        .head = head.base.id,
+        .base.id = head.current_revision,
+        .head = head.id,
         .seq = head.revision_seq,
-        .question = head.question,
-        .path = {head.path.items, head.path.count},
+        .question = answer->question,
+        .path = {evd_arena_copy(evd_call_arena(call), answer->path, answer->path_count * sizeof *answer->path),
+                 answer->path_count},
         .value = *answer->value,
-        .previous = head.current_revision,
-        .previous_pack = head.pack,
-        .author = head.author,
-        .digest = head.digest};
-    head.current_revision = revision.base.id;
-    head.pack = evd_uuid_nil();
+        .previous = previous == NULL ? evd_uuid_nil() : previous->current_revision,
+        .previous_pack = previous == NULL ? evd_uuid_nil() : previous->pack,
+        .author = session->values->reviewer,
+        .digest = {(const char *)digest.bytes, sizeof digest.bytes}};
     EVD_INSERT_RECORD(call, annotation_revision, &revision);
-    EVD_PUT_RECORD(call, annotation_head, &head);
+    evd_answer_head_put(call, session->author, &head);
     return revision.base.id;
 }
 
@@ -248,6 +241,7 @@ void evd_adopted_session_write(const struct evd_adoption *adoption, const struct
     struct content content = content_of(adoption, session);
     for (size_t i = 0; i < content.count; i++)
         content.pins[i].revision = write_answer(adoption, adopted, content.positions[i], &content.answers[i]);
+    evd_author_heads_write(call, session->author);
     struct evd_form_session *head = EVD_NEW(evd_call_arena(call), struct evd_form_session);
     if (session->stored != NULL) *head = *session->stored;
     head->author = session->values->reviewer;

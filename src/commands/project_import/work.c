@@ -7,6 +7,7 @@
 #include "commands/project_import/passes.h"
 #include "evidenced/domain/forms/sharing.h"
 #include "evidenced/domain/screening/screening.h"
+#include "evidenced/workflow/answer_heads.h"
 #include "evidenced/workflow/revisions.h"
 
 #include <assert.h>
@@ -57,33 +58,27 @@ static void decide(struct evd_call *call, const struct evd_import_slice *slice, 
 /* Returns its revision, and in *ret_pack where that is. */
 static evd_uuid write_answer(struct evd_call *call, const struct evd_import_slice *slice, evd_uuid study,
                              const struct evd_answer *answer, struct evd_revision_writer *writer,
-                             struct evd_pin_pack *ret_pack) {
+                             struct evd_author_heads *author, struct evd_pin_pack *ret_pack) {
     const evd_uuid context = evd_answer_context(answer->question, answer->path, answer->path_count);
     const struct evd_sha256 digest = evd_answer_digest(answer->value, answer->notes);
-    struct evd_annotation_head head = {
-        .base.id =
-            evd_author_head_id(call->ids.project, study, call->caller, evd_head_context(evd_uuid_nil(), context)),
-        .study = study,
-        .scope = evd_name_of(EVD_SCOPE_AUTHOR),
-        .author = call->caller,
+    const evd_uuid id =
+        evd_author_head_id(call->ids.project, study, call->caller, evd_head_context(evd_uuid_nil(), context));
+    struct evd_answer_head head = evd_answer_head_next(id, NULL, slice->step, &digest);
+    struct evd_annotation_revision revision = {
+        .base.id = head.current_revision,
+        .head = id,
+        .seq = head.revision_seq,
         .question = answer->question,
         .path.count = answer->path_count,
-        .revision_seq = 1,
+        .value = *answer->value,
+        .notes = answer->notes,
+        .author = call->caller,
         .digest = {evd_arena_copy(evd_call_arena(call), digest.bytes, sizeof digest.bytes), sizeof digest.bytes}};
     if (answer->path_count > 0)
-        head.path.items = evd_arena_copy(evd_call_arena(call), answer->path, answer->path_count * sizeof *answer->path);
-    struct evd_annotation_revision revision = {.base.id = evd_revision_id(head.base.id, 1, slice->step),
-                                               .head = head.base.id,
-                                               .seq = 1,
-                                               .question = head.question,
-                                               .path = {head.path.items, head.path.count},
-                                               .value = *answer->value,
-                                               .notes = answer->notes,
-                                               .author = head.author,
-                                               .digest = head.digest};
-    head.current_revision = revision.base.id;
+        revision.path.items =
+            evd_arena_copy(evd_call_arena(call), answer->path, answer->path_count * sizeof *answer->path);
     head.pack = evd_revision_write(call, writer, &revision);
-    EVD_INSERT_RECORD(call, annotation_head, &head);
+    evd_answer_head_put(call, author, &head);
     *ret_pack = (struct evd_pin_pack){.context = context, .pack = head.pack};
     return head.current_revision;
 }
@@ -92,13 +87,16 @@ static void write_version(struct evd_call *call, const struct evd_import_slice *
                           const struct evd_form_session *session, struct evd_imported_answers answers) {
     struct evd_arena *arena = evd_call_arena(call);
     struct evd_revision_writer writer = {.version = session->current_version};
+    struct evd_answer_heads heads = {0};
+    struct evd_author_heads *author = evd_author_heads_begin(call, &heads, session->study, session->author);
     struct evd_pin *pins = EVD_NEW_ARRAY(arena, struct evd_pin, answers.count);
     struct evd_pin_pack *packs = EVD_NEW_ARRAY(arena, struct evd_pin_pack, answers.count);
     for (size_t i = 0; i < answers.count; i++) {
-        pins[i].revision = write_answer(call, slice, session->study, &answers.items[i], &writer, &packs[i]);
+        pins[i].revision = write_answer(call, slice, session->study, &answers.items[i], &writer, author, &packs[i]);
         pins[i].context = packs[i].context;
     }
     evd_revision_writer_flush(call, &writer);
+    evd_answer_heads_write(call, &heads);
     (void)evd_pins_sort_changes(pins, answers.count);
     struct evd_pin_map map = evd_pin_map_of((struct evd_pins){pins, answers.count}, NULL, packs, answers.count, arena);
     struct evd_form_session_version version = {.base.id = session->current_version,

@@ -8,19 +8,22 @@
 #include "evidenced/domain/forms/form_change.h"
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/answer_heads.h"
 #include "evidenced/workflow/revisions.h"
 
 enum { SESSIONS = 50, USUAL_ANSWERS = 2000 }; /* of one step; a single session may have more answers */
 
 struct pinned_answer {
     const struct evd_annotation_revision *revision;
-    const struct evd_annotation_head *head; /* read only when its question has a mapping */
-    size_t owner;                           /* the index of its session or gold head in the step */
+    const struct evd_answer_head *head; /* read only when its question has a mapping */
+    struct evd_author_heads *author;
+    size_t owner; /* the index of its session or gold head in the step */
 };
 
 struct batch {
     struct pinned_answer *answers;
     size_t count;
+    struct evd_answer_heads heads;
     const struct evd_study_update *updates; /* of the studies whose gold has a mapped option */
     size_t update_count;
 };
@@ -61,10 +64,13 @@ void evd_mapping_read(struct evd_call *call, struct evd_phase_step *step) {
     evd_sweep_read(call, step, (struct evd_scan){.index = EVD_INDEX_sessions_of_study, .limit = SESSIONS});
     read_revisions(call, step, change->head, batch);
     struct pinned_answer *end = batch->answers + batch->count;
-    for (struct pinned_answer *answer = batch->answers; answer < end; answer++)
-        if (answer->revision != NULL && evd_option_mappings_cover(mappings, answer->revision->question))
-            EVD_WANT(call, ANNOTATION_HEAD, answer->revision->head, &answer->head);
-    evd_reader_fetch(call);
+    for (struct pinned_answer *answer = batch->answers; answer < end; answer++) {
+        if (answer->revision == NULL || !evd_option_mappings_cover(mappings, answer->revision->question)) continue;
+        const struct evd_form_session *session = step->records[answer->owner];
+        answer->author = evd_author_heads_want(call, &batch->heads, session->study, session->author);
+        evd_answer_head_want(call, answer->author, answer->revision->head, &answer->head);
+    }
+    evd_answer_heads_fetch(call, &batch->heads);
     struct evd_revision_reads reads = {0};
     /* The current revision, not the pinned one: an earlier publication or pass may have mapped it already. */
     for (struct pinned_answer *answer = batch->answers; answer < end; answer++)
@@ -74,19 +80,18 @@ void evd_mapping_read(struct evd_call *call, struct evd_phase_step *step) {
 }
 
 static void write_mapped(struct evd_call *call, const struct pinned_answer *answer, struct evd_answer_value value) {
-    struct evd_annotation_head head = *answer->head;
     struct evd_annotation_revision revision = *answer->revision;
     struct evd_sha256 digest = evd_revision_digest(&value, revision.notes, EVD_QUOTES(revision.quotes));
-    revision.previous = head.current_revision;
-    revision.previous_pack = head.pack;
-    head.pack = evd_uuid_nil();
-    revision.seq = ++head.revision_seq;
-    revision.base.id = head.current_revision = evd_revision_id(head.base.id, revision.seq, call->ids.operation);
-    revision.digest = head.digest = (struct evd_text){(const char *)digest.bytes, sizeof digest.bytes};
+    struct evd_answer_head head = evd_answer_head_next(answer->head->id, answer->head, call->ids.operation, &digest);
+    revision.base.id = head.current_revision;
+    revision.seq = head.revision_seq;
+    revision.previous = answer->head->current_revision;
+    revision.previous_pack = answer->head->pack;
+    revision.digest = (struct evd_text){(const char *)digest.bytes, sizeof digest.bytes};
     revision.value = value;
     revision.derived_by = call->ids.operation;
     EVD_INSERT_RECORD(call, annotation_revision, &revision);
-    EVD_REPLACE_RECORD(call, annotation_head, &head);
+    evd_answer_head_put(call, answer->author, &head);
 }
 
 bool evd_mapping_apply(struct evd_call *call, struct evd_phase_step *step) {
@@ -103,6 +108,7 @@ bool evd_mapping_apply(struct evd_call *call, struct evd_phase_step *step) {
         write_mapped(call, answer, value);
         changed++;
     }
+    evd_answer_heads_write(call, &batch->heads);
     return evd_sweep_advance(call, step, changed, 0);
 }
 

@@ -1,6 +1,7 @@
 #include "commands/session/exposed.h"
 
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/answer_heads.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/revisions.h"
 
@@ -8,19 +9,21 @@ void evd_exposed_want(struct evd_call *call, struct evd_exposed *exposed, const 
     exposed->asked = asked;
     exposed->count = count;
     exposed->revisions = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_annotation_revision *, count);
-    exposed->heads = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_annotation_head *, count);
     for (size_t i = 0; i < count; i++)
         EVD_WANT(call, ANNOTATION_REVISION, asked[i], &exposed->revisions[i]);
 }
 
-void evd_exposed_want_heads(struct evd_call *call, struct evd_exposed *exposed) {
+void evd_exposed_find(struct evd_call *call, struct evd_exposed *exposed) {
     exposed->packs = evd_revisions_search(call, (struct evd_revision_search){.study = evd_path_study(call),
                                                                              .ids = exposed->asked,
                                                                              .count = exposed->count,
                                                                              .revisions = exposed->revisions});
-    for (size_t i = 0; i < exposed->count; i++)
-        if (exposed->revisions[i] != NULL)
-            EVD_WANT(call, ANNOTATION_HEAD, exposed->revisions[i]->head, &exposed->heads[i]);
+    const struct evd_study *study = evd_path_study(call);
+    const struct evd_annotation_revision **unpacked =
+        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_annotation_revision *, exposed->count);
+    for (size_t i = 0; study != NULL && i < exposed->count; i++)
+        if (evd_uuid_is_nil(exposed->packs[i])) unpacked[i] = exposed->revisions[i];
+    exposed->is_unpacked_here = evd_answer_heads_are_on_study(call, study, unpacked, exposed->count);
 }
 
 struct shown {
@@ -32,9 +35,8 @@ static int by_id(const void *a, const void *b) {
 }
 
 static bool is_of_others(struct evd_call *call, const struct evd_exposed *exposed, size_t at) {
-    const struct evd_annotation_head *head = exposed->heads[at];
-    const struct evd_study *study = evd_path_study(call);
-    bool is_here = head != NULL && study != NULL && evd_study_covers(study, head->study);
+    /* Only the study's own packs were searched. */
+    bool is_here = !evd_uuid_is_nil(exposed->packs[at]) || exposed->is_unpacked_here[at];
     return is_here && !evd_uuid_equal(exposed->revisions[at]->author, call->caller);
 }
 

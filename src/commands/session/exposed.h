@@ -11,15 +11,15 @@ struct evd_exposed {
     const evd_uuid *asked; /* NULL: the client did not say whether anything was shown */
     size_t count;
     const struct evd_annotation_revision **revisions;
-    const evd_uuid *packs; /* of the revisions */
-    const struct evd_annotation_head **heads;
+    const evd_uuid *packs;        /* of the revisions */
+    const bool *is_unpacked_here; /* of each revision, whether it is in no pack and belongs to the path's study */
 };
 
 /** Name the revisions in the command's first reads. Borrows `asked`. */
 void evd_exposed_want(struct evd_call *call, struct evd_exposed *exposed, const evd_uuid *asked, size_t count);
 
-/** After those reads: find the revisions that are in packs, and name the heads of all. */
-void evd_exposed_want_heads(struct evd_call *call, struct evd_exposed *exposed);
+/** After those reads: find the revisions that are in packs, and which of the others belong to the study. May fetch. */
+void evd_exposed_find(struct evd_call *call, struct evd_exposed *exposed);
 
 /**
  * Record each for that version of the session, once however often it is named. One's own are no exposures, and what is

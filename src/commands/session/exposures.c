@@ -22,7 +22,7 @@ static void exposures_read(struct evd_call *call) {
     evd_exposed_want(call, &state->exposed, request->revisions.items, request->revisions.count);
     evd_path_study_read(call);
     EVD_WANT(call, FORM_SESSION, evd_own_session(call), &state->session);
-    evd_exposed_want_heads(call, &state->exposed);
+    evd_exposed_find(call, &state->exposed);
     evd_reader_fetch(call);
 }
 

@@ -10,6 +10,8 @@
 struct fix {
     struct evd_session_reads read;
     struct evd_revision_reads revisions;
+    struct evd_answer_heads heads;
+    struct evd_author_heads *own_heads;
     struct evd_changed_answer *named;
     struct evd_answer_change *asked;                 /* of named: what the request declares of each */
     const struct evd_annotation_revision **declared; /* the revision the person saw, when it is not the head's now */
@@ -29,9 +31,24 @@ static struct evd_session_bases bases_of(const struct evd_call *call) {
 
 /* Read. */
 
-static void want_heads(struct evd_call *call) {
+static void want_first(struct evd_call *call) {
     const struct evd_fix_request *request = call->request;
     struct fix *state = call->state;
+    state->own_heads =
+        evd_author_heads_want(call, &state->heads, evd_path_session_study(call, call->caller), call->caller);
+    evd_exposed_want(call, &state->exposed, request->exposures.items, request->exposures.count);
+}
+
+/* The form version the session is pinned to is named only by the session. */
+static void want_definition(struct evd_call *call) {
+    struct fix *state = call->state;
+    evd_exposed_find(call, &state->exposed);
+    if (state->read.base_version != NULL)
+        evd_reader_want_definition(call, state->read.base_version->form_version, &state->read.definition);
+}
+
+static void read_heads(struct evd_call *call, struct fix *state) {
+    const struct evd_fix_request *request = call->request;
     state->count = request->answers.count;
     state->named = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_changed_answer, state->count);
     state->asked = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_answer_change, state->count);
@@ -44,18 +61,17 @@ static void want_heads(struct evd_call *call) {
         state->asked[i].path.count = given->path.count;
         answer->asked = &state->asked[i];
         answer->context = evd_answer_context(given->question, given->path.items, given->path.count);
-        answer->answer_namespace = evd_question_namespace(state->read.definition, given->question);
+        evd_uuid answer_namespace = evd_question_namespace(state->read.definition, given->question);
         answer->head_id = evd_author_head_id(call->ids.project, evd_path_session_study(call, call->caller),
-                                             call->caller, evd_head_context(answer->answer_namespace, answer->context));
-        EVD_WANT(call, ANNOTATION_HEAD, answer->head_id, &answer->head);
+                                             call->caller, evd_head_context(answer_namespace, answer->context));
+        evd_answer_head_want(call, state->own_heads, answer->head_id, &answer->head);
     }
-    evd_exposed_want(call, &state->exposed, request->exposures.items, request->exposures.count);
+    evd_answer_heads_fetch(call, &state->heads);
 }
 
 /* The value each head has now; beside it the one the person saw, where that is another. */
-static void want_values(struct evd_call *call) {
+static void want_values(struct evd_call *call, struct fix *state) {
     const struct evd_fix_request *request = call->request;
-    struct fix *state = call->state;
     for (size_t i = 0; i < state->count; i++) {
         struct evd_changed_answer *answer = &state->named[i];
         if (answer->head == NULL) continue;
@@ -66,9 +82,6 @@ static void want_values(struct evd_call *call) {
         evd_revision_want(call, &state->revisions, answer->pinned, answer->pack, &answer->current);
         if (moved) EVD_WANT(call, ANNOTATION_REVISION, request->answers.items[i].revision, &state->declared[i]);
     }
-    evd_exposed_want_heads(call, &state->exposed);
-    if (state->read.base_version != NULL && state->read.definition == NULL)
-        evd_reader_want_definition(call, state->read.base_version->form_version, &state->read.definition);
 }
 
 /* A reference may point at instances the other form has and this session has not: only the whole set tells. */
@@ -112,12 +125,9 @@ static void search_declared(struct evd_call *call, struct fix *state) {
 
 static void fix_read(struct evd_call *call) {
     struct fix *state = EVD_CALL_STATE(call, fix);
-    evd_session_read(call, &state->read, bases_of(call), want_heads, want_values);
-    if (evd_definition_has_namespaces(state->read.definition)) { /* the heads were named without it */
-        want_heads(call);
-        evd_reader_fetch(call);
-        want_values(call);
-    }
+    evd_session_read(call, &state->read, bases_of(call), want_first, want_definition);
+    read_heads(call, state);
+    want_values(call, state);
     if (moves_references(state)) want_kept(call, state);
     evd_revisions_fetch(call, &state->revisions);
     if (state->kept == NULL && moves_long_answer(state)) {

@@ -15,6 +15,8 @@ struct save {
     struct evd_save_options options;
     struct evd_session_reads read;
     struct evd_revision_reads revisions;
+    struct evd_answer_heads heads;
+    struct evd_author_heads *own_heads; /* NULL: the request changes no answer */
     struct evd_changed_answer *changed;
     size_t changed_count;
     struct evd_pin *changes; /* of pins: the changed answers, then the withdrawn ones */
@@ -67,9 +69,19 @@ static struct evd_session_bases bases_of(struct evd_call *call) {
 
 /* Read. */
 
-static void want_answers(struct evd_call *call) {
+static void want_first(struct evd_call *call) {
     const struct evd_save_request *request = options_of(call)->request;
     struct save *state = call->state;
+    if (request->answers.count + request->withdrawn.count > 0)
+        state->own_heads =
+            evd_author_heads_want(call, &state->heads, evd_path_session_study(call, call->caller), call->caller);
+    evd_exposed_want(call, &state->exposed, request->exposures.items, request->exposures.count);
+}
+
+static void want_heads(struct evd_call *call, struct save *state) {
+    const struct evd_save_request *request = options_of(call)->request;
+    evd_uuid study = evd_path_session_study(call, call->caller);
+    if (request->answers.count > 0) evd_author_heads_rule_out_separate(call, state->own_heads);
     state->changed_count = request->answers.count;
     state->changed = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_changed_answer, state->changed_count);
     for (size_t i = 0; i < state->changed_count; i++) {
@@ -77,17 +89,16 @@ static void want_answers(struct evd_call *call) {
         answer->asked = &request->answers.items[i];
         answer->context =
             evd_answer_context(answer->asked->question, answer->asked->path.items, answer->asked->path.count);
-        evd_uuid study = evd_path_session_study(call, call->caller);
-        answer->answer_namespace = evd_question_namespace(state->read.definition, answer->asked->question);
+        evd_uuid answer_namespace = evd_question_namespace(state->read.definition, answer->asked->question);
         answer->head_id = evd_author_head_id(call->ids.project, study, call->caller,
-                                             evd_head_context(answer->answer_namespace, answer->context));
+                                             evd_head_context(answer_namespace, answer->context));
         answer->digest =
             evd_revision_digest(&answer->asked->value, answer->asked->notes, EVD_QUOTES(answer->asked->quotes));
-        EVD_WANT(call, ANNOTATION_HEAD, answer->head_id, &answer->head);
+        evd_answer_head_want(call, state->own_heads, answer->head_id, &answer->head);
     }
+    state->taken_back = (struct evd_taken_back){.author = state->own_heads, .base = state->read.base_pins};
     evd_taken_back_want(call, &state->taken_back, state->read.definition, request->withdrawn.items,
                         request->withdrawn.count);
-    evd_exposed_want(call, &state->exposed, request->exposures.items, request->exposures.count);
 }
 
 static bool makes_or_refers(const struct evd_definition *definition, const struct evd_changed_answer *answer,
@@ -147,10 +158,10 @@ static void want_pinned(struct evd_call *call, struct save *state) {
 
 static void want_revisions(struct evd_call *call) {
     struct save *state = call->state;
-    if (evd_definition_has_namespaces(state->read.definition)) { /* unknown at the first fetch, unless it was cached */
-        want_answers(call);
-        evd_reader_fetch(call);
-    }
+    want_heads(call, state);
+    want_pinned(call, state);
+    evd_exposed_find(call, &state->exposed);
+    evd_answer_heads_fetch(call, &state->heads);
     for (size_t i = 0; i < state->changed_count; i++) {
         struct evd_changed_answer *answer = &state->changed[i];
         answer->effect = evd_answer_effect_of(answer->head, answer->asked->base_revision, &answer->digest);
@@ -158,8 +169,6 @@ static void want_revisions(struct evd_call *call) {
             evd_revision_want(call, &state->revisions, answer->head->current_revision, answer->head->pack,
                               &answer->current);
     }
-    evd_exposed_want_heads(call, &state->exposed);
-    want_pinned(call, state);
 }
 
 /* What the base's pins say, when it was read. */
@@ -183,13 +192,14 @@ static void read_taken_back(struct evd_call *call, struct save *state) {
     if (state->base_answers != NULL)
         state->below = evd_answers_below(state->base_answers, base.count, request->withdrawn.items,
                                          request->withdrawn.count, evd_call_arena(call));
-    evd_taken_back_read(call, &state->taken_back, base, state->below, state->pinned);
+    evd_taken_back_want_below(call, &state->taken_back, state->below, state->pinned);
+    evd_answer_heads_fetch(call, &state->heads);
 }
 
 struct evd_session_reads *evd_save_read(struct evd_call *call, struct evd_save_options options) {
     struct save *state = EVD_CALL_STATE(call, save);
     state->options = options;
-    evd_session_read(call, &state->read, bases_of(call), want_answers, want_revisions);
+    evd_session_read(call, &state->read, bases_of(call), want_first, want_revisions);
     evd_revisions_fetch(call, &state->revisions);
     read_taken_back(call, state);
     if (options.completes) state->accepted = evd_accepted_version_read(call, &state->read);
@@ -203,13 +213,6 @@ static void save_read(struct evd_call *call) {
 
 /* Refuse. */
 
-/* The head's own revision when the value is equal to it, else the one that is to be written. */
-static evd_uuid pin_of(const struct evd_call *call, const struct evd_changed_answer *answer) {
-    if (answer->head == NULL) return evd_revision_id(answer->head_id, 1, call->command_id);
-    if (answer->effect == EVD_ANSWER_SAME) return answer->head->current_revision;
-    return evd_revision_id(answer->head_id, answer->head->revision_seq + 1, call->command_id);
-}
-
 /* All places the request changes, once each: an answer given twice, or given and withdrawn, means nothing. */
 static void collect_changes(struct evd_call *call, struct save *state) {
     const struct evd_save_request *request = options_of(call)->request;
@@ -217,7 +220,11 @@ static void collect_changes(struct evd_call *call, struct save *state) {
     state->changes = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_pin, most);
     for (size_t i = 0; i < state->changed_count; i++) {
         struct evd_changed_answer *answer = &state->changed[i];
-        answer->pinned = pin_of(call, answer);
+        /* An equal value pins the head's own revision. */
+        answer->next = answer->effect == EVD_ANSWER_SAME
+                           ? *answer->head
+                           : evd_answer_head_next(answer->head_id, answer->head, call->command_id, &answer->digest);
+        answer->pinned = answer->next.current_revision;
         state->changes[state->change_count++] =
             (struct evd_pin){.context = answer->context, .revision = answer->pinned};
     }
@@ -336,11 +343,11 @@ void evd_save_keep(struct evd_call *call) {
 
 /* Returns its pack. */
 static evd_uuid write_revision(struct evd_call *call, struct evd_revision_writer *writer,
-                               const struct evd_changed_answer *answer, int64_t seq) {
+                               const struct evd_changed_answer *answer) {
     struct evd_annotation_revision revision = {
         .base.id = answer->pinned,
         .head = answer->head_id,
-        .seq = seq,
+        .seq = answer->next.revision_seq,
         .question = answer->asked->question,
         .value = answer->asked->value,
         .notes = answer->asked->notes,
@@ -357,30 +364,14 @@ static evd_uuid write_revision(struct evd_call *call, struct evd_revision_writer
 }
 
 static void write_answer(struct evd_call *call, struct evd_revision_writer *writer, struct evd_changed_answer *answer) {
+    const struct save *state = call->state;
     if (answer->effect == EVD_ANSWER_SAME) {
-        answer->pack = answer->head->pack;
-        evd_taken_back_return(call, answer->head);
-        return;
+        evd_taken_back_return(call, &state->taken_back, answer->head);
+    } else {
+        answer->next.pack = write_revision(call, writer, answer);
+        evd_answer_head_put(call, state->own_heads, &answer->next);
     }
-    struct evd_annotation_head head = {.revision_seq = 0};
-    if (answer->head != NULL) head = *answer->head;
-    head.base.id = answer->head_id;
-    head.study = evd_path_session_study(call, call->caller);
-    head.scope = evd_name_of(EVD_SCOPE_AUTHOR);
-    head.author = call->caller;
-    head.answer_namespace = answer->answer_namespace;
-    head.question = answer->asked->question;
-    head.path.items = answer->asked->path.items;
-    head.path.count = answer->asked->path.count;
-    head.current_revision = answer->pinned;
-    head.taken_back = false;
-    head.revision_seq++;
-    head.digest = (struct evd_text){(const char *)answer->digest.bytes, sizeof answer->digest.bytes};
-    head.pack = answer->pack = write_revision(call, writer, answer, head.revision_seq);
-    if (answer->head != NULL)
-        EVD_REPLACE_RECORD(call, annotation_head, &head);
-    else
-        EVD_INSERT_RECORD(call, annotation_head, &head);
+    answer->pack = answer->next.pack;
 }
 
 static const struct evd_form_session_version *restored_version(struct evd_call *call, const struct save *state) {
@@ -399,6 +390,7 @@ struct evd_session_receipt *evd_save_write(struct evd_call *call) {
         write_answer(call, &writer, &state->changed[i]);
     evd_revision_writer_flush(call, &writer);
     evd_taken_back_write(call, &state->taken_back, state->pins);
+    evd_answer_heads_write(call, &state->heads);
     struct evd_session_outcome outcome = {.kind = is_complete(call) ? EVD_VERSION_COMPLETE : EVD_VERSION_SAVE,
                                           .stage = request->stage,
                                           .form_version = request->form_version,

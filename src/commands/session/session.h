@@ -14,17 +14,19 @@
 #include "evidenced/domain/sessions/pins.h"
 #include "evidenced/domain/sessions/session.h"
 #include "evidenced/domain/studies/external.h"
+#include "evidenced/workflow/answer_heads.h"
 #include "evidenced/workflow/revisions.h"
 
 /* One answer the request changes. */
 struct evd_changed_answer {
     const struct evd_answer_change *asked;
-    evd_uuid context, answer_namespace, head_id;
+    evd_uuid context, head_id;
     struct evd_sha256 digest;
-    const struct evd_annotation_head *head;        /* NULL: none yet */
+    const struct evd_answer_head *head;            /* NULL: none yet */
     const struct evd_annotation_revision *current; /* the head's, read only when it is in the way */
     enum evd_answer_effect effect;
-    evd_uuid pinned, pack; /* the revision the new version pins, and where it is */
+    struct evd_answer_head next; /* the head after a Save */
+    evd_uuid pinned, pack;       /* the revision the new version pins, and where it is */
 };
 
 /* An attempt of any command on a session. */

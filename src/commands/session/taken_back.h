@@ -8,32 +8,32 @@
 #include "evidenced/domain/sessions/pins.h"
 #include "evidenced/runtime/reader.h"
 #include "evidenced/runtime/writes.h"
+#include "evidenced/workflow/answer_heads.h"
 
 struct evd_taken_back {
-    const evd_uuid *places;                   /* contexts of those that are named */
-    const struct evd_annotation_head **named; /* their heads */
-    size_t place_count;
+    struct evd_author_heads *author;
     struct evd_pins base;
-    const struct evd_annotation_head **heads; /* of each pin of the base that is taken back; NULL: none is */
+    const struct evd_answer_head **heads; /* of each pin of the base that is taken back; NULL: none is */
 };
 
-/** Name the heads of these places in the command's first reads. */
+/** Name the heads of those of the base's answers that are at these places. Set `author` and `base` first. */
 void evd_taken_back_want(struct evd_call *call, struct evd_taken_back *taken, const struct evd_definition *definition,
                          const struct evd_answer_place *places, size_t count);
 
 /**
- * Read them all, when the base is known: of the places, and of what stands below them, which costs a store call.
+ * Then name the heads of what stands below those places.
  *
  * below    of each pin of the base, whether it goes with an element above it; NULL: none does
  * pinned   the revision of each pin of the base; needed with `below`
  */
-void evd_taken_back_read(struct evd_call *call, struct evd_taken_back *taken, struct evd_pins base, const bool *below,
-                         const struct evd_annotation_revision *const *pinned);
+void evd_taken_back_want_below(struct evd_call *call, struct evd_taken_back *taken, const bool *below,
+                               const struct evd_annotation_revision *const *pinned);
 
-/** Write those that are not in `pins` any more, unless another form has changed them since. */
+/** Put those that are not in `pins` any more, unless another form has changed them since. */
 void evd_taken_back_write(struct evd_call *call, const struct evd_taken_back *taken, struct evd_pins pins);
 
 /** The same answer is given again: it is what it was, in every form. */
-void evd_taken_back_return(struct evd_call *call, const struct evd_annotation_head *head);
+void evd_taken_back_return(struct evd_call *call, const struct evd_taken_back *taken,
+                           const struct evd_answer_head *head);
 
 #endif

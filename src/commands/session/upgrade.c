@@ -24,13 +24,13 @@ static void want_exposed(struct evd_call *call) {
     evd_exposed_want(call, &state->exposed, request->exposures.items, request->exposures.count);
 }
 
-static void want_heads(struct evd_call *call) {
-    evd_exposed_want_heads(call, &((struct upgrade *)call->state)->exposed);
+static void find_exposed(struct evd_call *call) {
+    evd_exposed_find(call, &((struct upgrade *)call->state)->exposed);
 }
 
 static void upgrade_read(struct evd_call *call) {
     struct upgrade *state = EVD_CALL_STATE(call, upgrade);
-    evd_session_read(call, &state->read, bases_of(call), want_exposed, want_heads);
+    evd_session_read(call, &state->read, bases_of(call), want_exposed, find_exposed);
 }
 
 static bool is_pinned(const struct evd_call *call, const struct upgrade *state) {

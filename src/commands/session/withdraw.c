@@ -34,7 +34,7 @@ static void want_exposed(struct evd_call *call) {
 /* The form version the session is pinned to is named only by the session. */
 static void want_definition(struct evd_call *call) {
     struct withdraw *state = call->state;
-    evd_exposed_want_heads(call, &state->exposed);
+    evd_exposed_find(call, &state->exposed);
     if (state->read.base_version != NULL)
         evd_reader_want_definition(call, state->read.base_version->form_version, &state->read.definition);
 }

@@ -11,12 +11,8 @@ static evd_uuid form_of(const struct evd_definition *definition) {
     return evd_definition_version(definition)->form;
 }
 
-bool evd_definition_has_namespaces(const struct evd_definition *definition) {
-    return definition != NULL && evd_definition_version(definition)->namespaces.count > 0;
-}
-
 static const struct evd_answer_namespace *entry_of(const struct evd_definition *definition, struct evd_text question) {
-    if (!evd_definition_has_namespaces(definition)) return NULL;
+    if (definition == NULL || evd_definition_version(definition)->namespaces.count == 0) return NULL;
     const struct evd_form_version *version = evd_definition_version(definition);
     struct evd_answer_namespace key = {.question = question};
     return bsearch(&key, version->namespaces.items, version->namespaces.count, sizeof key, by_question);

@@ -1,10 +1,9 @@
 #include "evidenced/domain/sessions/session.h"
 
-enum evd_answer_effect evd_answer_effect_of(const struct evd_annotation_head *head, evd_uuid base_revision,
+enum evd_answer_effect evd_answer_effect_of(const struct evd_answer_head *head, evd_uuid base_revision,
                                             const struct evd_sha256 *digest) {
     if (head == NULL) return evd_uuid_is_nil(base_revision) ? EVD_ANSWER_FIRST : EVD_ANSWER_STALE;
-    struct evd_text given = {(const char *)digest->bytes, sizeof digest->bytes};
-    bool is_same = evd_text_equal(head->digest, given),
+    bool is_same = evd_answer_head_has_digest(head, digest),
          is_shown = evd_uuid_equal(head->current_revision, base_revision);
     if (is_same) return EVD_ANSWER_SAME;
     /* Where it was taken back nothing stands, so nothing need have been shown. */

@@ -7,10 +7,12 @@ import { Daemon } from '../support/daemon.js';
 import { testData } from '../support/data.js';
 import { ReplicaSet, runCommand, skipWithout } from '../support/mongodb.js';
 import { Review } from '../support/review.js';
-import { recount, work } from '../support/workload.js';
+import { separateHeads } from '../support/separate_heads.js';
+import { recount, sendUntilAnswered, work } from '../support/workload.js';
 
 const reviewerCount = 8,
-  studyCount = 30;
+  studyCount = 30,
+  olderCount = 30; // sessions whose heads are separate records when the faults begin
 
 /** The public SYNERGY file if it is available, else a generated one. */
 function references() {
@@ -69,8 +71,23 @@ test('a three-member replica set', { skip: skipWithout('mongod') }, async (suite
   await suite.test(
     'eight reviewers lose and double nothing through a step-down and kill -9 of a daemon and the primary',
     async () => {
-      const page = await retry(() => review.admin.get(`${review.path}/studies?limit=${studyCount}`));
-      const studies = (page.json.items as { id: string }[]).map(({ id }) => id);
+      const page = await retry(() => review.admin.get(`${review.path}/studies?limit=${studyCount + olderCount}`));
+      const studies = (page.json.items as { id: string }[]).map(({ id }) => id),
+        older = studies.splice(studyCount);
+      const veteran = reviewers[0]!;
+      const saveOlder = async (study: string, body: object) => {
+        const reconnect = () => Promise.resolve(veteran.moveTo(survivor));
+        const reply = await sendUntilAnswered(veteran, `${review.session(study)}/save`, body, newKey(), reconnect);
+        assert.equal(reply.status, 200, reply.text);
+        return reply.json;
+      };
+      const changes: (() => Promise<unknown>)[] = [];
+      for (const study of older) {
+        const { versionId, answers } = await saveOlder(study, review.body({ participants: 1, remarks: 'old' }));
+        const answer = { question: 'participants', value: 2, baseRevision: answers[0].revision };
+        changes.push(() => saveOlder(study, review.body({}, { baseVersion: versionId, answers: [answer] })));
+      }
+      assert.equal(await separateHeads(set.uri(), 'evidenced'), 2 * olderCount);
       const faults: (() => Promise<unknown>)[] = [
         stepDown,
         () => daemons[1]!.kill(),
@@ -78,8 +95,10 @@ test('a three-member replica set', { skip: skipWithout('mongod') }, async (suite
       ];
       let receipts = 0,
         injected: Promise<unknown> = Promise.resolve();
+      const changed: Promise<unknown>[] = [];
       const onReceipt = () => {
         if (++receipts % 100 === 0) injected = injected.then(faults.shift());
+        if (receipts % 10 === 0 && changes.length > 0) changed.push(changes.pop()!());
       };
       const done = await Promise.all(
         reviewers.map((reviewer, at) => {
@@ -88,13 +107,13 @@ test('a three-member replica set', { skip: skipWithout('mongod') }, async (suite
           return work(review, reviewer, at % 2 === 0 ? studies : [...studies].reverse(), at + 1, reconnect, onReceipt);
         }),
       );
-      await injected;
+      await Promise.all([injected, ...changed]);
       assert.equal(faults.length, 0);
       for (const reviewer of reviewers) reviewer.moveTo(daemons[2]!);
       await recount(review, reviewers, done);
       const { text } = await review.admin.get(`${review.path}/verification`);
       const { summary } = JSON.parse(text.trim().split('\n').at(-1)!),
-        sessions = reviewerCount * studyCount;
+        sessions = reviewerCount * studyCount + olderCount;
       assert.deepEqual(
         [summary.findings, summary.studies, summary.sessions, summary.versions],
         [0, file.added, sessions, 2 * sessions],

@@ -6,7 +6,7 @@ import type { Review } from './review.js';
 export const retries = { conflicts: 0 };
 
 /** Send it until there is an answer that is not "again later": what every client does. Never with another key. */
-async function sendUntilAnswered(
+export async function sendUntilAnswered(
   person: Caller,
   path: string,
   body: unknown,

@@ -98,6 +98,7 @@ static const struct {
     {123, "flowChunk"},
     {73, "versionChunk"},
     {74, "updateHistory"},
+    {75, "headPage"},
     {124, "importedFile"},
     {37, "analysisPlan"},
     {38, "analysisHead"},

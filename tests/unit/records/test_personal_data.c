@@ -39,25 +39,16 @@ START_TEST(every_other_record_refers_to_users_by_id) {
 END_TEST
 
 START_TEST(the_only_texts_in_evidence_are_ids_and_what_reviewers_type) {
-    static const evd_collection evidence[] = {EVD_IN_FORM_SESSION,
-                                              EVD_IN_FORM_SESSION_VERSION,
-                                              EVD_IN_PIN_MAP,
-                                              EVD_IN_ANNOTATION_HEAD,
-                                              EVD_IN_ANNOTATION_REVISION,
-                                              EVD_IN_REVISION_PACK,
-                                              EVD_IN_SESSION_DRAFT,
-                                              EVD_IN_DRAFT_COPY,
-                                              EVD_IN_DRAFT_EVENT,
-                                              EVD_IN_EXPOSURE,
-                                              EVD_IN_DECISION,
-                                              EVD_IN_OUTCOME_VERSION,
-                                              EVD_IN_RECONCILIATION_VERSION,
-                                              EVD_IN_GOLD_SNAPSHOT,
-                                              EVD_IN_GOLD_HEAD,
-                                              EVD_IN_GOLD_QUERY,
-                                              EVD_IN_MEMBERSHIP,
-                                              EVD_IN_INVITATION,
-                                              EVD_IN_INBOX_ITEM};
+    static const evd_collection evidence[] = {EVD_IN_FORM_SESSION,    EVD_IN_FORM_SESSION_VERSION,
+                                              EVD_IN_PIN_MAP,         EVD_IN_ANNOTATION_HEAD,
+                                              EVD_IN_HEAD_PAGE,       EVD_IN_ANNOTATION_REVISION,
+                                              EVD_IN_REVISION_PACK,   EVD_IN_SESSION_DRAFT,
+                                              EVD_IN_DRAFT_COPY,      EVD_IN_DRAFT_EVENT,
+                                              EVD_IN_EXPOSURE,        EVD_IN_DECISION,
+                                              EVD_IN_OUTCOME_VERSION, EVD_IN_RECONCILIATION_VERSION,
+                                              EVD_IN_GOLD_SNAPSHOT,   EVD_IN_GOLD_HEAD,
+                                              EVD_IN_GOLD_QUERY,      EVD_IN_MEMBERSHIP,
+                                              EVD_IN_INVITATION,      EVD_IN_INBOX_ITEM};
     regex_t allowed;
     ck_assert_int_eq(
         regcomp(

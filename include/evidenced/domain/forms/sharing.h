@@ -19,9 +19,6 @@ struct evd_published_forms {
 /** The namespace of a question, also of one that an earlier version had. Nil for a NULL definition. */
 evd_uuid evd_question_namespace(const struct evd_definition *definition, struct evd_text question);
 
-/** Might evd_question_namespace return anything but nil for it? NULL is fine. */
-bool evd_definition_has_namespaces(const struct evd_definition *definition);
-
 /** The context under which an answer's head is stored. Pins always use the plain context. */
 evd_uuid evd_head_context(evd_uuid answer_namespace, evd_uuid context);
 

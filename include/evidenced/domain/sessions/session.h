@@ -8,6 +8,7 @@
 
 #include "evidenced/base/sha256.h"
 #include "evidenced/domain/outcome.h"
+#include "evidenced/domain/sessions/head_page.h"
 #include "evidenced/records/dictionary.h"
 
 enum evd_answer_effect {
@@ -19,7 +20,7 @@ enum evd_answer_effect {
 
 /** head: NULL when there is none. base_revision: nil when the client knew of none. digest: of the new value and notes.
  */
-enum evd_answer_effect evd_answer_effect_of(const struct evd_annotation_head *head, evd_uuid base_revision,
+enum evd_answer_effect evd_answer_effect_of(const struct evd_answer_head *head, evd_uuid base_revision,
                                             const struct evd_sha256 *digest);
 
 /**

@@ -55,8 +55,21 @@ testUpgrade(
     assert.equal((await ben.post(path, body)).status, 200);
     assert.equal((await verified(review))['versions'], 2);
 
+    // The release, no longer ready, still serves the requests that reach it. It must not show a head that has moved on.
+    const change = (value: number, { versionId, answers }: any) =>
+      review.body(
+        {},
+        { baseVersion: versionId, answers: [{ question: 'participants', value, baseRevision: answers[0].revision }] },
+      );
+    const changed = await ada.post(path, change(2, saved.json));
+    assert.equal(changed.status, 200, changed.text);
+    ada.moveTo(released);
+    await ada.refused('StoreCorrupt', 'GET', review.session());
+    assert.ok((await ada.post(path, change(3, changed.json))).status >= 400);
+    assert.equal((await verified(review))['versions'], 3);
+
     if (levels[release] >= 3) return;
-    // The release, no longer ready, still serves the requests that reach it. It knows no revision packs and must not show less.
+    // This release knows no revision packs either, and must not show less.
     const baseVersion = (await ben.get(review.session())).json.versionId;
     const { versionId } = (
       await ben.post(`${review.session()}/complete`, review.body({ randomised: false }, { baseVersion }))

@@ -225,8 +225,8 @@ END_TEST
 
 START_TEST(a_changed_answer_is_first_same_revised_or_stale) {
     struct evd_sha256 digest = evd_sha256_of("new", 3), old = evd_sha256_of("old", 3);
-    struct evd_annotation_head head = {.current_revision = id(7),
-                                       .digest = {(const char *)old.bytes, sizeof old.bytes}};
+    struct evd_answer_head head = {.current_revision = id(7)};
+    memcpy(head.digest, old.bytes, sizeof head.digest);
     ck_assert_int_eq(evd_answer_effect_of(NULL, evd_uuid_nil(), &digest), EVD_ANSWER_FIRST);
     ck_assert_int_eq(evd_answer_effect_of(NULL, id(7), &digest), EVD_ANSWER_STALE);
     ck_assert_int_eq(evd_answer_effect_of(&head, id(7), &digest), EVD_ANSWER_REVISE);
