@@ -167,8 +167,9 @@ test('awaiting and ongoing studies have a box of their own, also after a search'
   await verified(review);
 });
 
-test('the plot of an analysis without any event counts its studies', async () => {
-  const { get } = await imported(SHEET.replace(/Death,\d+/g, 'Death,0'));
+test('an analysis without any event is no finding, and its plot counts its studies', async () => {
+  const { get, findings } = await imported(SHEET.replace(/Death,\d+/g, 'Death,0'));
+  assert.deepEqual(await findings('analysis'), []);
   const [{ id }] = (await get('/analyses')).items;
   assert.match((await get(`/analyses/${id}/result`)).forestSvg, /<desc>3 studies, without an estimate\./);
 });

@@ -255,6 +255,13 @@ static bool has_effect(const struct evd_meta_result *meta) {
     return false;
 }
 
+/* That is a result of the review, and nothing that its authors could change. */
+static bool has_no_events(const struct evd_meta_result *meta) {
+    for (size_t i = 0; i < meta->row_count; i++)
+        if (meta->row_results[i].effect.estimability != EVD_META_NO_EVENTS) return false;
+    return meta->row_count > 0;
+}
+
 static struct evd_text warning_of(const struct run *run) {
     const struct evd_analysis_definition *definition = run->rules.definition;
     const struct evd_pooling *pooling = run->pooling;
@@ -264,6 +271,7 @@ static struct evd_text warning_of(const struct run *run) {
             run->rules.arena,
             "Nothing is pooled, because the studies give %zu rows and an analysis is limited to 1,000.",
             pooling->excess_row_count);
+    if (has_no_events(meta)) return (struct evd_text){0};
     if (meta->overall.status == EVD_META_NOT_CONVERGED)
         return EVD_TEXT("The model did not converge. Choose DerSimonian-Laird instead.");
     if (meta->overall.status == EVD_META_NOT_ESTIMABLE || !has_effect(meta))
