@@ -7,6 +7,7 @@ import { analysedReview, plotRow, pooled } from '../analyses.js';
 import { audit, card, click, download, question, sees, textbox, visit } from '../browser.js';
 import { story } from '../stories.js';
 import { cell, listing, nameArms, numbers, submit, trial } from '../tables.js';
+import { studyTab } from '../study_page.js';
 
 const listed = (page: Page, author: string) => page.locator('.analysis-study', { hasText: `${author} 2020` });
 const choose = (page: Page, name: string, label: string) =>
@@ -53,6 +54,7 @@ story('two reviewers enter men and women in another order, and get a row for eac
   }
   await approve(review);
   const page = await show(ada, 'studies');
+  await studyTab(page, 'Answers');
   await sees(page, '1 year, Women');
   await visit(page, 'Analyses');
   await click(page, 'Create the forest plot');

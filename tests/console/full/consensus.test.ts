@@ -7,6 +7,7 @@ import { taskPath } from '../../http/support/gold.js';
 import { Review } from '../../http/support/review.js';
 import { body } from '../../http/support/screening.js';
 import { audit, click, launch, newProfile, sees, skip, visit } from '../browser.js';
+import { studyTab } from '../study_page.js';
 
 test(
   'an administrator who extracted allows consensus, separates instances, publishes and retracts',
@@ -45,6 +46,7 @@ test(
 
     await visit(page, 'Studies');
     await click(page, 'A trial');
+    await studyTab(page, 'Answers');
     await sees(page, 'The final answers are up to date.');
     await sees(page, 'Compare again');
     await page.locator('.badge.good', { hasText: 'Final answers' }).waitFor();

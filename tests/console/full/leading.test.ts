@@ -160,7 +160,7 @@ story('a lead runs a screening stage: a merge conflict, retrieval, a batch and a
   const bens = await open(ben, `/projects/${review.project}/changes`);
   await bens.getByRole('searchbox').fill('shifts');
   await click(bens, 'Find');
-  await click(bens, 'Screening');
+  await click(bens.getByRole('main'), 'Screening');
   await bens.getByLabel('The change').selectOption({ label: 'Vote to exclude' });
   await bens.getByLabel('Why is it needed?').fill('I misread it');
   await click(bens, 'Send the request');
