@@ -154,6 +154,18 @@ export async function download(page: Page, scope: Scope, name: string): Promise<
   return readFileSync(await file.path(), 'utf8');
 }
 
+/** Runs in the page. A workspace's panes scroll by themselves, and a phone hides one of them. */
+function overflowingPanes(): string[] {
+  const workspace = document.querySelector<HTMLElement>('.workspace[data-front]');
+  if (!workspace) return [];
+  const { front } = workspace.dataset;
+  workspace.dataset['front'] = 'both';
+  const panes = workspace.querySelectorAll('.workspace-source, .record-panel, .full-text, .pane-body, .toolbar');
+  const found = [...panes].filter((pane) => pane.scrollWidth > pane.clientWidth + 1).map((pane) => pane.className);
+  workspace.dataset['front'] = front;
+  return found;
+}
+
 /** Checks accessibility, escaping and the layout at both widths. */
 export async function audit(page: Page, name: string): Promise<void> {
   await page.bringToFront();
@@ -168,6 +180,8 @@ export async function audit(page: Page, name: string): Promise<void> {
     await page.setViewportSize(size);
     if ((await page.evaluate<number>('document.documentElement.scrollWidth')) > size.width)
       faults.push(`${name}: wider than ${size.width} px`);
+    for (const pane of await page.evaluate(overflowingPanes))
+      faults.push(`${name}: ${pane} overflows at ${size.width} px`);
     const directory = process.env['SCREENSHOTS'];
     if (directory)
       await page.screenshot({ path: join(directory, `${name}-${size.width}.png`), fullPage: true, caret: 'initial' });

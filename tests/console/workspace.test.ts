@@ -60,13 +60,12 @@ story('the paper has the height of the window in screening, extraction, comparis
 });
 
 story('the record is one key press away, and the paper keeps its place behind it', async () => {
-  const { review, ada, show } = await trial([{ id: 'n', label: 'Participants', kind: 'integer' }]);
+  const { review, ada, show } = await trial([{ id: 'n', label: 'Participants', kind: 'integer', required: true }]);
   await body(upload(review, ada, review.studies[0]!, readFileSync(PDF), 'name=paper.pdf'));
   const page = await show(ada, 'extract');
   const paper = page.locator('.pdf-pane > div');
   const record = page.getByRole('region', { name: 'Record' });
   await page.locator('.textLayer .endOfContent').first().waitFor({ state: 'attached' });
-  await paper.evaluate((element) => element.scrollTo(0, 120));
 
   await press(page, 'Record');
   for (const text of ['Abbott · 2020', 'Reports of this study', 'paper.pdf']) await sees(record, text);
@@ -81,6 +80,9 @@ story('the record is one key press away, and the paper keeps its place behind it
   assert.deepEqual([await paper.isVisible(), await textbox(page, 'Participants').isVisible()], [true, false]);
   await click(page, 'Form');
   assert.deepEqual([await paper.isVisible(), await textbox(page, 'Participants').isVisible()], [false, true]);
+  await click(page, 'Paper');
+  await click(page, 'Complete');
+  await question(page, 'Participants').locator('input:focus').waitFor();
 });
 
 story('the outline names what is missing, and goes there', async () => {

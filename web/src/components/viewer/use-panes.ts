@@ -27,7 +27,7 @@ export function usePanes(study: string | undefined, isVote: boolean): Panes {
     hasFile,
     front,
     isRecordOpen,
-    bringToFront: (half) => choose({ study, front: half }),
+    bringToFront: (half) => choose({ study, front: half, isRecordOpen: isRecordOpen && half === 'side' }),
     toggleRecord: () => choose({ study, front: 'source', isRecordOpen: !isRecordOpen }),
   };
 }

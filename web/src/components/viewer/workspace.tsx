@@ -17,6 +17,9 @@ const KINDS = {
   vote: { name: 'Criteria and reasons', widthKey: 'screening source width', percent: 70 },
 };
 
+/** Complete or Exclude may mark what is missing, which a narrow screen must then show. A cell's tools work on the paper. */
+const leadsToSide = ({ target }: Event) => (target as Element).closest('.toolbar button:not(.cell-tools *)');
+
 type Props = PageHeading &
   SourceOptions & {
     kind: keyof typeof KINDS;
@@ -64,7 +67,9 @@ export function Workspace({ title, lead, actions, kind, study, children, ...opti
       <div class="workspace" data-front={study && panes.front} style={{ '--source-width': `${percent}%` }}>
         {study && <StudySource key={study.id} study={study} panes={panes} withLinked={kind !== 'vote'} {...options} />}
         {study && <Divider percent={percent} onMove={resize} />}
-        <div class="workspace-side">{children}</div>
+        <div class="workspace-side" onClickCapture={(event) => leadsToSide(event) && panes.bringToFront('side')}>
+          {children}
+        </div>
       </div>
     </>
   );
