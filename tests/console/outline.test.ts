@@ -36,3 +36,9 @@ test('a difference is listed even if its question is optional', () => {
   const isUndecided = ({ question }: Node) => question.id === 'setting';
   assert.deepEqual(lacking([{ question: 'trial', value: false }], isUndecided), ['Questions, Setting: to decide']);
 });
+
+test('an answer with a doubt is listed until that is settled', () => {
+  const answer = { question: 'trial', value: false };
+  assert.deepEqual(lacking([{ ...answer, notes: 'To check: which arm?' }]), ['Methods, Randomised: to check']);
+  assert.deepEqual(lacking([{ ...answer, notes: 'See page 2' }]), []);
+});

@@ -123,6 +123,7 @@ story('on a phone, every number of a table is on the screen', async () => {
     await page.getByRole('table', { name: 'Pain' }).waitFor();
     await audit(page, name);
     await page.setViewportSize({ width: 375, height: 720 });
+    if (name !== 'phone-study') await click(page, 'Form');
     assert.deepEqual(
       await page
         .locator('.answer-table')

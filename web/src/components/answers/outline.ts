@@ -1,4 +1,5 @@
 // A form's sections with their questions and outcome tables, and what each still lacks. Pure.
+import { doubtsIn } from '../../rules/doubts';
 import { count } from '../../rules/format';
 import { keyOf, placeOf, type FormTree, type Node } from '../../rules/tree';
 import { nestsByOutcome, outcomesOf } from './outcomes/by-outcome';
@@ -28,20 +29,27 @@ const hasAnswer = ({ answer, elements }: Node): boolean => answer !== undefined 
 const withDescendants = (nodes: Node[]): Node[] =>
   nodes.flatMap((node) => [node, ...withDescendants(node.elements.flatMap(({ children }) => children))]);
 
-/** Differences come first, since a choice may fill what is empty. A table's rows come before its other questions. */
+/** Differences hide the rest, since a choice may fill what is empty. The outline leads to the first gap that is named. */
 function gapsOf(nodes: Node[], isUndecided: IsUndecided, rows?: string): Pick<OutlineEntry, 'lacks' | 'firstOpen'> {
   const undecided = nodes.find(isUndecided);
   if (undecided) return { lacks: 'to decide', firstOpen: keyOf(placeOf(undecided)) };
+  const doubted = nodes.find(({ answer }) => doubtsIn(answer?.notes).length > 0);
   const unanswered = nodes.filter((node) => node.question.required && !hasAnswer(node));
-  if (!unanswered[0]) return { lacks: rows };
-  const answers = nodes.length === 1 ? 'required' : `${count(unanswered.length, 'answer')} required`;
-  return rows ? { lacks: `${rows}, ${answers}` } : { lacks: answers, firstOpen: keyOf(placeOf(unanswered[0])) };
+  const required = nodes.length === 1 ? 'required' : `${count(unanswered.length, 'answer')} required`;
+  const first = doubted ?? (rows ? undefined : unanswered[0]);
+  return {
+    lacks: [doubted && 'to check', rows, unanswered[0] && required].filter(Boolean).join(', ') || undefined,
+    firstOpen: first && keyOf(placeOf(first)),
+  };
 }
+
+/** A row can have its arm's n without a result. */
+const isResult = ({ question }: Node): boolean => isNumeric(question) && question.measures !== 'participants';
 
 function emptyRows(tree: FormTree, { times }: Outcome): string | undefined {
   const rows = times.flatMap((time) => time.rows);
   const empty = rows.filter(
-    (row) => !row.nodes.some((node) => isNumeric(node.question) && readCell(tree, row, node).value !== undefined),
+    (row) => !row.nodes.some((node) => isResult(node) && readCell(tree, row, node).value !== undefined),
   );
   if (empty.length === rows.length) return 'no numbers';
   return empty.length > 0 ? count(empty.length, 'empty row') : undefined;
