@@ -53052,6 +53052,10 @@ components:
         queried:
           type: boolean
           description: It has an open query.
+        correctedIn:
+          type: string
+          format: uuid
+          description: The snapshot whose `correctionReason` explains this value.
     GoldCounts:
       type: object
       description: The studies in a gold export by state, and those left out. Not in format version 1.
@@ -53195,6 +53199,11 @@ components:
           maxLength: 2000
           x-max-bytes: 2000
           description: Set if this snapshot is a retraction, which has no answers.
+        correctionReason:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The `reason` that it was published with.
         openQueries:
           type: integer
           format: int64
@@ -60778,6 +60787,14 @@ components:
             - boolean
             - "null"
           description: Publish from the pinned candidates even if they have changed.
+        reason:
+          type:
+            - string
+            - "null"
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: "For Complete: why it changes gold answers or overrules all candidates. The checks then do not list those
+            answers as `goldDiffers`."
       additionalProperties: false
     ReconciliationDraftReceipt:
       type: object
