@@ -10,6 +10,7 @@ import { body } from '../http/support/screening.js';
 import { asksBeforeClosing, audit, click, failRequests, sees, textbox, visit } from './browser.js';
 import { giveReason, submitCorrection } from './reasons.js';
 import { daemon, open, story } from './stories.js';
+import { studyTab } from './study_page.js';
 import { submit } from './tables.js';
 
 const UNSENT = 'are only in this browser';
@@ -248,7 +249,7 @@ story('a correction is asked for its reason once, and the history shows it', asy
     editor = page.url();
   await textbox(page, 'Participants').fill('110');
   await click(page, 'Finalise');
-  await sees(page.getByRole('dialog'), 'Participants: 100 → 110');
+  await sees(page.getByRole('dialog'), '100 → 110');
   await click(page, 'Go back');
   assert.equal(await textbox(page, 'Participants').inputValue(), '110');
   await click(page, 'Finalise');
@@ -259,6 +260,7 @@ story('a correction is asked for its reason once, and the history shows it', asy
   await page.goto(editor);
   await submit(page, 'Finalise');
   assert.deepEqual((await body(review.admin.get(`${review.path}/checks`))).findings, []);
-  await page.goto(`${daemon.api}/app/#${project}/studies/${review.studies[0]}?tab=history`);
+  await page.goto(`${daemon.api}/app/#${project}/studies/${review.studies[0]}`);
+  await studyTab(page, 'History');
   await sees(page, 'The abstract gives the completers');
 });

@@ -120,7 +120,7 @@ async function correct(page: Page) {
   await click(page, 'Finalise');
   const dialog = page.getByRole('dialog');
   await sees(dialog, '“1.18 (0.88)”');
-  await sees(dialog, 'The old quote is removed from 1 number');
+  await sees(dialog, '1 typed number loses its old quote');
   await audit(page, 'example-reason');
   await giveReason(page, 'We entered the SEs. Table 2 has the SDs.');
   await sees(page, 'The checks found nothing to settle');

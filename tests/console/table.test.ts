@@ -7,6 +7,7 @@ import { audit, click, picture, question, sees } from './browser.js';
 import { story } from './stories.js';
 import { cell, countActions, LAPTOP, listing, nameArms, numbers, paste, submit, trial } from './tables.js';
 import { studyTab } from './study_page.js';
+import { giveReason, submitCorrection } from './reasons.js';
 
 const PAIN = listing({ Pain: { type: 'meanSd', unit: 'mm', direction: 'lower', times: ['4 weeks', '12 weeks'] } });
 const RESULTS = [
@@ -75,7 +76,7 @@ story('two arms at two times take 18 actions and their pairing 2, and a correcti
   await sees(page, 'Choose again.');
   await audit(page, 'table-changed');
   await click(page, 'You 44 was 40');
-  await publish();
+  await submitCorrection(page);
   assert.deepEqual(await effects(...COLUMNS), effectsWith(44));
 
   const study = await show(ada, 'studies');
@@ -97,7 +98,9 @@ story('one click hands in the numbers that were typed last', async () => {
     const button = (await page.getByRole('button', { name }).boundingBox())!;
     await Promise.all([
       page.waitForResponse((response) => response.url().endsWith('/complete') && response.ok()),
-      page.mouse.click(button.x + 10, button.y + 10, { delay: 100 }),
+      page.mouse
+        .click(button.x + 10, button.y + 10, { delay: 100 })
+        .then(() => name === 'Finalise' && giveReason(page)),
     ]);
   }
   for (const person of [ada, ben]) {

@@ -4,9 +4,12 @@ import { Button, Field, textOf } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
 import { Note } from '../../ui/layout';
 
-const MOST_LISTED = 6;
+const MOST_LISTED = 4;
+const MOST_SHOWN = 100;
 /** The server takes 2,000 bytes. */
 const MAX_REASON_LENGTH = 600;
+
+const brief = (text: string) => (text.length > MOST_SHOWN ? `${text.slice(0, MOST_SHOWN)}…` : text);
 
 type Props = {
   corrections: Correction[];
@@ -18,24 +21,22 @@ type Props = {
 export function CorrectionDialog({ corrections, suggested, onClose }: Props) {
   const unquoted = corrections.filter(({ quotes, staleQuotes }) => staleQuotes[0] && !quotes[0]).length;
   return (
-    <Dialog
-      title={corrections.length > 1 ? 'Why do you correct these?' : 'Why do you correct this?'}
-      onClose={() => onClose()}
-    >
-      <div>
+    <Dialog title="Give a reason for the correction" onClose={() => onClose()}>
+      <div class="stack">
         {corrections.slice(0, MOST_LISTED).map(({ label, before, after, quotes: [quote] }) => (
           <p>
-            {label}: {before} → <b>{after ?? 'no answer'}</b>
+            {label}
             <br />
-            {after !== undefined && <small>{quote ? `Page ${quote.page}: “${quote.text}”` : 'No quote'}</small>}
+            {brief(before)} → <b>{brief(after ?? 'no answer')}</b>{' '}
+            {after !== undefined && <small>{quote ? `Page ${quote.page}: “${brief(quote.text)}”` : 'No quote'}</small>}
           </p>
         ))}
         {corrections.length > MOST_LISTED && <p>And {corrections.length - MOST_LISTED} more.</p>}
       </div>
       {unquoted > 0 && (
         <Note tone="warn">
-          The old quote is removed from {count(unquoted, 'number', 'numbers')} that it does not show. To add the right
-          one, go back and select the number in the paper. If you calculated it, say how.
+          {count(unquoted, 'typed number loses its', 'typed numbers lose their')} old quote, which shows another value.
+          To quote the right one, go back and select it in the paper. If you calculated it, say how.
         </Note>
       )}
       <form
