@@ -10,6 +10,7 @@ import { body, Screening } from '../../http/support/screening.js';
 import { audit, card, click, question, sees, textbox } from '../browser.js';
 import { daemon, open, story } from '../stories.js';
 import { cell, listing, nameArms, submit, trial } from '../tables.js';
+import { submitCorrection } from '../reasons.js';
 import { studyTab } from '../study_page.js';
 
 story('the partner gets the role in one click, settles a conflict and undoes it', async () => {
@@ -91,7 +92,7 @@ story('a corrected answer is changed or kept by name, and the study’s page has
     await audit(page, 'pair-corrected');
     await click(page, button);
     assert.equal(await textbox(page, 'Randomised').inputValue(), button.slice(-2));
-    await submit(page, 'Finalise');
+    await submitCorrection(page);
     assert.deepEqual(await work.published('total'), [Number(button.slice(-2))]);
   }
   await body(
