@@ -2,7 +2,7 @@
 import { CONTROL, type Known } from '../../../rules/grid/mapping';
 import { timeKey, VERSUS, type Kind } from '../../../rules/grid/wording';
 import { FORMATS, NO_TIME, ROW_NAME, type Format } from '../../../rules/outcome-table';
-import { elementOf, groupBy, placeOf, type Edit, type FormTree, type Node, type Question } from '../../../rules/tree';
+import { elementOf, groupBy, placeOf, type Edit, type FormTree, type Question } from '../../../rules/tree';
 import { addResult, armResults, outcomesAcross, resultsUnit } from '../outcomes/by-arm';
 import { addOutcome, listedOutcomes, nestsByOutcome, outcomesOf } from '../outcomes/by-outcome';
 import { folded, measuring, nameOf, newInstance, type Outcome } from '../outcomes/outcome';

@@ -35,7 +35,7 @@ function Status({ planned, onAsk }: { planned: Planned; onAsk: Props['onAsk'] })
     <>
       <small class="numbers">{problem ?? numbers}</small>
       {replaces && <small>{isFilled ? `Replaces ${replaces}.` : `The form has ${replaces}.`}</small>}
-      {!isFilled && !problem && !replaces && <small>Waits for the rest of its result.</small>}
+      {!isFilled && !problem && !replaces && <small>Waits for another cell.</small>}
       {warnings[0] && <small>{warnings.join(' ')}</small>}
     </>
   );

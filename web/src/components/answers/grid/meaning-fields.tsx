@@ -28,7 +28,7 @@ export function FacetField({ state, position, name, facet }: Props & { facet: Fa
   return (
     <NamePicker
       label={`${FACET_LABELS[facet]} of ${name}`}
-      none={facet === 'time' ? 'No time point' : `No ${facet}`}
+      none={facet === 'time' ? 'No time' : `No ${facet}`}
       value={meaning[facet]}
       known={{ outcome: known.outcomes, arm: known.arms, time: known.times }[facet]}
       fresh={[meaning.printed[facet], ...others]}
