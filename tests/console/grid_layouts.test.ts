@@ -58,6 +58,24 @@ Death      4 (10.0)       8 (19.5)`,
     ['Drug (N=40) > number of patients (%) | Placebo (N=41) > number of patients (%)', 'Death: 4 (10.0) | 8 (19.5)'],
   ],
   [
+    'a lower heading in small letters does not continue the one above',
+    `
+                Drug
+              (N = 2373)
+                    events/100
+         values     patient-yr
+Death   386 (16.3)     11.6`,
+    ['Drug (N = 2373) > values | Drug (N = 2373) > events/100 patient-yr', 'Death: 386 (16.3) | 11.6'],
+  ],
+  [
+    'a long label keeps its own number',
+    `
+                   Drug
+Before             6.1 ± 1.2
+Postoperative day 1   2.1 ± 1.2`,
+    ['Drug', 'Before: 6.1 ± 1.2', 'Postoperative day 1: 2.1 ± 1.2'],
+  ],
+  [
     'labels, headings and cells wrap',
     `
                   Drug        Mean difference

@@ -120,6 +120,31 @@ const TABLES: [name: string, lines: string[], results: string[], open?: string[]
     ['|Drug', 'Hospital|Median (IQR)', 'Stay|5 (3–9)'],
     ['Stay, Drug: median 5 q1 3 q3 9'],
   ],
+  [
+    'M is a mean beside SD, and an effect size is left out',
+    ['|CBT', 'Measure|M|SD|d', 'BDI|12.3|7.1|1.27'],
+    ['BDI, CBT: mean 12.3 sd 7.1'],
+  ],
+  [
+    '“No” alone is the number of participants, and a time may be spelt out',
+    ['|Drug', '|No|Mean (SD)', 'PHQ-9:', 'Three months|101|9.1 (5.0)', '2 h postop|95|8.0 (5.1)'],
+    ['PHQ-9, Three months, Drug: mean 9.1 sd 5.0 n 101', 'PHQ-9, 2 h postop, Drug: mean 8.0 sd 5.1 n 95'],
+  ],
+  [
+    'labels that repeat under each outcome are arms',
+    ['||Mean ± SD', 'BMI|EG|27.1 ± 3.2', '|CG|26.8 ± 2.9', 'Fat|EG|31.1 ± 4.2', '|CG|30.8 ± 3.9'],
+    [
+      'BMI, EG: mean 27.1 sd 3.2',
+      'BMI, CG: mean 26.8 sd 2.9',
+      'Fat, EG: mean 31.1 sd 4.2',
+      'Fat, CG: mean 30.8 sd 3.9',
+    ],
+  ],
+  [
+    'a rate beside the events is left out',
+    ['|Drug (N = 2373)', '|values|events/100 patient-yr', 'Death — no. (%)|386 (16.3)|11.6'],
+    ['Death, Drug: events 386 n 2373'],
+  ],
   ['SD or SE is not guessed', ['|Drug|Placebo', 'Pain|5.1 ± 1.1|5.0 ± 1.3'], [], ['How is it reported?']],
   ['an arm is not guessed', ['|Mean (SD)', 'Pain|5.1 (1.1)', 'Sleep|7.0 (1.3)'], [], ['Which arm?']],
   [

@@ -23,6 +23,9 @@ const CENTRED = 2;
 /** A PDF mostly stores the lines of a cell one after the other. */
 const followsInText = (upper: Phrase, lower: Phrase) => Math.abs(lower.spans[0]!.start - upper.spans[0]!.end) < 3;
 
+const areAligned = (a: Phrase, b: Phrase) =>
+  [a.left - b.left, a.right - b.right, centreOf(a) - centreOf(b)].some((shift) => Math.abs(shift) < a.size);
+
 function headingsIn(lines: Line[]): Heading[] {
   const phrases = lines.flatMap((line) => line.phrases);
   const cells: Phrase[][] = [];
@@ -38,6 +41,7 @@ function headingsIn(lines: Line[]): Heading[] {
           return (
             only === phrase &&
             !other &&
+            areAligned(upper, phrase) &&
             !isStatistic &&
             (followsInText(upper, phrase) || readsOn(upper.text, phrase.text))
           );

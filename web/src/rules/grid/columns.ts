@@ -54,7 +54,9 @@ export function columnsOf(text: string, lines: Line[]): Column[] {
       columns = [...columns.filter((column) => !touched.includes(column)), merged([...touched, own])];
       return;
     }
-    const parts = splitAt(text, phrase, { left: touched[apart - 1]!.right, right: touched[apart]!.left });
+    const parts =
+      !touched[apart]!.lines.has(line) &&
+      splitAt(text, phrase, { left: touched[apart - 1]!.right, right: touched[apart]!.left });
     if (parts) {
       line.phrases.splice(line.phrases.indexOf(phrase), 1, ...parts);
       for (const part of parts) add(line, part);

@@ -140,7 +140,7 @@ export function findGrid(text: string, phrases: Phrase[]): Grid {
   if (stubs === columns.length) throw new Refusal(NO_TABLE);
 
   const edge = columns[stubs - 1]?.right ?? -Infinity;
-  const headLength = above.map((line) => line.phrases.some(({ left }) => left > edge)).lastIndexOf(true) + 1;
+  const headLength = above.map((line) => line.phrases.some(({ left }) => left >= edge)).lastIndexOf(true) + 1;
   const headings = headingsOf(above.slice(0, headLength), columns, stubs);
   const body = [...above.slice(headLength), ...lines.slice(first, end)];
   const { rows, labels, banners } = bodyOf(body, numbers, columns, stubs);

@@ -59,6 +59,11 @@ function wordingsOf(grid: Grid, side: Side, { arms, outcomes }: Known): Wording[
   const innermost = (at: number) => grid[side][at]?.headings.at(-1)?.text ?? '';
   for (const [at, wording] of wordings.entries()) {
     const cells = cellsOf(grid, side, at);
+    // These two are names, unless their neighbours show otherwise.
+    const isMean = innermost(at) === 'M' && ['sd', 'se'].includes(wordings[at + 1]?.statistic ?? '');
+    const isNumber = innermost(at) === 'No' && !grid[side].some((_, other) => /^yes$/i.test(innermost(other)));
+    if (isMean || isNumber) wording.names.pop();
+    if (isNumber) wording.statistic = 'participants';
     const isCounted = cells.every(({ text }) => shapeOf(text) === 'single' && !/\d[.·]\d/.test(text));
     if (cells.every(({ text }) => /^(?:p ?[=<>\ufffd]|[<>≤] ?0?[.·]\d)/i.test(text))) wording.statistic = 'other';
     else if (wording.statistic === 'participants' && !isCounted) {
@@ -103,9 +108,13 @@ function axesOf(grid: Grid, wordings: Wordings, known: Known): Mapping['axes'] {
     Math.max(0, ...used(side).flatMap(({ names }) => names.map((name) => armScore(name, known)))) +
     Number(used(side).some(({ size, names }) => size && names[0])) -
     Number(used(side).some(({ names }) => names.some((name) => sameName(name, known.outcomes))));
-  const byRows = score('rows') + Number(/^(?:study )?(?:group|arm|treatment|intervention)s?\b/i.test(grid.corner));
+  const byRows = score('rows') + Number(/(?<!age )\b(?:group|arm|treatment|intervention)s?\b/i.test(grid.corner));
+  const innermost = used('rows').flatMap(({ names }) => (names[1] ? names.at(-1)! : []));
+  // Without names above the columns, the labels that repeat under each outcome can only be its arms.
+  const repeats =
+    depth('columns') === 0 && distinct(innermost).length > 1 && 2 * distinct(innermost).length <= innermost.length;
   const hasColumns = depth('columns') > 0 && score('columns') >= 0;
-  const arm = byRows > Math.max(score('columns'), 0) ? 'rows' : hasColumns ? 'columns' : 'table';
+  const arm = repeats || byRows > Math.max(score('columns'), 0) ? 'rows' : hasColumns ? 'columns' : 'table';
   const sides: Side[] = ['rows', 'columns'];
   const outcome =
     sides.find((side) => side !== arm && depth(side) > 0) ?? sides.find((side) => depth(side) > 1) ?? 'table';

@@ -1,6 +1,6 @@
 // What the headings of one row or column say: a name, a time point, a statistic and an n. Pure.
 import { foldName } from '../folding';
-import { timeIn } from '../printed/times';
+import { timeIn, timesIn, withoutTimes } from '../printed/times';
 import { SIZE, withoutMarks, withoutSize, type Cell, type Track } from './grid';
 
 /** A value at a time point, its change from baseline, or a comparison of two arms. */
@@ -43,7 +43,7 @@ export type Wording = {
 const STATISTIC_HEADINGS: [Wording['statistic'], RegExp][] = [
   [
     'other',
-    /^(?:\w+ )?p(?:\W?val(?:ue)?s?\b.*| for .*| ?\(.*)?$|^sig(?:\.|nificance)|^(?:%|percent(?:age)?|[tzf]|df|χ2|bias|nnt)$|^cohen|^effect size/i,
+    /^(?:\w+ )?p(?:\W?val(?:ue)?s?\b.*| for .*| ?\(.*)?$|^sig(?:\.|nificance)|^(?:%|percent(?:age)?|[tzfdg]|df|es|χ2|η.{0,3}|bias|nnt)$|(?:\/|\bper )1,?00+\b.*\b(?:p(?:atient|erson|t)?\W?y)|^cohen|^effect size/i,
   ],
   [
     'participants',
@@ -84,11 +84,17 @@ const TIME_AT_START = new RegExp(
   'iu',
 );
 
+/** Also “Three months”, “2 h postop” and “6-month FU”. */
+const isTime = (text: string) =>
+  WHOLE_TIME.test(text) ||
+  (timesIn(text).some(({ days }) => days) &&
+    !/[\p{L}\d]/u.test(withoutTimes(text).replace(/\b(?:at|on|of|the|FU|visit|surgery|treatment)\b/gi, '')));
+
 /** The same for “Week 36” and “36 weeks”, and for “Before” and “Baseline”. Day 0 may follow a baseline. */
 export function timeKey(time: string): string {
-  const found = WHOLE_TIME.test(time) && !/\d ?[-–] ?\d/.test(time) ? timeIn(time) : undefined;
+  const found = isTime(time) && !/\d ?[-–] ?\d/.test(time) ? timeIn(time) : undefined;
   if (found?.days === undefined) return foldName(time);
-  return /\d/.test(time) ? `${found.days} days` : 'baseline';
+  return found.days > 0 || /\d/.test(time) ? `${found.days} days` : 'baseline';
 }
 
 /** The time point of a whole table, if its caption names just one. */
@@ -105,6 +111,7 @@ export const plain = (text: string): string =>
     .replace(/(?<=\p{L}{3}|\))\^[\d,–]+|\^[a-z](?:, ?[a-z])*\b|\^|(?<=\)) ?[a-h]$/gu, '')
     .replace(/[\u2010\u2011]/g, '-')
     .replace(/\ufffd/g, '?')
+    .replace(/:$/, '')
     .replace(/\s+/g, ' ')
     .trim();
 
@@ -129,8 +136,7 @@ function withoutStatistic(text: string): string {
 }
 
 function takeTime(text: string): { rest: string; time?: string } {
-  const whole = WHOLE_TIME.exec(text);
-  if (whole) return { rest: '', time: whole[1] };
+  if (isTime(text)) return { rest: '', time: WHOLE_TIME.exec(text)?.[1] ?? text };
   const match = TIME_AT_END.exec(text) ?? TIME_AT_START.exec(text);
   return { rest: match ? text.replace(match[0], '') : text, time: match?.[1] ?? match?.[2] };
 }

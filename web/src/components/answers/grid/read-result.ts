@@ -52,9 +52,9 @@ const startOf = (row: Row, statistic: Statistic) =>
 const valuesOf = (row: Row, parts: Part[]) =>
   new Map(parts.flatMap(({ fill }) => fill.cells.map(({ column, text }) => [numbersOf(row)[column]!, text])));
 
-/** Plain words for what a part puts where. */
+/** What a part puts where. A line does not break between a label and its number. */
 const describe = (row: Row, part: Part) =>
-  [...valuesOf(row, [part])].map(([{ question }, text]) => `${question.label} ${text}`).join(', ');
+  [...valuesOf(row, [part])].map(([{ question }, text]) => `${question.label}\u00a0${text}`).join(', ');
 
 function readEntry(reader: Reader, tree: FormTree, row: Row, entry: Entry, earlier: Part[]): Part {
   const start = startOf(row, entry.statistic);
