@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import { changed, renamed, withFormat } from '../../web/src/rules/grid/corrections.js';
 import type { Mapping } from '../../web/src/rules/grid/mapping.js';
 import { pastedGrid } from '../../web/src/rules/grid/pasted.js';
+import { timesIn } from '../../web/src/rules/printed/times.js';
 import type { FormTree, Question } from '../../web/src/rules/tree.js';
 import { CONTINUOUS, DICHOTOMOUS } from '../http/support/released-templates.js';
 import { confirmed, printed, resultsIn } from './grids.js';
@@ -190,6 +191,10 @@ test('only listed outcomes are taken, at the list’s time point', () => {
   });
   assert.deepEqual(results, ['Pain, 12 weeks, Drug: mean 5.1 sd 1.1']);
   assert.deepEqual(plan.added, { arms: ['Drug'], outcomes: ['Pain'], times: [] });
+});
+
+test('a word that only contains a unit and a number is no time', () => {
+  assert.deepEqual(['Weight', 'Height', 'done', 'tend'].flatMap(timesIn), []);
 });
 
 test('a name of the form is not taken apart', () => {

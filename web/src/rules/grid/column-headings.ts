@@ -141,8 +141,12 @@ export function headingsOf(lines: Line[], columns: Extent[], stubs: number): Cel
       const spanned = head.stacks[own]![0] ? head.spanned(heading, level) : head.covered(heading);
       return spanned.filter((at) => at >= stubs);
     });
-    for (const [at, heading] of level.entries())
-      for (const column of placed[at]!) head.stacks[column]!.unshift(heading);
+    // Of two headings that reach for a column, the nearer gets it.
+    for (const [column, stack] of head.stacks.entries()) {
+      const claims = level.filter((_, at) => placed[at]!.includes(column));
+      const nearest = lowest(claims, (heading) => -overlapOf(heading, columns[column]!));
+      if (nearest) stack.unshift(nearest);
+    }
   }
   return head.stacks.map((stack) => stack.map(({ text, spans }) => ({ text, spans })));
 }

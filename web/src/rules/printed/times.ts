@@ -16,9 +16,10 @@ const UNIT = DAYS.map(([pattern]) => pattern).join('|');
 const AMOUNT = String.raw`\d+(?:[.·]\d+)?|${SPELT.join('|')}`;
 const EVENT = '(?:treatment|intervention|test|op(?:erative(?:ly)?)?|training|therapy|study|trial)';
 
+// A spelt amount needs its space, or “Weight” would be week eight and “tend” ten days.
 const KINDS = {
   change: String.raw`(?:changes?|difference|reduction|increase|decrease)s? (?:[\p{L} ]{1,40} )?(?:from|since) (?:the )?base-?line|changes?|Δ`,
-  duration: String.raw`(?<![<>≤≥] ?|aged? |per |/|[\d.·])(?:${AMOUNT})(?:st|nd|rd|th)?[- ]?(?:${UNIT})(?![- ](?:old|of age|walk))|(?<!/|per )(?:${UNIT}) ?(?:${AMOUNT})(?![\d.·]| ?[(±/])`,
+  duration: String.raw`(?<![<>≤≥] ?|aged? |per |/|[\d.·])(?:${AMOUNT})(?:st|nd|rd|th)?(?:[- ]|(?<=\d|\d(?:st|nd|rd|th)))(?:${UNIT})(?![- ](?:old|of age|walk))|(?<!/|per )(?:${UNIT})(?: |(?=\d))(?:${AMOUNT})(?![\d.·]| ?[(±/])`,
   baseline: `(?<!(?:from|for|to|with|vs\\.?|versus|and|since|over) (?:the )?)base-?line|before|pre(?:[- ]?${EVENT})?(?!-)|initial|T0|at (?:entry|randomi[sz]ation|admission|enrol+ment)`,
   later: `after|post(?:[- ]?${EVENT})?(?!-)|follow[- ]?up|final|end(?: of ${EVENT})?(?![- ](?:point|stage|diastol|systol))`,
 };
