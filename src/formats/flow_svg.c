@@ -147,6 +147,12 @@ static void fill(struct diagram *diagram) {
         struct evd_flow_count count = diagram->flow->counts.items[line->key];
         struct evd_svg_block *box = &diagram->boxes[line->row][line->column];
         int indent = line->style == INDENTED || line->row == PENDING ? diagram->indent : 0;
+        if (line->row == PENDING && diagram->lists != NULL && diagram->most_parts == 0) { /* the page is full */
+            const struct evd_text label = evd_text_print(diagram->out->arena, "%s: " EVD_TEXT_FMT,
+                                                         heading_of(PENDING, MAIN), EVD_TEXT_ARG(count.label));
+            add_to_list(diagram->lists, 0, "", label, count.n);
+            continue;
+        }
         if (line->key == EVD_FLOW_DROPPED_REPORTS) count.parts.count = 0;
         if (!diagram->has_other && line->column >= OTHER) continue;
         if (!diagram->has_previous && (line->column == PREVIOUS || line->row == TOTAL)) continue;

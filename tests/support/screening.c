@@ -118,11 +118,13 @@ static evd_uuid narrative_result(int study_count) {
 
 /* A narrative's result needs no studies. Changing it outdates the rating, so that its author can confirm it. */
 static void run_grade(struct run *run) {
-    step(run, &evd_command_create_grade_table, 0, 8, json_of("{" GRADE_TABLE "}", 1, quote(run->ids.analysis).text));
+    /* A row may claim only included studies, so raising its count also counts the flow. */
+    step(run, &evd_command_record_external_step, 0, 4, json_of("{'kind':'previousStudies','count':2}"));
+    step(run, &evd_command_create_grade_table, 0, 40, json_of("{" GRADE_TABLE "}", 1, quote(run->ids.analysis).text));
     run->ids.table = imports_id(&run->last, "id");
     step(run, &evd_command_rate_certainty, 0, 11,
          json_of("{'rowId':'n','baseVersion':0,'resultId':%s," NO_STEPS "}", quote(narrative_result(1)).text));
-    step(run, &evd_command_update_grade_table, 0, 9,
+    step(run, &evd_command_update_grade_table, 0, 43,
          json_of("{'baseVersion':1," GRADE_TABLE "}", 2, quote(run->ids.analysis).text));
     step(run, &evd_command_confirm_rating, 0, 11,
          json_of("{'rowId':'n','baseVersion':2,'resultId':%s}", quote(narrative_result(2)).text));
