@@ -146,5 +146,7 @@ story('on a phone, every number of a table is on the screen', async () => {
   const page = await show(ada, 'reconcile');
   await check(page, 'phone-compare');
   assert.deepEqual(await page.locator('.cell .candidates button').allTextContents(), ['You40', 'Partner44']);
-  await check(await show(ben, 'studies'), 'phone-study');
+  const study = await show(ben, 'studies');
+  await studyTab(study, 'Answers');
+  await check(study, 'phone-study');
 });
