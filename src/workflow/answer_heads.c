@@ -20,7 +20,7 @@ struct wanted_head {
 
 struct evd_author_heads {
     evd_uuid study, author, first_page_id;
-    const struct evd_head_page *first_page;
+    const struct evd_head_page *first_page, *second_page;
     const struct evd_head_page *overflow[EVD_HEAD_OVERFLOW_PAGES];
     uint32_t named_overflow; /* the set of overflow pages that were named */
     bool is_without_history; /* the author has no session version on the study */
@@ -64,6 +64,7 @@ struct evd_author_heads *evd_author_heads_want(struct evd_call *call, struct evd
     if (found != NULL) return found;
     found = add_author(call, heads, (struct evd_author_heads){.study = study, .author = author, .first_page_id = id});
     EVD_WANT(call, HEAD_PAGE, id, &found->first_page);
+    EVD_WANT(call, HEAD_PAGE, evd_overflow_head_page_id(id, EVD_HEAD_SECOND_PAGE), &found->second_page);
     return found;
 }
 
@@ -122,15 +123,21 @@ static bool deliver_from(struct evd_call *call, const struct wanted_head *wanted
     return true;
 }
 
-/* Delivers what the first page has, and names the records that may have the rest. */
-static void search_first_page(struct evd_call *call, const struct evd_answer_heads *heads,
-                              struct evd_author_heads *author) {
-    if (author->first_page != NULL && !is_whole(author, author->first_page)) {
+static bool has_whole_start(const struct evd_author_heads *author) {
+    if (author->second_page == NULL) return author->first_page == NULL || is_whole(author, author->first_page);
+    return is_whole(author, author->first_page) && is_whole(author, author->second_page) &&
+           stored_overflow(author) == 0;
+}
+
+/* Delivers what the first two pages have, and names the records that may have the rest. */
+static void search_start(struct evd_call *call, const struct evd_answer_heads *heads, struct evd_author_heads *author) {
+    if (!has_whole_start(author)) {
         note_damage(call, heads);
         author->wanted = NULL;
     }
     for (struct wanted_head *wanted = author->wanted; wanted != NULL; wanted = wanted->next) {
         if (deliver_from(call, wanted, author->first_page)) continue;
+        if (deliver_from(call, wanted, author->second_page)) continue;
         if (may_have_separate(author)) EVD_WANT(call, ANNOTATION_HEAD, wanted->id, &wanted->separate);
         unsigned number = evd_head_overflow_page(wanted->id);
         if ((stored_overflow(author) & ~author->named_overflow & page_set(number)) == 0) continue;
@@ -160,7 +167,7 @@ static void search_rest(struct evd_call *call, const struct evd_answer_heads *he
 void evd_answer_heads_fetch(struct evd_call *call, struct evd_answer_heads *heads) {
     evd_reader_fetch(call);
     for (struct evd_author_heads *author = heads->first; author != NULL; author = author->next)
-        if (author->wanted != NULL) search_first_page(call, heads, author);
+        if (author->wanted != NULL) search_start(call, heads, author);
     evd_reader_fetch(call);
     for (struct evd_author_heads *author = heads->first; author != NULL; author = author->next) {
         if (author->wanted != NULL) search_rest(call, heads, author);
@@ -246,6 +253,29 @@ static void write_overflow(struct evd_call *call, const struct evd_author_heads 
     EVD_PUT_RECORD(call, head_page, &page);
 }
 
+static void move_to_overflow(struct evd_call *call, const struct evd_author_heads *author, struct evd_head_page *first,
+                             uint32_t pages) {
+    for (unsigned number = 0; number < EVD_HEAD_OVERFLOW_PAGES; number++)
+        if ((pages & page_set(number)) != 0) write_overflow(call, author, number, first->heads);
+    first->heads = evd_head_entries_without_pages(first->heads, pages, evd_call_arena(call));
+    first->overflow_pages = stored_overflow(author) | pages;
+}
+
+/* Empties the first page: into the second, or with the second's heads into new overflow pages. */
+static void move_to_second(struct evd_call *call, const struct evd_author_heads *author, struct evd_head_page *first) {
+    struct evd_head_page second = page_to_change(
+        author, author->second_page, evd_overflow_head_page_id(author->first_page_id, EVD_HEAD_SECOND_PAGE));
+    second.heads = evd_head_entries_merge(second.heads, first->heads, evd_call_arena(call));
+    if (evd_head_entries_count(second.heads) <= EVD_LIMIT_SECOND_PAGE_HEADS) {
+        EVD_PUT_RECORD(call, head_page, &second);
+        first->heads = (struct evd_text){0};
+        return;
+    }
+    if (author->second_page != NULL) EVD_DELETE_RECORD(call, head_page, author->second_page);
+    first->heads = second.heads;
+    move_to_overflow(call, author, first, UINT32_MAX);
+}
+
 void evd_author_heads_write(struct evd_call *call, const struct evd_author_heads *author) {
     if (author->change_count == 0) return;
     struct evd_arena *arena = evd_call_arena(call);
@@ -254,11 +284,10 @@ void evd_author_heads_write(struct evd_call *call, const struct evd_author_heads
     first.heads =
         evd_head_entries_merge(first.heads, evd_head_entries_of(author->changes, author->change_count, arena), arena);
     if (evd_head_entries_count(first.heads) > EVD_LIMIT_FIRST_PAGE_HEADS) {
-        uint32_t pages = pages_of_gained(author);
-        for (unsigned number = 0; number < EVD_HEAD_OVERFLOW_PAGES; number++)
-            if ((pages & page_set(number)) != 0) write_overflow(call, author, number, first.heads);
-        first.heads = evd_head_entries_without_pages(first.heads, pages, arena);
-        first.overflow_pages = stored_overflow(author) | pages;
+        if (stored_overflow(author) == 0)
+            move_to_second(call, author, &first);
+        else
+            move_to_overflow(call, author, &first, pages_of_gained(author));
     }
     EVD_PUT_RECORD(call, head_page, &first);
 }

@@ -284,7 +284,7 @@ static void pin_views_of_session(struct evd_ids ids, const char *version) {
                                      "get formSessionVersion 1\n"
                                      "get pinMap 1\n"
                                      "get revisionPack 1\n"
-                                     "get headPage 1\n"
+                                     "get headPage 2\n"
                                      "scan exposure 0\n";
     static const char *const versions = "get membership 1\n"
                                         "get formSession 1\n"
@@ -318,7 +318,7 @@ static void pin_sessions(void) {
                                         "get study 1\n"
                                         "get formSession 1\n"
                                         "get sessionDraft 1\n"
-                                        "get headPage 1\n"
+                                        "get headPage 2\n"
                                         "scan formSessionVersion 0\n"
                                         "scan formSession 0\n" ONE_STAGE "insert commandLedger 1\n"
                                         "insert formSession 1\n"
@@ -411,13 +411,13 @@ static void pin_fix_and_upgrade(void) {
     pin_view(&evd_command_get_session, extraction_ids(&house, g), person(1),
              "get membership 1\nget formSession 1\nget sessionDraft 1\n"
              "get formSessionVersion 1\nget pinMap 1\n"
-             "get revisionPack 1\nget headPage 1\n"
+             "get revisionPack 1\nget headPage 2\n"
              "get revisionPack 1\n" /* what it is now */
              "scan exposure 0\n");
     struct reply fixed =
         pin_in(g, &evd_command_fix, base, json_of("'answers':[{'question':'q1','revision':'%s'}]", revision),
                ADMISSION SESSION_READ "get sessionDraft 1\n"
-                                      "get headPage 1\n"
+                                      "get headPage 2\n"
                                       "scan formSession 1\n" TWO_STAGES
                                       "get form 1\nget taskEntry 2\nget revisionPack 1\n" VERSION_WRITTEN("insert pendingProgress 1\n"));
     extraction_publish_again(&house, g.form);
@@ -789,7 +789,7 @@ START_TEST(the_store_calls_of_a_first_save_with_other_stages_and_reviewers_are_t
                      "get study 1\n"
                      "get formSession 1\n"
                      "get sessionDraft 1\n"
-                     "get headPage 1\n"
+                     "get headPage 2\n"
                      "scan formSessionVersion 0\n"
                      "get stage 1\n"
                      "scan formSession 1\n" TWO_STAGES "get taskEntry 1\ninsert commandLedger 1\n"

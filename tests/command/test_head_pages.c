@@ -1,5 +1,5 @@
 /*
- * An author's heads in the first page, in overflow pages and in separate records.
+ * An author's heads in the first and second page, in overflow pages and in separate records.
  */
 #include "../support/behind.h"
 #include "../support/extraction.h"
@@ -139,6 +139,30 @@ START_TEST(a_save_of_one_answer_writes_one_overflow_page_at_most) {
 }
 END_TEST
 
+static struct evd_head_page *second_page(void) {
+    return BEHIND_READ(&house, head_page, evd_overflow_head_page_id(first_page_id(), EVD_HEAD_SECOND_PAGE), &arena);
+}
+
+START_TEST(the_second_page_takes_the_first_pages_heads_until_overflow_pages_replace_it) {
+    char older[ID_BYTES];
+    begin(QUESTIONS);
+    ck_assert_int_eq(save(1, EVD_LIMIT_SECOND_PAGE_HEADS), EVD_OK);
+    memcpy(older, client.revisions[1], ID_BYTES);
+    ck_assert_int_eq(save(1, EVD_LIMIT_FIRST_PAGE_HEADS), EVD_OK);
+    ck_assert_int_eq(second_page()->base.version, 1);
+    assert_older_base_is_stale(1, older);
+    ck_assert_int_eq(save(EVD_LIMIT_SECOND_PAGE_HEADS, EVD_LIMIT_SECOND_PAGE_HEADS), EVD_OK);
+    ck_assert_int_eq(second_page()->base.version, 2);
+    ck_assert_int_eq(overflow_writes(), 0);
+    assert_nothing_outdated();
+    ck_assert_int_eq(save(QUESTIONS - EVD_LIMIT_FIRST_PAGE_HEADS, QUESTIONS), EVD_OK);
+    ck_assert_ptr_null(second_page());
+    assert_older_base_is_stale(1, older);
+    assert_nothing_outdated();
+    end();
+}
+END_TEST
+
 START_TEST(a_separate_head_moves_into_the_page_when_it_is_written) {
     begin(3);
     ck_assert_int_eq(save(1, 2), EVD_OK);
@@ -237,6 +261,7 @@ END_TEST
 
 EVD_TEST_MAIN("commands: pages of heads", random_saves_of_a_large_form_always_meet_the_newest_head,
               a_save_of_one_answer_writes_one_overflow_page_at_most,
+              the_second_page_takes_the_first_pages_heads_until_overflow_pages_replace_it,
               a_separate_head_moves_into_the_page_when_it_is_written,
               a_first_save_in_another_form_meets_the_separate_head_of_a_shared_answer,
               a_lost_overflow_page_is_corruption_and_not_a_first_answer, a_save_that_no_page_can_hold_is_refused,

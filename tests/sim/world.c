@@ -235,7 +235,7 @@ static void move_heads(struct sim *sim) {
     const void **pages = sim_all(sim, SIM_NOW, EVD_IN_HEAD_PAGE, &count);
     if (count == 0) return;
     const struct evd_head_page *page = pages[sim_below(sim, (unsigned)count)];
-    enum head_layout layout = sim_chance(sim, 1, 2) ? HEAD_LAYOUT_SEPARATE : HEAD_LAYOUT_OVERFLOW;
+    enum head_layout layout = (enum head_layout)sim_below(sim, HEAD_LAYOUTS);
     simulated_store_watch(sim->store, NULL, NULL, NULL);
     simulated_store_decide(sim->store, NULL, NULL);
     (void)head_layout_change(sim->store, sim->project, page->study, page->author, layout, INT64_MAX);

@@ -75,35 +75,41 @@ static void write_separate(struct change *change, const struct evd_head_page *fi
     add_write(change, &evd_type_annotation_head, head.id, &record.base);
 }
 
-static void separate(struct change *change, const struct evd_head_page *first) {
+static struct evd_text all_entries(struct change *change, const struct evd_head_page *first) {
     struct evd_text entries = first->heads;
-    for (unsigned number = 0; number < EVD_HEAD_OVERFLOW_PAGES; number++) {
-        evd_uuid id = evd_overflow_head_page_id(first->base.id, number);
-        const struct evd_head_page *page = stored(change, &evd_type_head_page, id);
-        if (page == NULL) continue;
-        entries = evd_head_entries_merge(page->heads, entries, &change->arena);
-        add_write(change, &evd_type_head_page, id, NULL);
+    for (unsigned number = 0; number <= EVD_HEAD_SECOND_PAGE; number++) {
+        const struct evd_head_page *page =
+            stored(change, &evd_type_head_page, evd_overflow_head_page_id(first->base.id, number));
+        if (page != NULL) entries = evd_head_entries_merge(page->heads, entries, &change->arena);
     }
-    for (size_t i = 0; i < evd_head_entries_count(entries); i++)
-        write_separate(change, first, evd_head_entries_at(entries, i));
-    add_write(change, &evd_type_head_page, first->base.id, NULL);
+    return entries;
 }
 
-static void overflow(struct change *change, struct evd_head_page *first) {
-    for (unsigned number = 0; number < EVD_HEAD_OVERFLOW_PAGES; number++) {
-        evd_uuid id = evd_overflow_head_page_id(first->base.id, number);
-        struct evd_head_page page = {.base.stamp = first->base.stamp,
-                                     .study = first->study,
-                                     .author = first->author,
-                                     .heads = evd_head_entries_for_page(first->heads, number)};
-        if (page.heads.size_bytes == 0) continue;
-        const struct evd_head_page *before = stored(change, &evd_type_head_page, id);
-        if (before != NULL) page.heads = evd_head_entries_merge(before->heads, page.heads, &change->arena);
+/* Without entries, the page is deleted. */
+static void write_page(struct change *change, const struct evd_head_page *first, unsigned number,
+                       struct evd_text entries) {
+    evd_uuid id = evd_overflow_head_page_id(first->base.id, number);
+    struct evd_head_page page = {
+        .base.stamp = first->base.stamp, .study = first->study, .author = first->author, .heads = entries};
+    if (entries.size_bytes > 0)
         add_write(change, &evd_type_head_page, id, &page.base);
-        first->overflow_pages |= INT64_C(1) << number;
+    else if (stored(change, &evd_type_head_page, id) != NULL)
+        add_write(change, &evd_type_head_page, id, NULL);
+}
+
+static void move(struct change *change, struct evd_head_page *first, enum head_layout layout) {
+    const struct evd_text entries = all_entries(change, first), none = {0};
+    first->heads = none;
+    first->overflow_pages = 0;
+    for (unsigned number = 0; number < EVD_HEAD_OVERFLOW_PAGES; number++) {
+        struct evd_text own = layout == HEAD_LAYOUT_OVERFLOW ? evd_head_entries_for_page(entries, number) : none;
+        write_page(change, first, number, own);
+        if (own.size_bytes > 0) first->overflow_pages |= INT64_C(1) << number;
     }
-    first->heads = (struct evd_text){0};
-    add_write(change, &evd_type_head_page, first->base.id, &first->base);
+    write_page(change, first, EVD_HEAD_SECOND_PAGE, layout == HEAD_LAYOUT_SECOND ? entries : none);
+    for (size_t i = 0; layout == HEAD_LAYOUT_SEPARATE && i < evd_head_entries_count(entries); i++)
+        write_separate(change, first, evd_head_entries_at(entries, i));
+    add_write(change, &evd_type_head_page, first->base.id, layout == HEAD_LAYOUT_SEPARATE ? NULL : &first->base);
 }
 
 bool head_layout_change(struct evd_store *store, evd_uuid project, evd_uuid study, evd_uuid author,
@@ -114,10 +120,7 @@ bool head_layout_change(struct evd_store *store, evd_uuid project, evd_uuid stud
     must(evd_txn_open(store, EVD_READ_SNAPSHOT, deadline_ms, &change.arena, &change.txn));
     struct evd_head_page *first = stored(&change, &evd_type_head_page, evd_first_head_page_id(project, study, author));
     if (first != NULL) {
-        if (layout == HEAD_LAYOUT_SEPARATE)
-            separate(&change, first);
-        else
-            overflow(&change, first);
+        move(&change, first, layout);
         must(evd_txn_commit(change.txn, change.writes, change.count));
     }
     evd_txn_close(change.txn);

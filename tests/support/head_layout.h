@@ -8,7 +8,9 @@
 
 enum head_layout {
     HEAD_LAYOUT_SEPARATE, /* a record each and no pages, as release 0.5.0 stored them */
-    HEAD_LAYOUT_OVERFLOW, /* the first page's heads in overflow pages, as if it had been full */
+    HEAD_LAYOUT_SECOND,   /* all that pages have in the second page, as if the first had been full */
+    HEAD_LAYOUT_OVERFLOW, /* likewise in overflow pages */
+    HEAD_LAYOUTS
 };
 
 /** One commit, which must succeed. False when the author has no page on the study. */

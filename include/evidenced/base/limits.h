@@ -77,7 +77,8 @@
 #define EVD_LIMIT_OPEN_QUERIES          100   /* on one study's form */
 #define EVD_LIMIT_COMPARED_ANSWERS      30000 /* of all candidates of a task */
 #define EVD_LIMIT_EXPOSURES             2000
-#define EVD_LIMIT_FIRST_PAGE_HEADS      256 /* every Save rewrites these */
+#define EVD_LIMIT_FIRST_PAGE_HEADS      96  /* every Save rewrites these */
+#define EVD_LIMIT_SECOND_PAGE_HEADS     256 /* every Save reads these */
 #define EVD_LIMIT_PAGE_HEADS            4096
 #define EVD_LIMIT_AUTHOR_HEADS          120000 /* on one study; about so many fit before one of 32 pages is full */
 #define EVD_HEAD_ENTRY_BYTES            72

@@ -6,8 +6,10 @@
  *
  *   1. The first page holds the heads that were written last, at most EVD_LIMIT_FIRST_PAGE_HEADS. Every change of a
  *      head writes this page, so two changes by one author on one study always conflict.
- *   2. An overflow page, chosen by the head's id. When the first page is too full, it passes heads on, but only to the
- *      pages of the heads that it has just gained. So a Save of one answer writes two pages at most.
+ *   2. The second page, which is read with the first, and takes all its heads when it is too full. Once the second is
+ *      too full as well, 32 overflow pages replace it, among which a head's id chooses. From then on the first page
+ *      passes heads only to the pages of those that it has just gained, so a Save of one answer writes two pages at
+ * most.
  *   3. A separate record, as releases before 0.6.0 wrote it. Writing such a head deletes that record.
  */
 #ifndef EVIDENCED_WORKFLOW_ANSWER_HEADS_H
@@ -24,7 +26,7 @@ struct evd_answer_heads {
     struct evd_author_heads *first;
 };
 
-/** One author's heads on one study, the same for each call with these ids. Names the first page, as EVD_WANT does. */
+/** One author's heads on one study, the same for each call with these ids. Names two pages, as EVD_WANT does. */
 struct evd_author_heads *evd_author_heads_want(struct evd_call *call, struct evd_answer_heads *heads, evd_uuid study,
                                                evd_uuid author);
 
@@ -34,7 +36,7 @@ struct evd_author_heads *evd_author_heads_begin(struct evd_call *call, struct ev
 
 /**
  * If the author has no page yet, find out with one store call whether separate heads can exist. If none can, this and
- * all later attempts skip the search for them. Optional; to be called after the first page was fetched.
+ * all later attempts skip the search for them. Optional; to be called after those pages were fetched.
  */
 void evd_author_heads_rule_out_separate(struct evd_call *call, struct evd_author_heads *author);
 
@@ -42,7 +44,8 @@ void evd_author_heads_rule_out_separate(struct evd_call *call, struct evd_author
 void evd_answer_head_want(struct evd_call *call, struct evd_author_heads *author, evd_uuid id,
                           const struct evd_answer_head **slot);
 
-/** evd_reader_fetch, which also delivers the named heads. Those that no first page has take one more store call. */
+/** evd_reader_fetch, which also delivers the named heads. Those in overflow pages or separate take one more store call.
+ */
 void evd_answer_heads_fetch(struct evd_call *call, struct evd_answer_heads *heads);
 
 /** Change or add a head that was fetched, once in an attempt. Copies it. */

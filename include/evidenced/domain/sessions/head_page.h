@@ -11,7 +11,8 @@
 
 enum {
     EVD_HEAD_DIGEST_BYTES = 16,
-    EVD_HEAD_OVERFLOW_PAGES = 32, /* a set of them is a uint32_t */
+    EVD_HEAD_OVERFLOW_PAGES = 32,                   /* a set of them is a uint32_t */
+    EVD_HEAD_SECOND_PAGE = EVD_HEAD_OVERFLOW_PAGES, /* its number, after theirs */
 };
 
 /* Where an author's answer to one question at one path stands, whichever form changed it last. */
