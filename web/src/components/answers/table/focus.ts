@@ -3,7 +3,8 @@ import { ARM_SIZE } from './arm-size';
 
 const CONTROLS = 'input, select, textarea, summary, .remove';
 const NUMBERS = '.number input';
-const ARM_SIZES = `[data-column="${ARM_SIZE.id}"]`;
+/** Arms are named one after the other, and get their n later. */
+const NUMBERS_AFTER_NAME = `td:not([data-column="${ARM_SIZE.id}"]) ${NUMBERS}`;
 
 export function focusIn(scope: Element | null | undefined, selector = CONTROLS): boolean {
   const control = scope?.matches(selector) ? scope : scope?.querySelector(selector);
@@ -41,8 +42,7 @@ function targetOf({ key, shiftKey }: KeyboardEvent, from: HTMLElement): Element 
   const column = `[data-column="${CSS.escape(cell.dataset['column'] ?? '')}"]:has(${CONTROLS})`;
   if (key === 'Enter' && from instanceof HTMLInputElement)
     return (
-      // Arms are named one after the other, and get their n later.
-      (cell.matches('th') && table.querySelector(ARM_SIZES) ? undefined : neighbour(table, NUMBERS, from, isBack)) ??
+      neighbour(table, cell.matches('th') ? NUMBERS_AFTER_NAME : NUMBERS, from, isBack) ??
       (cell.matches('th') ? neighbour(table, column, cell, isBack) : undefined)
     );
   if (shiftKey || from.matches('[type=date]')) return undefined;
