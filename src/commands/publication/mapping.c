@@ -17,7 +17,8 @@ struct pinned_answer {
     const struct evd_annotation_revision *revision;
     const struct evd_answer_head *head; /* read only when its question has a mapping */
     struct evd_author_heads *author;
-    size_t owner; /* the index of its session or gold head in the step */
+    const struct evd_study *study; /* a new page of heads refers to it */
+    size_t owner;                  /* the index of its session or gold head in the step */
 };
 
 struct batch {
@@ -67,6 +68,7 @@ void evd_mapping_read(struct evd_call *call, struct evd_phase_step *step) {
     for (struct pinned_answer *answer = batch->answers; answer < end; answer++) {
         if (answer->revision == NULL || !evd_option_mappings_cover(mappings, answer->revision->question)) continue;
         const struct evd_form_session *session = step->records[answer->owner];
+        EVD_WANT(call, STUDY, session->study, &answer->study);
         answer->author = evd_author_heads_want(call, &batch->heads, session->study, session->author);
         evd_answer_head_want(call, answer->author, answer->revision->head, &answer->head);
     }
