@@ -101,8 +101,9 @@ uint64_t evd_stored_revision_read(struct evd_call *call, size_t bucket) {
     return revision;
 }
 
+/* Only a place in a fleet makes the new marker's id unique. */
 static void fold_read(struct evd_call *call) {
-    call->state = call->runtime->options.fleet == NULL ? NULL : read_markers(call);
+    call->state = call->place == 0 ? NULL : read_markers(call);
 }
 
 static void fold_derive(struct evd_call *call) {
