@@ -109,7 +109,7 @@ story('an arm’s n goes into its results with its quote, unless a result has it
   await question(page, 'Study design').getByRole('radio').first().check();
   await submit(page, 'Complete');
 
-  // Ben types the same numbers, apart from one arm's n. The reconciler settles that once.
+  // Ben types the same numbers, apart from one arm's n. The reconciler settles that once, except where Ben gave a result's own.
   const other = await show(ben, 'extract');
   await nameArms(other, 'Aspirin', 'Placebo');
   await question(other, 'Study design').getByRole('radio').first().check();
@@ -119,12 +119,14 @@ story('an arm’s n goes into its results with its quote, unless a result has it
   await cell(other, 'Aspirin: n').fill('39');
   await cell(other, 'Placebo: n').fill('14');
   await cell(other, 'Pain, Baseline, Aspirin: Mean').pressSequentially(
-    '53.3 (6.3)\n51.1 (6.1)\n34.4 (6.4) 38\n42.2 (6.2)\n',
+    '53.3 (6.3)\n51.1 (6.1)\n34.4 (6.4) 38\n42.2 (6.2) 37\n',
   );
   await submit(other, 'Complete');
   const comparison = await show(ada, 'reconcile');
   await cell(comparison, 'Placebo: n').fill('41');
+  await sees(comparison, '1 difference left');
   await audit(comparison, 'arm-n-compared');
+  await question(comparison, 'Pain, 4 weeks, Placebo: n').getByRole('button', { name: /37/ }).click();
   await submit(comparison, 'Finalise');
-  assert.deepEqual(await effects('time', 'n1i', 'n2i'), ['4 weeks|38|41', 'Baseline|39|41']);
+  assert.deepEqual(await effects('time', 'n1i', 'n2i'), ['4 weeks|38|37', 'Baseline|39|41']);
 });

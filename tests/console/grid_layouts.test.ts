@@ -166,6 +166,49 @@ Placebo    5.0 (1.3)    4.9 (1.4)`,
 
 for (const [name, page, grid] of LAYOUTS) test(name, () => assert.deepEqual(outline(printed(page).grid), grid));
 
+const CENTRED: [name: string, page: string, grid: string[]][] = [
+  [
+    'a cell of one line stands beside the middle of wrapped ones',
+    `
+                Drug         Placebo      P
+
+Triglycerides   162 (120–    −2.0
+                                          0.04
+(mg/dL)         210)         (−4 to 1)
+
+Weight          81 ± 9       80 ± 10      0.3`,
+    [
+      'Drug | Placebo | P',
+      'Triglycerides (mg/dL): 162 (120– 210) | −2.0 (−4 to 1) | 0.04',
+      'Weight: 81 ± 9 | 80 ± 10 | 0.3',
+    ],
+  ],
+  [
+    'cells of one, two and three lines share their middle',
+    `
+          Drug      Placebo    RR
+
+                               0.53
+                    47/395
+Death     25/400               (0.33-
+                    (11.9)
+                               0.84)`,
+    ['Drug | Placebo | RR', 'Death: 25/400 | 47/395 (11.9) | 0.53 (0.33- 0.84)'],
+  ],
+  [
+    'a P value between two rows is no row',
+    `
+          Before    After     P
+
+CBT       24 ± 4    15 ± 3
+                              0.01
+Control   23 ± 4    22 ± 4`,
+    ['Before | After | P', 'CBT: 24 ± 4 | 15 ± 3 | 0.01', 'Control: 23 ± 4 | 22 ± 4 | '],
+  ],
+];
+
+for (const [name, page, grid] of CENTRED) test(name, () => assert.deepEqual(outline(printed(page, 6).grid), grid));
+
 test('running text has no grid', () => {
   assert.throws(() => printed('We randomised 81 adults, of whom 40 (49%)\ntook aspirin for 12 weeks.'), /No table/);
 });

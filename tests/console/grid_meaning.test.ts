@@ -1,6 +1,7 @@
 // What a grid is proposed to mean, and what confirming it writes into a form.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { outlineOf } from '../../web/src/components/answers/outline.js';
 import { changed, renamed, withFormat } from '../../web/src/rules/grid/corrections.js';
 import type { Mapping } from '../../web/src/rules/grid/mapping.js';
 import { pastedGrid } from '../../web/src/rules/grid/pasted.js';
@@ -69,6 +70,33 @@ const TABLES: [name: string, lines: string[], results: string[], open?: string[]
     'times are rows, and statistics have their own columns',
     ['|Drug', '|n|Mean|SD', 'Pain', 'Baseline|40|5.1|1.1', '12 weeks|38|3.2|1.2', 'Change|38|−1.9|0.9'],
     ['Pain, Baseline, Drug: mean 5.1 sd 1.1 n 40', 'Pain, 12 weeks, Drug: mean 3.2 sd 1.2 n 38'],
+  ],
+  [
+    'one line of headings names the arm and the statistic',
+    ['Outcome|Drug mean|Drug SD|Drug n|Mean (placebo)|SD (placebo)|N (placebo)', 'Pain|4.1|1.2|30|5|1.4|31'],
+    ['Pain, Drug: mean 4.1 sd 1.2 n 30', 'Pain, placebo: mean 5 sd 1.4 n 31'],
+  ],
+  [
+    'one line of headings names the arm, its events and its total',
+    ['Outcome|drug_events|drug_total|control_events|control_total', 'Death|4|40|8|41'],
+    ['Death, drug: events 4 n 40', 'Death, control: events 8 n 41'],
+  ],
+  [
+    'a P with a footnote and a test statistic are no arms',
+    ['Mean (SD)|Drug|P^a|P^1|U|t-value|Test statistic', 'Pain|4.1 (1.2)|0.03|0.2|400|2.1|3.3'],
+    ['Pain, Drug: mean 4.1 sd 1.2'],
+  ],
+  [
+    'half a cell is no mean and SD',
+    ['Mean (SD)|Drug', 'Triglycerides|162 (120–'],
+    [],
+    ['This is only a part of a cell. Draw the box again, or type the result.'],
+  ],
+  [
+    'a percentage alone is no count, and its count may follow it',
+    ['|Drug (n = 80)', 'Adherent (%)|70', 'Responders, % (n)|45 (36)'],
+    ['Responders, %, Drug: events 36 n 80'],
+    ['How is it reported?'],
   ],
   [
     'statistics are rows',
@@ -211,9 +239,14 @@ test('a footnote’s 99% holds only for the row that refers to it', () => {
     'Stroke†|0.80 (0.50–1.28)',
     '† For this secondary outcome, the interval is a 99% confidence interval.',
   );
+  const { plan, results } = confirmed(source, FORM);
+  assert.deepEqual(results, [
+    'Death: estimate 0.75 ciLower 0.61 ciUpper 0.92',
+    'Stroke: ciLevel 99 estimate 0.80 ciLower 0.50 ciUpper 1.28',
+  ]);
   assert.deepEqual(
-    confirmed(source, FORM).plan.cells.map(({ warnings }) => /99%/.test(String(warnings))),
-    [false, true],
+    plan.cells.flatMap(({ warnings }) => warnings),
+    [],
   );
 });
 
@@ -283,8 +316,9 @@ test('one choice of format holds for the open rows that are printed alike', () =
   assert.deepEqual(open, ['How is it reported?']);
 });
 
-test('a 99% interval stays with its cell as a doubt', () => {
-  const { tree } = confirmed(sheet('Outcome|HR|99% CI', 'Death|0.75|0.61–0.92'), FORM);
+test('a 99% interval stays with its cell as a doubt if its outcome has other intervals', () => {
+  const before = confirmed(sheet('Outcome|HR|95% CI', 'Death at 30 days|0.70|0.60–0.82'), FORM).tree;
+  const { tree } = confirmed(sheet('Outcome|HR|99% CI', 'Death at 90 days|0.75|0.61–0.92'), before);
   assert.match(tree.answers.map(({ notes }) => notes).join(), /To check: .*99%/);
 });
 
@@ -302,4 +336,38 @@ test('forms that store results inside their arms are filled too', () => {
     'Placebo, Pain, week 12: mean 5.0 sd 1.3',
   ]);
   assert.deepEqual(confirmed(sheet('|Drug', 'Death|4/40'), dichotomous!).results, ['Drug, Death: events 4 n 40']);
+});
+
+test('a footnote about n leaves a doubt with the cells that it marks', () => {
+  const { plan } = confirmed(
+    printed(`
+Mean ± SD   Drug (n = 40)   Placebo (n = 38)
+Weight      81 ± 9          80 ± 10a
+HbA1c       7.1 ± 0.9b      7.7 ± 1.3
+Sleep†      6.1 ± 1.0       6.0 ± 1.1
+
+Values are as observed. a P < 0.05. b n = 37. † Data were available for 40 patients and 35 patients.`),
+    FORM,
+  );
+  assert.deepEqual(
+    plan.cells.flatMap(({ entry, warnings }) => warnings!.map((text) => `${entry.cell.text}: ${text}`)),
+    [
+      '7.1 ± 0.9b: A footnote says “n = 37”. Check this result’s n.',
+      '6.0 ± 1.1: A footnote says “Data were available for 40 patients and 35 patients”. Check this result’s n.',
+    ],
+  );
+});
+
+test('the outline counts the results that lack n', () => {
+  const { tree } = confirmed(sheet('Mean (SD)|Drug (n = 40)|Placebo', 'Pain|5.1 (1.1)|5.0 (1.3)'), FORM);
+  const entries = outlineOf(tree).flatMap((section) => section.entries);
+  assert.equal(entries.find(({ outcome }) => outcome === 'Pain')!.lacks, '1 row without n');
+});
+
+test('a bare number beside “%” is a count only with a doubt', () => {
+  const source = sheet('|Drug (n = 80)', 'Deaths (%)|10', 'Strokes, n (%)|3', 'Cases with 50% relief|20');
+  assert.deepEqual(
+    confirmed(source, FORM).plan.cells.map(({ warnings }) => warnings),
+    [['The table says “Deaths (%)”. Check that 10 is a count, and no percentage.'], [], []],
+  );
 });

@@ -9,11 +9,11 @@ import { excerptsOf, type GridSource } from '../../web/src/rules/grid/source.js'
 import { FormTree, type Answer, type Edit, type Question } from '../../web/src/rules/tree.js';
 
 /** Each character is half as wide as the font's size, and two spaces end a stretch. An empty line is half a line. */
-export function printed(page: string): GridSource {
+export function printed(page: string, lineHeight = 12): GridSource {
   const stretches = [];
   let [text, baseline] = ['', 0];
   for (const line of page.replace(/^\n/, '').split('\n')) {
-    baseline += line.trim() ? 12 : 6;
+    baseline += line.trim() ? lineHeight : 6;
     for (const { 0: part, index } of line.matchAll(/\S+(?: \S+)*/g)) {
       const [left, right] = [5 * index, 5 * (index + part.length)];
       stretches.push({ start: text.length, text: part, left, right, baseline, size: 10 });

@@ -164,7 +164,7 @@ test('an interval has the level of its footnote', () => {
     ONE_TIME,
     'estimate ciLower=99 ciUpper',
     [table('HR (99% CI)', 'Death', '', ''), '0.8 0.6 1.1'],
-    [table('HR (95% CI)', 'Death', '', ''), /This is a 95% interval, and the outcome has 99%/],
+    [table('HR (95% CI)', 'Death', '', ''), /This is a 95% interval. Check that the outcome’s confidence level is 95/],
   );
 });
 

@@ -4,7 +4,7 @@ import { count } from '../../rules/format';
 import { keyOf, placeOf, type FormTree, type Node } from '../../rules/tree';
 import { nestsByOutcome, outcomesOf } from './outcomes/by-outcome';
 import type { Outcome } from './outcomes/outcome';
-import { isNumeric, readCell } from './table/cells';
+import { isNumeric, readCell, type Row } from './table/cells';
 
 export type OutlineEntry = {
   label: string;
@@ -46,13 +46,24 @@ function gapsOf(nodes: Node[], isUndecided: IsUndecided, rows?: string): Pick<Ou
 /** A row can have its arm's n without a result. */
 const isResult = ({ question }: Node): boolean => isNumeric(question) && question.measures !== 'participants';
 
-function emptyRows(tree: FormTree, { times }: Outcome): string | undefined {
+/** Events, and an arm's mean or median, cannot be analysed without it. */
+const NEEDS_SIZE: (string | undefined)[] = ['events', 'cases', 'mean', 'median', 'correlation'];
+
+function gapsInRows(tree: FormTree, { times }: Outcome): string | undefined {
   const rows = times.flatMap((time) => time.rows);
-  const empty = rows.filter(
-    (row) => !row.nodes.some((node) => isResult(node) && readCell(tree, row, node).value !== undefined),
-  );
+  const isFilled = (row: Row) => (node: Node) => readCell(tree, row, node).value !== undefined;
+  const empty = rows.filter((row) => !row.nodes.filter(isResult).some(isFilled(row)));
   if (empty.length === rows.length) return 'no numbers';
-  return empty.length > 0 ? count(empty.length, 'empty row') : undefined;
+  const unsized = rows.filter(
+    (row) =>
+      row.nodes.some(({ question, answer }) => answer && NEEDS_SIZE.includes(question.measures)) &&
+      row.nodes.some((node) => node.question.measures === 'participants' && !isFilled(row)(node)),
+  );
+  const gaps = [
+    empty[0] && count(empty.length, 'empty row'),
+    unsized[0] && `${count(unsized.length, 'row')} without n`,
+  ];
+  return gaps.filter(Boolean).join(', ') || undefined;
 }
 
 function entriesOf(tree: FormTree, node: Node, isUndecided: IsUndecided): OutlineEntry[] {
@@ -60,7 +71,7 @@ function entriesOf(tree: FormTree, node: Node, isUndecided: IsUndecided): Outlin
   if (!nestsByOutcome(tree, node.question)) return [{ ...own, ...gapsOf(withDescendants([node]), isUndecided) }];
   const tables = outcomesOf(tree, node, { needsAttention: isUndecided, addedSubgroups: {} }).map((outcome) => {
     const { children } = node.elements.find(({ answer }) => keyOf(answer) === outcome.key)!;
-    const gaps = gapsOf(withDescendants(children), isUndecided, emptyRows(tree, outcome));
+    const gaps = gapsOf(withDescendants(children), isUndecided, gapsInRows(tree, outcome));
     return { ...own, label: outcome.name, outcome: outcome.name, ...gaps };
   });
   return [{ ...own, ...gapsOf([node], isUndecided) }, ...tables];

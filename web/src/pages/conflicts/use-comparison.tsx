@@ -76,6 +76,7 @@ export function useComparison(opened: Opened, page: Pick<Reconciling, 'action' |
   const comparison: Comparison = {
     show: (nodes, compact) => show(view, nodes, compact),
     isOpen: (node) => differences.at(node).some(view.isOpen),
+    answersAt: (node) => differences.at(node).flatMap(({ values }) => values),
   };
   return {
     form,

@@ -6,12 +6,16 @@ import { columnAt, columnsOf, type Column } from './columns';
 import { isPlaceholder, isValue, MAX_CELLS, SIZE, withoutSize, type Cell, type Grid } from './grid';
 import { extentOf, joinCells, linesOf, type Line, type Phrase } from './phrases';
 import { labelsOfRows } from './row-labels';
+import { withStatisticsApart } from './wording';
+import { continuesResult, withCentredCells } from './wrapped-cells';
 
 type Row = { lines: Line[]; parts: Phrase[][] };
 
 const CAPTION = /^(?:Supplementa\w+ |e)?T ?a ?b(?: ?l ?e|\.|elle|l?e?l?a|leau)\s*[A-Z]?[\dIVX]+\b/i;
 /** The heading of a column whose numbers name the rows. */
 const NAMES_ROWS = /^(?:time|visit|weeks?|days?|months?|years?|dose|group|arm|treatment|concentration)\b/i;
+/** In font sizes. */
+const MAX_HALF_LINE = 0.9;
 const NO_TABLE = 'No table of numbers was found here. Include its headings and the labels of its rows.';
 
 const textOf = ({ phrases }: Line) => phrases.map(({ text }) => text).join(' ');
@@ -63,11 +67,15 @@ function outerStub(body: Line[], columns: Column[]): Column[] {
 
 /** Whether a line has the rest of the cells above it, such as their intervals or their n. */
 function continuesRow(row: Row, parts: Phrase[][]): boolean {
-  const goesOn = (cell: Phrase[], at: number) => {
-    const [upper, lower] = [joinCells(row.parts[at]!).text, cell[0]!.text];
-    return upper !== '' && (/^[([±]|^to\b|^[nN] ?=/.test(lower) || /[([][^)\]]*$|[±/]$|\bto$/.test(upper));
-  };
+  const goesOn = (cell: Phrase[], at: number) =>
+    row.parts[at]!.length > 0 && continuesResult(joinCells(row.parts[at]!).text, cell[0]!.text);
   return parts.some((cell) => cell[0]) && parts.every((cell, at) => !cell[0] || goesOn(cell, at));
+}
+
+/** A cell that spans two rows, such as their P value, stands between their lines. It goes with the first. */
+function isBetweenRows(row: Row, line: Line, parts: Phrase[][]): boolean {
+  const isNear = line.baseline - row.lines.at(-1)!.baseline < MAX_HALF_LINE * line.size;
+  return isNear && parts.some((cell) => cell[0]) && parts.every((cell, at) => !cell[0] || !row.parts[at]![0]);
 }
 
 function bodyOf(lines: Line[], numbers: Line[], columns: Column[], stubs: number) {
@@ -88,7 +96,9 @@ function bodyOf(lines: Line[], numbers: Line[], columns: Column[], stubs: number
     if (last && !hasOwnLabel && continuesRow(last, parts)) {
       last.lines.push(line);
       parts.forEach((cell, at) => last.parts[at]!.push(...cell));
-    } else if (isNumbers && parts.flat().some(isEntry)) rows.push({ lines: [line], parts });
+    } else if (last && isNumbers && isBetweenRows(last, line, parts))
+      parts.forEach((cell, at) => last.parts[at]!.push(...cell));
+    else if (isNumbers && parts.flat().some(isEntry)) rows.push({ lines: [line], parts });
     else if (!own.flat()[0] || termsIn(joinCells(parts.flat()).text)[0]) banners.push(...asOne(parts.flat()));
     own.forEach((cell, at) => labels[at]!.push(...asOne(cell)));
   }
@@ -128,7 +138,7 @@ const withUnit = (label: Cell, heading: string): Cell =>
 
 /** `phrases` are those inside the box, and their spans are in `text`. Throws a Refusal if they form no table. */
 export function findGrid(text: string, phrases: Phrase[]): Grid {
-  const lines = linesOf(phrases);
+  const lines = linesOf(withCentredCells(phrases));
   const numbers = numberLines(lines);
   const inner = columnsOf(text, numbers);
   if (inner.length < 2) throw new Refusal(NO_TABLE);
@@ -160,7 +170,9 @@ export function findGrid(text: string, phrases: Phrase[]): Grid {
   }));
   const named = labels.map((column, at) => column.map((line) => ({ ...line, ...withUnit(line, corners[at]!) })));
   return {
-    columns: kept.map((at) => ({ headings: headings[stubs + at]!.map((heading) => withUnit(heading, corner)) })),
+    columns: withStatisticsApart(
+      kept.map((at) => ({ headings: headings[stubs + at]!.map((heading) => withUnit(heading, corner)) })),
+    ),
     rows: labelsOfRows(named, banners, bands).map((own) => ({ headings: own })),
     cells: cells.map((row) => kept.map((at) => row[at])),
     corner,

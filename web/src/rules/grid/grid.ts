@@ -23,7 +23,7 @@ export const MAX_CELLS = 1000;
 export const SIZE = /(?<!\p{L})[nN𝑛𝑁] ?[=\ufffd] ?(\d{1,3}(?:[, \u00a0\u2009\u202f]\d{3})+(?!\d)|\d+)/u;
 
 export const withoutSize = (text: string): string =>
-  text.replace(new RegExp(String.raw`[,;]? ?[([]?${SIZE.source}[)\]]?`, 'gu'), '').trim();
+  text.replace(new RegExp(String.raw`[,;]? ?[([]?${SIZE.source}(?:/\d+)*[)\]]?`, 'gu'), '').trim();
 
 export const withoutMarks = (text: string): string => text.replace(/[*∗⁎†‡§¶#‖∥]+/g, '').trim();
 

@@ -58,7 +58,7 @@ export function phraseOf(text: string, words: Word[]): Phrase {
     (word) =>
       word.baseline < baseline - MIN_RAISE * size &&
       /^[a-z](?:,[a-z]?)*$/.test(text.slice(word.start, word.end)) &&
-      /\p{L}{2}/u.test(text.slice(span.start, word.start)),
+      /\p{L}{2}|^\p{L} ?$/u.test(text.slice(span.start, word.start)),
   );
   const cut = mark?.start ?? span.end;
   const printed = mark

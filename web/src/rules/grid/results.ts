@@ -1,6 +1,7 @@
 // The results that a grid holds under a mapping: which cells make up each, and how it is reported. Pure.
 import { foldName } from '../folding';
 import type { Format } from '../outcome-table';
+import { levelsOf } from '../printed/confidence';
 import { ratiosIn, termsIn, type Term } from '../printed/terms';
 import { isPlaceholder, shapeOf, type Cell, type Grid } from './grid';
 import { sizeIn, type Facet, type Mapping } from './mapping';
@@ -135,6 +136,7 @@ function formatsOf(grid: Grid, result: Result, conventions: Term[]): Format[] {
     case 'interval':
       return named('median', 'iqr', 'range', 'ci', 'mean');
     case 'bracket': {
+      if (termsIn(texts.slice(0, 2).join('\t')).includes('count')) return ['events'];
       if (!isCount) return named('sd', 'se');
       const [possible, isShare] = [named('sd', 'se', 'percent'), isShareOfSize(main.cell, result)];
       if (isShare && (possible.includes('events') || !says(/\bmean\b/i))) return ['events'];
@@ -148,7 +150,7 @@ function formatsOf(grid: Grid, result: Result, conventions: Term[]): Format[] {
       if (result.entries.some(({ statistic }) => statistic.startsWith('ci')))
         return [says(/median/i) ? 'median' : 'meanCi'];
       if (says(/correlation/i)) return ['correlation'];
-      return isCount && says(/\b(?:events|cases|deaths)\b|^n$| n$|\(%\)/i) ? ['events'] : [];
+      return isCount && says(/\b(?:events|cases|deaths)\b|^n$| n$|\b(?:n|no\.?|number),? ?\(%\)/i) ? ['events'] : [];
   }
 }
 
@@ -176,4 +178,17 @@ export function estimateTypeOf(grid: Grid, { entries }: Result): string | undefi
   const [label, column, ...others] = textsAround(grid, main).slice(0, -2);
   const found = [column!, label!, ...others].map(typesIn).find(({ length }) => length > 0);
   return found?.length === 1 ? found[0] : undefined;
+}
+
+/** The confidence level of the result's interval, if the table names just one. */
+export function levelOf(grid: Grid, { entries }: Result): string | undefined {
+  const interval = entries.find(
+    ({ statistic, cell }) => statistic.startsWith('ci') || shapeOf(cell.text) === 'interval',
+  );
+  if (!interval) return undefined;
+  const near = textsAround(grid, interval).slice(0, -2);
+  const marked = [...grid.cells.flat(), ...[...grid.rows, ...grid.columns].flatMap(({ headings }) => headings)];
+  const table = `${marked.map((cell) => cell?.text).join('\t')}\n${grid.notes}`;
+  const [level, other] = levelsOf(interval.cell.text, near, table);
+  return other ? undefined : level;
 }

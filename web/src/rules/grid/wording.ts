@@ -43,7 +43,7 @@ export type Wording = {
 const STATISTIC_HEADINGS: [Wording['statistic'], RegExp][] = [
   [
     'other',
-    /^(?:\w+ )?p(?:\W?val(?:ue)?s?\b.*| for .*| ?\(.*)?$|^sig(?:\.|nificance)|^(?:%|percent(?:age)?|[tzfdg]|df|es|χ2|η.{0,3}|bias|nnt)$|(?:\/|\bper )1,?00+\b.*\b(?:p(?:atient|erson|t)?\W?y)|^cohen|^effect size/i,
+    /^(?:\w+ )?p(?:\W?val(?:ue)?s?\b.*| for .*| ?\(.*)?$|^sig(?:\.|nificance)|^(?:%|percent(?:age)?|[tzfdgu]|[tzfu]\W(?:value|test)|(?:test )?statistics?|chi\W?square\w?|df|es|χ2|η.{0,3}|bias|nnt)$|(?:\/|\bper )1,?00+\b.*\b(?:p(?:atient|erson|t)?\W?y)|^cohen|^effect size/i,
   ],
   [
     'participants',
@@ -108,7 +108,7 @@ export function timeOfCaption(caption: string): string | undefined {
 export const plain = (text: string): string =>
   withoutSize(withoutMarks(text.normalize('NFKC')))
     .replace(/(?<=\bm)\^2/g, '²')
-    .replace(/(?<=\p{L}{3}|\))\^[\d,–]+|\^[a-z](?:, ?[a-z])*\b|\^|(?<=\)) ?[a-h]$/gu, '')
+    .replace(/(?<=\p{L}{3}|\)|^[pP])\^[\d,–]+|\^[a-z](?:, ?[a-z])*\b|\^|(?<=\)) ?[a-h]$/gu, '')
     .replace(/[\u2010\u2011]/g, '-')
     .replace(/\ufffd/g, '?')
     .replace(/:$/, '')
@@ -148,6 +148,27 @@ const namesEstimate = (text: string, isRow: boolean) =>
         text,
       )
     : ESTIMATE.test(text);
+
+const PART = String.raw`(?:mean|median|n|no\.)(?: ?[(±] ?(?:SD|SEM?|IQR|%)\)?)?|SD|SEM?|IQR|Q[13]|min|max|events|total`;
+const ENDS_IN_PART = new RegExp(String.raw`^(?<name>.+?)[\s_,:(]+(?<part>${PART})\)?$`, 'i');
+const STARTS_WITH_PART = new RegExp(String.raw`^(?<part>${PART})[\s_,:(]+(?<name>.+?)\)?$`, 'i');
+
+/** A spreadsheet has one line of headings, such as “Drug mean” and “Drug SD”. Each becomes a name above a statistic. */
+export function withStatisticsApart(tracks: Track[]): Track[] {
+  const splits = tracks.map(({ headings }) => {
+    const text = headings.at(-1)?.text ?? '';
+    const found = isStatistic(plain(text)) ? null : (ENDS_IN_PART.exec(text) ?? STARTS_WITH_PART.exec(text));
+    return found?.groups as { name: string; part: string } | undefined;
+  });
+  return tracks.map(({ headings }, at) => {
+    const own = splits[at];
+    const hasSibling = own && splits.some((other) => other?.name === own.name && other.part !== own.part);
+    if (!hasSibling) return { headings };
+    return {
+      headings: [...headings.slice(0, -1), ...[own.name, own.part].map((text) => ({ ...headings.at(-1)!, text }))],
+    };
+  });
+}
 
 /** A heading that is one of the `known` names is not taken apart, as “30-day mortality” would be. */
 export function wordingOf({ headings }: Track, isRow: boolean, known: string[]): Wording {

@@ -2,6 +2,7 @@
 import { readNumber } from '../numbers';
 import { ask, choicesOf, quoted, Refusal, type Replies } from './doubt';
 import { readable, selectedTokens, wholeText, type Excerpt, type Paper } from './excerpt';
+import { marksAfter, notesFor, sizeNoteIn } from './footnotes';
 import { assignNumber, assignStatement, columnFor, type Assignment, type Column, type Context } from './meaning';
 import { areNamed, placementsOf, type NamedRow } from './placement';
 import { amountOf, isBare, isCount, itemsIn, signed, statementsOf, type Item, type Statement } from './statements';
@@ -425,15 +426,22 @@ function placeSelection(job: Job, excerpt: Excerpt): void {
   }
 }
 
-/** A result takes its arm's n, although its column's heading may give another. */
-function sizeDoubts({ paper, rows, fill }: Job, result: Statement, row: number): string[] {
+/** A result without an n of its own takes its arm's, although a footnote or its column's heading may give another. */
+function sizeDoubts({ text, paper, rows, fill }: Job, result: Statement, row: number): string[] {
   const column = columnFor(rows[row]!, ['participants']);
-  const { isOfArm, value } = rows[row]!.columns[column] ?? {};
-  if (!isOfArm || fill.cells.some((cell) => cell.row === row && cell.column === column)) return [];
-  const stated = /\bn ?[=\ufffd] ?(\d+(?:[, ]\d{3})*)/i
-    .exec(paper!.headingsAt(result).column.join('\t'))?.[1]!
-    .replace(/\D/g, '');
-  return stated && stated !== value
+  if (column < 0 || fill.cells.some((cell) => cell.row === row && cell.column === column)) return [];
+  const { isOfArm, value } = rows[row]!.columns[column]!;
+  const headings = paper!.headingsAt(result);
+  const printed = text.slice(result.start, result.end) + marksAfter(text.slice(result.end));
+  const note = notesFor([printed, headings.row, ...headings.column], headings.table ?? '')
+    .map(sizeNoteIn)
+    .find(Boolean);
+  if (note) {
+    const isTaken = note.match(/\d+(?:,\d{3})*/g)!.some((size) => size.replaceAll(',', '') === value);
+    return isTaken ? [] : [`A footnote says ${quoted(note)}. Check this result’s n.`];
+  }
+  const stated = /\bn ?[=\ufffd] ?(\d+(?:[, ]\d{3})*)/i.exec(headings.column.join('\t'))?.[1]!.replace(/\D/g, '');
+  return isOfArm && stated && stated !== value
     ? [`The heading has n = ${stated}, and the arm has ${value}. Check this result’s n.`]
     : [];
 }

@@ -1,5 +1,6 @@
 // What the numbers of one statement are, by their labels, the paper's headings and the columns on offer. Pure.
 import { levelsOf } from './confidence';
+import { marksAfter } from './footnotes';
 import { ask, choicesOf, quoted, Refusal, type Replies } from './doubt';
 import type { Headings, Paper } from './excerpt';
 import { amountOf, isCount, isPlusMinus, itemsIn, signed, type Item, type Statement } from './statements';
@@ -302,14 +303,13 @@ function checkLevel(context: Context, first: Item): void {
   const own = context.columns[columnFor(context, ['ciLower'])]?.level ?? '95';
   // The interval may have a column of its own.
   const near = [...(paper?.headingsAt(first).column ?? []), ...nearTexts(context)];
-  const marks = /^%?[)\]]?(?: ?(?:[*∗⁎†‡§¶‖∥#]|\^\S+)|,?[a-h]\b)*/.exec(following)![0];
-  const levels = levelsOf(printed + marks, near, headings?.table);
+  const levels = levelsOf(printed + marksAfter(following), near, headings?.table);
   const other = levels.find((level) => Number(level) !== Number(own));
   if (!other) return;
   context.doubt(
     levels.length === 1
-      ? `This is a ${other}% interval, and the outcome has ${own}%. Enter ${other} as its confidence level.`
-      : `The paper has ${levels.join('% and ')}% intervals here, and the outcome has ${own}%. Check the confidence level.`,
+      ? `This is a ${other}% interval. Check that the outcome’s confidence level is ${other}.`
+      : `The paper has ${levels.join('% and ')}% intervals here. Check the outcome’s confidence level.`,
   );
 }
 
@@ -383,6 +383,15 @@ function assignBounds(context: Context, bounds: [Item, Item]): Assignment[] {
   return columnsFor(context, term).map((column, at) => ({ column, item: bounds[at]! }));
 }
 
+/** Beside “Adherent (%)”, a bare 70 is probably a percentage. “n (%)” and “50% better” do not say that. */
+function checkCount(context: Context, item: Item): void {
+  const texts = nearTexts(context);
+  const heading = texts.find((text) => /(?<!\d ?)%|\bpercent/i.test(text));
+  const namesCount = texts.some((text) => /\b(?:n|nos?|number|counts?)\b(?! ?[=\ufffd])/i.test(text));
+  if (heading && !namesCount && amountOf(item) > 0 && amountOf(item) <= 100)
+    context.doubt(`The table says ${quoted(heading)}. Check that ${item.text} is a count, and no percentage.`);
+}
+
 /** A number by itself goes into the cursor's cell, unless its own label names another. */
 export function assignNumber(context: Context, item: Item): Assignment {
   const { measures } = context.columns[context.at] ?? {};
@@ -392,6 +401,7 @@ export function assignNumber(context: Context, item: Item): Assignment {
   const column = term ? columnsFor(context, term)[0]! : context.at;
   if (measures) confirm(context, item, column);
   if (measures === 'ciLower' || measures === 'ciUpper') checkLevel(context, item);
+  if (COUNTS.includes(context.columns[column]?.measures ?? '')) checkCount(context, item);
   return { column, item };
 }
 

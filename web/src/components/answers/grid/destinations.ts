@@ -6,7 +6,7 @@ import { elementOf, groupBy, placeOf, type Edit, type FormTree, type Question } 
 import { addResult, armResults, outcomesAcross, resultsUnit } from '../outcomes/by-arm';
 import { addOutcome, listedOutcomes, nestsByOutcome, outcomesOf } from '../outcomes/by-outcome';
 import { folded, measuring, nameOf, newInstance, type Outcome } from '../outcomes/outcome';
-import { isNumeric, type Row } from '../table/cells';
+import { isNumeric, numericValue, type Row } from '../table/cells';
 
 export type Destination = {
   outcome: string;
@@ -15,6 +15,8 @@ export type Destination = {
   kind: Kind;
   format?: Format;
   estimateType?: string;
+  /** Of its confidence interval, in percent. */
+  level?: string;
 };
 /** What the form has, or its list says, about an outcome. `kind` is set once it has numbers, which fix its format. */
 export type Standing = { times: string[]; format?: Format; kind?: Kind };
@@ -170,17 +172,19 @@ export class Staging {
     const outcome = this.#outcome(destination)!;
     return (hasNumbers(outcome) ? [] : outcome.fields).flatMap((node) => {
       const value = values[node.question.measures ?? ''];
-      const isNew = value !== node.answer?.value && node.question.options?.some(({ id }) => id === value);
-      return isNew ? { ...node.answer, ...placeOf(node), value } : [];
+      if (value === undefined || value === node.answer?.value) return [];
+      if (isNumeric(node.question)) return { ...placeOf(node), value: numericValue(node.question, value) };
+      return node.question.options?.some(({ id }) => id === value) ? { ...node.answer, ...placeOf(node), value } : [];
     });
   }
 
   #describe(destination: Destination): Edit[] {
-    const { kind, estimateType } = destination;
+    const { kind, estimateType, level } = destination;
     const outcome = this.#outcome(destination)!;
     return this.#settings(destination, {
       score: kind === 'change' ? kind : undefined,
       estimateType: settingOf(outcome, 'estimateType') ? undefined : estimateType,
+      ciLevel: settingOf(outcome, 'ciLevel') || level === '95' ? undefined : level,
     });
   }
 

@@ -1,6 +1,14 @@
 // What confirming a grid would write into a form, and what stands in the way of each cell. Pure.
 import type { Mapping } from '../../../rules/grid/mapping';
-import { entriesOf, estimateTypeOf, formatOf, resultsOf, type Entry, type Result } from '../../../rules/grid/results';
+import {
+  entriesOf,
+  estimateTypeOf,
+  formatOf,
+  levelOf,
+  resultsOf,
+  type Entry,
+  type Result,
+} from '../../../rules/grid/results';
 import type { Kind } from '../../../rules/grid/wording';
 import type { Format } from '../../../rules/outcome-table';
 import { groupBy, keyOf, type Edit, type FormTree } from '../../../rules/tree';
@@ -59,12 +67,15 @@ function jobsOf({ source }: Reader, tree: FormTree, results: Result[]): Job[] {
       : (chosen ?? formatOf(source.grid, group, source.paper?.conventions ?? [], standing.format));
     const isTimed = standing.times.length > 0 || group.some(({ time }) => time);
     const types = new Set(group.map((result) => kind === 'estimate' && estimateTypeOf(source.grid, result)));
+    const hasInterval = format === 'estimate' || format === 'meanCi';
+    const levels = new Set(hasInterval ? group.map((result) => levelOf(source.grid, result)) : []);
     return group.map((result) => {
       const destination = {
         ...result,
         outcome,
         format,
         estimateType: (types.size === 1 && [...types][0]) || undefined,
+        level: levels.size === 1 ? [...levels][0] : undefined,
       };
       return { result, destination, isFixed, problem: openQuestion(tree, destination, isTimed) };
     });

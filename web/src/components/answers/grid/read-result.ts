@@ -56,9 +56,13 @@ const valuesOf = (row: Row, parts: Part[]) =>
 const describe = (row: Row, part: Part) =>
   [...valuesOf(row, [part])].map(([{ question }, text]) => `${question.label}\u00a0${text}`).join(', ');
 
+/** As “162 (120–” is, which would pass for a mean and its SD. */
+const isCutOff = ({ text }: Cell) => text.split(/[([]/).length !== text.split(/[)\]]/).length;
+
 function readEntry(reader: Reader, tree: FormTree, row: Row, entry: Entry, earlier: Part[]): Part {
   const start = startOf(row, entry.statistic);
   if (!start) throw new Refusal(`The outcome has no cell for “${STATISTICS[entry.statistic]}”.`);
+  if (isCutOff(entry.cell)) throw new Refusal('This is only a part of a cell. Draw the box again, or type the result.');
   const target = tableTarget(tree, [row], start).rows[0]!;
   const values = valuesOf(row, earlier);
   // The place is confirmed, so no heading is checked against it. A percentage is checked against the table's own n.

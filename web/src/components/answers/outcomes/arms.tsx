@@ -3,7 +3,7 @@ import { useMemo } from 'preact/hooks';
 import { needsAttention, type NodeProps } from '../editor';
 import { QuestionBlock } from '../question-block';
 import { AnswerTable } from '../table/answer-table';
-import { ARM_SIZE, armSize, hasArmSizes } from '../table/arm-size';
+import { ARM_SIZE, armSize, hasArmSizes, isCopy } from '../table/arm-size';
 import { columnsOf, isNumeric, type Row } from '../table/cells';
 import { keyOf, type FormTree, type Node, type Question } from '../../../rules/tree';
 import { TABLES_TOPIC, useTopic } from '../use-form';
@@ -39,6 +39,8 @@ export function Arms({ node, editor }: NodeProps) {
     label: nameOf(answer),
     arm: nameOf(answer),
     instance: answer,
+    // A result's own n is a difference of its own.
+    settlesSize: (cell) => editor.comparison?.answersAt(cell).every(isCopy) ?? true,
     nodes: asksSize ? [...children, { question: ARM_SIZE, path: answer.path!, elements: [] }] : children,
   }));
   // With one control, there is no doubt what an arm is compared with.

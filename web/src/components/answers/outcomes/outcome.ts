@@ -1,6 +1,7 @@
 // An outcome as its table shows it, however the form nests its questions. Pure.
 import { foldName } from '../../../rules/folding';
 import type { Row } from '../table/cells';
+import { timeIn } from '../../../rules/printed/times';
 import {
   compareNames,
   newInstanceId,
@@ -80,8 +81,11 @@ function daysOf(name: string): number {
   const amount = /\d+(\.\d+)?/.exec(name);
   const unit = DAYS.find(([pattern]) => words.some((word) => pattern.test(word)));
   if (amount && unit) return Number(amount[0]) * unit[1];
-  return words.includes('baseline') ? -1 : Number.MAX_VALUE;
+  return words.includes('baseline') || timeIn(name)?.kind === 'baseline' ? -1 : Number.MAX_VALUE;
 }
 
+const isFollowUp = (name: string) => /^follow/i.test(name);
+
 /** Chronological where the names say a duration. Only the display depends on it. */
-export const compareTimes = (a: string, b: string): number => daysOf(a) - daysOf(b) || compareNames(a, b);
+export const compareTimes = (a: string, b: string): number =>
+  daysOf(a) - daysOf(b) || Number(isFollowUp(a)) - Number(isFollowUp(b)) || compareNames(a, b);

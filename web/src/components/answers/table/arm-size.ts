@@ -135,6 +135,7 @@ export function armSizeEdits(
   value: Value | undefined,
   quotes: Edit['quotes'],
   notes: Edit['notes'] = tree.answerAt(arm)?.notes,
+  settlesSize: Row['settlesSize'] = () => true,
 ): Edit[] {
   // Until the arm has an n, its cell shows neither its note nor its quotes, so they must not be lost unseen.
   const hidden = armSize(tree, arm) ? undefined : tree.answerAt(arm);
@@ -149,6 +150,7 @@ export function armSizeEdits(
     { ...(tree.answerAt(arm) ?? arm), notes: lines.join('\n') || null, quotes: kept },
     ...resultsIn(tree.roots)
       .filter(isOwn)
+      .filter(({ nodes }) => nodes.every((node) => !isSize(node.question) || node.answer || settlesSize(node)))
       .flatMap((row) => sizeEdit(tree, row, { value, quotes: kept })),
   ];
 }

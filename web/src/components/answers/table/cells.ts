@@ -26,6 +26,8 @@ export type Row = {
   creation?: Edit[];
   /** It takes no n from its arm by itself, since that could settle a difference between reviewers unseen. */
   needsOwnSize?: boolean;
+  /** For an arm in a comparison: whether its n may settle this n of a result. */
+  settlesSize?: (cell: Node) => boolean;
 };
 
 export type Entry = Omit<Edit, keyof Place> & { node: Node };
@@ -66,7 +68,7 @@ export function editsFor(tree: FormTree, row: Row, entries: Entry[]): Edit[] {
   const size = entries.find(({ node }) => node.question === ARM_SIZE);
   if (size)
     return [
-      ...armSizeEdits(tree, row.instance!, size.value, size.quotes, size.notes),
+      ...armSizeEdits(tree, row.instance!, size.value, size.quotes, size.notes, row.settlesSize),
       ...editsFor(
         tree,
         row,
@@ -92,7 +94,7 @@ export function editsFor(tree: FormTree, row: Row, entries: Entry[]): Edit[] {
 export function noteEdits(tree: FormTree, row: Row, node: Node, notes: Edit['notes'], quotes: Edit['quotes']): Edit[] {
   const answer = readCell(tree, row, node).answer!;
   return node.question === ARM_SIZE
-    ? armSizeEdits(tree, row.instance!, answer.value, quotes, notes)
+    ? armSizeEdits(tree, row.instance!, answer.value, quotes, notes, row.settlesSize)
     : [{ ...answer, notes, quotes }];
 }
 
