@@ -371,3 +371,12 @@ test('a bare number beside “%” is a count only with a doubt', () => {
     [['The table says “Deaths (%)”. Check that 10 is a count, and no percentage.'], [], []],
   );
 });
+
+test('the outline does not ask for all participants where their subgroups have results', () => {
+  const { tree } = confirmed(sheet('|Drug|Placebo', 'Death|1/10|2/10'), FORM);
+  const subgroup = FORM.find(({ measures }) => measures === 'subgroup')!.id;
+  const events = tree.answers.filter(({ question }) => tree.questions.get(question)!.measures === 'events');
+  const men = tree.withAnswers(events.map(({ path }) => ({ question: subgroup, path, value: 'Men' })));
+  const entries = outlineOf(men).flatMap((section) => section.entries);
+  assert.equal(entries.find(({ outcome }) => outcome === 'Death')!.lacks, undefined);
+});

@@ -50,9 +50,13 @@ const isResult = ({ question }: Node): boolean => isNumeric(question) && questio
 const NEEDS_SIZE: (string | undefined)[] = ['events', 'cases', 'mean', 'median', 'correlation'];
 
 function gapsInRows(tree: FormTree, { times }: Outcome): string | undefined {
-  const rows = times.flatMap((time) => time.rows);
   const isFilled = (row: Row) => (node: Node) => readCell(tree, row, node).value !== undefined;
-  const empty = rows.filter((row) => !row.nodes.filter(isResult).some(isFilled(row)));
+  const hasResult = (row: Row) => row.nodes.filter(isResult).some(isFilled(row));
+  // A paper that gives its subgroups need not give all participants too.
+  const rows = times.flatMap(({ rows: own }) =>
+    own.some((row) => row.subgroup && hasResult(row)) ? own.filter((row) => row.subgroup || hasResult(row)) : own,
+  );
+  const empty = rows.filter((row) => !hasResult(row));
   if (empty.length === rows.length) return 'no numbers';
   const unsized = rows.filter(
     (row) =>

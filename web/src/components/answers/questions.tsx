@@ -85,6 +85,7 @@ export function Questions({ form, error, disabled, readOnly, hasToolbar, compari
       comparison: comparison && {
         show: (nodes, compact) => latest.current!.show(nodes, compact),
         isOpen: (node) => latest.current!.isOpen(node),
+        answersAt: (node) => latest.current!.answersAt(node),
       },
       errorsAt: (key) =>
         form.edited.has(key) ? [] : [...new Set(errors.get(key)?.map((found) => explain(form.tree, found)))],

@@ -19,7 +19,7 @@ export function FigureReader({ form, disabled }: { form: LiveForm; disabled: boo
         >
           {isReadingFigure ? 'Stop reading' : 'Read a figure'}
         </button>,
-        pdf.buttonSlot,
+        pdf.figureSlot,
       )}
       {isReadingFigure &&
         createPortal(<ReadingPanel form={form} pdf={pdf} find={find} disabled={disabled} />, pdf.panelSlot)}

@@ -2,8 +2,14 @@
 import { useSyncExternalStore } from 'preact/compat';
 import type { PdfView } from './pdf-view';
 
-/** The reader draws its button and its panel into the two slots. */
-export type OpenPdf = { view: PdfView; sha256: string; buttonSlot: HTMLElement; panelSlot: HTMLElement };
+/** The readers of tables and figures draw their buttons and panels into the slots. */
+export type OpenPdf = {
+  view: PdfView;
+  sha256: string;
+  tableSlot: HTMLElement;
+  figureSlot: HTMLElement;
+  panelSlot: HTMLElement;
+};
 type State = { pdf?: OpenPdf; isReadingFigure?: boolean };
 
 let state: State = {};

@@ -29,7 +29,8 @@ type Props = {
 export function PdfPane({ file, toolsSlot, matcher, passage, whenUnreadable }: Props) {
   const { api } = useProject();
   const container = useRef<HTMLDivElement>(null);
-  const buttonSlot = useRef<HTMLDivElement>(null);
+  const tableSlot = useRef<HTMLDivElement>(null);
+  const figureSlot = useRef<HTMLDivElement>(null);
   const panelSlot = useRef<HTMLDivElement>(null);
   const onChange = useRedraw();
   const loading = useLoad(async (signal) => {
@@ -51,7 +52,15 @@ export function PdfPane({ file, toolsSlot, matcher, passage, whenUnreadable }: P
   useEffect(() => view?.highlight(matcher), [view, matcher]);
   useEffect(() => void (passage && view?.show(passage)), [view, passage]);
   useLayoutEffect(() =>
-    setOpenPdf(view && { view, sha256: file.sha256, buttonSlot: buttonSlot.current!, panelSlot: panelSlot.current! }),
+    setOpenPdf(
+      view && {
+        view,
+        sha256: file.sha256,
+        tableSlot: tableSlot.current!,
+        figureSlot: figureSlot.current!,
+        panelSlot: panelSlot.current!,
+      },
+    ),
   );
   useLayoutEffect(() => () => setOpenPdf(undefined), []);
 
@@ -62,7 +71,8 @@ export function PdfPane({ file, toolsSlot, matcher, passage, whenUnreadable }: P
           toolsSlot &&
           createPortal(
             <PdfToolbar view={opened}>
-              <div ref={buttonSlot} class="figure-slot" data-repeatable />
+              <div ref={tableSlot} class="figure-slot" data-repeatable />
+              <div ref={figureSlot} class="figure-slot" data-repeatable />
             </PdfToolbar>,
             toolsSlot,
           )

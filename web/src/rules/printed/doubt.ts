@@ -32,7 +32,7 @@ export const choicesOf = (labels: Record<string, string>): Doubt['choices'] =>
 
 const MAX_QUOTED = 60;
 
-export function quoted(text: string): string {
+export function quoted(text: string, limit = MAX_QUOTED): string {
   const line = text.replace(/\s+/g, ' ').trim();
-  return `“${line.length > MAX_QUOTED ? `${line.slice(0, MAX_QUOTED)}…` : line}”`;
+  return `“${line.length > limit ? `${line.slice(0, limit)}…` : line}”`;
 }

@@ -21,6 +21,7 @@ export type Fill = { cells: Filled[]; warnings: string[]; quote: string };
 type Job = { text: string; paper?: Paper; rows: TargetRow[]; replies: Replies; fill: Fill };
 
 const MAX_LENGTH = 20_000;
+const MAX_QUOTED_NOTE = 160;
 
 /** The headings of a paper's columns that hold one number each. */
 const COLUMN_NAMES: [RegExp, string[]][] = [
@@ -438,7 +439,7 @@ function sizeDoubts({ text, paper, rows, fill }: Job, result: Statement, row: nu
     .find(Boolean);
   if (note) {
     const isTaken = note.match(/\d+(?:,\d{3})*/g)!.some((size) => size.replaceAll(',', '') === value);
-    return isTaken ? [] : [`A footnote says ${quoted(note)}. Check this result’s n.`];
+    return isTaken ? [] : [`A footnote says ${quoted(note, MAX_QUOTED_NOTE)}. Check this result’s n.`];
   }
   const stated = /\bn ?[=\ufffd] ?(\d+(?:[, ]\d{3})*)/i.exec(headings.column.join('\t'))?.[1]!.replace(/\D/g, '');
   return isOfArm && stated && stated !== value

@@ -75,7 +75,7 @@ export function TableReader({ form }: { form: LiveForm }) {
           <button type="button" onClick={({ detail }) => detail < 2 && toggle()}>
             {isDrawing ? 'Cancel the box' : 'Read a table'}
           </button>,
-          pdf.buttonSlot,
+          pdf.tableSlot,
         )}
       {pdf &&
         isDrawing &&
