@@ -135,7 +135,9 @@ static void check_reconcilers(struct evd_call *call, struct evd_report_checks *r
 }
 
 /* Against the latest gold, which a publication since the cut may have replaced. */
-static void check_work(struct evd_call *call, const struct evd_gold_checks *checks, const struct evd_study *study) {
+static void check_work(struct evd_call *call, const struct evd_gold_checks *checks,
+                       const struct evd_result_study *exported) {
+    const struct evd_study *study = exported->study;
     struct evd_report_checks *reading = checks->reading;
     const struct evd_report_gold *known = evd_uuid_map_get(&checks->form->gold, study->base.id);
     const struct evd_gold_snapshot *gold;
@@ -146,7 +148,7 @@ static void check_work(struct evd_call *call, const struct evd_gold_checks *chec
     if (!evd_view_sees_form_work(call, reading->workflow, study, gold->form)) return;
     check_reviewers(call, reading, study, gold);
     check_reconcilers(call, reading, study, gold);
-    evd_check_contradictions(&reading->checks, gold,
+    evd_check_contradictions(&reading->checks, gold, exported->reason == EVD_OMITTED_OUTDATED,
                              evd_gold_contradictions_read(call, study, &checks->comparison, gold));
 }
 
@@ -155,7 +157,7 @@ void evd_gold_checks_add(struct evd_call *call, struct evd_gold_checks *checks, 
     for (size_t i = 0; i < batch->count; i++) {
         struct evd_reader_scope scope = evd_reader_scope_inherit(call);
         evd_form_checks_add(&checks->results, &batch->studies[i]);
-        if (batch->studies[i].study != NULL) check_work(call, checks, batch->studies[i].study);
+        if (batch->studies[i].study != NULL) check_work(call, checks, &batch->studies[i]);
         evd_reader_scope_end(call, &scope);
     }
 }

@@ -49,11 +49,8 @@ test('doubtful gold is found, and an acceptance lasts until the facts change', a
   await made.change(0, { n: 44 });
   await made.query(1);
   await made.vote(2, 'exclude', made.fullTexts);
-  assert.deepEqual(await open(review), ['goldDiffers 0', 'goldOutdated 0', 'goldQueried 1', 'leftOut 2']);
-  assert.match(
-    verb(6),
-    /Participants: the final answer is “100”, but every reviewer says “44”.*0 n\.d\..*Open findings: 4/s,
-  );
+  assert.deepEqual(await open(review), ['goldOutdated 0', 'goldQueried 1', 'leftOut 2']);
+  assert.match(verb(6), /0 n\.d\..*Open findings: 3/s);
   const ids = (await checks(review)).findings.map(({ id }) => id),
     findingId = ids[0]!;
   await admin.refused('ValidationFailed', 'POST', accept, { body: { findingId, reason: ' ' } });
@@ -65,9 +62,10 @@ test('doubtful gold is found, and an acceptance lasts until the facts change', a
 
   await made.change(0, { n: 45 });
   await made.query(1);
-  assert.deepEqual(await open(review), ['goldDiffers 0', 'goldOutdated 0', 'goldQueried 1']);
+  assert.deepEqual(await open(review), ['goldOutdated 0', 'goldQueried 1']);
   await reconcile(admin, made.task(0), choose({ n: 40 }));
-  verb(0, 'reopen', ids[3]!);
+  assert.match(verb(6), /Participants: the final answer is “40”, but every reviewer says “45”/);
+  verb(0, 'reopen', ids[2]!);
   assert.deepEqual(await open(review), ['goldDiffers 0', 'goldQueried 1', 'leftOut 2']);
   await body(admin.post(`${review.path}/checks/reopen`, { findingId }));
   await admin.refused('NotFound', 'POST', `${review.path}/checks/reopen`, { body: { findingId } });
@@ -124,10 +122,7 @@ test('a correction is a finding until it is handed in or discarded', async () =>
       answers,
     }),
   );
-  assert.deepEqual(
-    (await open(review)).filter((each) => !each.startsWith('goldDiffers')),
-    ['goldOutdated 0'],
-  );
+  assert.deepEqual(await open(review), ['goldOutdated 0']);
 
   const task = `${made.task(1)}/task`,
     resolution = choose({ n: 40 }),

@@ -44,7 +44,7 @@ for (const [team, target] of [
       leftOut.filter((row) => row.endsWith('outdated')),
       ['8 weeks|Drug|outdated'],
     );
-    assert.equal((await made.findings()).at(-1), 'goldOutdated: Only these wait for a new comparison: Pain, 8 weeks.');
+    assert.deepEqual(await made.findings(), ['goldOutdated: Waiting for a new comparison: Pain, 8 weeks.']);
 
     await made.change('control', true, false);
     assert.deepEqual(await made.effects(), ['33', '34']);
@@ -74,7 +74,7 @@ for (const [team, target] of [
     assert.deepEqual(await made.findings(), [UNAFFECTED]);
 
     for (const reviewer of made.reviewers) await made.change('mean', '35', '32', reviewer);
-    assert.equal((await made.findings())[0], 'goldDiffers');
+    assert.deepEqual(await made.findings(), ['goldOutdated: Waiting for a new comparison: Pain, 12 weeks.']);
     await verified(made.review);
   });
 }

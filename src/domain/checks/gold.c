@@ -1,6 +1,7 @@
 #include "evidenced/domain/checks/gold.h"
 
 #include "evidenced/base/buffer.h"
+#include "evidenced/domain/analysis/follow_up.h"
 #include "evidenced/domain/analysis/sorted_names.h"
 #include "evidenced/domain/checks/registrations.h"
 #include "evidenced/domain/reconciliation/correction.h"
@@ -36,19 +37,19 @@ static struct evd_text value_text(const struct evd_question *question, const str
     return option != NULL ? option->label : shortened(text, arena);
 }
 
-/* A reason does not cover a value that the reviewers have agreed on since. */
 static bool is_explained(const struct evd_gold_snapshot *gold, const struct evd_contradiction *found) {
     const struct evd_annotation_revision *answer = found->gold;
     const evd_uuid context = evd_answer_context(answer->question, answer->path.items, answer->path.count);
-    return found->was_overruled && !evd_uuid_is_nil(evd_gold_explained_in(gold, context));
+    return !evd_uuid_is_nil(evd_gold_explained_in(gold, context));
 }
 
-void evd_check_contradictions(struct evd_checks *checks, const struct evd_gold_snapshot *gold,
+void evd_check_contradictions(struct evd_checks *checks, const struct evd_gold_snapshot *gold, bool is_outdated,
                               struct evd_contradictions found) {
     struct evd_arena *arena = checks->scratch;
     for (size_t i = 0; i < found.count; i++) {
         const struct evd_question *question = found.items[i].question;
-        if (is_explained(gold, &found.items[i])) continue;
+        /* A reason does not cover a value that the reviewers have agreed on since. */
+        if (found.items[i].was_overruled ? is_explained(gold, &found.items[i]) : is_outdated) continue;
         struct evd_text final = value_text(question, &found.items[i].gold->value, arena),
                         agreed = value_text(question, found.items[i].agreed, arena),
                         place = shortened(found.items[i].place, arena);
@@ -188,7 +189,9 @@ static struct evd_text what_waits(const struct evd_result_study *study, struct e
     evd_buffer_init(&names, arena, SHOWN_BYTES);
     for (size_t i = 0; i < study->effects.omission_count; i++) {
         const struct evd_omission *omission = &study->effects.omissions[i];
-        const struct evd_text name = evd_names_join(omission->subject.outcome, ", ", omission->subject.time, arena);
+        const struct evd_text time =
+            evd_time_is_unstated(omission->subject.time) ? EVD_TEXT("") : omission->subject.time;
+        const struct evd_text name = evd_names_join(omission->subject.outcome, ", ", time, arena);
         if (omission->reason != EVD_OMITTED_OUTDATED || name.size_bytes == 0 || evd_text_equal(name, last)) continue;
         evd_buffer_print(&names, "%s" EVD_TEXT_FMT, names.size_bytes > 0 ? "; " : "", EVD_TEXT_ARG(name));
         last = name;
@@ -198,7 +201,7 @@ static struct evd_text what_waits(const struct evd_result_study *study, struct e
     if (has_bias) evd_buffer_print(&names, "%srisk of bias", names.size_bytes > 0 ? "; " : "");
     if (names.size_bytes == 0) return EVD_TEXT("An extraction has changed, but none of the final results.");
     const struct evd_text list = shortened(evd_buffer_text(&names), arena);
-    return evd_text_print(arena, "Only these wait for a new comparison: " EVD_TEXT_FMT ".", EVD_TEXT_ARG(list));
+    return evd_text_print(arena, "Waiting for a new comparison: " EVD_TEXT_FMT ".", EVD_TEXT_ARG(list));
 }
 
 /* Another correction or query is a new fact. */

@@ -9,7 +9,8 @@
 #include "evidenced/domain/results/analysis_groups.h"
 #include "evidenced/domain/results/form_study.h"
 
-void evd_check_contradictions(struct evd_checks *checks, const struct evd_gold_snapshot *gold,
+/** Outdated gold has its own finding, which covers what the reviewers have changed since it was published. */
+void evd_check_contradictions(struct evd_checks *checks, const struct evd_gold_snapshot *gold, bool is_outdated,
                               struct evd_contradictions found);
 
 /* The checks of one form's results. All but the first three members start zeroed. */
