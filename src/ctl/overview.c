@@ -1,6 +1,9 @@
 /* The review's steps, and what waits in each. */
 #include "definition.h"
 #include "evidenced/base/buffer.h"
+#include "import_losses.h"
+
+#include <string.h>
 
 enum { CHECKS_SECONDS = 600 };
 
@@ -19,6 +22,18 @@ static void summarise(struct evd_ctl *ctl, json_t *step, const char *whom) {
     if (text.size_bytes > 0) (void)json_object_set_new(step, whom, json_stringn(text.bytes, text.size_bytes));
 }
 
+/* The server's step counts studies. What never became one is known only from the operations. */
+static enum evd_ctl_exit check_import(struct evd_ctl *ctl, json_t *step) {
+    json_t *operations;
+    enum evd_ctl_exit status =
+        evd_ctl_read_pages(ctl, evd_ctl_call_of(ctl, EVD_CTL_PATH_LIST_OPERATIONS, NULL, NULL), &operations);
+    if (status != EVD_CTL_DONE) return status;
+    if (evd_ctl_report_import_losses(ctl, operations) && strcmp(evd_ctl_member(step, "state"), "done") == 0)
+        (void)json_object_set_new(step, "state", json_string("incomplete"));
+    json_decref(operations);
+    return EVD_CTL_DONE;
+}
+
 static enum evd_ctl_exit show_overview(struct evd_ctl *ctl) {
     static const struct evd_ctl_column columns[] = {
         {"STEP", "kind"}, {"STAGE", "stageName"}, {"STATE", "state"},         {"DONE", "done"},
@@ -32,13 +47,15 @@ static enum evd_ctl_exit show_overview(struct evd_ctl *ctl) {
     if (!evd_ctl_print_json(ctl, &response)) {
         const json_t *steps = json_object_get(response.json, "steps");
         for (size_t i = 0; i < json_array_size(steps); i++) {
-            summarise(ctl, json_array_get(steps, i), "forYou");
-            summarise(ctl, json_array_get(steps, i), "forOthers");
+            json_t *step = json_array_get(steps, i);
+            summarise(ctl, step, "forYou");
+            summarise(ctl, step, "forOthers");
+            if (strcmp(evd_ctl_member(step, "kind"), "import") == 0) status = check_import(ctl, step);
         }
         evd_ctl_show_table(ctl, steps, columns, sizeof columns / sizeof *columns);
     }
     evd_ctl_answer_done(&response);
-    return EVD_CTL_DONE;
+    return status;
 }
 
 const struct evd_ctl_verb evd_ctl_verb_overview = {

@@ -240,3 +240,21 @@ test('evidencectl prints the steps', async () => {
     /^extraction .* others +0 +3 .*forms 3$/m,
   );
 });
+
+test('evidencectl does not call an import done that left a file or a record out', async () => {
+  const review = await Review.ready(daemon, 1),
+    token = `${dataOf(daemon)}/admin.token`;
+  writeFileSync(token, review.admin.token, { mode: 0o600 });
+  const printed = () => ctl(['overview', '--project', review.project, '--server', daemon.api, '--token-file', token]);
+  const embase = 'title\nZinc for colds\n';
+  await importCsv(review, embase, '?source=Embase&dryRun=true');
+  await importCsv(review, embase, '?source=Embase&dryRun=true');
+  assert.match(printed(), /^import +incomplete /m);
+  assert.deepEqual(printed().match(/Not imported.*/g), ['Not imported: Embase.']);
+
+  await importCsv(review, embase, '?source=Ovid');
+  assert.match(printed(), /^import +done /m);
+
+  await importCsv(review, 'title,year\nIron for anaemia,2020\n,2021\n', '?source=PubMed&skipRefused=true');
+  assert.match(printed(), /^import +incomplete [^]*imports skipped: 1\./m);
+});
