@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { Caller } from '../http/support/caller.js';
 import { pooled } from './analyses.js';
-import { attach, audit, card, click, MARKUP, picture, question, reloadDuring, sees } from './browser.js';
+import { attach, audit, card, click, MARKUP, picture, question, reloadDuring, sees, visit } from './browser.js';
 import { daemon, open, story } from './stories.js';
 
 const ZINC = 'tests/fixtures/revman/zinc.rm5';
@@ -94,6 +94,9 @@ story('a RevMan file shows what differs and what is not taken, and a reload make
   await pooled(page, '0.54 (95% CI 0.32 to 0.89)');
   assert.deepEqual(await projects(), ['Zinc, updated']);
   await audit(page, 'start-plots');
+  await visit(page, 'Screening');
+  await sees(card(page, 'Title and abstract'), 'Imported with the review. Nothing was screened here');
+  assert.equal(await page.getByRole('link', { name: /votes/ }).count(), 0);
 });
 
 story('after a correction of imported data, the next page says that the study must be finalised', async () => {

@@ -82,7 +82,9 @@ export const withMissingFiles = (steps: Step[]): Step[] =>
   );
 
 /** For a step that lists no work. */
-export function idleText({ kind, state, blinded, done, total, stageId }: Step, skippedRecords = 0): string {
+export function idleText({ kind, state, blinded, done, total, stageId, asImported }: Step, skippedRecords = 0): string {
+  if (asImported && kind === 'screening') return 'Imported with the review. Nothing was screened here';
+  if (asImported && kind === 'fullTexts' && done === total) return 'Every study has its PDF';
   if (state === 'done' && kind === 'import' && skippedRecords > 0)
     return `${count(skippedRecords, 'unusable record was', 'unusable records were')} skipped`;
   if (state === 'done') return stageId && total === 0 ? 'No study reached this step' : 'Done';
@@ -147,6 +149,7 @@ function idleAction(step: Step, viewer: Viewer): Action | undefined {
       return actionFor('unsearched', step, viewer);
     case 'screening':
       if (step.waiting.some(({ kind }) => kind === 'conflicts')) return conflicts;
+      if (step.asImported) return list;
       if (viewer.isReviewer && step.done > 0) return { label: 'My votes', path: `votes/${step.stageId}` };
       return mayReview ? actionFor('votes', step, viewer) : list;
     case 'fullTexts':

@@ -16,13 +16,15 @@ const SHOWN: Record<Kind, Step['kind'][]> = {
   extraction: ['extraction', 'comparison'],
 };
 
-function StageLinks({ step: { kind, stageId } }: { step: Step }) {
+function StageLinks({ step: { kind, stageId, waiting } }: { step: Step }) {
   const { link, hasRole } = useProject();
   if (kind !== 'screening' && kind !== 'extraction') return null;
   return (
     <p class="row step-links">
       <a href={link(`studies?stage=${stageId}`)}>All studies of this stage</a>
-      {kind === 'screening' && hasRole('reviewer') && <a href={link('votes', stageId!)}>Your earlier votes</a>}
+      {kind === 'screening' && waiting.length > 0 && hasRole('reviewer') && (
+        <a href={link('votes', stageId!)}>Your earlier votes</a>
+      )}
       {hasRole('admin') && <a href={link('stages', stageId!)}>Rules and progress</a>}
     </p>
   );
