@@ -7,6 +7,7 @@ import { compareNames, keyOf } from '../../../rules/tree';
 import { Card, Note } from '../../../ui/layout';
 import { useQueryState } from '../../../ui/location';
 import type { Result, Row } from '../result/use-result';
+import { ReasonRemedy } from '../studies/reason-remedy';
 import { effectText, rowText } from '../wording';
 import { CorrectButton } from './correct-button';
 
@@ -25,7 +26,7 @@ function firstQuoted(rows: Row[], { row, part, value }: Record<string, string | 
 }
 
 export function SourceNumbers({ result, study }: { result: Result; study: string }) {
-  const { link } = useProject();
+  const { link, archived } = useProject();
   const [query] = useQueryState();
   const { analysis } = result;
   const listed = result.studies.find(({ id }) => id === study);
@@ -40,6 +41,11 @@ export function SourceNumbers({ result, study }: { result: Result; study: string
           {listed.reason && 'Not in the plot. '}
           {listed.explanation}
         </Note>
+      )}
+      {listed.reason && !archived && (
+        <div class="row">
+          <ReasonRemedy result={result} study={listed} />
+        </div>
       )}
       {rows[0] && !first && (
         <Note>Nobody quoted a passage for the numbers that you chose. “Change” also lets you add one.</Note>
