@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
 import { OUTCOMES } from './templates.js';
+import { Amending } from '../http/support/amending.js';
 import { Extraction } from '../http/support/extraction.js';
 import { approve, choose, reconcile } from '../http/support/gold.js';
 import { flatten, outcomeTables } from '../http/support/results.js';
@@ -263,4 +264,38 @@ story('a correction is asked for its reason once, and the history shows it', asy
   await page.goto(`${daemon.api}/app/#${project}/studies/${review.studies[0]}`);
   await studyTab(page, 'History');
   await sees(page, 'The abstract gives the completers');
+});
+
+story('a corrected number stays when a reviewer renames its arm, whichever name is chosen', async () => {
+  for (const name of ['Drug', 'Aspirin']) {
+    const made = await Amending.of(daemon, 2),
+      { review } = made;
+    await made.finalise({ from: '31', value: '13', reason: 'Swapped digits.' });
+    await made.change('arm', 'Aspirin', 'Drug');
+    const page = await open(review.admin, `/projects/${review.project}/reconcile/${review.stage}/${review.studies[0]}`);
+    await click(page, `Same as “${name}”`);
+    await sees(page, 'No differences left');
+    await click(page, 'Finalise');
+    if (name === 'Aspirin') {
+      await sees(page.getByRole('dialog'), 'Drug → Aspirin');
+      assert.equal(await page.getByRole('dialog').getByText('→').count(), 1);
+      await giveReason(page, 'The paper names the drug');
+    }
+    await sees(page, 'No extractions are waiting');
+    assert.deepEqual(await made.effects(), ['13', '32', '33', '34']);
+    assert.deepEqual(await made.findings(), []);
+  }
+});
+
+story('the sources of a result that waits lead to its comparison', async () => {
+  const made = await Amending.of(daemon, 2),
+    { review } = made;
+  const [analysis] = await made.analyse({ times: ['8 weeks'], window: undefined });
+  await made.change('mean', '30', '31');
+  const page = await open(review.admin, `/projects/${review.project}/sources/${analysis}/${review.studies[0]}`);
+  await sees(page, 'Not in the plot.');
+  await audit(page, 'sources-waiting');
+  await click(page, 'Compare or approve extractions');
+  await click(page, 'Compare');
+  await sees(page, '1 difference left');
 });

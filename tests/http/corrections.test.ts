@@ -83,6 +83,24 @@ test('pairs and untouched choices survive a corrected number, a renamed arm and 
   await verified(trial.review);
 });
 
+for (const kept of ['Aspirin', 'ASA'])
+  test(`a corrected number needs no new choice when its arm is renamed, and paired again as ${kept}`, async () => {
+    const trial = await Trial.extracted(daemon, [twoTimes('Pain', 30), twoTimes('Pain', 30)]);
+    const { path } = (await trial.open()).rows.find(({ values }) => values[0]!.value === 30)!;
+    await trial.send('complete', { answers: [{ question: 'n', path, value: 33, baseRevision: null }] });
+    await trial.enter(0, { 'arm=1': 'ASA' });
+    const { rows, saved } = await trial.open();
+    const arms = rows.filter(({ question }) => question === 'arm');
+    const armOf = (name: string) => arms.find(({ values }) => values[0]!.value === name)!.path![0]!;
+    const pairs = [{ instance: armOf('ASA').element, sameAs: armOf('Aspirin').element }];
+    const name = { question: 'arm', path: [armOf('Aspirin')], value: kept, baseRevision: null };
+    await trial.send('draft', { answers: [...saved!.answers, name], pairs });
+    const paired = await trial.open();
+    assert.deepEqual(changedRows(paired), []);
+    assert.deepEqual(await trial.send('complete', paired.draft!), []);
+    assert.deepEqual(await trial.published('n'), [33, 40]);
+  });
+
 test('undoing a pair changes the rows of the choices that were made on it', async () => {
   const trial = await Trial.extracted(daemon, [twoTimes('Pain', 30), twoTimes('VAS', 31)]);
   const { answers } = await pairByHand(trial),

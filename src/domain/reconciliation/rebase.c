@@ -223,9 +223,11 @@ void evd_resolution_realign(const struct evd_based_resolution *stored, struct ev
         struct evd_stale_choice previous = previous_values(&rebase, choice);
         /* The reconciler had both names in view when pairing or separating them. */
         bool is_name = row != NULL && row->question->kind.value == EVD_QUESTION_UNIT;
-        if (choice->stale != NULL ||
-            (evd_uuid_map_get(&kept, choice->id) != NULL && !is_name && !row_holds(&rebase, row, &previous)))
-            add_stale(&rebase, choice->id, previous);
+        bool holds = row_holds(&rebase, row, &previous);
+        /* A renamed arm leaves its row. Pairing it again brings back the values that the choice was made on. */
+        bool is_restored = holds && previous.previous.count == after->candidate_count;
+        bool is_changed = evd_uuid_map_get(&kept, choice->id) != NULL && !is_name && !holds;
+        if (choice->stale != NULL ? !is_restored : is_changed) add_stale(&rebase, choice->id, previous);
     }
     next->basis.stale = rebase.result.basis.stale;
 }

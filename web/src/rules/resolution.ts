@@ -105,8 +105,8 @@ export const amend: typeof choose = (resolution, place, value, ...rest) => {
   return keepsValue ? { ...chosen, confirmed: resolution.confirmed } : chosen;
 };
 
-/** Makes the row's instance the other's, under the other's name. */
-export function pair(resolution: Resolution, row: Row, other: Row): Resolution {
+/** Makes the row's instance the other's, under the name of `named`. */
+export function pair(resolution: Resolution, row: Row, other: Row, named = other): Resolution {
   const [instance, sameAs] = [elementOf(row)!, elementOf(other)!];
   // Left in place, these choices would publish the instance a second time.
   const isOutside = ({ path }: Place) => !path?.some(({ element }) => element === instance);
@@ -116,7 +116,7 @@ export function pair(resolution: Resolution, row: Row, other: Row): Resolution {
     withdrawn: resolution.withdrawn?.filter(isOutside),
     pairs: [...(resolution.pairs ?? []), { instance, sameAs }],
   };
-  const name = resolution.answers.find((answer) => keyOf(answer) === keyOf(other)) ?? other.values[0]!;
+  const name = resolution.answers.find((answer) => keyOf(answer) === keyOf(named)) ?? named.values[0]!;
   return choose(paired, other, name.value, name.notes, name.quotes);
 }
 

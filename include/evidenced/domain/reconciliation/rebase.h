@@ -24,8 +24,9 @@ struct evd_based_resolution evd_resolution_rebase(const struct evd_based_resolut
                                                   struct evd_arena *arena);
 
 /**
- * Mark the choices that `next` keeps from `stored`, and whose rows its different pairing changes. Both comparisons have
- * the same candidates, and get compared.
+ * Mark the choices that `next` keeps from `stored`, and whose rows its different pairing changes. A stale choice is
+ * valid again if every candidate has the value that it was made on. Both comparisons have the same candidates, and get
+ * compared.
  */
 void evd_resolution_realign(const struct evd_based_resolution *stored, struct evd_based_resolution *next,
                             struct evd_comparison *before, struct evd_comparison *after, struct evd_arena *arena);

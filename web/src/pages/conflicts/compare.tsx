@@ -75,14 +75,15 @@ function Editor({ stage, opened, reopen }: EditorProps) {
   autosave.onChange = useRedraw();
   const unsaved = autosave.setAside ?? overtaken ?? refusedAutosave;
 
+  const reasons = useReason(opened, action);
   const { form, comparison, differences, remaining } = useComparison(opened, {
     action,
+    finalKeys: reasons.finalKeys,
     realign: (change) => replace(change(autosave.resolution)),
   });
   const { tree } = form;
   const [{ finding }] = useQueryState();
   const back = useCorrection(opened.ids.study, form.lastRead);
-  const reasons = useReason(opened, action);
   const outdated =
     !autosave.claimHeld ||
     [action.error, autosave.error].some((error) => problemOf(error, 'StaleBase') || problemOf(error, 'TaskHeld'));

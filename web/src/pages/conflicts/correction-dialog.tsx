@@ -11,6 +11,15 @@ const MAX_REASON_LENGTH = 600;
 
 const brief = (text: string) => (text.length > MOST_SHOWN ? `${text.slice(0, MOST_SHOWN)}…` : text);
 
+const describe = ({ label, before, after, quotes: [quote] }: Correction) => (
+  <p>
+    {label}
+    <br />
+    {brief(before)} → <b>{brief(after ?? 'no answer')}</b>{' '}
+    {after !== undefined && <small>{quote ? `Page ${quote.page}: “${brief(quote.text)}”` : 'No quote'}</small>}
+  </p>
+);
+
 type Props = {
   corrections: Correction[];
   suggested: string;
@@ -23,15 +32,13 @@ export function CorrectionDialog({ corrections, suggested, onClose }: Props) {
   return (
     <Dialog title="Give a reason for the correction" onClose={() => onClose()}>
       <div class="stack">
-        {corrections.slice(0, MOST_LISTED).map(({ label, before, after, quotes: [quote] }) => (
-          <p>
-            {label}
-            <br />
-            {brief(before)} → <b>{brief(after ?? 'no answer')}</b>{' '}
-            {after !== undefined && <small>{quote ? `Page ${quote.page}: “${brief(quote.text)}”` : 'No quote'}</small>}
-          </p>
-        ))}
-        {corrections.length > MOST_LISTED && <p>And {corrections.length - MOST_LISTED} more.</p>}
+        {corrections.slice(0, MOST_LISTED).map(describe)}
+        {corrections.length > MOST_LISTED && (
+          <details>
+            <summary>And {corrections.length - MOST_LISTED} more</summary>
+            <div class="stack">{corrections.slice(MOST_LISTED).map(describe)}</div>
+          </details>
+        )}
       </div>
       {unquoted > 0 && (
         <Note tone="warn">

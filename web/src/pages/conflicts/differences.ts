@@ -198,8 +198,25 @@ export class Differences {
     return new Set(rests).size === 1 ? list : undefined;
   }
 
-  /** Pairs two instances. What was kept or left out with either is compared afresh, or it would hide differences. */
-  pair(resolution: Resolution, row: Row, other: Row): Resolution {
+  /**
+   * Pairs instances under the second one's name. One that is among the `final` answers keeps its id, because its
+   * corrections are stored under that. Pairs do not chain, so an instance that several others join keeps its id too.
+   */
+  pairAll(resolution: Resolution, pairs: [Row, Row][], final: Set<string>): Resolution {
+    const isJoinedOnce = (other: Row) =>
+      pairs.filter(([, each]) => each === other).length === 1 &&
+      !resolution.pairs?.some(({ sameAs }) => sameAs === elementOf(other));
+    return pairs.reduce(
+      (paired, [row, other]) =>
+        final.has(keyOf(row)) && !final.has(keyOf(other)) && isJoinedOnce(other)
+          ? this.#pair(paired, other, row, other)
+          : this.#pair(paired, row, other, other),
+      resolution,
+    );
+  }
+
+  /** What was kept or left out with either instance is compared afresh, or it would hide differences. */
+  #pair(resolution: Resolution, row: Row, other: Row, named: Row): Resolution {
     const scopeOf = (instance: Row) => {
       const owners = [instance, ...this.#resultsOf(instance)];
       return (place: Edit) => owners.some((owner) => isBelow(place, owner) || keyOf(place) === keyOf(owner));
@@ -212,7 +229,12 @@ export class Differences {
         ?.values.some((given) => contentOf({ question: edit.question, ...given }) === contentOf(edit));
     const stays = (edit: Edit) => !isInRow(edit) && (!isInOther(edit) || isOwnEntry(edit));
     const { answers, withdrawn } = resolution;
-    return pair({ ...resolution, answers: answers.filter(stays), withdrawn: withdrawn?.filter(stays) }, row, other);
+    return pair(
+      { ...resolution, answers: answers.filter(stays), withdrawn: withdrawn?.filter(stays) },
+      row,
+      other,
+      named,
+    );
   }
 
   #followers(row: Row, candidate: string, open: Set<string>): Row[] {

@@ -15,6 +15,8 @@ export type Reconciling = {
   /** The reviewers differ, or the reconciler has overruled them. */
   isDisputed: (row: Row) => boolean;
   pick: (rows: Row[], candidate: string) => void;
+  /** The keys of the study's final answers, if it has any yet. */
+  finalKeys: () => Promise<Set<string>>;
   /** Changes the pairs, and reads the comparison again. */
   realign: (change: (resolution: Resolution) => Resolution) => Promise<void>;
 };

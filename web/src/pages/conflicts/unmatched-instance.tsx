@@ -13,10 +13,10 @@ type Props = {
   view: Reconciling;
 };
 
-export const pairAll = (view: Reconciling, pairs: [Row, Row][]): Promise<void> =>
-  view.realign((resolution) =>
-    pairs.reduce((paired, [row, other]) => view.differences.pair(paired, row, other), resolution),
-  );
+export async function pairAll(view: Reconciling, pairs: [Row, Row][]): Promise<void> {
+  const final = await view.finalKeys();
+  return view.realign((resolution) => view.differences.pairAll(resolution, pairs, final));
+}
 
 export function UnmatchedInstance({ group, others, view }: Props) {
   const { differences, form, action } = view;

@@ -24,7 +24,7 @@ function show(view: Reconciling, nodes: Node[], compact?: boolean) {
   return <small class="agreed">✓ {rows[0]!.values.length > 1 ? 'Reviewers agree' : 'From the only reviewer'}</small>;
 }
 
-export function useComparison(opened: Opened, page: Pick<Reconciling, 'action' | 'realign'>) {
+export function useComparison(opened: Opened, page: Pick<Reconciling, 'action' | 'finalKeys' | 'realign'>) {
   const { autosave, questions } = opened;
   const { rows, candidates, ownCandidate } = opened.comparison;
   const form = useForm(questions, {

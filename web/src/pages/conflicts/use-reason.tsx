@@ -4,7 +4,7 @@ import { useProject } from '../../api/context';
 import { readFinalAnswers } from '../../components/answers/final-answer-tree';
 import { correctionsOf, withoutStaleQuotes, type Correction } from '../../rules/corrections';
 import { finalAnswers, openKeys, type Resolution, type Row } from '../../rules/resolution';
-import { FormTree, type Question } from '../../rules/tree';
+import { FormTree, keyOf, type Question } from '../../rules/tree';
 import type { Action } from '../../ui/hooks';
 import { readAcceptedQueries } from './accepted-queries';
 import { CorrectionDialog } from './correction-dialog';
@@ -30,12 +30,14 @@ export function useReason({ ids, questions, comparison: { rows, task } }: Opened
   }
   // Read ahead, so that Finalise also works while the connection is lost.
   const early = useMemo(() => (task.goldId ? readPublished().catch(() => null) : null), [task.goldId]);
+  const getPublished = async () => (task.goldId ? ((await early) ?? (await readPublished())) : null);
+  const finalKeys = async () => new Set((await getPublished())?.answers.map(keyOf));
 
   /** Sends at once if nothing is corrected, and otherwise opens the dialog. */
   async function explain(resolution: Resolution, send: Send): Promise<void> {
     // The server refuses this one, and names the open differences.
     if (openKeys(rows, resolution).size > 0) return send({ resolution });
-    const published = task.goldId ? ((await early) ?? (await readPublished())) : null;
+    const published = await getPublished();
     const corrections = correctionsOf(new FormTree(questions, finalAnswers(rows, resolution)), rows, published);
     if (corrections.length === 0) return send({ resolution });
     last.current ||= published?.queries[0]?.message ?? '';
@@ -56,5 +58,5 @@ export function useReason({ ids, questions, comparison: { rows, task } }: Opened
       onClose={(reason) => close(asking, reason)}
     />
   );
-  return { explain, dialog };
+  return { explain, dialog, finalKeys };
 }
