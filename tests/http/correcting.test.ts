@@ -79,6 +79,19 @@ for (const [team, target] of [
   });
 }
 
+test('the numbers of a renamed arm are no corrections', async () => {
+  const made = await Amending.of(daemon, 1);
+  await made.analyse(at('8 weeks'));
+  const version = await body(made.review.admin.post(`${made.review.path}/versions`, { name: 'Submitted' }));
+  await made.change('arm', 'Aspirin', 'Drug');
+  await made.finalise({ from: '31', value: '13', reason: 'Swapped digits.' });
+  const { corrections }: Schemas['ReviewChanges'] = await made.get(`versions/${version.id}/changes`);
+  assert.deepEqual(
+    corrections.map(({ arm, before, after }) => `${arm}: ${before?.value ?? 'none'} > ${after?.value ?? 'none'}`),
+    ['Aspirin: none > 13', 'Drug: 31 > none'],
+  );
+});
+
 test('a correction without a reason is a finding until it is finalised with one', async () => {
   const made = await Amending.of(daemon, 2);
   await made.finalise({ from: '31', value: '13' });

@@ -3,8 +3,11 @@
 #include "evidenced/domain/versions/changes.h"
 #include "evidenced/domain/versions/totals.h"
 
-/* A number is found again by what it measures, or after a renaming by its place in the form. */
-enum { BY_SUBJECT, BY_PLACE, KEYS };
+/*
+ * A number is found again by what it measures, or after a renaming by its place in the form. An arm that all reviewers
+ * renamed has a new place too, so its numbers are found by their values.
+ */
+enum { BY_SUBJECT, BY_PLACE, BY_VALUE, KEYS };
 
 struct number {
     const struct evd_study_result *result;
@@ -41,6 +44,18 @@ static evd_uuid place_key(const struct evd_analysis_number *value) {
     return evd_uuid_derive("numberPlace", parts, value->path.count + 1);
 }
 
+static evd_uuid value_key(const struct evd_study_result *result, const struct evd_analysis_number *value) {
+    const struct evd_study_result any_arm = {.outcome = result->outcome,
+                                             .time = result->time,
+                                             .subgroup = result->subgroup,
+                                             .unit = result->unit,
+                                             .score = result->score};
+    const evd_uuid subject = subject_key(&any_arm, value);
+    const double shown = evd_shown_number(value->value);
+    const struct evd_text parts[] = {evd_uuid_part(&subject), {(const char *)&shown, sizeof shown}};
+    return evd_uuid_derive("numberValue", parts, sizeof parts / sizeof *parts);
+}
+
 static struct numbers numbers_of(const struct evd_study_data *study, struct evd_arena *scratch) {
     struct numbers numbers = {0};
     size_t most = 0;
@@ -53,7 +68,8 @@ static struct numbers numbers_of(const struct evd_study_data *study, struct evd_
                 (struct number){.result = result,
                                 .value = &result->numbers[i],
                                 .keys = {[BY_SUBJECT] = subject_key(result, &result->numbers[i]),
-                                         [BY_PLACE] = place_key(&result->numbers[i])}};
+                                         [BY_PLACE] = place_key(&result->numbers[i]),
+                                         [BY_VALUE] = value_key(result, &result->numbers[i])}};
     return numbers;
 }
 
