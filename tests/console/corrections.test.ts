@@ -299,3 +299,19 @@ story('the sources of a result that waits lead to its comparison', async () => {
   await click(page, 'Compare');
   await sees(page, '1 difference left');
 });
+
+story('a sole reviewer who renames an arm is asked about the name and her changed numbers only', async () => {
+  const made = await Amending.of(daemon, 1),
+    { review } = made;
+  await made.finalise({ from: '31', value: '13', reason: 'Swapped digits.' });
+  await made.change('arm', 'Aspirin', 'Drug');
+  await made.change('mean', '23', '32');
+  const page = await open(review.admin, `/projects/${review.project}/reconcile/${review.stage}/${review.studies[0]}`);
+  await click(page, 'Finalise');
+  await sees(page.getByRole('dialog'), 'Drug → Aspirin');
+  assert.deepEqual(await page.getByRole('dialog').locator('p b').allInnerTexts(), ['Aspirin', '23']);
+  await giveReason(page, 'As in Table 2');
+  await sees(page, 'No extractions are waiting');
+  assert.deepEqual(await made.effects(), ['13', '23', '33', '34']);
+  assert.deepEqual(await made.findings(), []);
+});

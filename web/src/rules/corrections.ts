@@ -5,6 +5,7 @@ import { amountOf } from './printed/statements';
 import { tokensOf } from './printed/tokens';
 import type { Quote } from './quote';
 import { finalAnswers, type Resolution, type Row } from './resolution';
+import { followRenames } from './renames';
 import { keyOf, type Answer, type FormTree } from './tree';
 
 export type Correction = {
@@ -40,7 +41,8 @@ function staleQuotesOf(tree: FormTree, answer: Answer, replaced: Answer[]): Quot
 
 /** `tree` has the answers to publish. An earlier correction that has its reason is not listed again. */
 export function correctionsOf(tree: FormTree, rows: Row[], published: Published | null): Correction[] {
-  const final = new Map(published?.answers.map((answer) => [keyOf(answer), answer]));
+  const earlier = published ? followRenames(published.answers, published.tree, tree) : [];
+  const final = new Map(earlier.map((answer) => [keyOf(answer), answer]));
   const agreed = new Map(finalAnswers(rows, { answers: [] }).map((answer) => [keyOf(answer), answer]));
   const changed = tree.inOrder().flatMap((answer): Correction[] => {
     const differs = (other?: Answer): other is Answer =>
@@ -62,7 +64,7 @@ export function correctionsOf(tree: FormTree, rows: Row[], published: Published 
       },
     ];
   });
-  const removed = (published?.answers ?? [])
+  const removed = earlier
     .filter((answer) => !tree.answerAt(answer))
     .map((answer) => ({
       place: answer,

@@ -56,6 +56,7 @@ export function CorrectionDialog({ corrections, suggested, onClose }: Props) {
         <Field label="Reason" hint="Your team sees it in the study’s history and in the changes between versions.">
           <input
             name="reason"
+            autofocus
             required
             pattern=".*\S.*"
             maxLength={MAX_REASON_LENGTH}
