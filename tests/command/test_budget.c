@@ -416,10 +416,11 @@ static void pin_fix_and_upgrade(void) {
              "scan exposure 0\n");
     struct reply fixed =
         pin_in(g, &evd_command_fix, base, json_of("'answers':[{'question':'q1','revision':'%s'}]", revision),
-               ADMISSION SESSION_READ "get sessionDraft 1\n"
-                                      "get headPage 2\n"
-                                      "scan formSession 1\n" TWO_STAGES
-                                      "get form 1\nget taskEntry 2\nget revisionPack 1\n" VERSION_WRITTEN("insert pendingProgress 1\n"));
+               ADMISSION SESSION_READ
+               "get sessionDraft 1\n"
+               "get headPage 2\n"
+               "scan formSession 1\n" TWO_STAGES
+               "get form 1\nget taskEntry 2\nget revisionPack 1\n" VERSION_WRITTEN("insert pendingProgress 1\n"));
     extraction_publish_again(&house, g.form);
     struct reply upgraded =
         pin_in(g, &evd_command_upgrade, text_of(&fixed, "versionId"), json_of("'formVersion':2"),

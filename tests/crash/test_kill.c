@@ -63,10 +63,17 @@ static bool landed(enum evd_crash_point point) {
 static struct evd_store *open_store(void) {
     char directory[sizeof process.directory + 16], error[EVD_EMBEDDED_ERROR_BYTES + EVD_MONGO_ERROR_BYTES] = "";
     (void)snprintf(directory, sizeof directory, "%s/data/store", process.directory);
-    const struct evd_embedded_options embedded = {
-        .directory = directory, .catalogue = evd_catalogue_stored(), .clock = evd_clock_system(), .free_bytes_floor = 1};
-    const struct evd_mongo_options mongo = {.uri = process.store, .catalogue = evd_catalogue_stored(), .clock = evd_clock_system(),
-                                            .connections = 1, .deadline_ms = 60000, .start_ms = 10000, .is_set_up = true};
+    const struct evd_embedded_options embedded = {.directory = directory,
+                                                  .catalogue = evd_catalogue_stored(),
+                                                  .clock = evd_clock_system(),
+                                                  .free_bytes_floor = 1};
+    const struct evd_mongo_options mongo = {.uri = process.store,
+                                            .catalogue = evd_catalogue_stored(),
+                                            .clock = evd_clock_system(),
+                                            .connections = 1,
+                                            .deadline_ms = 60000,
+                                            .start_ms = 10000,
+                                            .is_set_up = true};
     struct evd_store *store =
         strcmp(process.store, "embedded") == 0 ? evd_embedded_open(&embedded, error) : evd_mongo_open(&mongo, error);
     ck_assert_msg(store != NULL, "%s", error);
@@ -114,7 +121,8 @@ static int withdraw_q1(unsigned study, const char *key, const struct evd_reply *
     struct evd_reply reply;
     (void)snprintf(body, sizeof body,
                    "{\"stage\":\"%s\",\"formVersion\":1,\"baseVersion\":\"%s\",\"draft\":null,\"answers\":[],"
-                   "\"withdrawn\":[{\"question\":\"q1\"}]}", desk.stage, evd_reply_text(first, "versionId"));
+                   "\"withdrawn\":[{\"question\":\"q1\"}]}",
+                   desk.stage, evd_reply_text(first, "versionId"));
     int status = evd_client_post(&desk.reviewers[0], path, key, body, &reply);
     evd_reply_done(&reply);
     free(path);
@@ -141,7 +149,8 @@ START_TEST(a_separate_head_moves_into_a_page_with_its_save_or_not_at_all) {
         path[strlen(path) - 1] = '\0';
         ck_assert_int_eq(evd_client_get(&desk.reviewers[0], path, &read), 200);
         struct evd_reply again;
-        ck_assert_int_eq(desk_save(&desk, 0, study, evd_test_uuid(key), evd_reply_text(&read, "versionId"), 1, "new", &again), 200);
+        ck_assert_int_eq(
+            desk_save(&desk, 0, study, evd_test_uuid(key), evd_reply_text(&read, "versionId"), 1, "new", &again), 200);
         evd_reply_done(&again);
         evd_reply_done(&read);
         free(path);

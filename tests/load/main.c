@@ -96,16 +96,12 @@ static const struct job *job_named(const char *name) {
 }
 
 static const char *take_options(int argc, char *argv[], struct bench_setting *setting) {
-    static const struct option options[] = {{"daemon", required_argument, NULL, 'd'},
-                                            {"directory", required_argument, NULL, 'i'},
-                                            {"out", required_argument, NULL, 'o'},
-                                            {"seconds", required_argument, NULL, 's'},
-                                            {"rounds", required_argument, NULL, 'r'},
-                                            {"only", required_argument, NULL, 'n'},
-                                            {"commands", required_argument, NULL, 'c'},
-                                            {"questions", required_argument, NULL, 'q'},
-{"untimed", no_argument, NULL, 'u'},
-                                            {NULL, 0, NULL, 0}};
+    static const struct option options[] = {
+        {"daemon", required_argument, NULL, 'd'},   {"directory", required_argument, NULL, 'i'},
+        {"out", required_argument, NULL, 'o'},      {"seconds", required_argument, NULL, 's'},
+        {"rounds", required_argument, NULL, 'r'},   {"only", required_argument, NULL, 'n'},
+        {"commands", required_argument, NULL, 'c'}, {"questions", required_argument, NULL, 'q'},
+        {"untimed", no_argument, NULL, 'u'},        {NULL, 0, NULL, 0}};
     const char *parent = NULL;
     for (int option; (option = getopt_long(argc, argv, "", options, NULL)) != -1;) {
         switch (option) {
