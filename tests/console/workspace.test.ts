@@ -100,7 +100,7 @@ story('the outline names what is missing, and goes there', async () => {
   await unfold();
   await sees(outline, '1 empty row');
   await audit(page, 'workspace-outline');
-  await press(outline, 'Pain 1 empty row');
+  await press(outline, 'Pain 1 empty row, 1 row without n');
   await page
     .getByRole('group', { name: /^Pain, 6 weeks, Placebo/ })
     .locator('input:focus')
