@@ -60,7 +60,7 @@ static int as_damage(int code) {
 void evd_sql_open(struct evd_sql *sql, const char *path, bool creates) {
     int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX | (creates ? SQLITE_OPEN_CREATE : 0);
     assert(sql->connection == NULL);
-    int code = sqlite3_open_v2(path, &sql->connection, flags, evd_sql_checksum_vfs());
+    int code = sqlite3_open_v2(path, &sql->connection, flags, evd_sql_vfs());
     if (code == SQLITE_OK && creates)
         code =
             sqlite3_file_control(sql->connection, "main", SQLITE_FCNTL_RESERVE_BYTES, &(int){EVD_SQL_CHECKSUM_BYTES});

@@ -11,6 +11,7 @@
 #include <sqlite3.h>
 
 enum { EVD_SQL_STATEMENTS = 32, EVD_SQL_REVISION_SHIFT = 32, EVD_SQL_PAGE_BYTES = 4096, EVD_SQL_CHECKSUM_BYTES = 8 };
+enum { EVD_SQL_PACED_BYTES = 512 << 10 };
 
 /* The values of the column `presence`. */
 enum evd_sql_presence { EVD_SQL_UNLISTED, EVD_SQL_PRESENT, EVD_SQL_REMOVED };
@@ -67,7 +68,10 @@ int64_t evd_sql_hash(evd_uuid digest);
 /* checksum.c */
 
 /** The name of a VFS that gives SQLITE_CORRUPT for a changed page. A new file must reserve the checksum's bytes. */
-const char *evd_sql_checksum_vfs(void);
+const char *evd_sql_vfs(void);
+
+/** While this is on, a file that the calling thread writes is synced after every EVD_SQL_PACED_BYTES. */
+void evd_sql_pace_writes(bool is_paced);
 
 /* rows.c */
 

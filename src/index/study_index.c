@@ -224,10 +224,12 @@ enum evd_index_status evd_study_index_update(struct evd_index_access access, con
     if (status != EVD_INDEXED_OK) return status;
     if (slot->sql.error == SQLITE_OK && sqlite3_get_autocommit(slot->sql.connection))
         evd_sql_run(&slot->sql, "BEGIN", NULL);
+    evd_sql_pace_writes(access.is_paced);
     evd_sql_changes_write(&slot->sql, changes, true);
     evd_sql_progress_write(&slot->sql, progress);
     slot->uncommitted += changes->count;
     if (slot->uncommitted >= CHANGES_PER_COMMIT) commit(slot);
+    evd_sql_pace_writes(false);
     if (slot->sql.error == SQLITE_OK) access.index->indexed_records += changes->count;
     return release(access, slot);
 }
@@ -235,7 +237,9 @@ enum evd_index_status evd_study_index_update(struct evd_index_access access, con
 enum evd_index_status evd_study_index_commit(struct evd_index_access access) {
     struct slot *slot = take(access);
     if (slot == NULL) return EVD_INDEXED_TIMEOUT;
+    evd_sql_pace_writes(access.is_paced);
     commit(slot);
+    evd_sql_pace_writes(false);
     return release(access, slot);
 }
 

@@ -1,5 +1,6 @@
 #include "evidenced/runtime/study_index.h"
 
+#include "evidenced/runtime/pacing.h"
 #include "runtime/private.h"
 
 enum { TIMEOUT_MS = 1000, LONG_TIMEOUT_MS = 10000 };
@@ -7,6 +8,7 @@ enum { TIMEOUT_MS = 1000, LONG_TIMEOUT_MS = 10000 };
 struct evd_index_access evd_call_index(const struct evd_call *call) {
     return (struct evd_index_access){.index = call->runtime->study_index,
                                      .project = call->ids.project,
+                                     .is_paced = evd_call_is_paced(call),
                                      .timeout_ms = call->long_read.is_open ? LONG_TIMEOUT_MS : TIMEOUT_MS};
 }
 

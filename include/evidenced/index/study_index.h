@@ -28,6 +28,7 @@ struct evd_index_access {
     struct evd_study_index *index;
     evd_uuid project;
     int64_t timeout_ms;
+    bool is_paced; /* an update or a commit writes in small steps, so that the store's commits can pass */
 };
 
 /* What one record says about a study. A citation adds its facets; the others replace those of their feed. */

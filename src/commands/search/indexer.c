@@ -11,7 +11,7 @@
 #include "evidenced/workflow/study_feed.h"
 #include "evidenced/workflow/study_update.h"
 
-enum { PERIOD_MS = 1000, IDLE_ROUNDS = 300, BATCH = 200 };
+enum { PERIOD_MS = 1000, IDLE_ROUNDS = 300, BATCH = 200, PACED_BATCH = 16 };
 
 struct indexing {
     struct evd_index_changes changes;
@@ -54,7 +54,8 @@ static evd_stamp stamp_to_seal(struct evd_call *call, const struct evd_feed_prog
 
 static void read_batch(struct evd_call *call, struct indexing *state, const struct evd_workflow *workflow,
                        evd_stamp sealed) {
-    size_t batch = evd_call_batch_size(call, BATCH);
+    /* A paced batch takes about 2 ms. A Save can wait for a processor that long. */
+    size_t batch = evd_call_is_paced(call) ? PACED_BATCH : BATCH;
     for (enum evd_feed feed = EVD_FEED_STAGES; feed <= EVD_FEED_CITATIONS; feed++) {
         struct evd_feed_page page = evd_feed_read(call, feed, &state->progress.cursors[feed], batch);
         while (page.count > 0 && page.records[page.count - 1]->stamp > sealed)
