@@ -358,6 +358,16 @@ Values are as observed. a P < 0.05. b n = 37. † Data were available for 40 pat
   );
 });
 
+test('a result of only the men does not take the whole arm’s n without a doubt', () => {
+  const warningsOf = (...rows: string[]) =>
+    confirmed(sheet('|Drug (n = 40)', ...rows), FORM).plan.cells.map(({ warnings }) => warnings);
+  assert.deepEqual(warningsOf('Pain, mean (SD)|5.0 (1.2)', 'Men|', 'Weight, mean (SD)|81.5 (9.1)'), [
+    [],
+    ['This result is of “Men”, who may be only a part of the arm. Check its n.'],
+  ]);
+  assert.deepEqual(warningsOf('Sex, n (%)|', 'Men|24 (60)', 'Women|16 (40)'), [[], []]);
+});
+
 test('the outline counts the results that lack n', () => {
   const { tree } = confirmed(sheet('Mean (SD)|Drug (n = 40)|Placebo', 'Pain|5.1 (1.1)|5.0 (1.3)'), FORM);
   const entries = outlineOf(tree).flatMap((section) => section.entries);

@@ -33,6 +33,10 @@ function headingsOf({ grid, paper }: GridSource, row: number, column: number, ta
   const own = labels.at(-1) ?? '';
   return {
     row: termsIn(own)[0] ? own : labels.join(' '),
+    rowsAbove: labels
+      .slice(0, -1)
+      .reverse()
+      .map((label) => ({ label, isSection: true })),
     column: [...grid.columns[column]!.headings.map(({ text }) => text).reverse(), grid.corner].filter(Boolean),
     table,
     scope: paper?.scope ?? 'table pasted',

@@ -6,6 +6,7 @@ import { marksAfter, notesFor, sizeNoteIn } from './footnotes';
 import { assignNumber, assignStatement, columnFor, type Assignment, type Column, type Context } from './meaning';
 import { areNamed, placementsOf, type NamedRow } from './placement';
 import { amountOf, isBare, isCount, itemsIn, signed, statementsOf, type Item, type Statement } from './statements';
+import { subgroupOf } from './subject';
 import { termsIn } from './terms';
 import { UNKNOWN, type Span, type Token } from './tokens';
 
@@ -427,7 +428,7 @@ function placeSelection(job: Job, excerpt: Excerpt): void {
   }
 }
 
-/** A result without an n of its own takes its arm's, although a footnote or its column's heading may give another. */
+/** A result without an n of its own takes its arm's, although a footnote, a subgroup or its column's heading may have another. */
 function sizeDoubts({ text, paper, rows, fill }: Job, result: Statement, row: number): string[] {
   const column = columnFor(rows[row]!, ['participants']);
   if (column < 0 || fill.cells.some((cell) => cell.row === row && cell.column === column)) return [];
@@ -441,6 +442,8 @@ function sizeDoubts({ text, paper, rows, fill }: Job, result: Statement, row: nu
     const isTaken = note.match(/\d+(?:,\d{3})*/g)!.some((size) => size.replaceAll(',', '') === value);
     return isTaken ? [] : [`A footnote says ${quoted(note, MAX_QUOTED_NOTE)}. Check this result’s n.`];
   }
+  const subgroup = !rows[row]!.subgroup && subgroupOf(headings, columnFor(rows[row]!, ['events']) >= 0);
+  if (subgroup) return [`This result is of ${quoted(subgroup)}, who may be only a part of the arm. Check its n.`];
   const stated = /\bn ?[=\ufffd] ?(\d+(?:[, ]\d{3})*)/i.exec(headings.column.join('\t'))?.[1]!.replace(/\D/g, '');
   return isOfArm && stated && stated !== value
     ? [`The heading has n = ${stated}, and the arm has ${value}. Check this result’s n.`]

@@ -44,6 +44,17 @@ function labelsOf({ row, rowsAbove = [] }: Headings, arms: string[]): string[] {
   return labels;
 }
 
+const SUBGROUP =
+  /^(?:(?:wo)?men|(?:fe)?males?|boys|girls|(?:patients|participants|subjects) (?:with|without|aged)\b.*|aged?,? ?[<>≤≥] ?\d.*|subgroups?\b.*)$/i;
+
+/** The label that restricts a result to some participants. A count beside “Men” counts the men of the whole arm. */
+export function subgroupOf({ row, rowsAbove = [] }: Headings, isCount: boolean): string | undefined {
+  const section = rowsAbove.find(({ isSection }) => isSection)?.label ?? '';
+  return [section, ...(isCount ? [] : [row])]
+    .map((label) => label.replace(/\(n ?[=\ufffd].*|:$/i, '').trim())
+    .find((label) => SUBGROUP.test(label));
+}
+
 /** A label with a topic has its time at an end, as “Pain at 4 weeks” has. “Pain after walking” has none. */
 function timeOfLabel(label: string, arms: string[]): PrintedTime | undefined {
   const time = timeIn(label);
