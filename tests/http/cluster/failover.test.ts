@@ -74,6 +74,13 @@ test('a three-member replica set', { skip: skipWithout('mongod') }, async (suite
       const page = await retry(() => review.admin.get(`${review.path}/studies?limit=${studyCount + olderCount}`));
       const studies = (page.json.items as { id: string }[]).map(({ id }) => id),
         older = studies.splice(studyCount);
+      // A later row of the file that filled in a study's fields has raised its version.
+      const versionsBefore = new Map<string, number>();
+      for (const study of studies)
+        versionsBefore.set(
+          study,
+          (await retry(() => review.admin.get(`${review.path}/studies/${study}`))).json.version,
+        );
       const veteran = reviewers[0]!;
       const saveOlder = async (study: string, body: object) => {
         const reconnect = () => Promise.resolve(veteran.moveTo(survivor));
@@ -110,7 +117,7 @@ test('a three-member replica set', { skip: skipWithout('mongod') }, async (suite
       await Promise.all([injected, ...changed]);
       assert.equal(faults.length, 0);
       for (const reviewer of reviewers) reviewer.moveTo(daemons[2]!);
-      await recount(review, reviewers, done);
+      await recount(review, reviewers, done, versionsBefore);
       const { text } = await review.admin.get(`${review.path}/verification`);
       const { summary } = JSON.parse(text.trim().split('\n').at(-1)!),
         sessions = reviewerCount * studyCount + olderCount;

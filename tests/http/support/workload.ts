@@ -65,7 +65,12 @@ export async function work(
 }
 
 /** Every receipt is in the history, in its order, and nothing else is; the study counts everybody once. */
-export async function recount(review: Review, people: Caller[], all: Map<string, Sent[]>[]): Promise<void> {
+export async function recount(
+  review: Review,
+  people: Caller[],
+  all: Map<string, Sent[]>[],
+  versionsBefore = new Map<string, number>(),
+): Promise<void> {
   for (const [at, person] of people.entries())
     for (const [study, sent] of all[at]!) {
       const versions = (await person.get(`${review.session(study)}/versions`)).json
@@ -95,7 +100,7 @@ export async function recount(review: Review, people: Caller[], all: Map<string,
       .sort((a, b) => a - b);
     assert.deepEqual(
       studyVersions,
-      Array.from({ length: 2 * people.length }, (_, i) => i + 2),
+      Array.from({ length: 2 * people.length }, (_, i) => (versionsBefore.get(study) ?? 1) + i + 1),
       'each command moved the study by one',
     );
   }
