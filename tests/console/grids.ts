@@ -1,4 +1,5 @@
 // Tables for the tests of grids: laid out like a page, and filled into a form without a browser.
+import { webcrypto } from 'node:crypto';
 import { knownIn } from '../../web/src/components/answers/grid/destinations.js';
 import { planOf } from '../../web/src/components/answers/grid/plan.js';
 import { findGrid } from '../../web/src/rules/grid/find.js';
@@ -7,6 +8,8 @@ import { propose, type Mapping } from '../../web/src/rules/grid/mapping.js';
 import { phrasesOf } from '../../web/src/rules/grid/phrases.js';
 import { excerptsOf, type GridSource } from '../../web/src/rules/grid/source.js';
 import { FormTree, type Answer, type Edit, type Question } from '../../web/src/rules/tree.js';
+
+globalThis.crypto ??= webcrypto as Crypto; // Node 18 lacks the global
 
 /** Each character is half as wide as the font's size, and two spaces end a stretch. An empty line is half a line. */
 export function printed(page: string, lineHeight = 12): GridSource {
