@@ -97,7 +97,7 @@ static void assert_nothing_outdated(void) {
     reply_done(&read);
 }
 
-static void assert_older_base_is_stale(unsigned question, const char *older) {
+static void assert_older_base_is_stale(unsigned question, const char older[static ID_BYTES]) {
     char current[ID_BYTES];
     memcpy(current, client.revisions[question], ID_BYTES);
     memcpy(client.revisions[question], older, ID_BYTES);
@@ -174,7 +174,7 @@ START_TEST(a_separate_head_moves_into_the_page_when_it_is_written) {
     ck_assert(evd_head_entries_find(first_page()->heads, head_id("q1"), &head));
     ck_assert_int_eq(head.revision_seq, 2);
     ck_assert_ptr_null(BEHIND_READ(&house, annotation_head, head_id("q1"), &arena));
-    assert_older_base_is_stale(2, "");
+    assert_older_base_is_stale(2, (char[ID_BYTES]){0});
     assert_nothing_outdated();
     end();
 }
