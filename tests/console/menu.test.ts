@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { Chain } from '../http/support/chain.js';
 import { Review } from '../http/support/review.js';
+import { body } from '../http/support/screening.js';
 import { audit, card, click, sees, visit } from './browser.js';
 import { daemon, open, story } from './stories.js';
 
@@ -30,6 +31,14 @@ story('Screening opens a reviewer’s only queue, and otherwise lists the stages
   await sees(lead, 'You need the Reviewer role to fill in forms.');
   await card(lead, 'Comparison').waitFor();
   await audit(lead, 'menu-extraction');
+});
+
+story('Screening also opens the only queue when the stages have to be counted first', async () => {
+  const { review, ada } = await Chain.ready(daemon, 2);
+  await body(review.admin.finish(`${review.path}/statistics`, { body: { fold: false } }));
+  assert.equal((await body(ada.get(`${review.path}/overview`))).complete, false);
+  const page = await open(ada, `/projects/${review.project}/screening`);
+  await page.waitForURL(/\/next\//);
 });
 
 story('a project without stages says so, and a page’s help opens in another tab', async () => {

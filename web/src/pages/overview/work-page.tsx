@@ -1,5 +1,5 @@
 // The menu's Screening and Extraction: those steps of the overview, with the ways into each stage.
-import { useState } from 'preact/hooks';
+import { useRef } from 'preact/hooks';
 import { Redirect } from 'wouter-preact';
 import { useProject } from '../../api/context';
 import { useOverview } from '../../components/overview/use-overview';
@@ -69,8 +69,11 @@ function Work({ kind, steps, ownForms }: { kind: Kind; steps: Step[]; ownForms: 
 
 function Screening({ steps }: { steps: Step[] }) {
   const { link } = useProject();
-  // Decided once, so that a refresh does not take the page away from its reader.
-  const [stage] = useState(onlyQueue(steps));
+  // Decided once, when all stages are counted, so that a refresh does not take the page away from its reader.
+  const decision = useRef<{ stage: string | undefined }>();
+  if (!steps.some(({ kind, partial }) => kind === 'screening' && partial))
+    decision.current ??= { stage: onlyQueue(steps) };
+  const stage = decision.current?.stage;
   if (stage) return <Redirect to={link('next', stage).slice(1)} replace />;
   return <Work kind="screening" steps={steps} ownForms={[]} />;
 }
