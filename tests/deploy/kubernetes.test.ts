@@ -104,6 +104,12 @@ test('the chart refuses a password in the URI, and options it settles itself', {
   assert.deepEqual([given['EVIDENCED_SUBJECT_RATE'], given['EVIDENCED_LOG_LEVEL']], ['1000000', 'debug']);
 });
 
+test('the files of one project cannot fill the embedded store\'s volume', { skip }, () => {
+  const limit = (...settings: string[]) => of(chart(...settings), 'ConfigMap').data!['EVIDENCED_PROJECT_FILES_MAX_MIB'];
+  assert.deepEqual([limit(), limit('storage.size="5Gi"'), limit('storage.size="500Gi"')], ['10240', '2560', '20480']);
+  assert.equal(limit('options={"project-files-max-mib":15000}'), '15000');
+});
+
 test('with discovery, the chart lets pods reach the provider', { skip }, () => {
   const things = chart('tokens.jwks="discover"');
   assert.deepEqual(wrong(things), []);

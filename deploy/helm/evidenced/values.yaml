@@ -34,7 +34,8 @@ options: {}
 smtp:
   secret: evidenced-smtp
 
-# The embedded store's volume, which also holds the full texts: up to the option project-files-max-mib (20 GiB) for each project.
+# The embedded store's volume, which also holds the full texts. With a size in Gi, those of one project may take half of it,
+# and at most 20 GiB, unless you set the option project-files-max-mib.
 # storageClass empty: the cluster's default.
 storage:
   size: 20Gi

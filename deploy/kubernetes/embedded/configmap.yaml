@@ -16,3 +16,5 @@ data:
   # Where the ingress controller's pods are: all who come through it share its address, and one's wrong tokens would keep the
   # others out. These are all private networks; yours is one of them.
   EVIDENCED_TRUSTED_PROXIES: 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,fc00::/7
+  # Half of the volume in statefulset.yaml, so that the PDFs of one project cannot fill it.
+  EVIDENCED_PROJECT_FILES_MAX_MIB: "10240"

@@ -15,6 +15,8 @@ data:
   {{- if .Values.mongodb.uri }}
   EVIDENCED_STORE: {{ .Values.mongodb.uri | quote }}
   EVIDENCED_STORE_PASSWORD_FILE: /etc/evidenced/mongodb/password
+  {{- else if and (not (hasKey (.Values.options | default dict) "project-files-max-mib")) (regexMatch "^[1-9][0-9]*Gi?$" (toString .Values.storage.size)) }}
+  EVIDENCED_PROJECT_FILES_MAX_MIB: {{ regexFind "^[0-9]+" .Values.storage.size | atoi | mul 512 | min 20480 | quote }}
   {{- end }}
   {{- if include "evidenced.mountsSmtpSecret" . }}
   EVIDENCED_SMTP_PASSWORD_FILE: /etc/evidenced/smtp/password
