@@ -66,8 +66,14 @@ static int64_t verify(struct evd_checker *checker, evd_uuid project, struct evd_
         }
     } while (code == EVD_OK && own.call.stream.more && !checker->stopping);
     evd_daemon_call_done(&own);
-    if (checker->stopping || code == EVD_STORE_IS_UNAVAILABLE || code == EVD_RETRYABLE_CONFLICT) return 0;
-    run->totals.findings += code != EVD_OK; /* an unreadable record ended it */
+    enum evd_check_end end = evd_check_end_of(code, !evd_uuid_is_nil(run->closed_by));
+    if (checker->stopping || end == EVD_CHECK_INTERRUPTED) return 0;
+    const struct evd_log_field fields[] = {
+        EVD_LOG_FIELD_UUID("project", project),
+        EVD_LOG_FIELD_TEXT("outcome", evd_text_from(evd_outcome_entry_of(code)->name))};
+    if (end != EVD_CHECK_COMPLETE) evd_log_event(daemon->log, EVD_LOG_WARN, "integrity-unfinished", fields, 2);
+    run->totals.findings += end != EVD_CHECK_COMPLETE;
+    run->totals.overdue += end == EVD_CHECK_UNFINISHED;
     return pages;
 }
 

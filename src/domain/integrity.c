@@ -15,3 +15,10 @@ bool evd_check_is_due(const struct evd_project_check *check, int64_t created_at_
     if (check->findings > 0 && now_ms >= check->checked_at + EVD_RECHECK_MS) return true;
     return now_ms >= (check->checked_at == 0 ? created_at_ms : check->checked_at) + schedule.interval_ms;
 }
+
+enum evd_check_end evd_check_end_of(enum evd_outcome_code code, bool is_restored) {
+    if (code == EVD_OK) return EVD_CHECK_COMPLETE;
+    if (code == EVD_STORE_IS_UNAVAILABLE || code == EVD_RETRYABLE_CONFLICT || code == EVD_BUSY || code == EVD_DRAINING)
+        return EVD_CHECK_INTERRUPTED;
+    return code == EVD_OUT_OF_MEMORY && !is_restored ? EVD_CHECK_UNFINISHED : EVD_CHECK_DAMAGED;
+}

@@ -32,6 +32,15 @@ START_TEST(checks_are_due_after_the_interval_and_sooner_after_trouble) {
 }
 END_TEST
 
+START_TEST(a_check_that_runs_out_of_memory_is_no_damage_but_does_not_reopen_a_restored_project) {
+    ck_assert_int_eq(evd_check_end_of(EVD_OK, true), EVD_CHECK_COMPLETE);
+    ck_assert_int_eq(evd_check_end_of(EVD_OUT_OF_MEMORY, false), EVD_CHECK_UNFINISHED);
+    ck_assert_int_eq(evd_check_end_of(EVD_OUT_OF_MEMORY, true), EVD_CHECK_DAMAGED);
+    ck_assert_int_eq(evd_check_end_of(EVD_STORE_IS_CORRUPT, false), EVD_CHECK_DAMAGED);
+    ck_assert_int_eq(evd_check_end_of(EVD_BUSY, false), EVD_CHECK_INTERRUPTED);
+}
+END_TEST
+
 static enum evd_outcome_code code_of(struct reply reply) {
     enum evd_outcome_code code = reply.code;
     reply_done(&reply);
@@ -179,4 +188,5 @@ EVD_TEST_MAIN("commands: integrity", checks_are_due_after_the_interval_and_soone
               late_timers_expire_behind_the_gate_and_do_not_keep_it_closed,
               damage_keeps_the_gate_closed_until_someone_accepts_it, a_check_does_not_reopen_after_a_later_restore,
               work_in_an_old_dump_is_overdue_only_some_time_after_the_load,
+              a_check_that_runs_out_of_memory_is_no_damage_but_does_not_reopen_a_restored_project,
               projects_of_one_name_are_listed_across_pages)

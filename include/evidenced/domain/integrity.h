@@ -2,6 +2,7 @@
 #ifndef EVIDENCED_DOMAIN_INTEGRITY_H
 #define EVIDENCED_DOMAIN_INTEGRITY_H
 
+#include "evidenced/domain/outcome.h"
 #include "evidenced/records/dictionary.h"
 
 enum {
@@ -29,5 +30,18 @@ enum evd_integrity_state evd_check_state(const struct evd_project_check *check);
 /** All times are wall clock. A project's first check is due one interval after created_at_ms. */
 bool evd_check_is_due(const struct evd_project_check *check, int64_t created_at_ms, struct evd_check_schedule schedule,
                       int64_t now_ms);
+
+enum evd_check_end {
+    EVD_CHECK_COMPLETE,
+    EVD_CHECK_INTERRUPTED, /* it has no result, and runs again */
+    EVD_CHECK_UNFINISHED,  /* no sign of damage: the check itself is overdue work */
+    EVD_CHECK_DAMAGED
+};
+
+/**
+ * What the outcome of a check's last page means. A restored project that cannot be checked counts as damaged: it must
+ * stay read-only, and only a result lets the operator reopen it.
+ */
+enum evd_check_end evd_check_end_of(enum evd_outcome_code code, bool is_restored);
 
 #endif
