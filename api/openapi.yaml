@@ -43472,6 +43472,86 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+  /v1/operator/access-confirmation:
+    post:
+      operationId: confirmAccess
+      tags:
+        - Server
+      summary: Let people in again after a restore
+      description: |-
+        Only over the control socket. A restore that cannot tell who lost access after the backup gives everybody but the operator
+        `StoreUnavailable`. First repeat those changes. This call then ends the hold on every daemon.
+      parameters: []
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AccessConfirmation"
+              example:
+                wasHeld: true
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - `RetryableConflict`: Busy.
+            - `OutcomeUnknown`: The result is not known yet.
+            - `Refused`: Not allowed.
+            - `SizeLimitExceeded`: Too large.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Retry-After:
+              $ref: "#/components/headers/RetryAfter"
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - $ref: "#/components/schemas/RetryableConflict"
+                  - $ref: "#/components/schemas/OutcomeUnknown"
+                  - $ref: "#/components/schemas/Refused"
+                  - $ref: "#/components/schemas/SizeLimitExceeded"
+                discriminator:
+                  propertyName: outcome
+                  mapping:
+                    RetryableConflict: "#/components/schemas/RetryableConflict"
+                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                    Refused: "#/components/schemas/Refused"
+                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ConfirmAccess
+      x-capability: nothing
+      x-outcomes:
+        - RetryableConflict
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
   /livez:
     get:
       operationId: isAlive
@@ -43586,6 +43666,15 @@ components:
           type: string
           format: date-time
           description: When it was accepted.
+    AccessConfirmation:
+      type: object
+      description: The end of a hold on access.
+      required:
+        - wasHeld
+      properties:
+        wasHeld:
+          type: boolean
+          description: False if people could get in already.
     AccessView:
       type: object
       description: Ways into the caller's account besides their browsers.

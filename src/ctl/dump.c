@@ -1,8 +1,10 @@
-/* Dumping a project to a file, and loading one. */
+/* Dumping a project to a file, loading one, and searching one. */
 #include "evidenced/formats/dump_members.h"
+#include "evidenced/formats/dump_search.h"
 
 #include "ask.h"
 #include "file.h"
+#include "interrupt.h"
 #include "member.h"
 #include "progress.h"
 #include "say.h"
@@ -14,7 +16,31 @@
 
 enum { SNAPSHOT_SILENCE_SECONDS = 1800 };
 
-static enum evd_ctl_exit download(struct evd_ctl *ctl, const struct evd_ctl_sink *sink) {
+struct receiver {
+    const struct evd_ctl_sink *output;
+    bool is_receiving; /* bytes have come, and all were written */
+};
+
+static bool receive(void *self, const char *bytes, size_t size_bytes) {
+    struct receiver *receiver = self;
+    receiver->is_receiving = receiver->output->take(receiver->output->self, bytes, size_bytes);
+    return receiver->is_receiving;
+}
+
+/* A response that has begun cannot say why it ends. */
+static void explain_cut(struct evd_ctl *ctl) {
+    evd_ctl_add(ctl, "A damaged full text stops a dump, so the project is now verified.");
+    if (evd_ctl_report_damaged_files(ctl) == 0)
+        evd_ctl_add(ctl, "No damaged full text was found. Make the dump again.");
+    else
+        evd_ctl_add(ctl,
+                    "Use `files attach` or `files upload --repair`. Without an intact copy, use `files delete`. An "
+                    "archived project must be unarchived for that. Then make the dump again.");
+}
+
+static enum evd_ctl_exit download(struct evd_ctl *ctl, const struct evd_ctl_sink *output) {
+    struct receiver receiver = {.output = output};
+    const struct evd_ctl_sink sink = {.take = receive, .self = &receiver};
     struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_REQUEST_DUMP, NULL, NULL);
     struct evd_ctl_progress progress;
     struct evd_ctl_answer response;
@@ -26,12 +52,12 @@ static enum evd_ctl_exit download(struct evd_ctl *ctl, const struct evd_ctl_sink
     evd_ctl_progress_init(&progress, "Dumping", true);
     call = evd_ctl_call_of(ctl, EVD_CTL_PATH_DUMP, NULL, NULL);
     call.path = evd_text_print(&ctl->arena, "%s?request=%s", call.path, request).bytes;
-    call.sink = sink;
+    call.sink = &sink;
     call.progress = &progress;
     call.silence_s = SNAPSHOT_SILENCE_SECONDS;
     status = evd_ctl_ask(ctl, &call, &response);
     if (status == EVD_CTL_DONE) evd_ctl_answer_done(&response);
-    if (status == EVD_CTL_FAILED) evd_ctl_add(ctl, "A damaged PDF also stops a dump. `evidencectl verify` names it.");
+    if (status == EVD_CTL_FAILED && receiver.is_receiving && !evd_ctl_is_interrupted()) explain_cut(ctl);
     return status;
 }
 
@@ -62,14 +88,25 @@ struct reader {
     struct evd_text bytes;
     struct evd_dump_block block;
     char project[EVD_UUID_TEXT_BYTES + 1];
-    json_int_t loaded_blocks; /* by the daemon's count, which an earlier run may have raised */
-    int error;                /* errno of a failed read */
+    json_int_t loaded_blocks;             /* by the daemon's count, which an earlier run may have raised */
+    const struct evd_dump_search *search; /* applied to each block; may be NULL */
+    int error;                            /* errno of a failed read */
 };
 
 static void reader_close(void *self) {
     struct reader *reader = self;
     evd_arena_done(&reader->arena);
     if (reader->file >= 0) (void)close(reader->file);
+}
+
+/* For the first operand. It is closed with the run. */
+static struct reader *reader_new(struct evd_ctl *ctl) {
+    struct reader *reader = EVD_NEW(&ctl->arena, struct reader);
+    *reader = (struct reader){.path = ctl->operands[0], .file = -1};
+    evd_arena_init(&reader->arena, EVD_DUMP_ARENA_BYTES);
+    reader->arena.escape = ctl->arena.escape;
+    evd_arena_defer(&ctl->arena, reader_close, reader);
+    return reader;
 }
 
 static struct evd_text peek(struct reader *reader, size_t size_bytes) {
@@ -119,6 +156,7 @@ static enum evd_ctl_exit read_all(struct evd_ctl *ctl, struct reader *reader, co
         if (fault != EVD_DUMP_SOUND)
             return EVD_CTL_FAIL(ctl, "%s, at byte %zu: %s", reader->path, reader->offset_bytes,
                                 reader->error != 0 ? strerrordesc_np(reader->error) : evd_dump_fault_sentence(fault));
+        if (reader->search != NULL) evd_dump_search_block(reader->search, &reader->block, &reader->arena);
         if (call != NULL) status = send_block(ctl, reader, *call);
     } while (status == EVD_CTL_DONE && !reader->block.is_last);
     return status;
@@ -167,11 +205,7 @@ static enum evd_ctl_exit send_all(struct evd_ctl *ctl, struct reader *reader) {
 static enum evd_ctl_exit load(struct evd_ctl *ctl) {
     if (!evd_ctl_target_is_control(ctl))
         return evd_ctl_misuse(ctl, "Only the operator loads a project. Use --control on the server.");
-    struct reader *reader = EVD_NEW(&ctl->arena, struct reader);
-    *reader = (struct reader){.path = ctl->operands[0], .file = -1};
-    evd_arena_init(&reader->arena, EVD_DUMP_ARENA_BYTES);
-    reader->arena.escape = ctl->arena.escape;
-    evd_arena_defer(&ctl->arena, reader_close, reader);
+    struct reader *reader = reader_new(ctl);
     enum evd_ctl_exit status = evd_ctl_file_open(ctl, reader->path, &reader->file, &reader->size_bytes);
     if (status == EVD_CTL_DONE) status = read_all(ctl, reader, NULL);
     if (status == EVD_CTL_DONE) status = check_members(ctl, reader);
@@ -196,4 +230,50 @@ const struct evd_ctl_verb evd_ctl_verb_project_load = {
     .details = "For the operator. The project appears whole or not at all. Prints its id, then the output of `verify`.",
     .example = "evidencectl project load review.evdump --keep-members --member $OLD=$NEW",
     .run = load,
+};
+
+static void add_mention(void *self, const struct evd_dump_mention *mention) {
+    char id[EVD_UUID_TEXT_BYTES + 1], study[EVD_UUID_TEXT_BYTES + 1];
+    evd_uuid_format(mention->id, id);
+    evd_uuid_format(mention->study, study);
+    json_t *row = json_pack("{s:s, s:s, s:s, s:s*}", "record", mention->record, "id", id, "field", mention->field,
+                            "study", evd_uuid_is_nil(mention->study) ? NULL : study);
+    if (evd_text_is_utf8(mention->excerpt))
+        (void)json_object_set_new(row, "text", json_stringn(mention->excerpt.bytes, mention->excerpt.size_bytes));
+    (void)json_array_append_new(self, row);
+}
+
+static enum evd_ctl_exit find_mentions(struct evd_ctl *ctl) {
+    static const struct evd_ctl_column columns[] = {
+        {"RECORD", "record"}, {"ID", "id"}, {"STUDY", "study"}, {"FIELD", "field"}, {"TEXT", "text"}};
+    const struct evd_text sought = evd_text_trim(evd_text_from(ctl->operands[1]));
+    if (sought.size_bytes == 0 || sought.size_bytes > EVD_LIMIT_NAME_BYTES || !evd_text_is_utf8(sought))
+        return evd_ctl_misuse(ctl, "NAME must be a name, or a part of one, in UTF-8.");
+    struct reader *reader = reader_new(ctl);
+    enum evd_ctl_exit status = evd_ctl_file_open(ctl, reader->path, &reader->file, &reader->size_bytes);
+    if (status != EVD_CTL_DONE) return status;
+    json_t *rows = json_array();
+    const struct evd_dump_search search = {.sought = sought, .report = add_mention, .self = rows};
+    reader->search = &search;
+    status = read_all(ctl, reader, NULL);
+    reader->search = NULL;
+    if (status == EVD_CTL_DONE) {
+        evd_ctl_show_table(ctl, rows, columns, sizeof columns / sizeof *columns);
+        evd_ctl_complain(ctl, "Fields that have this name: %zu.", json_array_size(rows));
+    }
+    json_decref(rows);
+    return status;
+}
+
+const struct evd_ctl_verb evd_ctl_verb_person_mentions = {
+    .name = "person mentions",
+    .operands = "FILE NAME",
+    .operand = EVD_CTL_OPERAND_FILE,
+    .least = 2,
+    .most = 2,
+    .summary = "List where a project's dump still has a name, such as in notes, reasons and saved versions.",
+    .details = "Needs no daemon. Case and accents are ignored, and a part of a name is enough. PDFs are not searched. "
+               "The output may show blinded work.",
+    .example = "evidencectl person mentions review.evdump Lovelace",
+    .run = find_mentions,
 };

@@ -84,9 +84,11 @@ static const char *passwords_flag(const struct evd_ctl *ctl) {
 }
 
 static enum evd_ctl_exit restore(struct evd_ctl *ctl) {
-    const char *const arguments[] = {
-        "evidenced",         "--restore", ctl->operands[0], "--data", evd_ctl_value(ctl, EVD_CTL_OPTION_DATA),
-        passwords_flag(ctl), NULL};
+    const char *arguments[8] = {"evidenced", "--restore", ctl->operands[0], "--data",
+                                evd_ctl_value(ctl, EVD_CTL_OPTION_DATA)};
+    size_t count = 5;
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_REDATE)) arguments[count++] = "--restored-future=redate";
+    arguments[count] = passwords_flag(ctl);
     return become_daemon(ctl, arguments);
 }
 
@@ -96,13 +98,29 @@ const struct evd_ctl_verb evd_ctl_verb_restore = {
     .operand = EVD_CTL_OPERAND_DIRECTORY,
     .least = 1,
     .most = 1,
-    .takes = EVD_CTL_TAKES(DATA) | EVD_CTL_TAKES(CLEAR_PASSWORDS),
+    .takes = EVD_CTL_TAKES(DATA) | EVD_CTL_TAKES(CLEAR_PASSWORDS) | EVD_CTL_TAKES(REDATE),
     .needs = EVD_CTL_TAKES(DATA),
     .summary = "Restore a backup into a data directory that has no store, and check that it opens.",
     .details = "Runs evidenced --restore BACKUP --data DIRECTORY. The daemon then verifies each project before it "
                "allows writes.",
     .example = "evidencectl restore /backup/evidenced-2026-03-01 --data ./data",
     .run = restore,
+};
+
+static enum evd_ctl_exit access_confirm(struct evd_ctl *ctl) {
+    if (!evd_ctl_target_is_control(ctl))
+        return evd_ctl_misuse(ctl, "Only the operator confirms access. Use --control on the server.");
+    return evd_ctl_show(ctl, EVD_CTL_PATH_CONFIRM_ACCESS, NULL, NULL);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_access_confirm = {
+    .name = "access confirm",
+    .operands = "",
+    .takes = EVD_CTL_READING,
+    .summary = "Let people in again after a restore that could not tell who had lost access.",
+    .details = "First repeat what was changed after the backup, with `person disable`, `person erase`, `person revoke` "
+               "and the `member` commands. It does no harm when access is not held.",
+    .run = access_confirm,
 };
 
 static enum evd_ctl_exit store_check(struct evd_ctl *ctl) {
@@ -167,7 +185,7 @@ const struct evd_ctl_verb evd_ctl_verb_store_restored = {
     .takes = EVD_CTL_TAKES(DATA) | EVD_CTL_TAKES(CONFIG) | EVD_CTL_TAKES(CLEAR_PASSWORDS),
     .summary = "Record that the store was restored from a disk snapshot or by another tool.",
     .details = "Runs evidenced --record-restore. Run it before starting any daemon on the restored store. Each project "
-               "is then read-only until it passes the integrity check.",
+               "is then read-only until it passes the integrity check, and people wait for `access confirm`.",
     .example = "evidencectl store restored --config /etc/evidenced/evidenced.conf",
     .run = store_restored,
 };

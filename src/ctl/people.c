@@ -49,7 +49,8 @@ const struct evd_ctl_verb evd_ctl_verb_sign_in_link = {
     .summary = "Print a single-use link that signs a browser in.",
     .details =
         "Without INVESTIGATOR the link is for the owner: the first account, which may create projects. It "
-        "revokes the link printed before for that person. Needs the control socket and the daemon's sign-in-url.",
+        "revokes the link printed before for that person, but not their sessions and personal tokens: after a lost "
+        "device, run `person sign-out` first. Needs the control socket and the daemon's sign-in-url.",
     .example = "evidencectl sign-in-link",
     .run = sign_in_link,
 };
@@ -191,7 +192,7 @@ const struct evd_ctl_verb evd_ctl_verb_person_erase = {
     .takes = EVD_CTL_READING,
     .summary = "Erase a person's name and address, and end their sessions. Their work and roles remain.",
     .details = "Erasing another person needs the control socket. A name that somebody typed into a note or a reason "
-               "stays, also in saved versions.",
+               "stays, also in saved versions; `person mentions` finds it.",
     .run = erase,
 };
 

@@ -188,6 +188,57 @@ static enum evd_ctl_exit send_matches(struct evd_ctl *ctl, struct folder *folder
     return EVD_CTL_DONE;
 }
 
+static bool discard(void *self, const char *bytes, size_t size_bytes) {
+    (void)self, (void)bytes, (void)size_bytes;
+    return true;
+}
+
+/* The daemon ends the download of a damaged file with an error. Sending a sound one again does no harm. */
+static bool can_download(struct evd_ctl *ctl, const char *file) {
+    const struct evd_ctl_sink sink = {.take = discard};
+    struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_GET_FILE, file, NULL);
+    struct evd_ctl_answer response;
+    call.sink = &sink;
+    evd_ctl_wire_ask(ctl->wire, &call, &response);
+    bool is_whole = response.trouble == EVD_CTL_NO_TROUBLE && response.status == 200;
+    evd_ctl_answer_done(&response);
+    return is_whole;
+}
+
+/* It is sent with the kind that it has, which its name may not suggest. */
+static enum evd_ctl_exit repair_file(struct evd_ctl *ctl, const json_t *file, const char *study, size_t *repaired) {
+    const struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_LIST_FILES, study, NULL);
+    struct evd_ctl_answer response;
+    enum evd_ctl_exit status = evd_ctl_ask(ctl, &call, &response);
+    if (status != EVD_CTL_DONE) return status;
+    const json_t *items = json_object_get(response.json, "items"), *stored = NULL;
+    for (size_t i = 0; i < json_array_size(items) && stored == NULL; i++)
+        if (strcmp(evd_ctl_member(json_array_get(items, i), "sha256"), evd_ctl_member(file, "sha256")) == 0)
+            stored = json_array_get(items, i);
+    if (stored != NULL && !can_download(ctl, evd_ctl_member(stored, "id"))) {
+        status =
+            send_file(ctl, full_path(ctl, evd_ctl_member(file, "path")), study, evd_ctl_member(stored, "kind"), NULL);
+        *repaired += status == EVD_CTL_DONE;
+    }
+    evd_ctl_answer_done(&response);
+    return status;
+}
+
+static enum evd_ctl_exit repair_attached(struct evd_ctl *ctl, struct folder *folder) {
+    size_t repaired = 0;
+    for (size_t i = 0; i < json_array_size(folder->matches); i++) {
+        const json_t *match = json_array_get(folder->matches, i), *file = json_array_get(folder->files, i);
+        if (!has_result(match, "attached")) continue;
+        const char *study = evd_ctl_member(json_array_get(json_object_get(match, "studies"), 0), "id");
+        enum evd_ctl_exit status = repair_file(ctl, file, study, &repaired);
+        if (status == EVD_CTL_DONE) continue;
+        skip(ctl, folder, full_path(ctl, evd_ctl_member(file, "path")), "it was not repaired");
+        if (status != EVD_CTL_REFUSED) return status;
+    }
+    evd_ctl_complain(ctl, "Damaged files that were repaired: %zu.", repaired);
+    return EVD_CTL_DONE;
+}
+
 static size_t count_of(const struct folder *folder, const char *result) {
     size_t count = 0;
     for (size_t i = 0; i < json_array_size(folder->matches); i++)
@@ -205,6 +256,8 @@ static enum evd_ctl_exit upload_folder(struct evd_ctl *ctl, struct folder *folde
     size_t sent = 0, unread = folder->failed;
     status = evd_ctl_flush(ctl);
     if (status == EVD_CTL_DONE && !is_dry) status = send_matches(ctl, folder, &sent);
+    if (status == EVD_CTL_DONE && !is_dry && evd_ctl_has(ctl, EVD_CTL_OPTION_REPAIR))
+        status = repair_attached(ctl, folder);
     evd_ctl_complain(ctl, "%zu %s, %zu already attached, %zu ambiguous, %zu unmatched, %zu failed.",
                      is_dry ? count_of(folder, "matched") : sent, is_dry ? "to upload" : "uploaded",
                      count_of(folder, "attached"), count_of(folder, "ambiguous"), count_of(folder, "unmatched"),
@@ -227,13 +280,13 @@ const struct evd_ctl_verb evd_ctl_verb_files_upload = {
     .operand = EVD_CTL_OPERAND_DIRECTORY,
     .least = 1,
     .most = 1,
-    .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(DRY_RUN),
+    .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(DRY_RUN) | EVD_CTL_TAKES(REPAIR),
     .needs = EVD_CTL_TAKES(PROJECT),
     .summary = "Match the files of a directory to studies, and attach them.",
     .details =
         "Matches by pdfRelativePath and by an identifier in the name, and prints the matches before it uploads. A "
         "file that fits several studies or none is left out; use `files attach` for it. Hidden files are ignored. "
-        "Run it again to resume: attached files are not sent again.",
+        "Run it again to resume: attached files are not sent again, unless --repair finds them damaged.",
     .example = "evidencectl files upload pdfs --dry-run",
     .run = upload,
 };

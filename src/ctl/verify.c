@@ -19,7 +19,8 @@ struct findings {
     json_t *last; /* the newest whole line: the summary, if nothing comes behind it */
     json_int_t count;
     bool is_after_load;
-    bool is_odd; /* some line was no JSON object, or too long */
+    bool is_for_files; /* only damaged full texts are counted, and they go to standard error */
+    bool is_odd;       /* some line was no JSON object, or too long */
 };
 
 static void tell_finding(struct findings *findings, const json_t *finding) {
@@ -36,11 +37,23 @@ static void tell_finding(struct findings *findings, const json_t *finding) {
     (void)fputc('\n', stdout);
 }
 
+static void tell_damaged_file(struct findings *findings, const json_t *finding) {
+    const char *found = evd_ctl_member(finding, "found");
+    if (!evd_text_starts_with(evd_text_from(found), EVD_TEXT("changed or missing bytes"))) return;
+    findings->count++;
+    evd_ctl_progress_clear(findings->progress);
+    evd_ctl_add(findings->ctl, "A full text has %s.", found);
+}
+
 /* A line is a finding as soon as another comes behind it. */
 static void settle_last(struct findings *findings) {
     if (findings->last == NULL) return;
-    findings->count++;
-    if (!evd_ctl_has(findings->ctl, EVD_CTL_OPTION_JSON)) tell_finding(findings, findings->last);
+    if (findings->is_for_files) {
+        tell_damaged_file(findings, findings->last);
+    } else {
+        findings->count++;
+        if (!evd_ctl_has(findings->ctl, EVD_CTL_OPTION_JSON)) tell_finding(findings, findings->last);
+    }
     json_decref(findings->last);
     findings->last = NULL;
 }
@@ -91,34 +104,44 @@ static enum evd_ctl_exit conclude(struct evd_ctl *ctl, struct findings *findings
     }
     evd_ctl_complain(ctl, "The stored records are inconsistent; nothing was changed.");
     evd_ctl_add(ctl, "Keep the data directory as it is for analysis.");
-    evd_ctl_add(ctl, "Attach damaged full texts again. For other damage, restore a backup that verifies.");
+    evd_ctl_add(ctl, "Attach damaged full texts again, or use `files upload --repair`. For other damage, restore a "
+                     "backup that verifies.");
     return EVD_CTL_FOUND;
+}
+
+/* project: NULL for that of --project. The caller releases `findings->last`. */
+static enum evd_ctl_exit read_findings(struct evd_ctl *ctl, const char *project, struct findings *findings) {
+    const struct evd_ctl_sink sink = {.take = take, .self = findings};
+    struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_VERIFY, project, NULL);
+    struct evd_ctl_answer answer;
+    findings->ctl = ctl;
+    findings->line = evd_arena_alloc(&ctl->arena, LINE_BYTES);
+    findings->progress = EVD_NEW(&ctl->arena, struct evd_ctl_progress);
+    evd_ctl_progress_init(findings->progress, "Verifying", true);
+    call.sink = &sink;
+    call.progress = findings->progress;
+    call.silence_s = VERIFY_SILENCE_SECONDS;
+    enum evd_ctl_exit status = evd_ctl_ask(ctl, &call, &answer);
+    if (status != EVD_CTL_DONE) return status;
+    evd_ctl_answer_done(&answer);
+    take_line(findings);
+    return EVD_CTL_DONE;
 }
 
 /* loaded: NULL for the project of --project. */
 static enum evd_ctl_exit verify_project(struct evd_ctl *ctl, const char *loaded) {
-    struct evd_ctl_progress progress;
-    struct findings findings = {.ctl = ctl,
-                                .progress = &progress,
-                                .is_after_load = loaded != NULL,
-                                .line = evd_arena_alloc(&ctl->arena, LINE_BYTES)};
-    const struct evd_ctl_sink sink = {.take = take, .self = &findings};
-    struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_VERIFY, loaded, NULL);
-    struct evd_ctl_answer answer;
-    evd_ctl_progress_init(&progress, "Verifying", true);
-    call.sink = &sink;
-    call.progress = &progress;
-    call.silence_s = VERIFY_SILENCE_SECONDS;
-    enum evd_ctl_exit status = evd_ctl_ask(ctl, &call, &answer);
-    if (status == EVD_CTL_DONE) {
-        evd_ctl_answer_done(&answer);
-        take_line(&findings);
-        status = conclude(ctl, &findings);
-    } else if (findings.is_odd) {
-        status = conclude(ctl, &findings);
-    }
+    struct findings findings = {.is_after_load = loaded != NULL};
+    enum evd_ctl_exit status = read_findings(ctl, loaded, &findings);
+    if (status == EVD_CTL_DONE || findings.is_odd) status = conclude(ctl, &findings);
     json_decref(findings.last);
     return status;
+}
+
+size_t evd_ctl_report_damaged_files(struct evd_ctl *ctl) {
+    struct findings findings = {.is_for_files = true};
+    (void)read_findings(ctl, NULL, &findings);
+    json_decref(findings.last);
+    return (size_t)findings.count;
 }
 
 enum evd_ctl_exit evd_ctl_verify_loaded(struct evd_ctl *ctl, const char *project) {

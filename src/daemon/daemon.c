@@ -230,6 +230,7 @@ static void open_runtime(struct evd_daemon *daemon) {
     options.bulk.ceiling_ms = (int64_t)number_of(daemon, EVD_CONFIG_BULK_CEILING_MINUTES) * 60000;
     options.paces_background = !evd_crash_point_is_armed(); /* a test then counts steps of a known size */
     daemon->runtime = evd_runtime_open(&options);
+    if (daemon->is_access_held) evd_runtime_hold_access(daemon->runtime);
     evd_watermark_load(daemon->runtime);
     evd_daemon_drive(daemon);
     struct evd_figures_sources sources = {.runtime = daemon->runtime,

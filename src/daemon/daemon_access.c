@@ -1,6 +1,9 @@
 /*
  * A backup gives back access that was taken away after it. The access log shows whose. Those people are disabled, and
- * the operator is told, who repeats the change and enables them.
+ * the operator is told, who repeats the change and enables them. Where no log is known to have every loss, everybody's
+ * access is held until the operator confirms.
+ *
+ * The store remembers how much of a log it was compared with, so a start reads only the lines since the last one.
  */
 #include "daemon_call.h"
 #include "daemon_integrity.h"
@@ -10,60 +13,104 @@
 #include "evidenced/runtime/access_log.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <limits.h>
+#include <sys/stat.h>
+
+#define CHANGES "disabled and erased people, revoked rights, removed members, changed roles and account links"
+#define HOLD_ADVICE                                                                                                    \
+    "Only the operator is served until you confirm. With the daemon running, repeat the changes that were made after " \
+    "the backup: " CHANGES ". Then run `evidencectl access confirm`."
 
 enum { LINE_BYTES = 256 };
 
-struct reporter {
+struct comparison {
+    struct evd_runtime *runtime;
+    char path[PATH_MAX];
+    struct evd_access_log_state state;
     void (*report)(void *self, const struct evd_access_loss *loss);
     void *self;
+    size_t disabled_count, cleared_count; /* people, and passwords */
+    char *error;
 };
 
-struct check {
-    bool has_log; /* false for a data directory that no daemon has served */
-    size_t held_count;
-};
-
-static bool run(struct evd_runtime *runtime, const struct evd_command *command, evd_uuid project,
-                struct evd_access_loss *loss, bool *ret_is_found, char *ret_error) {
-    enum evd_outcome_code code = evd_daemon_call(runtime, command, project, loss);
-    *ret_is_found = code == EVD_OK;
+/* NotFound is no failure. */
+static bool run(const struct comparison *comparison, const struct evd_command *command, evd_uuid project, void *request,
+                bool *ret_is_found) {
+    enum evd_outcome_code code = evd_daemon_call(comparison->runtime, command, project, request);
+    if (ret_is_found != NULL) *ret_is_found = code == EVD_OK;
     return code == EVD_OK || code == EVD_NOT_FOUND ||
-           evd_daemon_fail(ret_error, "The store cannot be compared with " EVD_ACCESS_LOG ": %s",
+           evd_daemon_fail(comparison->error, "The store cannot be compared with " EVD_ACCESS_LOG ": %s",
                            evd_outcome_entry_of(code)->detail);
 }
 
-/* Reports the undone losses, or without a reporter disables their people. That hides a person's other losses. */
-static bool run_pass(struct evd_runtime *runtime, FILE *log, const struct reporter *reporter, size_t *undone_count,
-                     char *ret_error) {
-    rewind(log);
-    for (char line[LINE_BYTES] = ""; fgets(line, sizeof line, log) != NULL;) {
+/* A copy may be out of date, so it must not pass for the original. Without a file, the id is nil. */
+static struct evd_access_log_mark identify(const char *path) {
+    struct statx status = {0};
+    if (statx(AT_FDCWD, path, 0, STATX_INO | STATX_SIZE | STATX_BTIME, &status) != 0)
+        return (struct evd_access_log_mark){0};
+    if ((status.stx_mask & STATX_BTIME) == 0) status.stx_btime = (struct statx_timestamp){0};
+    const uint64_t numbers[] = {status.stx_ino, (uint64_t)status.stx_btime.tv_sec, status.stx_btime.tv_nsec};
+    const struct evd_text part = {(const char *)numbers, sizeof numbers};
+    return (struct evd_access_log_mark){.file = evd_uuid_derive("accessLog", &part, 1),
+                                        .checked_bytes = (int64_t)status.stx_size};
+}
+
+static bool select_log(struct comparison *comparison, const char *directory, const char *relative) {
+    (void)snprintf(comparison->path, sizeof comparison->path, "%s/%s" EVD_ACCESS_LOG, directory, relative);
+    comparison->state = (struct evd_access_log_state){.log = identify(comparison->path)};
+    return run(comparison, &evd_get_access_check, evd_uuid_nil(), &comparison->state, NULL);
+}
+
+struct losses {
+    struct evd_access_loss *items; /* owned */
+    size_t count;
+};
+
+static bool find_undone(struct comparison *comparison, FILE *log, struct losses *undone) {
+    bool is_read = fseeko(log, comparison->state.resume_bytes, SEEK_SET) == 0;
+    for (char line[LINE_BYTES] = ""; is_read && fgets(line, sizeof line, log) != NULL;) {
         struct evd_access_loss loss = {0};
         bool is_undone = false;
         if (!evd_access_log_parse(line, &loss)) continue;
-        if (!run(runtime, &evd_find_undone_loss, loss.project, &loss, &is_undone, ret_error)) return false;
+        if (!run(comparison, &evd_find_undone_loss, loss.project, &loss, &is_undone)) return false;
         if (!is_undone) continue;
-        ++*undone_count;
-        if (reporter != NULL)
-            reporter->report(reporter->self, &loss);
-        else if (!run(runtime, &evd_hold_account, evd_uuid_nil(), &loss, &is_undone, ret_error))
-            return false;
+        struct evd_access_loss *grown = reallocarray(undone->items, undone->count + 1, sizeof loss);
+        if (grown == NULL) return evd_daemon_fail(comparison->error, "Out of memory at start-up.");
+        undone->items = grown;
+        undone->items[undone->count++] = loss;
+        comparison->report(comparison->self, &loss);
     }
-    return !ferror(log) || evd_daemon_fail(ret_error, EVD_ACCESS_LOG " cannot be read.");
+    return (is_read && !ferror(log)) || evd_daemon_fail(comparison->error, EVD_ACCESS_LOG " cannot be read.");
 }
 
-static bool hold_undone(struct evd_runtime *runtime, const struct evd_config *config, const struct reporter *reporter,
-                        struct check *ret_check, char *ret_error) {
-    char path[PATH_MAX];
-    size_t undone_count = 0, held_count = 0;
-    (void)snprintf(path, sizeof path, "%s/" EVD_ACCESS_LOG, evd_config_text(config, EVD_CONFIG_DATA).bytes);
-    FILE *log = fopen(path, "re");
-    if (log == NULL && errno != ENOENT)
-        return evd_daemon_fail(ret_error, "%.300s cannot be read: %s.", path, strerrordesc_np(errno));
-    bool is_done = log == NULL || (run_pass(runtime, log, reporter, &undone_count, ret_error) &&
-                                   (undone_count == 0 || run_pass(runtime, log, NULL, &held_count, ret_error)));
-    if (is_done) *ret_check = (struct check){.has_log = log != NULL, .held_count = held_count};
-    if (log != NULL) (void)fclose(log);
+static int compare_people(const void *left, const void *right) {
+    const struct evd_access_loss *a = left, *b = right;
+    int order = memcmp(&a->account, &b->account, sizeof a->account);
+    return order != 0 ? order : (a->kind == EVD_LOSS_PASSWORD) - (b->kind == EVD_LOSS_PASSWORD);
+}
+
+/* A write hides the person's other losses from a later run. So all are found first, and disabling comes first. */
+static bool apply_undone(struct comparison *comparison, struct losses *undone) {
+    if (undone->count > 0) qsort(undone->items, undone->count, sizeof *undone->items, compare_people);
+    for (size_t i = 0; i < undone->count; i++) {
+        struct evd_access_loss *loss = &undone->items[i];
+        if (i > 0 && compare_people(loss - 1, loss) == 0) continue;
+        if (!run(comparison, &evd_hold_account, evd_uuid_nil(), loss, NULL)) return false;
+        ++*(loss->kind == EVD_LOSS_PASSWORD ? &comparison->cleared_count : &comparison->disabled_count);
+    }
+    return true;
+}
+
+static bool disable_undone(struct comparison *comparison) {
+    struct losses undone = {0};
+    FILE *log = fopen(comparison->path, "re");
+    if (log == NULL)
+        return errno == ENOENT || evd_daemon_fail(comparison->error, "%.300s cannot be read: %s.", comparison->path,
+                                                  strerrordesc_np(errno));
+    bool is_done = find_undone(comparison, log, &undone) && apply_undone(comparison, &undone);
+    free(undone.items);
+    (void)fclose(log);
     return is_done;
 }
 
@@ -77,23 +124,48 @@ static void print_loss(void *self, const struct evd_access_loss *loss) {
                   evd_access_loss_name(loss->kind), has_project ? " in project " : "", has_project ? project : "");
 }
 
-bool evd_daemon_restore_access(struct evd_runtime *runtime, const struct evd_config *config, FILE *out,
-                               char ret_error[EVD_DAEMON_ERROR_BYTES]) {
-    struct check check = {0};
-    if (!hold_undone(runtime, config, &(struct reporter){print_loss, out}, &check, ret_error)) return false;
-    if (!check.has_log)
-        (void)fputs("The data directory has no " EVD_ACCESS_LOG " file, so it is not known who lost access after the "
-                    "backup. Copy that file from the old data directory before you start the daemon. Or repeat these "
-                    "changes before people sign in: disabled and erased people, revoked rights, removed members, "
-                    "changed roles and account links.\n",
-                    out);
-    else if (check.held_count == 0)
-        (void)fputs("The store has every loss of access that " EVD_ACCESS_LOG " records.\n", out);
-    else
+/* A backup that is restored elsewhere on its own machine still lies one or two levels below the daemon's log. */
+static bool select_restore_log(struct comparison *comparison, const char *data, const char *backup) {
+    static const char *const above[] = {"../", "../../"};
+    for (size_t i = 0; backup != NULL && i < sizeof above / sizeof *above; i++) {
+        if (!select_log(comparison, backup, above[i])) return false;
+        if (comparison->state.is_complete) return true;
+    }
+    return select_log(comparison, data, "");
+}
+
+static void print_result(const struct comparison *comparison, bool holds, FILE *out) {
+    if (comparison->disabled_count > 0)
         (void)fprintf(out,
                       "People who are now disabled for that reason: %zu. For each who should sign in again, repeat "
                       "the changes above, then run `evidencectl person enable ID`.\n",
-                      check.held_count);
+                      comparison->disabled_count);
+    if (comparison->cleared_count > 0)
+        (void)fprintf(
+            out, "Passwords that were changed since, and are now cleared: %zu. Those people need a sign-in link.\n",
+            comparison->cleared_count);
+    if (holds || comparison->state.is_held)
+        (void)fputs("It is not known who else lost access after the backup. " HOLD_ADVICE "\n", out);
+    else if (!comparison->state.is_tracked)
+        (void)fputs("This backup is from before 0.6.0, so it is not known who lost access after it. Before people sign "
+                    "in, repeat these changes: " CHANGES ".\n",
+                    out);
+    else if (comparison->disabled_count + comparison->cleared_count == 0)
+        (void)fputs("The store has every loss of access that " EVD_ACCESS_LOG " records.\n", out);
+}
+
+/* A snapshot takes the log back with the store, and on MongoDB each daemon has only its own losses. A store of an
+ * earlier release is not held, because the scripts that restore it know no confirmation. */
+bool evd_daemon_restore_access(struct evd_runtime *runtime, const struct evd_config *config, const char *backup,
+                               struct evd_restore *restore, FILE *out, char ret_error[EVD_DAEMON_ERROR_BYTES]) {
+    struct comparison comparison = {.runtime = runtime, .report = print_loss, .self = out, .error = ret_error};
+    if (!select_restore_log(&comparison, evd_config_text(config, EVD_CONFIG_DATA).bytes, backup)) return false;
+    bool holds = comparison.state.is_tracked && (backup == NULL || !comparison.state.is_complete);
+    if (holds && !run(&comparison, &evd_hold_access, evd_uuid_nil(), restore, NULL)) return false;
+    restore->is_untracked = !comparison.state.is_tracked;
+    if (out == NULL) return true; /* a starting daemon compares next */
+    if (!disable_undone(&comparison)) return false;
+    print_result(&comparison, holds, out);
     return true;
 }
 
@@ -102,16 +174,30 @@ static void log_loss(void *self, const struct evd_access_loss *loss) {
         EVD_LOG_FIELD_UUID("person", loss->account),
         EVD_LOG_FIELD_TEXT("reason", evd_text_from(evd_access_loss_name(loss->kind))),
         EVD_LOG_FIELD_UUID("project", loss->project)};
-    evd_log_event(self, EVD_LOG_WARN, "disabled-after-restore", fields, evd_uuid_is_nil(loss->project) ? 2 : 3);
+    const char *event = loss->kind == EVD_LOSS_PASSWORD ? "password-cleared-after-restore" : "disabled-after-restore";
+    evd_log_event(self, EVD_LOG_WARN, event, fields, evd_uuid_is_nil(loss->project) ? 2 : 3);
 }
 
-bool evd_daemon_check_access(const struct evd_daemon *daemon, char ret_error[EVD_DAEMON_ERROR_BYTES]) {
-    struct check check = {0};
-    struct evd_runtime *runtime = evd_daemon_open_lone_runtime(daemon->store);
-    bool is_done = hold_undone(runtime, daemon->config, &(struct reporter){log_loss, daemon->log}, &check, ret_error);
-    evd_runtime_close(runtime);
-    /* An empty file tells a later restore that nobody lost access. A full disk must not prevent the start. */
-    if (is_done && !check.has_log)
-        (void)evd_access_log_append(evd_config_text(daemon->config, EVD_CONFIG_DATA).bytes, (struct evd_text){0});
+/* A full disk must not prevent the start. Without the file or its mark, a later restore holds access. */
+static bool check_at_start(struct comparison *comparison, const char *data) {
+    struct evd_access_log_state *state = &comparison->state;
+    (void)evd_access_log_append(data, (struct evd_text){0});
+    if (!select_log(comparison, data, "") || !disable_undone(comparison)) return false;
+    bool is_marked = state->is_complete && state->resume_bytes == state->log.checked_bytes;
+    if (!is_marked && !evd_uuid_is_nil(state->log.file))
+        (void)evd_daemon_call(comparison->runtime, &evd_mark_access_log, evd_uuid_nil(), state);
+    return true;
+}
+
+bool evd_daemon_check_access(struct evd_daemon *daemon, char ret_error[EVD_DAEMON_ERROR_BYTES]) {
+    const struct evd_log_field advice = EVD_LOG_FIELD_TEXT("detail", EVD_TEXT(HOLD_ADVICE));
+    struct comparison comparison = {.runtime = evd_daemon_open_lone_runtime(daemon->store),
+                                    .report = log_loss,
+                                    .self = daemon->log,
+                                    .error = ret_error};
+    bool is_done = check_at_start(&comparison, evd_config_text(daemon->config, EVD_CONFIG_DATA).bytes);
+    evd_runtime_close(comparison.runtime);
+    daemon->is_access_held = comparison.state.is_held;
+    if (daemon->is_access_held) evd_log_event(daemon->log, EVD_LOG_ERROR, "access-held-after-restore", &advice, 1);
     return is_done;
 }

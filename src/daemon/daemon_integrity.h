@@ -4,18 +4,26 @@
 
 #include "daemon_private.h"
 
+struct evd_restore;
+
 /* A file in the data directory. While it exists, no daemon serves the embedded store beside it. */
 #define EVD_MOVED_MARKER "store-moved"
 
 /** Before the runtime opens: refuses a store that was moved away or is half copied, and records a MongoDB restore. */
 bool evd_daemon_check_origin(const struct evd_daemon *daemon, char ret_error[EVD_DAEMON_ERROR_BYTES]);
 
-/** Before the runtime opens: disables and logs the people whose loss of access the store lacks. */
-bool evd_daemon_check_access(const struct evd_daemon *daemon, char ret_error[EVD_DAEMON_ERROR_BYTES]);
+/** Before the runtime opens: disables and logs the people whose loss of access the store lacks, and finds a hold. */
+bool evd_daemon_check_access(struct evd_daemon *daemon, char ret_error[EVD_DAEMON_ERROR_BYTES]);
 
-/** The same at the end of a restore. It tells the operator on `out` what it found, or that it cannot know. */
-bool evd_daemon_restore_access(struct evd_runtime *runtime, const struct evd_config *config, FILE *out,
-                               char ret_error[EVD_DAEMON_ERROR_BYTES]);
+/**
+ * The same for a restore, which also holds everybody's access unless the log has every loss. It tells the operator on
+ * `out`, which may be NULL. `backup` is NULL unless an embedded backup was restored from there.
+ */
+bool evd_daemon_restore_access(struct evd_runtime *runtime, const struct evd_config *config, const char *backup,
+                               struct evd_restore *restore, FILE *out, char ret_error[EVD_DAEMON_ERROR_BYTES]);
+
+/** Moves all that is dated in the future to the present, in a copy of an embedded store that nobody else has open. */
+bool evd_daemon_redate(struct evd_store *store, FILE *out, char ret_error[EVD_DAEMON_ERROR_BYTES]);
 
 /** Starts the checker's thread. Waits a few seconds for it, so that a small restored store is writable when ready. */
 void evd_daemon_open_checker(struct evd_daemon *daemon);

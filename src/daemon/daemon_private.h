@@ -48,6 +48,7 @@ struct evd_daemon {
     struct evd_http_server *servers[EVD_DOOR_COUNT];
     struct evd_store *store;
     struct evd_runtime *runtime;
+    bool is_access_held;                    /* at the start */
     struct evd_daemon_locks *locks;         /* NULL: not a node of a lock cluster */
     struct evd_daemon_sign_in *sign_in;     /* NULL: built-in sign-in is off */
     struct evd_mailer *mailer;              /* NULL: no mail is sent */

@@ -14,7 +14,6 @@
 #include "evidenced/commands/integrity.h"
 #include "evidenced/commands/sign_in.h"
 #include "evidenced/records/dictionary.h"
-#include "evidenced/runtime/access_log.h"
 #include "evidenced/store/embedded.h"
 #include "evidenced/store/transfer.h"
 
@@ -33,6 +32,9 @@ static int failed(char *ret_error, const char *what, const char *why) {
 static bool run(struct evd_runtime *runtime, const struct evd_command *command, evd_uuid project, void *request,
                 char *ret_error) {
     enum evd_outcome_code code = evd_daemon_call(runtime, command, project, request);
+    if (code == EVD_CLOCK_DRIFT)
+        return evd_daemon_fail(ret_error, "The store has records that are dated in the future. If this machine's clock "
+                                          "is right, restore the store with `evidencectl restore --redate`.");
     return code == EVD_OK || evd_daemon_fail(ret_error, "The store's restore history cannot be updated (%s): %s",
                                              command->name, evd_outcome_entry_of(code)->detail);
 }
@@ -47,11 +49,12 @@ static struct evd_restore restore_of(const struct evd_config *config, enum evd_r
 static void append_password_note(const struct evd_restore *restore, char message[EVD_DAEMON_ERROR_BYTES]) {
     size_t size_bytes = strlen(message);
     if (!restore->has_accounts) return;
-    (void)snprintf(message + size_bytes, EVD_DAEMON_ERROR_BYTES - size_bytes, "%s%s", size_bytes > 0 ? " " : "",
-                   restore->clears_passwords
-                       ? "All passwords were cleared: people need a sign-in link."
-                       : "The backup's passwords work again, even those changed since. To clear them, run `evidencectl "
-                         "store restored --clear-passwords` while no daemon runs.");
+    (void)snprintf(
+        message + size_bytes, EVD_DAEMON_ERROR_BYTES - size_bytes, "%s%s", size_bytes > 0 ? " " : "",
+        restore->clears_passwords
+            ? "All passwords were cleared: people need a sign-in link."
+            : "The backup's passwords work again, except any named above. To clear them all, run `evidencectl "
+              "store restored --clear-passwords` while no daemon runs.");
 }
 
 static bool record_restore(struct evd_runtime *runtime, struct evd_restore *restore, char *ret_error) {
@@ -65,25 +68,29 @@ static bool record_restore(struct evd_runtime *runtime, struct evd_restore *rest
     return run(runtime, &evd_replace_sign_in_key, evd_uuid_nil(), restore, ret_error);
 }
 
-static bool record_in_embedded(const struct evd_config *config, const char *directory, struct evd_restore *restore,
-                               char *ret_error) {
+/* `backup` is NULL for a store that other tools have restored in place. */
+static bool record_in_embedded(const struct evd_config *config, const char *directory, const char *backup,
+                               struct evd_restore *restore, char *ret_error) {
     const struct evd_embedded_options options = {.directory = directory,
                                                  .catalogue = evd_catalogue_stored(),
                                                  .clock = evd_clock_system(),
                                                  .free_bytes_floor = EVD_MIB}; /* it writes little */
     struct evd_store *store = evd_embedded_open(&options, ret_error);
     if (store == NULL) return false;
+    bool redates =
+        backup != NULL && evd_text_equal(evd_config_text(config, EVD_CONFIG_RESTORED_FUTURE), EVD_TEXT("redate"));
     struct evd_runtime *runtime = evd_daemon_open_lone_runtime(store);
-    bool recorded =
-        record_restore(runtime, restore, ret_error) && evd_daemon_restore_access(runtime, config, stderr, ret_error);
+    bool recorded = (!redates || evd_daemon_redate(store, stderr, ret_error)) &&
+                    record_restore(runtime, restore, ret_error) &&
+                    evd_daemon_restore_access(runtime, config, backup, restore, stderr, ret_error);
     evd_runtime_close(runtime);
     evd_store_close(store);
     return recorded;
 }
 
 /* The new fingerprint is the restore's id and is stored last, so concurrent and interrupted starts record it once. */
-static bool update_origin(struct evd_runtime *runtime, evd_uuid fingerprint, struct evd_restore *restore,
-                          char *ret_error) {
+static bool update_origin(struct evd_runtime *runtime, const struct evd_config *config, evd_uuid fingerprint,
+                          struct evd_restore *restore, char *ret_error) {
     bool is_declared = restore->reason != EVD_RESTORE_DETECTED;
     struct evd_store_origin origin = {0};
     if (!run(runtime, &evd_get_origin, evd_uuid_nil(), &origin, ret_error)) return false;
@@ -94,8 +101,11 @@ static bool update_origin(struct evd_runtime *runtime, evd_uuid fingerprint, str
     bool is_restored = is_declared || !evd_uuid_is_nil(origin.fingerprint);
     if (!is_declared) restore->id = fingerprint;
     origin.fingerprint = fingerprint;
-    return (!is_restored || record_restore(runtime, restore, ret_error)) &&
-           run(runtime, &evd_set_origin, evd_uuid_nil(), &origin, ret_error);
+    if (is_restored &&
+        (!record_restore(runtime, restore, ret_error) ||
+         !evd_daemon_restore_access(runtime, config, NULL, restore, is_declared ? stderr : NULL, ret_error)))
+        return false;
+    return run(runtime, &evd_set_origin, evd_uuid_nil(), &origin, ret_error);
 }
 
 /* With the reason EVD_RESTORE_DETECTED: only if one is. */
@@ -108,9 +118,7 @@ static bool record_in_mongodb(const struct evd_config *config, struct evd_store 
         return evd_daemon_fail(ret_error, "Cannot list the MongoDB collections: %s.", complaint);
     }
     struct evd_runtime *runtime = evd_daemon_open_lone_runtime(store);
-    bool recorded = update_origin(runtime, fingerprint, restore, ret_error);
-    if (recorded && restore->reason != EVD_RESTORE_DETECTED)
-        recorded = evd_daemon_restore_access(runtime, config, stderr, ret_error);
+    bool recorded = update_origin(runtime, config, fingerprint, restore, ret_error);
     evd_runtime_close(runtime);
     return recorded;
 }
@@ -176,7 +184,7 @@ static int restore(const struct evd_config *config, const char *data, const char
     if (!may_restore(from, checked)) return failed(ret_error, from, checked);
     if (!evd_embedded_restore(&options, from, said)) return failed(ret_error, from, said);
     struct evd_restore restored = restore_of(config, said[0] == '\0' ? EVD_RESTORE_BACKUP : EVD_RESTORE_DAMAGED_LOG);
-    if (!record_in_embedded(config, parts, &restored, ret_error)) return 1;
+    if (!record_in_embedded(config, parts, from, &restored, ret_error)) return 1;
     if (rename(parts, target) != 0 || !evd_directory_sync(data)) return failed(ret_error, target, strerror(errno));
     (void)snprintf(ret_error, EVD_DAEMON_ERROR_BYTES, "%.480s%s%.260s", said,
                    said[0] != '\0' && checked[0] != '\0' ? " " : "", checked);
@@ -208,7 +216,7 @@ int evd_daemon_record_restore(const struct evd_config *config, const struct evd_
         evd_store_close(store);
     } else {
         if (access(directory, F_OK) != 0) return failed(ret_error, directory, strerrordesc_np(errno));
-        recorded = record_in_embedded(config, directory, &declared, ret_error);
+        recorded = record_in_embedded(config, directory, NULL, &declared, ret_error);
     }
     if (recorded) (void)snprintf(ret_error, EVD_DAEMON_ERROR_BYTES, "The restore was recorded. Start the daemon.");
     if (recorded) append_password_note(&declared, ret_error);
@@ -222,11 +230,9 @@ static bool detect_restore(const struct evd_daemon *daemon, char *ret_error) {
     append_password_note(&detected, note);
     const struct evd_log_field field = EVD_LOG_FIELD_TEXT("detail", evd_text_from(note));
     if (detected.has_accounts) evd_log_event(daemon->log, EVD_LOG_WARN, "accounts-restored", &field, 1);
-    const struct evd_log_field advice =
-        EVD_LOG_FIELD_TEXT("detail", EVD_TEXT("This daemon has no " EVD_ACCESS_LOG
-                                              " file. Repeat every change of access that was made after the backup."));
-    if (detected.is_recorded && faccessat(daemon->data, EVD_ACCESS_LOG, F_OK, 0) != 0)
-        evd_log_event(daemon->log, EVD_LOG_ERROR, "access-unknown-after-restore", &advice, 1);
+    const struct evd_log_field advice = EVD_LOG_FIELD_TEXT(
+        "detail", EVD_TEXT("This backup is from before 0.6.0. Repeat every change of access that was made after it."));
+    if (detected.is_untracked) evd_log_event(daemon->log, EVD_LOG_ERROR, "access-unknown-after-restore", &advice, 1);
     return true;
 }
 

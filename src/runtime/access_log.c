@@ -14,8 +14,10 @@
 
 const char *evd_access_loss_name(enum evd_access_loss_kind kind) {
     static const char *const names[EVD_LOSS_KINDS] = {
-        [EVD_LOSS_DISABLED] = "disabled",  [EVD_LOSS_ERASED] = "erased",     [EVD_LOSS_RIGHT] = "right-revoked",
-        [EVD_LOSS_MEMBERSHIP] = "removed", [EVD_LOSS_ROLE] = "role-revoked", [EVD_LOSS_LINK] = "unlinked"};
+        [EVD_LOSS_DISABLED] = "disabled",         [EVD_LOSS_ERASED] = "erased",
+        [EVD_LOSS_RIGHT] = "right-revoked",       [EVD_LOSS_MEMBERSHIP] = "removed",
+        [EVD_LOSS_ROLE] = "role-revoked",         [EVD_LOSS_LINK] = "unlinked",
+        [EVD_LOSS_PASSWORD] = "password-changed", [EVD_LOSS_ADDRESS] = "address-changed"};
     assert(kind > EVD_LOSS_NONE && kind < EVD_LOSS_KINDS);
     return names[kind];
 }

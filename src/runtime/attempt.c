@@ -74,6 +74,7 @@ void evd_attempt_want_admission(struct evd_call *call) {
         EVD_WANT(call, COMMAND_LEDGER, reads->ledger_id, &reads->ledger);
     }
     evd_restore_gate_want(call);
+    evd_access_hold_want(call);
     EVD_WANT(call, ACCOUNT, call->account, &reads->account);
     if (needs_no_membership(call->command)) return;
     if (acts_as_operator(call))
@@ -95,6 +96,7 @@ static void replay(struct evd_call *call, const struct evd_command_ledger *ledge
 void evd_attempt_admit(struct evd_call *call) {
     struct evd_reads *reads = call->reads;
     reads->admitted = true;
+    evd_access_hold_admit(call);
     evd_attempt_admit_token(call);
     call->membership = reads->membership;
     bool belongs = needs_no_membership(call->command) ||

@@ -135,7 +135,7 @@ static bool is_of_a_draft(evd_collection in) {
 
 /* The runtime adds a command's own change marker after this check. */
 static bool is_of_the_fleet(evd_collection in) {
-    return in == EVD_IN_SERVICE || in == EVD_IN_INSTANCE || in == EVD_IN_CHANGE_MARKER;
+    return in == EVD_IN_SERVICE || in == EVD_IN_INSTANCE || in == EVD_IN_CHANGE_MARKER || in == EVD_IN_ACCESS_CHECK;
 }
 
 /* A collection counts as per-project until it is listed here, so a new one cannot become a hot record unnoticed. */

@@ -32,7 +32,7 @@ struct evd_runtime {
     struct evd_revisions revisions;
     struct evd_member_hints hints;
     struct evd_share long_reads, read_steps;
-    _Atomic bool is_gate_lifted, stops_long_reads;
+    _Atomic bool is_gate_lifted, may_hold_access, stops_long_reads;
     _Atomic evd_stamp watermark;
     struct evd_activity {
         _Atomic int64_t project_ms[EVD_ACTIVITY_BUCKETS]; /* by a hash of the project */
@@ -97,7 +97,8 @@ struct evd_reads {
     const struct evd_command_ledger *ledger;
     const struct evd_project *project;
     const struct evd_project_check *check;
-    const struct evd_account *account; /* of call->account */
+    const struct evd_access_check *access; /* NULL unless access may be held */
+    const struct evd_account *account;     /* of call->account */
     evd_uuid ledger_id;
 };
 
@@ -153,6 +154,11 @@ bool evd_call_prepare(struct evd_call *call);
 /** The restore gate: `want` comes before the first fetch, `refuse` before any write. */
 void evd_restore_gate_want(struct evd_call *call);
 struct evd_outcome evd_restore_gate_refuse(const struct evd_call *call);
+
+/** The hold on access after a restore: `want` comes before the first fetch, and `admit` may end the attempt after it.
+ */
+void evd_access_hold_want(struct evd_call *call);
+void evd_access_hold_admit(struct evd_call *call);
 
 /** For an administrative command: makes its ledger record an audit entry, or writes one if it has no such record. */
 void evd_audit_describe(struct evd_call *call, struct evd_command_ledger *ledger);

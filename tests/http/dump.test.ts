@@ -185,6 +185,24 @@ test('an import that was running continues after the load', async () => {
   await verified(review);
 });
 
+test('a name that erasure leaves in typed text is found in a dump', async () => {
+  const review = await Review.ready(laptop),
+    zoe = await review.member('reviewer'),
+    study = review.studies[0]!;
+  await body(zoe.ask('PUT', '/v1/me', { body: { name: 'Zoë Ångström' } }));
+  await body(review.admin.post(`${review.path}/studies/${study}/remove`, { reason: 'As ZOË ÅNGSTRÖM advised' }));
+  await body(review.admin.post(`${review.path}/versions`, { name: 'For Ångström' }));
+  const mentions = (name: string) => ctl(['person', 'mentions', dump(review), name]);
+  assert.match(mentions('angstrom'), /^person .* name +Zoë Ångström$/m);
+
+  ctl(['person', 'erase', zoe.id, '--control', laptop.control]);
+  const left = mentions('angstrom');
+  assert.doesNotMatch(left, /^person /m);
+  assert.match(left, new RegExp(`^studyEvent .* ${study} +reason +As ZOË ÅNGSTRÖM advised$`, 'm'));
+  assert.match(left, /^flowReport .* name +For Ångström$/m);
+  assert.match(mentions('Lovelace'), /Fields that have this name: 0\./);
+});
+
 test('a damaged PDF fails the dump and review.zip until it is uploaded again', async () => {
   const review = await Review.ready(laptop),
     report = pdf(),
@@ -208,7 +226,10 @@ test('a damaged PDF fails the dump and review.zip until it is uploaded again', a
     ]);
   const token = `${dataOf(laptop)}/token`;
   writeFileSync(token, review.admin.token!, { mode: 0o600 });
-  assert.throws(() => dump(review), /verify/);
+  assert.throws(
+    () => dump(review),
+    new RegExp(`attach report.pdf to study ${review.studies[0]} again.*files delete`, 's'),
+  );
   assert.throws(archive, /verify/);
   await attach();
   archive();

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { archive } from './support/archive.js';
 import { asOperator, Caller, newKey, type Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
-import { checked, ctl, dataOf, oneProjectIs, restore } from './support/integrity.js';
+import { checked, confirmAccess, ctl, dataOf, oneProjectIs, restore } from './support/integrity.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
 import { onMongoDB, stop, verified } from './support/upgrade.js';
@@ -95,6 +95,7 @@ test('a restore records what was lost, and a lost Save can be sent again', { ski
   await stop(daemon);
   ctl(['store', 'restored', '--data', dataOf(daemon)]);
   await daemon.restart();
+  confirmAccess(daemon);
   await checked(review);
   assert.match(
     ctl(['integrity', 'show', '--project', review.project, '--control', daemon.control]),

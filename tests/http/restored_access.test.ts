@@ -1,11 +1,11 @@
 // A backup must not give back access that was taken away after it.
 import assert from 'node:assert/strict';
-import { appendFileSync, renameSync } from 'node:fs';
+import { appendFileSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { test, type TestContext } from 'node:test';
-import { Browser } from './support/browser.js';
-import type { Caller } from './support/caller.js';
+import { Browser, operatorLink } from './support/browser.js';
+import { asOperator, type Caller } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
-import { ctl, dataOf, restore } from './support/integrity.js';
+import { confirmAccess, ctl, dataOf, restore } from './support/integrity.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
 import { refused, startTeam } from './support/sign_in.js';
@@ -14,6 +14,17 @@ import { onMongoDB, stop } from './support/upgrade.js';
 const embedded = { skip: onMongoDB && 'backups are of the embedded store' };
 const control = (daemon: Daemon, ...words: string[]) => ctl([...words, '--control', daemon.control]);
 const backUp = (daemon: Daemon) => control(daemon, 'backup', `${dataOf(daemon)}/backup`);
+const recordRestore = (daemon: Daemon) =>
+  ctl(['store', 'restored', '--data', dataOf(daemon)], 0, { EVIDENCED_STORE: daemon.store });
+const HELD = /Only the operator is served until you confirm/,
+  CONFIRMATION = '/v1/operator/access-confirmation',
+  NIL = '00000000-0000-0000-0000-000000000000';
+
+/** Puts another file in its place. */
+function replace(path: string, content: string): void {
+  writeFileSync(`${path}.new`, content);
+  renameSync(`${path}.new`, path);
+}
 
 async function startReview(context: TestContext) {
   const daemon = await Daemon.start();
@@ -45,6 +56,40 @@ test('a person who was disabled after the backup cannot sign in with the passwor
   await stop(daemon);
   await daemon.restart();
   await body(signIn());
+});
+
+test('a password that was replaced after the backup does not work again', embedded, async (context) => {
+  const { daemon, invite, signUp } = await startTeam(context);
+  const password = 'correct horse battery';
+  const signIn = (signInName: string) =>
+    new Browser(daemon).ask('POST', '/v1/sign-in/password', { signInName, password });
+  const join = async (signInName: string) => {
+    const browser = new Browser(daemon);
+    const { investigatorId } = await body(signUp(browser, await invite(), { name: 'A', signInName, password }));
+    await body(browser.fetchToken());
+    return { browser, signInName, id: investigatorId as string };
+  };
+  const [bob, eve] = [await join('bob'), await join('eve')];
+  await join('kim');
+  backUp(daemon);
+  for (const { browser, signInName } of [bob, eve])
+    await body(
+      browser.ask('PUT', '/v1/me/sign-in/password', {
+        signInName,
+        password: `${password}!`,
+        currentPassword: password,
+      }),
+    );
+  control(daemon, 'person', 'disable', eve.id);
+  await stop(daemon);
+
+  assert.match(restore(daemon, 'backup'), /now disabled for that reason: 1\..*now cleared: 2\./s);
+  await daemon.restart();
+  await body(signIn('kim'));
+  await refused(signIn('bob'), /password is wrong/);
+  await Browser.signedIn(daemon, await operatorLink(daemon, { investigatorId: bob.id }));
+  control(daemon, 'person', 'enable', eve.id);
+  await refused(signIn('eve'), /password is wrong/);
 });
 
 test('a restore names every loss after the backup, and disables nobody else', embedded, async (context) => {
@@ -79,7 +124,51 @@ test('a restore names every loss after the backup, and disables nobody else', em
   assert.deepEqual(await statuses(early, removed, demoted, promoted, erased), [200, 401, 401, 200, 401]);
 });
 
-test('a restore without the access log says so, and the daemon that has it applies it', embedded, async (context) => {
+for (const [situation, replaceLog] of [
+  ['no access log', (log: string) => rmSync(log)],
+  ['the empty log of a new installation', (log: string) => replace(log, '')],
+] as const)
+  test(`after a restore with ${situation}, nobody gets in until the operator confirms`, embedded, async (context) => {
+    const { daemon, review, statuses } = await startReview(context);
+    const [kept, gone] = [await review.member('reviewer'), await review.member('reviewer')];
+    backUp(daemon);
+    control(daemon, 'person', 'disable', gone.id);
+    await stop(daemon);
+
+    replaceLog(`${dataOf(daemon)}/access-losses`);
+    assert.match(restore(daemon, 'backup'), HELD);
+    await daemon.restart();
+    await stop(daemon);
+    await daemon.restart();
+    assert.deepEqual(await statuses(review.admin, kept, gone), [503, 503, 503]);
+    assert.match((await gone.get('/v1/projects')).problem.detail, /restored from a backup.*access confirm/);
+    assert.equal((await review.admin.ask('POST', CONFIRMATION)).status, 404);
+
+    control(daemon, 'person', 'disable', gone.id);
+    assert.deepEqual(await body(asOperator(daemon, 'POST', CONFIRMATION)), { wasHeld: true });
+    assert.deepEqual(await statuses(kept, gone), [200, 401]);
+    await stop(daemon);
+    await daemon.restart();
+    assert.deepEqual(await statuses(kept, gone), [200, 401]);
+  });
+
+test('a hold stops passwords too, but not the operator from making a link', async (context) => {
+  const { daemon, invite, signUp } = await startTeam(context);
+  const login = { signInName: 'bob', password: 'correct horse battery' };
+  const signIn = () => new Browser(daemon).ask('POST', '/v1/sign-in/password', login);
+  await body(signUp(new Browser(daemon), await invite(), { name: 'Bob', ...login }));
+  await stop(daemon);
+
+  assert.match(recordRestore(daemon), HELD);
+  await daemon.restart();
+  assert.equal((await signIn()).status, 503);
+  const link = await operatorLink(daemon);
+  confirmAccess(daemon);
+  await body(signIn());
+  await Browser.signedIn(daemon, link);
+});
+
+test('a copy of the access log is applied, but may be out of date', embedded, async (context) => {
   const { daemon, review, setRoles, statuses } = await startReview(context);
   const [kept, removed] = [await review.member('reviewer'), await review.member('reviewer')];
   const log = `${dataOf(daemon)}/access-losses`;
@@ -87,11 +176,39 @@ test('a restore without the access log says so, and the daemon that has it appli
   await setRoles(removed, []);
   await stop(daemon);
 
-  renameSync(log, `${log}.aside`);
-  assert.match(restore(daemon, 'backup'), /it is not known who lost access after the backup/);
-  renameSync(`${log}.aside`, log);
+  replace(log, readFileSync(log, 'utf8'));
+  assert.match(restore(daemon, 'backup'), /now disabled for that reason: 1\..*until you confirm/s);
   await daemon.restart();
+  confirmAccess(daemon);
   assert.deepEqual(await statuses(kept, removed), [200, 401]);
+});
+
+test('a restore into another directory finds the log above its backup', embedded, async (context) => {
+  const { daemon, review, setRoles, statuses } = await startReview(context);
+  const [kept, removed] = [await review.member('reviewer'), await review.member('reviewer')];
+  const data = `${dataOf(daemon)}/../copy`;
+  backUp(daemon);
+  await setRoles(removed, []);
+  await stop(daemon);
+
+  assert.doesNotMatch(ctl(['restore', `${dataOf(daemon)}/backup`, '--data', data]), HELD);
+  await daemon.restart({}, { data });
+  assert.deepEqual(await statuses(kept, removed), [200, 401]);
+});
+
+test('a start reads only the lines that the store has not been compared with', async (context) => {
+  const { daemon, review, statuses } = await startReview(context);
+  const [first, second] = [await review.member('reviewer'), await review.member('reviewer')];
+  const log = `${dataOf(daemon)}/access-losses`;
+  const loss = ({ id }: Caller) => `\n7fffffffffffffff disabled ${id} ${NIL} ${NIL}`;
+  await stop(daemon);
+  appendFileSync(log, '\n'.padEnd(loss(first).length));
+  await daemon.restart();
+  await stop(daemon);
+
+  writeFileSync(log, loss(first) + loss(second)); // the first takes the place of what was read
+  await daemon.restart();
+  assert.deepEqual(await statuses(first, second), [200, 401]);
 });
 
 test('a store that has every change disables nobody', async (context) => {
@@ -102,8 +219,8 @@ test('a store that has every change disables nobody', async (context) => {
   control(daemon, 'person', 'enable', enabled.id);
   await stop(daemon);
 
-  const said = ctl(['store', 'restored', '--data', dataOf(daemon)], 0, { EVIDENCED_STORE: daemon.store });
-  assert.match(said, /The store has every loss of access/);
+  assert.doesNotMatch(recordRestore(daemon), /now disabled/);
   await daemon.restart();
+  confirmAccess(daemon);
   assert.deepEqual(await statuses(demoted, enabled), [200, 200]);
 });

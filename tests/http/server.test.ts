@@ -11,7 +11,7 @@ import { Browser, operatorLink, ORIGIN, secretOf } from './support/browser.js';
 import { asOperator, Caller, type Reply } from './support/caller.js';
 import { exampleOf, operations } from './support/contract.js';
 import { Daemon } from './support/daemon.js';
-import { ctl, dataOf, evidencectl, restore } from './support/integrity.js';
+import { confirmAccess, ctl, dataOf, evidencectl, restore } from './support/integrity.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
 import { onMongoDB, stop } from './support/upgrade.js';
@@ -248,6 +248,7 @@ test('a token and the time of the last backup survive a restart, and a restore r
   if (onMongoDB) ctl(['store', 'restored', '--data', dataOf(daemon)], 0, { EVIDENCED_STORE: daemon.store });
   else restore(daemon, 'backup');
   await daemon.restart();
+  if (onMongoDB) confirmAccess(daemon);
   assert.equal(await statusWith(token), 401);
   assert.match(
     (await new Caller(daemon).ask('GET', '/v1/me', { token: token.token })).problem.detail,

@@ -6,7 +6,7 @@ import { Browser, operatorLink, ORIGIN, secretOf } from './support/browser.js';
 import { asOperator, Caller } from './support/caller.js';
 import { exampleOf, operations } from './support/contract.js';
 import { Daemon } from './support/daemon.js';
-import { ctl, dataOf, restore } from './support/integrity.js';
+import { confirmAccess, ctl, dataOf, restore } from './support/integrity.js';
 import { body } from './support/screening.js';
 import { refused, start, startTeam } from './support/sign_in.js';
 import { onMongoDB, stop } from './support/upgrade.js';
@@ -165,6 +165,7 @@ test('a restore ends tokens, sessions, links and open invitations', async (conte
   if (onMongoDB) ctl(['store', 'restored', '--data', dataOf(daemon)], 0, { EVIDENCED_STORE: daemon.store });
   else restore(daemon, 'backup');
   await daemon.restart();
+  if (onMongoDB) confirmAccess(daemon);
   assert.equal((await ada.ask('GET', '/v1/me')).status, 401);
   assert.equal((await ada.fetchToken()).status, 401);
   await refused(new Browser(daemon).useLink(link), DEAD_LINK);

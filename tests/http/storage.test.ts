@@ -103,6 +103,40 @@ test(
   },
 );
 
+test('`files upload --repair` sends only the damaged files of a folder again', embedded, async (context) => {
+  const { daemon, review, data } = await start(context),
+    [damaged, sound] = [pdf(1.5 * MIB), pdf()],
+    folder = mkdtempSync(`${data}/pdfs-`),
+    token = `${data}/token`;
+  await review.addStudies([
+    { title: 'Damaged', pdfRelativePath: 'a.pdf' },
+    { title: 'Sound', pdfRelativePath: 'b.pdf' },
+  ]);
+  writeFileSync(`${folder}/a.pdf`, damaged);
+  writeFileSync(`${folder}/b.pdf`, sound);
+  writeFileSync(token, review.admin.token!, { mode: 0o600 });
+  const send = (...flags: string[]) =>
+    ctl([
+      'files',
+      'upload',
+      folder,
+      '--project',
+      review.project,
+      '--server',
+      daemon.api,
+      '--token-file',
+      token,
+      ...flags,
+    ]);
+  assert.match(send(), /2 uploaded/);
+  for (const damage of [(path: string) => flipBit(path, 1_200_000), rmSync]) {
+    damage(pathOf(review, damaged));
+    assert.match(send('--repair'), /were repaired: 1\./);
+    await assertHolds(review, review.studies[2]!, damaged);
+  }
+  await verified(review);
+});
+
 test(
   'an incomplete backup is refused, and one without an inventory is restored with a warning',
   embedded,

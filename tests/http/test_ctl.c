@@ -540,6 +540,7 @@ START_TEST(a_backup_made_while_it_serves_is_restored_whole_drafts_byte_for_byte)
     use_project(project);
     ck_assert_msg(evd_program_run(&ctl, "verify") == 0, "%s%s", ctl.out, ctl.err);
     ck_assert(evd_program_said(&ctl, "versions"));
+    ck_assert_int_eq(evd_program_run(&ctl, "access confirm"), 0);
     restored = draft_of(&desk);
     ck_assert_str_eq(restored, typed);
     desk_close(&desk);

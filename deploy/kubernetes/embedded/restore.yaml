@@ -42,7 +42,7 @@ spec:
                   flock -w 60 9 || { echo "It still runs: scale it to 0 first." >&2; exit 1; }
               fi
               mkdir -p /data/restored
-              [ ! -e /data/access-losses ] || cp /data/access-losses /data/restored/
+              [ ! -e /data/access-losses ] || ln -sf /data/access-losses /data/restored/
               evidenced --restore "$BACKUP" --data /data/restored
               rm -f /data/restored/access-losses
               mv /data/store "/data/store-before-$(date -u +%Y%m%dT%H%M%SZ)"

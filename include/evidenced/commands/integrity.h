@@ -38,7 +38,7 @@ struct evd_restore {
     enum evd_restore_reason reason;
     bool clears_passwords;
     bool has_accounts; /* set by evd_replace_sign_in_key */
-    bool is_recorded;  /* likewise */
+    bool is_untracked; /* found to be of a release that recorded no losses of access */
 };
 
 /** Writes an evd_restore into a project's history and makes the project read-only. A repetition does nothing. */
@@ -47,8 +47,26 @@ extern const struct evd_command evd_record_restore;
 /** For an evd_access_loss, in its project. NotFound: the store has the change, or gives nothing back without it. */
 extern const struct evd_command evd_find_undone_loss;
 
-/** Disables the account of an evd_access_loss. Outside all projects. */
+/** Disables the account of an evd_access_loss, or only clears a replaced password. Outside all projects. */
 extern const struct evd_command evd_hold_account;
+
+/* What the store knows about an access log. */
+struct evd_access_log_state {
+    struct evd_access_log_mark log; /* given: the file and its size; nil if there is none */
+    int64_t resume_bytes;           /* this and the rest are set by evd_get_access_check */
+    bool is_complete;
+    bool is_tracked; /* a daemon that has an access log has served the store */
+    bool is_held;
+};
+
+/** Fills in an evd_access_log_state. */
+extern const struct evd_command evd_get_access_check;
+
+/** Stores that the store has been compared with the whole log of an evd_access_log_state. */
+extern const struct evd_command evd_mark_access_log;
+
+/** Holds everybody's access because of an evd_restore. A repetition does nothing, also after a confirmation. */
+extern const struct evd_command evd_hold_access;
 
 /** Sets an evd_retraction_list's `rows` and `loaded_at` from the store, if it has a list. */
 extern const struct evd_command evd_measure_retraction_list;

@@ -82,6 +82,9 @@ void evd_runtime_tick(struct evd_runtime *runtime);
 /** Pass true while no project awaits its check after a restore: commands then save a read. False at first. */
 void evd_runtime_lift_restore_gate(struct evd_runtime *runtime, bool lifted);
 
+/** Serves only the operator, until an attempt reads that the stored hold on access has ended. */
+void evd_runtime_hold_access(struct evd_runtime *runtime);
+
 /** For shutdown: from now on long reads end with Draining at their next page. */
 void evd_runtime_stop_long_reads(struct evd_runtime *runtime);
 

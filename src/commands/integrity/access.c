@@ -1,4 +1,4 @@
-/* Internal commands that compare a store with the access log, after a restore. */
+/* Comparing a store with the access log after a restore, and the hold on access when that cannot tell. */
 #include "evidenced/domain/people/access.h"
 #include "commands/support.h"
 #include "evidenced/commands/integrity.h"
@@ -47,6 +47,11 @@ static void hold_derive(struct evd_call *call) {
     struct evd_person person = {.base.id = loss->account};
     if (records->account != NULL) account = *records->account;
     if (records->person != NULL) person = *records->person;
+    if (loss->kind == EVD_LOSS_PASSWORD) {
+        account.password_hash = (struct evd_text){0};
+        EVD_PUT_RECORD(call, account, &account);
+        return;
+    }
     evd_account_disable(&account, call->now_ms);
     person.address = (struct evd_text){0}; /* no more notices by mail */
     EVD_PUT_RECORD(call, account, &account);
@@ -55,3 +60,74 @@ static void hold_derive(struct evd_call *call) {
 
 const struct evd_command evd_hold_account = {EVD_JOB_COMMAND("HoldAccount"), .read = person_read,
                                              .derive = hold_derive};
+
+/* Written like the fleet's records, so that no wrong clock or older daemon can keep the operator from confirming. */
+#define CHECK_COMMAND(command_name)                                                                                    \
+    .name = (command_name), .commit = EVD_COMMIT_SWAP, .scope = EVD_WRITES_INSTANCES, .uses_reserve = true,            \
+    .read = check_read
+
+static void check_read(struct evd_call *call) {
+    const struct evd_access_check fresh = {.base.id = evd_service_id()}, *stored;
+    EVD_WANT(call, ACCESS_CHECK, fresh.base.id, &stored);
+    evd_reader_fetch(call);
+    call->state = EVD_CHANGE(call, access_check, stored == NULL ? &fresh : stored);
+}
+
+static void get_derive(struct evd_call *call) {
+    struct evd_access_log_state *state = call->request;
+    const struct evd_access_check *check = call->state;
+    state->resume_bytes = evd_access_log_resume_bytes(check, state->log);
+    state->is_complete = evd_access_log_is_complete(check, state->log);
+    state->is_tracked = check->base.version > 0;
+    state->is_held = check->is_held;
+}
+
+const struct evd_command evd_get_access_check = {
+    .name = "GetAccessCheck", .commit = EVD_COMMIT_READ, .of_service = true, .read = check_read, .derive = get_derive};
+
+static void mark_derive(struct evd_call *call) {
+    const struct evd_access_log_state *state = call->request;
+    struct evd_access_check *check = call->state;
+    struct evd_access_log_mark *marks =
+        EVD_NEW_ARRAY(evd_call_arena(call), struct evd_access_log_mark, EVD_ACCESS_LOG_MARKS);
+    check->logs.count = evd_access_log_marks_put(check, state->log, marks);
+    check->logs.items = marks;
+    EVD_PUT_RECORD(call, access_check, check);
+}
+
+const struct evd_command evd_mark_access_log = {CHECK_COMMAND("MarkAccessLog"), .of_service = true,
+                                                .derive = mark_derive};
+
+static void hold_all_derive(struct evd_call *call) {
+    const struct evd_restore *restore = call->request;
+    struct evd_access_check *check = call->state;
+    if (evd_uuid_equal(check->held_by, restore->id)) return;
+    check->held_by = restore->id;
+    check->is_held = true;
+    EVD_PUT_RECORD(call, access_check, check);
+}
+
+const struct evd_command evd_hold_access = {CHECK_COMMAND("HoldAccess"), .of_service = true, .derive = hold_all_derive};
+
+static struct evd_outcome confirm_parse(struct evd_call *call) {
+    return evd_outcome_of(call->is_operator ? EVD_OK : EVD_NOT_FOUND);
+}
+
+static void confirm_derive(struct evd_call *call) {
+    struct evd_access_check *check = call->state;
+    const struct evd_access_confirmation receipt = {.was_held = check->is_held};
+    check->is_held = false;
+    if (receipt.was_held) EVD_PUT_RECORD(call, access_check, check);
+    evd_call_receipt(call, &evd_type_access_confirmation, &receipt);
+}
+
+const struct evd_command evd_command_confirm_access = {
+    CHECK_COMMAND("ConfirmAccess"),
+    .method = EVD_COMMAND_POST,
+    .path = "/v1/operator/access-confirmation",
+    .outside = true,
+    .operator_may = true,
+    .answer = &evd_type_access_confirmation,
+    .parse = confirm_parse,
+    .derive = confirm_derive,
+};

@@ -43,7 +43,6 @@ static void replace_derive(struct evd_call *call) {
     struct evd_restore *restore = call->request;
     const struct evd_sign_in_key *stored = call->state;
     restore->has_accounts = stored != NULL;
-    restore->is_recorded = true;
     if (stored == NULL || evd_uuid_equal(stored->generation, restore->id)) return;
     struct evd_sign_in_key *key = EVD_CHANGE(call, sign_in_key, stored);
     key->seed = new_seed(call);

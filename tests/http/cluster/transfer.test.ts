@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline';
 import { test } from 'node:test';
 import { newKey } from '../support/caller.js';
 import { Daemon } from '../support/daemon.js';
-import { checked, ctl, dataOf, evidencectl, oneProjectIs } from '../support/integrity.js';
+import { checked, confirmAccess, ctl, dataOf, evidencectl, oneProjectIs } from '../support/integrity.js';
 import { leaseDatabase, runCommand } from '../support/mongodb.js';
 import { assertHolds, pdf, upload } from '../support/full_texts.js';
 import { Review } from '../support/review.js';
@@ -104,6 +104,8 @@ test("after a restore with MongoDB's tools only the damaged project stays read-o
       execFileSync('mongodump', flags);
       execFileSync('mongorestore', [...flags, '--drop']);
       await daemon.restart();
+      assert.match((await intact.admin.get(intact.path)).text, /access confirm/);
+      confirmAccess(daemon);
       assert.deepEqual(
         (await checked(intact)).discontinuities.map((gap) => gap.reason),
         ['detected'],
@@ -116,6 +118,7 @@ test("after a restore with MongoDB's tools only the damaged project stays read-o
   await inDatabase(store, { delete: 'formVersion', deletes: [{ q: {}, limit: 0 }] });
   ctl(['store', 'restored'], 0, { EVIDENCED_STORE: store });
   await daemon.restart();
+  confirmAccess(daemon);
   assert.equal((await checked(intact)).discontinuities.length, hasTools ? 2 : 1);
   assert.equal((await checked(damaged)).writable, false);
   await oneProjectIs(daemon, 'read_only');

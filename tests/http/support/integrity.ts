@@ -27,6 +27,9 @@ export function restore(daemon: Daemon, backup: string): string {
   return ctl(['restore', `${data}/${backup}`, '--data', data]);
 }
 
+/** Ends the hold that a restore may have put on everybody's access. */
+export const confirmAccess = (daemon: Daemon) => ctl(['access', 'confirm', '--control', daemon.control]);
+
 /** The name of the largest table of a store or a backup. It holds records. */
 export function largestTable(directory: string): string {
   const size = (name: string) => statSync(`${directory}/${name}`).size;

@@ -132,6 +132,7 @@ static const struct {
     {173, "guessCounter"},
     {185, "projectCheck"},
     {186, "storeOrigin"},
+    {187, "accessCheck"},
 };
 
 /* The same of indexes. */

@@ -12,6 +12,8 @@ enum evd_access_loss_kind {
     EVD_LOSS_MEMBERSHIP,
     EVD_LOSS_ROLE,
     EVD_LOSS_LINK,
+    EVD_LOSS_PASSWORD, /* it was replaced, perhaps because somebody else knew it */
+    EVD_LOSS_ADDRESS,  /* likewise, the address that gets sign-in links */
     EVD_LOSS_KINDS
 };
 
@@ -40,5 +42,20 @@ struct evd_loss_records {
  * has the change, or the person was disabled for it before.
  */
 bool evd_access_loss_is_undone(const struct evd_access_loss *loss, struct evd_loss_records records);
+
+enum { EVD_ACCESS_LOG_MARKS = 16 };
+
+/** Where the comparison of a log continues: after what the store has seen of that very file, or else at 0. */
+int64_t evd_access_log_resume_bytes(const struct evd_access_check *check, struct evd_access_log_mark log);
+
+/**
+ * Does the log have every loss since this state of an embedded store? Only if it is the file that the store's daemon
+ * was writing, and is not cut. `log` has the file's whole size.
+ */
+bool evd_access_log_is_complete(const struct evd_access_check *check, struct evd_access_log_mark log);
+
+/** Writes the marks with `log` first, and without its earlier mark or one that no longer fits. Returns their number. */
+size_t evd_access_log_marks_put(const struct evd_access_check *check, struct evd_access_log_mark log,
+                                struct evd_access_log_mark ret_marks[EVD_ACCESS_LOG_MARKS]);
 
 #endif
