@@ -146,6 +146,9 @@ static void pin_links(void) {
             "10\nget person 1\nget pendingLink 1\ninsert commandLedger 1\ninsert ownProject 1\ninsert person "
             "1\nreplace project 1\nreplace membership 1\n");
     dumping_link(&house, person(1), evd_uuid_nil());
+    calls_watch(&house);
+    ck_assert_int_eq(dumping_as_operator(&house, &evd_command_confirm_access, (struct evd_ids){0}, NULL), EVD_OK);
+    compare(&evd_command_confirm_access, "get accessCheck 1\n");
     pin_decision(
         &evd_command_decline_link,
         "get commandLedger 1\nget invitation 1\nget person 1\nget signInKey 1\nscan discontinuity 0\nget "
