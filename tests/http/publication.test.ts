@@ -224,3 +224,26 @@ test('a profile publication re-evaluates outcomes under its agreement mode and p
   assert.deepEqual(await outcome(), ['Included', false]);
   await verified(review);
 });
+
+test('another reviewer may extract a study whose session is not counted, unless it is to be updated', async () => {
+  for (const [completed, expected] of [
+    ['notCounted', 'offered'],
+    ['needsUpdating', 'allTaken'],
+  ] as const) {
+    const review = await Review.create(daemon);
+    await review.addForm({ target: 1 }, [text('a')]);
+    await review.addStudies([{ title: 'Zinc for colds' }]);
+    const [ada, ben] = [await review.member('reviewer'), await review.member('reviewer')];
+    const complete = `${review.session(review.studies[0])}/complete`;
+    await posted(ada, complete, review.body({ a: 'first' }));
+    await republish(review, [text('a'), text('b')], { policy: { completed } });
+
+    const { study, reason } = await posted(ben, `${review.path}/stages/${review.stage}/next`, {});
+    assert.equal(study ? 'offered' : reason, expected);
+    const request = review.body({ a: 'second' }, { formVersion: 2 });
+    if (study) await posted(ben, complete, request);
+    else await ben.refused('AtCapacity', 'POST', complete, { body: request });
+    assert.equal((await summary(review)).ready, Boolean(study));
+    await verified(review);
+  }
+});
