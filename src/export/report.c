@@ -7,6 +7,7 @@
 #include "evidenced/workflow/protocol.h"
 #include "evidenced/workflow/screening_history.h"
 #include "export/analyses.h"
+#include "export/printed_labels.h"
 #include "export/report_checks.h"
 #include "export/versions.h"
 
@@ -17,7 +18,7 @@ enum { EXPECTED_LABELS = 32768, FIRST_LABELS = 64 };
 struct walk {
     struct evd_call *call;
     struct evd_report *report;
-    struct evd_uuid_map namesakes;
+    struct evd_label_register labels;
     struct evd_flow_walk flow; /* without a tally unless this walk counts it */
     struct evd_report_methods *methods;
     size_t listed_count;
@@ -80,7 +81,7 @@ static struct evd_cut_study read_study(struct walk *walk, const struct evd_study
     study.labelled = (struct evd_labelled_study){.id = stored->base.id,
                                                  .label = evd_study_label(stored, arena),
                                                  .rank = rank_of(report->workflow, &study.facts, arena)};
-    evd_study_label_count(&walk->namesakes, &study.labelled, arena);
+    evd_study_label_count(&walk->labels, &study.labelled, arena);
     if (!has_any(report, EVD_REPORT_LISTS | EVD_REPORT_METHODS | EVD_REPORT_CHECKS)) return study;
     study.screened = evd_screened_study_at(walk->call, report->workflow, stored, stamp);
     if (report->rules != NULL && evd_study_exists(stored) && !evd_study_is_merged(study.screened))
@@ -158,6 +159,15 @@ static struct evd_outcome begin_flow(struct walk *walk) {
     return evd_flow_walk_begin(&walk->flow);
 }
 
+static struct evd_outcome begin_labels(struct walk *walk) {
+    struct evd_printed_labels printed = {0};
+    struct evd_reader_scope scope = evd_reader_scope_begin(walk->call);
+    const struct evd_outcome outcome = evd_printed_labels_read(walk->call, walk->report->request.stamp, &printed);
+    evd_label_register_init(&walk->labels, &printed, EXPECTED_LABELS, walk->report->totals);
+    evd_reader_scope_end(walk->call, &scope);
+    return outcome;
+}
+
 static struct evd_outcome read_protocol(struct evd_call *call, struct evd_report *report) {
     struct evd_protocol *protocol = EVD_NEW(evd_call_arena(call), struct evd_protocol);
     unsigned parts =
@@ -176,8 +186,8 @@ static struct evd_outcome read_records(struct evd_call *call, struct evd_report 
     if (outcome.code == EVD_OK && has_any(report, EVD_REPORT_ANALYSES))
         outcome = evd_report_analyses_read(call, report);
     if (outcome.code == EVD_OK && report->analyses != NULL) outcome = evd_report_mark_new_studies(call, report);
+    if (outcome.code == EVD_OK) outcome = begin_labels(&walk);
     if (outcome.code != EVD_OK) return outcome;
-    evd_uuid_map_init(&walk.namesakes, report->totals, EXPECTED_LABELS);
     if (report->form_count > 0) evd_report_gold_heads_read(call, report);
     if (has_any(report, EVD_REPORT_LISTS)) evd_report_lists_begin(report);
     if (has_any(report, EVD_REPORT_METHODS)) walk.methods = evd_report_methods_new(report);

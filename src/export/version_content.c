@@ -8,11 +8,12 @@
 #include "export/analysis_report.h"
 #include "export/grade.h"
 #include "export/manuscript_reading.h"
+#include "export/printed_labels.h"
 #include "export/version_parts.h"
 #include "export/versions.h"
 
 struct evd_version_draft {
-    struct evd_text name, content, summary, markdown;
+    struct evd_text name, content, summary, markdown, labels;
     struct evd_flow_reads counted;
 };
 
@@ -147,6 +148,7 @@ struct evd_outcome evd_version_draft_read(struct evd_call *call, struct evd_text
     struct evd_version_draft draft = {.name = name, .counted = report->counted};
     draft.counted.flow->as_of = evd_stamp_ms(call->cut.stamp);
     outcome = evd_version_content_read(call, report, &draft.counted, &content, &summary);
+    if (outcome.code == EVD_OK) outcome = evd_printed_labels_file(call, report, &draft.labels);
     if (outcome.code != EVD_OK) return outcome;
     struct evd_buffer markdown;
     evd_buffer_init(&markdown, arena, 64 * EVD_KIB);
@@ -154,7 +156,8 @@ struct evd_outcome evd_version_draft_read(struct evd_call *call, struct evd_text
     draft.markdown = evd_buffer_text(&markdown);
     draft.content = json_of(&content, arena);
     draft.summary = summary_of(summary, &content, arena);
-    if (draft.content.size_bytes + draft.summary.size_bytes + draft.markdown.size_bytes > EVD_VERSION_BYTES)
+    if (draft.content.size_bytes + draft.summary.size_bytes + draft.markdown.size_bytes + draft.labels.size_bytes >
+        EVD_VERSION_BYTES)
         return too_large(call);
     *ret_draft = evd_arena_copy(arena, &draft, sizeof draft);
     return evd_ok();
@@ -167,6 +170,7 @@ const struct evd_flow_report *evd_version_write(struct evd_call *call, const str
     evd_version_file_write(call, version, EVD_VERSION_CONTENT, draft->content);
     evd_version_file_write(call, version, EVD_VERSION_SUMMARY, draft->summary);
     evd_version_file_write(call, version, EVD_VERSION_MARKDOWN, draft->markdown);
+    evd_version_file_write(call, version, EVD_VERSION_LABELS, draft->labels);
     evd_flow_report_write(call, version, &draft->counted);
     return version;
 }

@@ -11,6 +11,7 @@
 #define EVD_VERSION_CONTENT  "content.json"
 #define EVD_VERSION_SUMMARY  "summary.bson"
 #define EVD_VERSION_MARKDOWN "manuscript.md"
+#define EVD_VERSION_LABELS   "labels.bson"
 
 extern const struct evd_parameter evd_parameter_previous;
 

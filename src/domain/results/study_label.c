@@ -10,6 +10,7 @@
 #include <utf8proc.h>
 
 enum { NAME_BYTES = 60, MOST_INITIALS = 3, TITLE_WORDS = 3, LETTERS = 26, MOST_NAMES = 5, YEAR_DIGITS = 4 };
+enum { MOST_LETTERS = 5 }; /* enough for 12 million namesakes */
 
 static struct evd_text before_any(struct evd_text text, const char *separators) {
     size_t end = 0;
@@ -232,7 +233,6 @@ static int compare_studies(const void *left, const void *right) {
         if (lower(a->label.bytes[i]) != lower(b->label.bytes[i]))
             return lower(a->label.bytes[i]) - lower(b->label.bytes[i]);
     if (a->label.size_bytes != b->label.size_bytes) return a->label.size_bytes < b->label.size_bytes ? -1 : 1;
-    if (a->rank != b->rank) return a->rank < b->rank ? -1 : 1;
     return (a->order > b->order) - (a->order < b->order);
 }
 
@@ -244,30 +244,142 @@ static struct evd_text lettered(struct evd_text label, size_t number, struct evd
     return evd_text_print(arena, EVD_TEXT_FMT "%s", EVD_TEXT_ARG(label), letters + start);
 }
 
-void evd_study_label_count(struct evd_uuid_map *counts, struct evd_labelled_study *study, struct evd_arena *scratch) {
-    char *lowered = evd_arena_alloc(scratch, study->label.size_bytes);
-    for (size_t i = 0; i < study->label.size_bytes; i++)
-        lowered[i] = evd_ascii_lower(study->label.bytes[i]);
-    evd_uuid key = evd_uuid_derive("label", &(struct evd_text){lowered, study->label.size_bytes}, 1);
-    uint32_t *namesakes = evd_uuid_map_get(counts, key);
-    if (namesakes == NULL) {
-        namesakes = EVD_NEW_ARRAY(counts->arena, uint32_t, EVD_LABEL_GONE + 1);
-        evd_uuid_map_put(counts, key, namesakes);
+/* One way to read a printed label: "Lund 2020b" is number 1 of "Lund 2020", and number 0 of "Lund 2020b". */
+struct evd_taken_letter {
+    evd_uuid name, study;
+    uint32_t number;
+    bool is_lettered;
+};
+
+struct evd_namesakes {
+    uint32_t counts[EVD_LABEL_GONE + 1];  /* by rank, without those that keep a printed label */
+    const struct evd_taken_letter *taken; /* by number */
+    size_t taken_count;
+};
+
+static evd_uuid key_of(struct evd_text label, struct evd_arena *scratch) {
+    const struct evd_arena_mark mark = evd_arena_mark(scratch);
+    char *lowered = evd_arena_alloc(scratch, label.size_bytes);
+    for (size_t i = 0; i < label.size_bytes; i++)
+        lowered[i] = evd_ascii_lower(label.bytes[i]);
+    const evd_uuid key = evd_uuid_derive("label", &(struct evd_text){lowered, label.size_bytes}, 1);
+    evd_arena_rewind(scratch, mark);
+    return key;
+}
+
+static size_t letters_at_end(struct evd_text label) {
+    size_t count = 0;
+    for (; count < MOST_LETTERS && count + 1 < label.size_bytes; count++) {
+        const int last = lower(label.bytes[label.size_bytes - 1 - count]);
+        if (last < 'a' || last > 'z') break;
     }
+    return count;
+}
+
+/* The inverse of `lettered`. */
+static uint32_t number_of(struct evd_text letters) {
+    uint32_t number = 0;
+    for (size_t i = 0; i < letters.size_bytes; i++)
+        number = number * LETTERS + (uint32_t)(lower(letters.bytes[i]) - 'a') + 1;
+    return number == 0 ? 0 : number - 1;
+}
+
+static int compare_taken(const void *left, const void *right) {
+    const struct evd_taken_letter *a = left, *b = right;
+    int order = evd_uuid_compare(a->name, b->name);
+    if (order == 0) order = (a->number > b->number) - (a->number < b->number);
+    return order != 0 ? order : a->is_lettered - b->is_lettered;
+}
+
+void evd_label_register_init(struct evd_label_register *labels, const struct evd_printed_labels *printed,
+                             size_t expected_count, struct evd_arena *arena) {
+    size_t capacity = 0;
+    for (size_t i = 0; i < printed->labels.count; i++)
+        capacity += 1 + letters_at_end(printed->labels.items[i].label);
+    *labels = (struct evd_label_register){.taken = EVD_NEW_ARRAY(arena, struct evd_taken_letter, capacity)};
+    evd_uuid_map_init(&labels->namesakes, arena, expected_count);
+    for (size_t i = 0; i < printed->labels.count; i++) {
+        const struct evd_text label = printed->labels.items[i].label;
+        for (size_t end = label.size_bytes - letters_at_end(label); end <= label.size_bytes; end++)
+            labels->taken[labels->taken_count++] =
+                (struct evd_taken_letter){.name = key_of((struct evd_text){label.bytes, end}, arena),
+                                          .study = printed->labels.items[i].study,
+                                          .number = number_of(after(label, end)),
+                                          .is_lettered = end < label.size_bytes};
+    }
+    if (capacity > 1) qsort(labels->taken, capacity, sizeof *labels->taken, compare_taken);
+}
+
+static struct evd_namesakes *namesakes_of(struct evd_label_register *labels, evd_uuid name) {
+    struct evd_namesakes *namesakes = evd_uuid_map_get(&labels->namesakes, name);
+    if (namesakes != NULL) return namesakes;
+    size_t first = 0;
+    for (size_t end = labels->taken_count; first < end;) {
+        const size_t middle = first + (end - first) / 2;
+        if (evd_uuid_compare(labels->taken[middle].name, name) < 0)
+            first = middle + 1;
+        else
+            end = middle;
+    }
+    namesakes = EVD_NEW(labels->namesakes.arena, struct evd_namesakes);
+    for (size_t at = first; at < labels->taken_count && evd_uuid_equal(labels->taken[at].name, name); at++) {
+        namesakes->taken = &labels->taken[first];
+        namesakes->taken_count++;
+    }
+    evd_uuid_map_put(&labels->namesakes, name, namesakes);
+    return namesakes;
+}
+
+void evd_study_label_count(struct evd_label_register *labels, struct evd_labelled_study *study,
+                           struct evd_arena *scratch) {
+    struct evd_namesakes *namesakes = namesakes_of(labels, key_of(study->label, scratch));
     study->namesakes = namesakes;
-    study->order = namesakes[study->rank]++;
+    study->kept = NULL;
+    for (size_t i = 0; i < namesakes->taken_count && study->kept == NULL; i++)
+        if (evd_uuid_equal(namesakes->taken[i].study, study->id)) study->kept = &namesakes->taken[i];
+    study->order = study->kept == NULL ? namesakes->counts[study->rank]++ : 0;
+}
+
+static uint32_t letter_number(const struct evd_labelled_study *study) {
+    const struct evd_namesakes *namesakes = study->namesakes;
+    if (study->kept != NULL) return study->kept->number;
+    uint32_t number = study->order;
+    assert(number < namesakes->counts[study->rank]);
+    for (size_t rank = 0; rank < study->rank; rank++)
+        number += namesakes->counts[rank];
+    for (size_t i = 0; i < namesakes->taken_count && namesakes->taken[i].number <= number; i++)
+        number += i == 0 || namesakes->taken[i].number != namesakes->taken[i - 1].number;
+    return number;
 }
 
 void evd_study_labels_make_unique(struct evd_labelled_study *studies, size_t count, struct evd_arena *arena) {
+    for (size_t i = 0; i < count; i++)
+        studies[i].order = letter_number(&studies[i]);
     if (count > 1) qsort(studies, count, sizeof *studies, compare_studies);
     for (size_t i = 0; i < count; i++) {
         struct evd_labelled_study *study = &studies[i];
-        size_t number = study->order;
-        assert(number < study->namesakes[study->rank]);
-        for (size_t rank = 0; rank < study->rank; rank++)
-            number += study->namesakes[rank];
-        if (number > 0 || study->namesakes[study->rank] > 1) study->label = lettered(study->label, number, arena);
+        bool is_lettered = study->kept != NULL ? study->kept->is_lettered
+                                               : study->order > 0 || study->namesakes->counts[study->rank] > 1;
+        if (is_lettered) study->label = lettered(study->label, study->order, arena);
     }
+}
+
+void evd_printed_labels_add(struct evd_printed_labels *printed, const struct evd_labelled_study *studies, size_t count,
+                            struct evd_arena *arena) {
+    struct evd_printed_label *items = EVD_NEW_ARRAY(arena, struct evd_printed_label, printed->labels.count + count);
+    struct evd_uuid_map known;
+    evd_uuid_map_init(&known, arena, printed->labels.count + count + 1);
+    for (size_t i = 0; i < printed->labels.count; i++) {
+        items[i] = printed->labels.items[i];
+        evd_uuid_map_put(&known, key_of(items[i].label, arena), items);
+    }
+    for (size_t i = 0; i < count; i++) {
+        const evd_uuid key = key_of(studies[i].label, arena);
+        if (evd_uuid_map_get(&known, key) != NULL) continue;
+        evd_uuid_map_put(&known, key, items);
+        items[printed->labels.count++] = (struct evd_printed_label){.study = studies[i].id, .label = studies[i].label};
+    }
+    printed->labels.items = items;
 }
 
 static int compare_reports(const void *left, const void *right) {

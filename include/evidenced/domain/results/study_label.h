@@ -5,6 +5,10 @@
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/records/dictionary.h"
 
+#define EVD_SCHEMA_FILE "domain/results/printed_labels.def"
+#include "evidenced/records/schema_declare.h"
+#undef EVD_SCHEMA_FILE
+
 /**
  * The first author's surname and the year, or "n.d.", in the arena. Without authors, the custom id or the start of the
  * title stands in. A group's name is kept whole, and a name that ends in its year gets no second one. A study that
@@ -22,22 +26,42 @@ struct evd_labelled_study {
     evd_uuid id, main_report; /* nil unless it is linked to one */
     struct evd_text label;
     enum evd_label_rank rank;
-    uint32_t order;            /* among its namesakes of that rank */
-    const uint32_t *namesakes; /* their number by rank, with this one */
-    uint8_t tag;               /* the caller's */
+    uint32_t order; /* among its namesakes of that rank that keep no printed label */
+    const struct evd_namesakes *namesakes;
+    const struct evd_taken_letter *kept; /* NULL unless a saved version printed this label for it */
+    uint8_t tag;                         /* the caller's */
+};
+
+/* The labels of one project. */
+struct evd_label_register {
+    struct evd_uuid_map namesakes;
+    struct evd_taken_letter *taken;
+    size_t taken_count;
 };
 
 /**
- * Count the study under its label, ignoring ASCII case, and set `order` and `namesakes`. Call it for every study of the
- * project in the order they were added, so that a letter does not depend on which studies an export lists.
+ * `printed` are the labels that saved versions have printed. Such a label stays with its study for as long as the
+ * study's author and year do, and no other study ever gets it. Keeps no pointer into `printed`.
  */
-void evd_study_label_count(struct evd_uuid_map *counts, struct evd_labelled_study *study, struct evd_arena *scratch);
+void evd_label_register_init(struct evd_label_register *labels, const struct evd_printed_labels *printed,
+                             size_t expected_count, struct evd_arena *arena);
 
 /**
- * After that, sort any of the studies by label, ignoring case and accents, and give namesakes a, b, … z, aa. The first
- * gets no letter if it is alone in its rank. New labels are in the arena.
+ * Count the study under its label, ignoring ASCII case, and set `order`, `namesakes` and `kept`. Call it for every
+ * study of the project in the order they were added, so that a letter does not depend on which studies an export lists.
+ */
+void evd_study_label_count(struct evd_label_register *labels, struct evd_labelled_study *study,
+                           struct evd_arena *scratch);
+
+/**
+ * After that, give namesakes those of a, b, … z, aa that no version has printed, and sort any of the studies by label,
+ * ignoring case and accents. An "a" is left out if its study is alone in its rank. New labels are in the arena.
  */
 void evd_study_labels_make_unique(struct evd_labelled_study *studies, size_t count, struct evd_arena *arena);
+
+/** Append the studies' final labels, except those that `printed` or an earlier study has. Borrows the texts. */
+void evd_printed_labels_add(struct evd_printed_labels *printed, const struct evd_labelled_study *studies, size_t count,
+                            struct evd_arena *arena);
 
 /**
  * After that, give each linked report the label of its main report, and move it behind that. One whose main report is

@@ -59,12 +59,12 @@ START_TEST(namesakes_are_lettered_and_studies_that_are_not_included_come_last) {
                                                    {.label = EVD_TEXT("Hart 1977")},
                                                    {.label = EVD_TEXT("ABE 2001")},
                                                    {.label = EVD_TEXT("Abe 2001")}};
-    struct evd_uuid_map counts;
+    struct evd_label_register labels;
     begin();
-    evd_uuid_map_init(&counts, &arena, MANY);
+    evd_label_register_init(&labels, &(struct evd_printed_labels){0}, MANY, &arena);
     for (size_t i = 0; i < 4 + MANY; i++) {
         if (i >= 4) studies[i].label = EVD_TEXT("Li 2020");
-        evd_study_label_count(&counts, &studies[i], &arena);
+        evd_study_label_count(&labels, &studies[i], &arena);
     }
     struct evd_labelled_study listed_alone = studies[0];
     evd_study_labels_make_unique(&listed_alone, 1, &arena);
@@ -80,5 +80,55 @@ START_TEST(namesakes_are_lettered_and_studies_that_are_not_included_come_last) {
 }
 END_TEST
 
+enum { MOST_STUDIES = 4 };
+
+/* Labels the studies 1, 2, … and adds them to `printed`, as saving a version does. Returns "LABEL=STUDY …". */
+static const char *print_version(struct evd_printed_labels *printed, const char *const names[MOST_STUDIES]) {
+    struct evd_labelled_study studies[MOST_STUDIES];
+    struct evd_label_register labels;
+    struct evd_text line = EVD_TEXT("");
+    size_t count = 0;
+    evd_label_register_init(&labels, printed, MOST_STUDIES, &arena);
+    for (unsigned i = 0; i < MOST_STUDIES; i++) {
+        if (names[i] == NULL) continue;
+        studies[count] = (struct evd_labelled_study){
+            .id.bytes = {(uint8_t)(i + 1)}, .label = evd_text_from(names[i]), .tag = (uint8_t)(i + 1)};
+        evd_study_label_count(&labels, &studies[count++], &arena);
+    }
+    evd_study_labels_make_unique(studies, count, &arena);
+    evd_printed_labels_add(printed, studies, count, &arena);
+    for (size_t i = 0; i < count; i++)
+        line =
+            evd_text_print(&arena, "%s%s%s=%d", line.bytes, i > 0 ? ", " : "", studies[i].label.bytes, studies[i].tag);
+    return line.bytes;
+}
+
+START_TEST(a_printed_label_stays_with_its_study_and_passes_to_no_other) {
+    static const struct {
+        const char *first[MOST_STUDIES], *second[MOST_STUDIES], *expected;
+    } cases[] = {
+        {{"Li 2020", "Li 2020"}, {NULL, "Li 2020"}, "Li 2020b=2"},
+        {{"Li 2020", "Li 2020"}, {NULL, NULL, "Li 2020"}, "Li 2020c=3"},
+        {{NULL, "Li 2020", "Li 2020"}, {"Li 2020", "Li 2020", "Li 2020"}, "Li 2020a=2, Li 2020b=3, Li 2020c=1"},
+        {{NULL, "Li 2020"}, {"LI 2020", "Li 2020"}, "Li 2020=2, LI 2020b=1"},
+        {{"Li 2020"}, {"Li 2021", "Li 2020"}, "Li 2020b=2, Li 2021=1"}, /* the year was corrected */
+        /* An imported review's labels have their letters already. */
+        {{"Li 2020b"}, {"Li 2020b", "Li 2020", "Li 2020"}, "Li 2020a=2, Li 2020c=3, Li 2020b=1"},
+        {{"Li 2020", "Li 2020"}, {"Li 2020", "Li 2020", "Li 2020a"}, "Li 2020a=1, Li 2020b=2, Li 2020ab=3"},
+    };
+    begin();
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct evd_printed_labels printed = {0};
+        (void)print_version(&printed, cases[i].first);
+        const char *second = print_version(&printed, cases[i].second),
+                   *third = print_version(&printed, cases[i].second);
+        ck_assert_str_eq(second, cases[i].expected);
+        ck_assert_str_eq(third, cases[i].expected);
+    }
+    end();
+}
+END_TEST
+
 EVD_TEST_MAIN("domain: study labels", a_label_is_the_first_surname_and_the_year,
-              namesakes_are_lettered_and_studies_that_are_not_included_come_last)
+              namesakes_are_lettered_and_studies_that_are_not_included_come_last,
+              a_printed_label_stays_with_its_study_and_passes_to_no_other)

@@ -1,0 +1,5 @@
+#include "evidenced/domain/results/study_label.h"
+
+#define EVD_SCHEMA_FILE "domain/results/printed_labels.def"
+#include "evidenced/records/schema_define.h"
+#undef EVD_SCHEMA_FILE
