@@ -1,7 +1,6 @@
 /* The review's steps, and what waits in each. */
 #include "definition.h"
 #include "evidenced/base/buffer.h"
-#include "import_losses.h"
 
 #include <string.h>
 
@@ -22,15 +21,35 @@ static void summarise(struct evd_ctl *ctl, json_t *step, const char *whom) {
     if (text.size_bytes > 0) (void)json_object_set_new(step, whom, json_stringn(text.bytes, text.size_bytes));
 }
 
-/* The server's step counts studies. What never became one is known only from the operations. */
+static json_int_t count_skipped(const json_t *operations) {
+    json_int_t skipped = 0;
+    for (size_t i = 0; i < json_array_size(operations); i++) {
+        const json_t *operation = json_array_get(operations, i);
+        if (strcmp(evd_ctl_member(operation, "kind"), "import") == 0 &&
+            strcmp(evd_ctl_member(operation, "status"), "succeeded") == 0 &&
+            !json_is_true(json_object_get(operation, "dryRun")) &&
+            !json_is_string(json_object_get(operation, "undoneBy")))
+            skipped += json_integer_value(json_object_get(json_object_get(operation, "counts"), "refused"));
+    }
+    return skipped;
+}
+
+/* Names the missing files, and counts the records that the imports skipped. */
 static enum evd_ctl_exit check_import(struct evd_ctl *ctl, json_t *step) {
+    const json_t *files = json_object_get(step, "missingFiles");
+    for (size_t i = 0; i < json_array_size(files); i++)
+        if (json_is_string(json_array_get(files, i)))
+            evd_ctl_complain(ctl, "Not imported: %s.", json_string_value(json_array_get(files, i)));
     json_t *operations;
     enum evd_ctl_exit status =
         evd_ctl_read_pages(ctl, evd_ctl_call_of(ctl, EVD_CTL_PATH_LIST_OPERATIONS, NULL, NULL), &operations);
     if (status != EVD_CTL_DONE) return status;
-    if (evd_ctl_report_import_losses(ctl, operations) && strcmp(evd_ctl_member(step, "state"), "done") == 0)
-        (void)json_object_set_new(step, "state", json_string("incomplete"));
+    const json_int_t skipped = count_skipped(operations);
     json_decref(operations);
+    if (skipped == 0) return EVD_CTL_DONE;
+    evd_ctl_complain(ctl, "Unusable records that the imports skipped: %lld.", (long long)skipped);
+    if (strcmp(evd_ctl_member(step, "state"), "done") == 0)
+        (void)json_object_set_new(step, "state", json_string("incomplete"));
     return EVD_CTL_DONE;
 }
 
@@ -62,4 +81,21 @@ const struct evd_ctl_verb evd_ctl_verb_overview = {
     EVD_CTL_PROJECT_VERB("overview", "", TEXT, 0, EVD_CTL_READING, 0),
     .summary = "Show the review's steps, and what waits for whom.",
     .run = show_overview,
+};
+
+static enum evd_ctl_exit dismiss(struct evd_ctl *ctl) {
+    const struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_DISMISS_MISSING_FILES, NULL, NULL);
+    struct evd_ctl_answer response;
+    enum evd_ctl_exit status = evd_ctl_send(ctl, &call, json_pack("{s:[s]}", "names", ctl->operands[0]), &response);
+    if (status != EVD_CTL_DONE) return status;
+    (void)evd_ctl_print_json(ctl, &response);
+    evd_ctl_answer_done(&response);
+    return EVD_CTL_DONE;
+}
+
+const struct evd_ctl_verb evd_ctl_verb_overview_dismiss = {
+    EVD_CTL_PROJECT_VERB("overview dismiss", "NAME", TEXT, 1, EVD_CTL_CHANGING, 0),
+    .summary = "Stop listing a search file as not imported.",
+    .details = "NAME is the name that `overview` prints after \"Not imported\".",
+    .run = dismiss,
 };

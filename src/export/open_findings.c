@@ -2,7 +2,7 @@
 
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/result_cache.h"
-#include "export/report.h"
+#include "export/report_checks.h"
 
 #include <assert.h>
 
@@ -21,14 +21,6 @@ struct evd_open_findings evd_open_findings_cached(struct evd_call *call, const s
                                       .count = packed.size_bytes / sizeof(struct evd_open_finding) - 1};
 }
 
-static enum evd_checklist_kind kind_of(const struct evd_review_finding *finding) {
-    size_t kind = 0;
-    while (kind < EVD_CHECKLIST_KINDS && !evd_text_equal(finding->kind, evd_text_from(evd_checklist_kinds[kind].name)))
-        kind++;
-    assert(kind < EVD_CHECKLIST_KINDS);
-    return (enum evd_checklist_kind)kind;
-}
-
 struct evd_outcome evd_open_findings_read(struct evd_call *call, const struct evd_analysis_head *analyses,
                                           struct evd_open_findings *ret_findings) {
     /* One attempt has one snapshot, so it needs no sealed cut. */
@@ -44,12 +36,16 @@ struct evd_outcome evd_open_findings_read(struct evd_call *call, const struct ev
     const struct evd_review_checks checks = evd_report_findings(call, report);
     struct evd_open_finding *items =
         EVD_NEW_ARRAY(evd_call_arena(call), struct evd_open_finding, checks.findings.count + 1);
-    size_t count = 0;
-    for (size_t i = 0; i < checks.findings.count; i++) {
-        const struct evd_review_finding *finding = &checks.findings.items[i];
-        if (finding->accepted == NULL)
-            items[count++] = (struct evd_open_finding){.kind = kind_of(finding), .form = finding->form};
-    }
+    const struct evd_checklist *checklist = report->checks->checks.checklist;
+    size_t count = 0, at = 0;
+    for (size_t kind = 0; kind < EVD_CHECKLIST_KINDS; kind++)
+        for (size_t i = 0; i < checklist->counts[kind]; i++, at++) {
+            const struct evd_checklist_finding *finding = checklist->findings[kind][i];
+            assert(at < checks.findings.count && evd_uuid_equal(checks.findings.items[at].id, finding->id));
+            if (checks.findings.items[at].accepted != NULL) continue;
+            items[count++] = (struct evd_open_finding){
+                .kind = (enum evd_checklist_kind)kind, .form = finding->form, .waits_for = finding->waits_for};
+        }
     evd_result_cache_put_current(call, cache_id(call, analyses),
                                  (struct evd_text){(const char *)items, (count + 1) * sizeof *items});
     *ret_findings = (struct evd_open_findings){.is_known = true, .items = items, .count = count};

@@ -208,7 +208,8 @@ static void pin_forms_and_stages(void) {
              "get project 1\nget membership 1\nget analysisHead 1\nscan stage 1\nget settingsVersion 1\nget stagePool "
              "1\nget form 1\n"
              "get stageTotals 1\nscan pendingProgress 0\nscan changeRequest 0\nscan study 0\n"
-             "scan operation 0\nscan operation 0\nscan operation 0\nscan operation 0\nscan duplicatePair 0\n");
+             "scan operation 0\nscan operation 0\nget missingFiles 1\nscan operation 0\nscan operation 0\nscan "
+             "duplicatePair 0\n");
     pin_view(&evd_command_get_form_version, ids, person(1), "get membership 1\nget formVersion 1\n");
     pin_view(&evd_command_get_form_version, ids, person(1), "get membership 1\n"); /* from the cache */
     pin_view(&evd_command_get_stage, ids, person(1),
@@ -601,6 +602,18 @@ static void pin_protocol(void) {
     pin_view(&evd_command_get_protocol, ids, person(1), "get membership 1\nget protocolHead 1\nget protocolEntry 1\n");
 }
 
+static void pin_missing_files(void) {
+    const struct evd_ids ids = {.project = house.project};
+    (void)id_in(pin(&evd_command_report_missing_files, ids, house.admin, "{\"names\":[\"a.ris\"]}",
+                    "get membership 1\nget commandLedger 1\nget missingFiles 1\n"
+                    "insert commandLedger 1\ninsert missingFiles 1\n"),
+                "id");
+    (void)id_in(pin(&evd_command_dismiss_missing_files, ids, house.admin, "{\"names\":[\"a.ris\"]}",
+                    "get membership 1\nget commandLedger 1\nget missingFiles 1\n"
+                    "insert commandLedger 1\nreplace missingFiles 1\n"),
+                "id");
+}
+
 /* Saving reads the whole project, as the manuscript does. */
 static void pin_versions(void) {
     struct evd_ids ids = {.project = house.project};
@@ -764,6 +777,7 @@ START_TEST(the_store_calls_of_every_command_are_these) {
     pin_exposures();
     pin_exports();
     pin_protocol();
+    pin_missing_files();
     pin_versions();
     pin_drafts();
     bulk_run_all(&house, mark_pinned);

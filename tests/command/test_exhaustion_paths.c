@@ -360,6 +360,8 @@ static void update(struct evd_ids ids) {
     view(&evd_command_export_dropped_csv, ids, house.admin);
     view(&evd_command_export_dropped_xlsx, ids, house.admin);
     ask_for(&evd_command_stop_update, ids, house.admin, 934005, NULL);
+    ask_for(&evd_command_report_missing_files, ids, house.admin, 934006, "{\"names\":[\"a.ris\"]}");
+    ask_for(&evd_command_dismiss_missing_files, ids, house.admin, 934007, "{\"names\":[\"a.ris\"]}");
 }
 
 static void analyse(void) {

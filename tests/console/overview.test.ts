@@ -92,6 +92,7 @@ story('an import is not done while files are missing, in this browser or another
   await click(page, 'Check the files');
   await page.locator('button:not([aria-disabled])', { hasText: 'Import 1 of 3 files' }).click();
   await sees(page, 'Not imported: embase.ris, central.csv.');
+  await sees(card(await open(review.admin, `/projects/${review.project}`), 'Import'), /Not imported: embase\.ris/);
   await visit(page, 'Overview');
   await sees(card(page, 'Import'), 'Not imported: embase.ris, central.csv');
   assert.equal(await page.locator('.is-done').count(), 0);

@@ -107,7 +107,7 @@ const rights: [Role[], string[]][] = [
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getProtocol']],
   [['admin'], ['setProtocol', 'describeSearch', 'explainAmendment']],
   [['admin'], ['setHighlights']],
-  [['admin'], ['acceptFinding', 'reopenFinding']],
+  [['admin'], ['acceptFinding', 'reopenFinding', 'reportMissingFiles', 'dismissMissingFiles']],
   [['admin', 'reconciler'], ['getChecks', 'getRetractions', 'exportCodebookXlsx', 'exportEffectsXlsx', 'exportLeftOutXlsx', 'exportBiasTableXlsx']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getFormChanges', 'requestChange', 'listChangeRequests', 'getChangeRequest', 'rejectChange']],
   [['admin'], [

@@ -111,7 +111,7 @@ test('the steps follow a review to its end, and a correction takes the end back'
   assert.equal(await step(review, admin, 'comparison', false), 'unknown 1/1');
   assert.deepEqual(
     [await step(review, admin, 'comparison'), await step(review, admin, 'checks')],
-    ['yours 1/1, corrections 1+0', 'yours 0/0, findings 1+0'],
+    ['others 1/1, corrections 0+1', 'yours 0/0, findings 1+0'],
   );
   await verified(review);
 });
@@ -249,7 +249,7 @@ test('evidencectl does not call an import done that left a file or a record out'
   const embase = 'title\nZinc for colds\n';
   await importCsv(review, embase, '?source=Embase&dryRun=true');
   await importCsv(review, embase, '?source=Embase&dryRun=true');
-  assert.match(printed(), /^import +incomplete /m);
+  assert.match(printed(), /^import +yours .*missingFiles 1/m);
   assert.deepEqual(printed().match(/Not imported.*/g), ['Not imported: Embase.']);
 
   await importCsv(review, embase, '?source=Ovid');
@@ -257,4 +257,32 @@ test('evidencectl does not call an import done that left a file or a record out'
 
   await importCsv(review, 'title,year\nIron for anaemia,2020\n,2021\n', '?source=PubMed&skipRefused=true');
   assert.match(printed(), /^import +incomplete [^]*imports skipped: 1\./m);
+});
+
+test('a file that could not be read keeps the import open for every administrator, until it is settled', async () => {
+  const review = await Review.ready(daemon, 1),
+    other = await review.member('admin'),
+    token = `${dataOf(daemon)}/admin.token`;
+  writeFileSync(token, review.admin.token, { mode: 0o600 });
+  const access = ['--project', review.project, '--server', daemon.api, '--token-file', token];
+  const report = (...names: string[]) => body(review.admin.post(`${review.path}/missing-files`, { names }));
+  const missing = async () => (await read(review, other)).steps[0]!.missingFiles;
+
+  await report('embase.ris', 'central.csv');
+  await importCsv(review, 'title\nZinc for colds\n', '?source=Scopus&dryRun=true');
+  assert.equal(await step(review, other, 'import'), 'yours 1/1, missingFiles 3+0');
+  assert.deepEqual(await missing(), ['embase.ris', 'central.csv', 'Scopus']);
+  assert.match(ctl(['overview', ...access]), /Not imported: embase\.ris\./);
+
+  await importCsv(review, 'title\nIron for anaemia\n', '?source=central.csv');
+  ctl(['overview', 'dismiss', 'Scopus', ...access], 0);
+  assert.deepEqual(await missing(), ['embase.ris']);
+
+  await body(other.post(`${review.path}/missing-files/dismiss`, { names: ['embase.ris'] }));
+  assert.equal(await step(review, other, 'import'), 'done 2/2');
+
+  await report('embase.ris');
+  assert.deepEqual(await missing(), ['embase.ris']);
+  await other.refused('ValidationFailed', 'POST', `${review.path}/missing-files`, { body: { names: [' '] } });
+  await verified(review);
 });

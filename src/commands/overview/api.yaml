@@ -7,6 +7,20 @@ operations:
       `partial`.
     query: {complete: "Count whatever would be partial, and run the checks if they are due. This may be a long read."}
     response: {complete: true, steps: [{kind: screening, stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, stageName: Abstracts, state: yours, done: 100, total: 120, waiting: [{kind: votes, forYou: 12, forOthers: 5}, {kind: conflicts, forYou: 3, forOthers: 0}]}]}
+  ReportMissingFiles:
+    tag: Imports
+    summary: Report search files that could not be imported
+    description: |
+      For files that started no operation, because they could not be read or sent. The overview lists each under
+      `missingFiles` until an import has its name as `source`, or it is dismissed.
+    request: {names: [embase.ris]}
+    response: &stored {commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d, stamp: "117203451199488002", id: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f, version: 1}
+  DismissMissingFiles:
+    tag: Imports
+    summary: Stop listing search files as not imported
+    description: The overview lists such a name again only after a new dry run, refusal or report.
+    request: {names: [embase.ris]}
+    response: *stored
 
 enums:
   overview_step_kind: A step of a review.
@@ -33,6 +47,10 @@ types:
       done: Studies that are imported, decided, retrieved, extracted or reconciled; or the number of analyses.
       total: Out of how many. 0 for duplicates and checks, and while a stage is not counted.
       waiting: In the order in which to do it.
+      missingFiles: In the import step, the files that were checked, refused or reported, and neither imported nor dismissed since.
+  missing_files_request:
+    description: Search files that are not imported.
+    members: {names: "Their names. A file that started an operation goes by that operation's `source`."}
   waiting_work:
     description: Work of one kind.
     members:

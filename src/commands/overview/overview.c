@@ -1,6 +1,7 @@
 /* The overview reads stored totals and the heads of a few queues. Only with `complete` may it walk the project. */
 #include "commands/support.h"
 #include "evidenced/domain/checks/project.h"
+#include "evidenced/domain/overview/missing_files.h"
 #include "evidenced/effects/statistics.h"
 #include "evidenced/export/open_findings.h"
 #include "evidenced/runtime/walk.h"
@@ -9,7 +10,7 @@
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/study_update.h"
 
-enum { PAIR_PAGE = 50, NEWEST_OPERATIONS = 8 };
+enum { PAIR_PAGE = 50, NEWEST_SEARCHES = 8 };
 
 static const struct evd_parameter complete_parameter = {.name = "complete", .kind = EVD_PARAMETER_FLAG};
 
@@ -69,20 +70,25 @@ static bool has_studies(struct evd_call *call) {
     return count > 0;
 }
 
-static int64_t count_running(struct evd_call *call, enum evd_operation_kind kind) {
+struct operations {
+    const struct evd_operation *const *items;
+    size_t count;
+};
+
+static struct operations read_newest(struct evd_call *call, enum evd_operation_kind kind, size_t limit) {
     const struct evd_value name = {.kind = EVD_VALUE_TEXT,
                                    .text = evd_name_text(&evd_names_operation_kind, evd_name_of(kind))};
-    const struct evd_scan scan = {.index = EVD_INDEX_operations_of_kind,
-                                  .equal = &name,
-                                  .equal_count = 1,
-                                  .descending = true,
-                                  .limit = NEWEST_OPERATIONS};
-    const struct evd_operation *const *operations;
-    size_t count;
+    const struct evd_scan scan = {
+        .index = EVD_INDEX_operations_of_kind, .equal = &name, .equal_count = 1, .descending = true, .limit = limit};
+    struct operations operations = {0};
+    evd_reader_scan(call, &scan, &operations.items, &operations.count);
+    return operations;
+}
+
+static int64_t count_running(struct operations operations) {
     int64_t running = 0;
-    evd_reader_scan(call, &scan, &operations, &count);
-    for (size_t i = 0; i < count; i++)
-        running += operations[i]->status.value == EVD_OPERATION_RUNNING && !operations[i]->dry_run;
+    for (size_t i = 0; i < operations.count; i++)
+        running += operations.items[i]->status.value == EVD_OPERATION_RUNNING && !operations.items[i]->dry_run;
     return running;
 }
 
@@ -122,8 +128,13 @@ static void read_records(struct evd_call *call, struct evd_overview_facts *facts
     const struct evd_unsearched unsearched = evd_unsearched_read(call);
     facts->unsearched = unsearched.study_count;
     facts->is_search_due = is_search_due(call, unsearched);
-    facts->running_imports = count_running(call, EVD_OPERATION_IMPORT);
-    facts->running_searches = count_running(call, EVD_OPERATION_DUPLICATE_SEARCH);
+    const struct evd_missing_files *files;
+    EVD_WANT(call, MISSING_FILES, call->ids.project, &files);
+    evd_reader_fetch(call);
+    const struct operations imports = read_newest(call, EVD_OPERATION_IMPORT, EVD_REMEMBERED_FILES);
+    facts->missing_files = evd_missing_files_list(imports.items, imports.count, files, evd_call_arena(call));
+    facts->running_imports = count_running(imports);
+    facts->running_searches = count_running(read_newest(call, EVD_OPERATION_DUPLICATE_SEARCH, NEWEST_SEARCHES));
     read_pairs(call, facts);
 }
 

@@ -58,6 +58,7 @@ static struct evd_checklist_finding *finding_of(struct evd_checklist *checklist,
     finding->stage = observed->stage;
     finding->form = observed->form;
     finding->analysis = observed->analysis;
+    finding->waits_for = observed->waits_for;
     if (observed->detail.size_bytes > 0) finding->detail = evd_text_copy(arena, observed->detail);
     evd_uuid_map_put(&checklist->by_key, key, finding);
     return finding;

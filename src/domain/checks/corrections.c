@@ -8,7 +8,8 @@
 #include <assert.h>
 
 struct correction {
-    evd_uuid author; /* nil: unknown */
+    evd_uuid author;     /* nil: unknown */
+    bool is_for_anybody; /* its author cannot settle it any more */
     const char *role, *action;
     evd_uuid record;
     int64_t version;
@@ -24,6 +25,7 @@ static void note(struct evd_checks *checks, const struct evd_gold_snapshot *gold
         .form = gold->form,
         .study = gold->study,
         .detail = evd_text_print(checks->scratch, EVD_TEXT_FMT " %s.", EVD_TEXT_ARG(author), correction.action),
+        .waits_for = correction.is_for_anybody ? evd_uuid_nil() : correction.author,
         .is_detail_by_role = true,
         .facts = correction.record};
     evd_checklist_add_fact(&observed.facts, evd_text_print(checks->scratch, "%lld", (long long)correction.version));
@@ -91,6 +93,7 @@ void evd_check_reconciled_task(struct evd_checks *checks, const struct evd_gold_
         if (action == NULL) continue;
         note(checks, gold,
              (struct correction){.author = reconciled->members[i]->investigator,
+                                 .is_for_anybody = !evd_authority_has(reconciled->members[i], EVD_CAN_SEE_OTHERS),
                                  .role = "A reconciler",
                                  .action = action,
                                  .record = reconciled->drafts[i]->base.id,

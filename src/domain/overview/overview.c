@@ -89,6 +89,8 @@ static void add_import(struct builder *builder) {
     }
     add_role_work(builder, step, EVD_WAITING_FIRST_IMPORT, !facts->has_studies && facts->running_imports == 0,
                   EVD_CAN_ADMINISTER);
+    step->missing_files = facts->missing_files;
+    add_role_work(builder, step, EVD_WAITING_MISSING_FILES, (int64_t)facts->missing_files.count, EVD_CAN_ADMINISTER);
     add_work(builder, step, EVD_WAITING_OPERATION, facts->running_imports, 0);
     finish(builder, step, EVD_OVERVIEW_DONE);
 }
@@ -102,7 +104,8 @@ static void add_duplicates(struct builder *builder) {
     if (facts->is_search_due && facts->running_searches == 0)
         add_role_work(builder, step, EVD_WAITING_UNSEARCHED, facts->unsearched, EVD_CAN_ADMINISTER);
     enum evd_overview_state when_idle = facts->unsearched > 0 ? EVD_OVERVIEW_OPTIONAL : EVD_OVERVIEW_DONE;
-    finish(builder, step, facts->running_imports > 0 ? EVD_OVERVIEW_LATER : when_idle);
+    bool may_get_records = facts->running_imports > 0 || facts->missing_files.count > 0;
+    finish(builder, step, may_get_records ? EVD_OVERVIEW_LATER : when_idle);
 }
 
 /* The stages. */
@@ -240,6 +243,19 @@ static void count_extraction(const struct builder *builder, const struct evd_ove
     add_totals(builder, stage, totals, step);
 }
 
+static void add_corrections(const struct builder *builder, evd_uuid form, struct evd_overview_step *step) {
+    const struct evd_open_findings *findings = &builder->facts->findings;
+    int64_t count = 0, own = 0;
+    for (size_t i = 0; i < findings->count; i++) {
+        const struct evd_open_finding *finding = &findings->items[i];
+        if (finding->kind != EVD_CHECKLIST_UNFINISHED_CORRECTION || !evd_uuid_equal(finding->form, form)) continue;
+        count++;
+        own += evd_uuid_is_nil(finding->waits_for) ||
+               evd_uuid_equal(finding->waits_for, builder->facts->viewer->investigator);
+    }
+    add_work(builder, step, EVD_WAITING_CORRECTIONS, count, own);
+}
+
 static void count_comparison(const struct builder *builder, const struct evd_overview_stage *stage,
                              struct evd_overview_step *step) {
     const struct evd_own_totals own = evd_totals_for(stage->totals, stage->rules, builder->facts->viewer);
@@ -253,8 +269,7 @@ static void count_comparison(const struct builder *builder, const struct evd_ove
         add_role_work(builder, step, EVD_WAITING_QUERIES, totals->unsettled, EVD_CAN_RESOLVE_QUERIES);
     }
     add_totals(builder, stage, totals, step);
-    add_role_work(builder, step, EVD_WAITING_CORRECTIONS,
-                  count_findings(builder, EVD_CHECKLIST_UNFINISHED_CORRECTION, form), EVD_CAN_EXPORT);
+    add_corrections(builder, form, step);
     /* Until then, these findings would count the studies of the open comparisons and queries again. */
     if (totals->open + totals->unsettled + totals->frozen == 0)
         add_role_work(builder, step, EVD_WAITING_OUTDATED,

@@ -100,6 +100,7 @@ static const struct {
     {74, "updateHistory"},
     {75, "headPage"},
     {124, "importedFile"},
+    {125, "missingFiles"},
     {37, "analysisPlan"},
     {38, "analysisHead"},
     {50, "gradeSet"},

@@ -40,6 +40,8 @@ export const POST_LABELS = {
   '/link-suggestions/dismissal': 'Decide on a suggested link',
   '/members': 'Change a member’s roles',
   '/members/{investigator}/withdraw-work': 'Withdraw a member’s work',
+  '/missing-files': 'Record a file that could not be read',
+  '/missing-files/dismiss': 'Dismiss files that were not imported',
   '/name': 'Rename the project',
   '/operations/{operation}/cancel': 'Cancel a file',
   '/outcome-sorting': 'Sort the outcomes and times',

@@ -98,6 +98,8 @@ const ACTIONS: Record<string, string | null> = {
   AssignTask: 'Assigned a comparison',
   ApproveUnanimous: 'Accepted the extractions that agree',
   ApproveChange: 'Approved a change request',
+  ReportMissingFiles: 'Could not import a file',
+  DismissMissingFiles: 'Dismissed a file that was not imported',
   FreezeFlow: 'Froze a PRISMA report',
   SaveVersion: 'Saved a version',
   StartUpdate: 'Started an update',

@@ -10,6 +10,7 @@ const studies = (n: number) => count(n, 'study', 'studies');
 
 const WORK: Record<Kind, (n: number, step: Step) => string> = {
   firstImport: () => 'your search results to import',
+  missingFiles: (n) => `${count(n, 'file')} to import`,
   operation: (_, { kind }) => (kind === 'import' ? 'an import is running' : 'the search for duplicates is running'),
   unsearched: (n) => `${studies(n)} to search for duplicates`,
   pairs: (n, { partial }) => `${partial ? 'at least ' : ''}${count(n, 'pair')} to check`,
@@ -75,12 +76,6 @@ const shortfallText = (kind: Step['kind'], n: number) =>
     ? `${count(n, 'study has', 'studies have')} no PDF. No work waits for ${n === 1 ? 'it' : 'them'}`
     : `${count(n, 'study is', 'studies are')} left. No work waits for ${n === 1 ? 'it' : 'them'}`;
 
-/** A file that is still to be imported can bring work to every step. */
-export const withMissingFiles = (steps: Step[]): Step[] =>
-  steps.map((step) =>
-    step.kind === 'import' ? { ...step, state: 'yours' } : step.state === 'done' ? { ...step, state: 'later' } : step,
-  );
-
 /** For a step that lists no work. */
 export function idleText({ kind, state, blinded, done, total, stageId, asImported }: Step, skippedRecords = 0): string {
   if (asImported && kind === 'screening') return 'Imported with the review. Nothing was screened here';
@@ -116,6 +111,7 @@ function actionFor(kind: Kind, { stageId }: Step, { unfinished }: Viewer): Actio
   const checks = { label: 'See the checks', path: 'checks' };
   const actions: Record<Kind, Action | undefined> = {
     firstImport: { label: 'Import a search', path: 'import' },
+    missingFiles: { label: 'Import a search', path: 'import' },
     operation: undefined,
     unsearched: { label: 'Find duplicates', path: 'duplicates' },
     pairs: { label: 'Check the pairs', path: 'duplicates' },

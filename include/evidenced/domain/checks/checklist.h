@@ -34,12 +34,13 @@ struct evd_checklist_case {
     enum evd_checklist_kind kind;
     evd_uuid stage, form, analysis, study;
     struct evd_text detail;
+    evd_uuid waits_for;     /* the only member who can settle it */
     evd_uuid facts;         /* a digest of whatever else it rests on */
     bool is_detail_by_role; /* it differs between callers, so the id leaves it out */
 };
 
 struct evd_checklist_finding {
-    evd_uuid id, stage, form, analysis;
+    evd_uuid id, stage, form, analysis, waits_for;
     struct evd_text detail;
     int64_t study_count;
     struct evd_uuids studies; /* the first EVD_MOST_NAMED_STUDIES */

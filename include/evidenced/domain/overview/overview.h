@@ -13,6 +13,7 @@
 struct evd_open_finding {
     enum evd_checklist_kind kind;
     evd_uuid form;
+    evd_uuid waits_for; /* the only member who can settle it; nil: any */
 };
 
 struct evd_open_findings {
@@ -35,6 +36,7 @@ struct evd_overview_facts {
     bool is_as_imported; /* the review came from a file, and has had no new study and no vote since */
     /* Only for administrators. */
     int64_t running_imports, running_searches;
+    struct evd_texts missing_files;
     int64_t unsearched; /* studies */
     bool is_search_due; /* the checks report those, and nobody has accepted that */
     int64_t pairs;

@@ -1,25 +1,31 @@
 // A browser cannot reopen a file after a reload, so the files that did not arrive can only be named.
-import { useEffect } from 'preact/hooks';
-import { useAll } from '../../api/query';
-import { hasArrived, type ExpectedFile } from '../../rules/import-files';
+import { useProject } from '../../api/context';
+import { useGet } from '../../api/query';
 import { Button } from '../../ui/controls';
+import { useAction } from '../../ui/hooks';
 import { ErrorNote, Note } from '../../ui/layout';
 
-/** Asks the server, because a file may have arrived although its response did not. */
-export function MissingFiles({ expected, onSettled }: { expected: ExpectedFile[]; onSettled: () => void }) {
-  const { value: operations, error } = useAll('/operations', {});
-  const missing = expected.filter((file) => !hasArrived(file, operations ?? []));
-  useEffect(() => {
-    if (missing.length === 0) onSettled();
-  }, [missing.length]);
-  if (!operations || missing.length === 0) return <ErrorNote error={error} />;
+/** The files that were checked or reported, and neither imported nor dismissed. */
+export const missingFilesOf = ({ steps }: { steps: { missingFiles?: string[] }[] }): string[] =>
+  steps.flatMap(({ missingFiles = [] }) => missingFiles);
+
+export function MissingFiles() {
+  const { api } = useProject();
+  const action = useAction();
+  const { value: overview, error } = useGet('/overview', {});
+  const names = overview ? missingFilesOf(overview) : [];
+  if (names.length === 0) return <ErrorNote error={error} />;
   return (
-    <Note tone="warn">
-      <span class="grow">
-        Not imported: {missing.map(({ name }) => name).join(', ')}. Choose{' '}
-        {missing.length > 1 ? 'these files' : 'this file'} again.
-      </span>
-      <Button onClick={onSettled}>Dismiss</Button>
-    </Note>
+    <>
+      <Note tone="warn">
+        <span class="grow">
+          Not imported: {names.join(', ')}. Choose {names.length > 1 ? 'these files' : 'this file'} again.
+        </span>
+        <Button action={action} onClick={() => api.post('/missing-files/dismiss', {}, { names })}>
+          Dismiss
+        </Button>
+      </Note>
+      <ErrorNote error={action.error} />
+    </>
   );
 }

@@ -6,7 +6,6 @@ import { ok } from '../../api/project-api';
 import { tracked } from '../../api/commands';
 import { useProject } from '../../api/context';
 import { FIELD_NAMES, readingOptions } from '../../rules/file-options';
-import type { ExpectedFile } from '../../rules/import-files';
 import { ImportSource } from './import-source';
 import { LoadedStage } from './loaded-stage';
 import { ReadingOptions, useReading } from './reading-options';
@@ -16,8 +15,7 @@ import { Button, Field, Form } from '../../ui/controls';
 import { count, dateTime, words } from '../../rules/format';
 import { useAction } from '../../ui/hooks';
 import { Badge, Card, ErrorNote, Note, Page, PagedList, Table, Totals } from '../../ui/layout';
-import { useUnsent } from '../../ui/unsent';
-import { MissingFiles } from './missing-files';
+import { MissingFiles, missingFilesOf } from './missing-files';
 import { SearchFields, useSearchDetails } from './search-fields';
 import { SearchedSources } from './searched-sources';
 import { UploadResult } from './upload-result';
@@ -33,6 +31,8 @@ export type UploadProps = {
   onChanged?: () => void;
   /** `files` is parallel to `operations`. */
   onApplied?: (operations: OperationView[], files: File[]) => unknown;
+  /** Called for a file whose dry run failed, so that no operation records it. */
+  onUnreadable?: (file: File) => void;
   /** Several files are sent one after another, and one that fails does not stop the others. */
   fileCount?: number;
   undoQuestion?: string;
@@ -51,12 +51,6 @@ function nameOf({ source, undoes, kind, result }: OperationView): string {
 /** A chosen file and its latest operation, or an operation from the history. */
 type Entry = { file?: File; operation?: OperationView; error?: unknown };
 
-const expectedFileOf = ({ file, operation }: Entry): ExpectedFile => ({
-  name: file!.name,
-  digest: operation!.report?.fileDigest,
-  checkedAt: operation!.requestedAt,
-});
-
 function headingOf({ file, operation }: Entry, isOneOfSeveral: boolean): string {
   const status = operation?.dryRun ? 'Preview: nothing has changed yet' : operation ? statusOf(operation) : 'Failed';
   return isOneOfSeveral ? `${file?.name} · ${status}` : status;
@@ -69,6 +63,7 @@ export function Upload({
   Report,
   onChanged,
   onApplied,
+  onUnreadable,
   fileCount = 1,
   undoQuestion = 'Undo the changes that this file made?',
   beforeHistory,
@@ -78,7 +73,6 @@ export function Upload({
     action = useAction();
   const [checked, setChecked] = useState<FormData>(),
     [entries, setEntries] = useState<Entry[]>([]);
-  const [expected, setExpected] = useUnsent<ExpectedFile[]>(`${kind} files`);
   const setOperation = (operation: OperationView) => setEntries([{ operation }]);
   const labelOf = ({ operation }: Entry) =>
     operation?.dryRun && operation.status === 'succeeded' && applyLabel(operation);
@@ -101,6 +95,7 @@ export function Upload({
       return ok(await (previewed ? tracked(`Import ${file!.name}`, upload) : upload())).operation;
     } catch (error) {
       show(fileCount > 1 ? { error } : {});
+      if (!previewed) onUnreadable?.(file!);
       if (fileCount === 1) throw error;
       return undefined;
     }
@@ -114,20 +109,11 @@ export function Upload({
   }
 
   async function apply() {
-    const readable = ready.map(expectedFileOf);
-    const unreadable = entries
-      .filter((entry) => !ready.includes(entry))
-      .map(({ file }) => ({ name: file!.name, checkedAt: readable[0]!.checkedAt }));
-    const files = [...readable, ...unreadable];
-    const earlier = (expected ?? []).filter(({ name }) => !files.some((file) => file.name === name));
-    if (kind === 'import') setExpected([...earlier, ...files]);
     const applied: Required<Pick<Entry, 'operation' | 'file'>>[] = [];
     for (const entry of ready) {
       const operation = await sendEntry(entry, entries.indexOf(entry), checked!);
       if (operation) applied.push({ operation, file: entry.file! });
     }
-    const left = [...earlier, ...unreadable];
-    if (applied.length === ready.length) setExpected(left.length > 0 ? left : undefined);
     if (applied.length === 0) return;
     onChanged?.();
     await onApplied?.(
@@ -151,7 +137,7 @@ export function Upload({
 
   return (
     <>
-      {expected && !action.busy && <MissingFiles expected={expected} onSettled={() => setExpected(undefined)} />}
+      {kind === 'import' && !action.busy && !action.error && ready.length === 0 && <MissingFiles />}
       <Card>
         <fieldset disabled={action.busy}>
           <Form
@@ -301,10 +287,18 @@ export function ImportPage() {
   }
   const duplicates = useDuplicateSearch({ linksToPairs: true });
   const searches = useSearchDetails(names.length > 1);
-  function onApplied(imports: OperationView[], files: File[]) {
+  async function onApplied(imports: OperationView[], files: File[]) {
     duplicates.watch(imports.flatMap((each) => each.duplicateSearchId ?? []));
-    return searches.send(imports, files);
+    await searches.send(imports, files);
+    // The server knows an import by its source, and an unreadable file by its name.
+    const renamed = files.filter(({ name }, at) => imports[at]!.status === 'succeeded' && imports[at]!.source !== name);
+    if (renamed.length === 0) return;
+    const missing = missingFilesOf(await api.get('/overview', {}));
+    const replaced = renamed.map(({ name }) => name).filter((name) => missing.includes(name));
+    if (replaced.length > 0) await api.post('/missing-files/dismiss', {}, { names: replaced });
   }
+  // The file's own error is shown, and the outbox keeps a report that cannot be sent yet.
+  const onUnreadable = ({ name }: File) => void api.post('/missing-files', {}, { names: [name] }).catch(() => {});
   const send: UploadProps['send'] = (file, data, options) => {
     searches.check(file.name);
     const { source = file.name, sourceType } = sourceOf(data, data.getAll('file').indexOf(file));
@@ -334,6 +328,7 @@ export function ImportPage() {
         }
         fileCount={names.length || 1}
         onApplied={onApplied}
+        onUnreadable={onUnreadable}
       >
         <Field
           label="File"

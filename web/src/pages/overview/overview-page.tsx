@@ -3,15 +3,7 @@ import { useGradeSummary } from '../../components/grade/use-summary';
 import { PartnerNote } from '../../components/members/partner-note';
 import { useOverview } from '../../components/overview/use-overview';
 import { UpdateNote } from '../../components/versions/update-note';
-import {
-  findingsStep,
-  importedStep,
-  MANUSCRIPT_STEP,
-  protocolStep,
-  stepTitle,
-  withMissingFiles,
-  type Step,
-} from '../../rules/overview';
+import { findingsStep, importedStep, MANUSCRIPT_STEP, protocolStep, stepTitle, type Step } from '../../rules/overview';
 import { Loaded, Note, Page } from '../../ui/layout';
 import { BlindingNote } from './blinding-note';
 import { InvitePartner } from './invite-partner';
@@ -20,15 +12,14 @@ import { PlainRow } from './plain-row';
 import { StepRow } from './step-row';
 import { TeamNotes } from './team-notes';
 import { useHasEffects } from './use-has-effects';
-import { useImportLosses, type Losses } from './use-import-losses';
 import { useOwnForms, type OwnForm } from './use-own-forms';
 import { usePlainStepFacts, type PlainStepFacts } from './use-plain-step-facts';
+import { useSkippedRecords } from './use-skipped-records';
 
-type Props = { steps: Step[]; ownForms: OwnForm[]; facts: PlainStepFacts; losses: Losses };
+type Props = { steps: Step[]; ownForms: OwnForm[]; facts: PlainStepFacts; skippedRecords: number };
 
-function Steps({ steps: counted, ownForms, facts: { statements, origin, tables }, losses }: Props) {
+function Steps({ steps, ownForms, facts: { statements, origin, tables }, skippedRecords }: Props) {
   const { archived, link, hasRole } = useProject();
-  const steps = losses.missingFiles.length > 0 && !counted[0]?.asImported ? withMissingFiles(counted) : counted;
   const unused = steps.find(({ kind, total }) => kind === 'analyses' && total === 0);
   const poolsNothing = useHasEffects(Boolean(unused)) === false && Boolean(unused);
   const imported = steps.some(({ asImported }) => asImported) ? origin : undefined;
@@ -61,7 +52,7 @@ function Steps({ steps: counted, ownForms, facts: { statements, origin, tables }
                   number={at + 1}
                   title={stepTitle(step, steps)}
                   ownForms={ownForms}
-                  losses={step.kind === 'import' ? losses : undefined}
+                  skippedRecords={skippedRecords}
                 />
               </li>
             ) : (
@@ -89,7 +80,7 @@ export function OverviewPage() {
   const { stages, archived, link, hasRole } = useProject();
   const overview = useOverview();
   const ownForms = useOwnForms();
-  const imports = useImportLosses();
+  const skipped = useSkippedRecords();
   const plain = usePlainStepFacts();
   return (
     <Page title="Overview">
@@ -108,8 +99,8 @@ export function OverviewPage() {
             {(forms) => (
               <Loaded from={plain}>
                 {(facts) => (
-                  <Loaded from={imports}>
-                    {(losses) => <Steps steps={steps} ownForms={forms} facts={facts} losses={losses} />}
+                  <Loaded from={skipped}>
+                    {({ count }) => <Steps steps={steps} ownForms={forms} facts={facts} skippedRecords={count} />}
                   </Loaded>
                 )}
               </Loaded>

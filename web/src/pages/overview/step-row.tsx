@@ -1,12 +1,15 @@
 import { useProject } from '../../api/context';
 import { idleText, progressText, stepAction, waitingText, withUnfinished, type Step } from '../../rules/overview';
-import type { Losses } from './use-import-losses';
+import { Button } from '../../ui/controls';
+import { useAction } from '../../ui/hooks';
+import { ErrorNote } from '../../ui/layout';
 import type { OwnForm } from './use-own-forms';
 
-type Props = { step: Step; number: number; title: string; ownForms: OwnForm[]; losses?: Losses };
+type Props = { step: Step; number: number; title: string; ownForms: OwnForm[]; skippedRecords: number };
 
-export function StepRow({ step: counted, number, title, ownForms, losses }: Props) {
-  const { stages, archived, link, hasRole } = useProject();
+export function StepRow({ step: counted, number, title, ownForms, skippedRecords }: Props) {
+  const { api, stages, archived, link, hasRole } = useProject();
+  const dismissal = useAction();
   const stage = stages.find(({ id }) => id === counted.stageId);
   const mayReview = hasRole('reviewer') && !archived && stage?.status === 'Active' && stage.source !== 'external';
   const own = mayReview && counted.kind === 'extraction' ? ownForms.filter((form) => form.stage === stage.id) : [];
@@ -18,7 +21,7 @@ export function StepRow({ step: counted, number, title, ownForms, losses }: Prop
     unfinished: own[0]?.study,
   });
   const yours = waitingText(step, 'forYou');
-  const missing = losses?.missingFiles.join(', ');
+  const { missingFiles = [] } = step;
   const others = waitingText(step, 'forOthers');
   return (
     <section class={`step is-${step.state}`}>
@@ -43,23 +46,30 @@ export function StepRow({ step: counted, number, title, ownForms, losses }: Prop
             <b>For you:</b> {yours}
           </p>
         )}
-        {missing && (
+        {missingFiles.length > 0 && (
           <p>
-            <b>Not imported:</b> {missing}{' '}
-            <button type="button" class="quiet" onClick={losses?.dismiss}>
-              Dismiss
-            </button>
+            <b>Not imported:</b> {missingFiles.join(', ')}{' '}
+            {!archived && (
+              <Button
+                action={dismissal}
+                kind="quiet"
+                onClick={() => api.post('/missing-files/dismiss', {}, { names: missingFiles })}
+              >
+                Dismiss
+              </Button>
+            )}
           </p>
         )}
+        <ErrorNote error={dismissal.error} />
         {others && (
           <p class="muted">
             {stage ? 'For others' : 'Waiting'}: {others}
           </p>
         )}
-        {step.waiting.length === 0 && !missing && <p class="muted">{idleText(step, losses?.skippedRecords)}</p>}
+        {step.waiting.length === 0 && <p class="muted">{idleText(step, skippedRecords)}</p>}
       </div>
       {action && (
-        <a class={`button ${yours || missing ? 'primary' : ''}`} href={link(action.path)}>
+        <a class={`button ${yours ? 'primary' : ''}`} href={link(action.path)}>
           {action.label}
         </a>
       )}
