@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { pooled } from './support/analyses.js';
 import { Daemon } from './support/daemon.js';
-import { cells } from './support/results.js';
+import { cells, exported } from './support/results.js';
 import { verified } from './support/upgrade.js';
 import { labels, Published } from './support/versions.js';
 
@@ -33,7 +33,7 @@ test('an update gives the label of a dropped trial to no other', async () => {
   const third = await addNamesake(published, 33);
 
   assert.deepEqual(await plotted(published), ['Lund 2020b', 'Lund 2020c']);
-  const results = await published.text(`forms/${published.review.form}/exports/results.csv?gold=true`);
+  const results = await exported(published.review, 'results.csv');
   assert.deepEqual([...new Set(cells(results, 'study', 'study_id'))].slice(1), [
     `Lund 2020b|${second}`,
     `Lund 2020c|${third}`,

@@ -5,7 +5,7 @@ import { useAction } from '../../ui/hooks';
 import { ErrorNote } from '../../ui/layout';
 import type { OwnForm } from './use-own-forms';
 
-type Props = { step: Step; number: number; title: string; ownForms: OwnForm[]; skippedRecords: number };
+type Props = { step: Step; number: number; title: string; ownForms: OwnForm[]; skippedRecords?: number };
 
 export function StepRow({ step: counted, number, title, ownForms, skippedRecords }: Props) {
   const { api, stages, archived, link, hasRole } = useProject();
