@@ -352,8 +352,8 @@ START_TEST(metrics_are_served_at_the_admin_door_only) {
     ck_assert_ptr_nonnull(strstr(page.body, "evidenced_requests_total{command=\"CreateProject\",outcome=\"OK\"} 1\n"));
     if (evd_store_fixture_is_mongo()) /* where the daemon keeps a record of itself, too */
         ck_assert_ptr_null(strstr(page.body, "evidenced_store_commits_total 0\n"));
-    else
-        ck_assert_ptr_nonnull(strstr(page.body, "evidenced_store_commits_total 1\n"));
+    else /* the first start notes its access log */
+        ck_assert_ptr_nonnull(strstr(page.body, "evidenced_store_commits_total 2\n"));
     ck_assert_ptr_nonnull(strstr(page.body, "evidenced_metrics_misplaced_total 0\n"));
     ck_assert_int_eq(evd_raw_get(&raw, "/version", &page), 200);
     ck_assert_ptr_nonnull(strstr(page.body, EVD_VERSION));
