@@ -71,6 +71,7 @@ bool evd_roster_is_at(const struct evd_roster *roster, int64_t level) {
 }
 
 bool evd_roster_is_skewed(const struct evd_roster *roster, const struct evd_instance *own, int64_t max_ms) {
+    if (max_ms != 0 && own->clock_skew_ms - own->clock_error_ms > EVD_ROSTER_FAR_AHEAD_MS) return true;
     for (const struct evd_rostered *other = roster->others; other < roster->others + roster->count; other++) {
         if (max_ms == 0 || other->is_quiet || other->clock_error_ms == 0) continue;
         int64_t ahead_ms = own->clock_skew_ms - other->clock_skew_ms;

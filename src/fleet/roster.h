@@ -55,7 +55,13 @@ int64_t evd_roster_settled(const struct evd_roster *roster);
 /** No other is below this level. */
 bool evd_roster_is_at(const struct evd_roster *roster, int64_t level);
 
-/** Whether a live instance's clock is closer to the database's than `own`, and certainly over max_ms from it. */
+/* Records that are written further ahead could not be changed for too long, so no second opinion is awaited. */
+enum { EVD_ROSTER_FAR_AHEAD_MS = 10 * 60 * 1000 };
+
+/**
+ * Whether a live instance's clock is closer to the database's than `own`, and certainly over max_ms from it; or `own`
+ * is certainly far ahead of the database's. Never if max_ms is 0.
+ */
 bool evd_roster_is_skewed(const struct evd_roster *roster, const struct evd_instance *own, int64_t max_ms);
 
 #endif

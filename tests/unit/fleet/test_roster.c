@@ -129,7 +129,18 @@ START_TEST(the_clock_further_from_the_database_is_skewed_only_beyond_measurement
 }
 END_TEST
 
-EVD_TEST_MAIN("fleet: the roster", the_clock_further_from_the_database_is_skewed_only_beyond_measurement_error,
+START_TEST(a_clock_far_ahead_of_the_database_is_skewed_even_alone) {
+    struct evd_instance self = {.clock_skew_ms = EVD_ROSTER_FAR_AHEAD_MS + 2, .clock_error_ms = 1};
+    begin();
+    ck_assert(evd_roster_is_skewed(&known, &self, 1000));
+    ck_assert(!evd_roster_is_skewed(&known, &self, 0));
+    self.clock_error_ms = 2;
+    ck_assert(!evd_roster_is_skewed(&known, &self, 1000));
+}
+END_TEST
+
+EVD_TEST_MAIN("fleet: the roster", a_clock_far_ahead_of_the_database_is_skewed_even_alone,
+              the_clock_further_from_the_database_is_skewed_only_beyond_measurement_error,
               one_whose_record_stays_as_it_is_for_its_lease_is_silent_and_one_whose_record_changes_is_not,
               of_those_that_stay_the_first_inherits_from_one_that_is_gone,
               one_that_is_quiet_for_longer_than_a_licence_leaves_what_it_had_begun_and_inherits_nothing,
