@@ -42,7 +42,7 @@ export class Trial {
 
   static async extracted(daemon: Daemon, extractions: Changes[], questions = QUESTIONS): Promise<Trial> {
     const review = await Review.create(daemon);
-    await review.addForm({ target: 2 }, questions);
+    await review.addForm({ target: Math.max(2, extractions.length) }, questions);
     await review.addStudies([{ title: 'A trial' }]);
     const trial = new Trial(review);
     for (const [who, answers] of extractions.entries()) await trial.enter(who, answers);

@@ -114,7 +114,11 @@ export function pair(resolution: Resolution, row: Row, other: Row, named = other
     ...resolution,
     answers: resolution.answers.filter(isOutside),
     withdrawn: resolution.withdrawn?.filter(isOutside),
-    pairs: [...(resolution.pairs ?? []), { instance, sameAs }],
+    // Pairs do not chain, so the instances that had joined this one move with it.
+    pairs: [
+      ...(resolution.pairs ?? []).map((each) => (each.sameAs === instance ? { ...each, sameAs } : each)),
+      { instance, sameAs },
+    ],
   };
   const name = resolution.answers.find((answer) => keyOf(answer) === keyOf(named)) ?? named.values[0]!;
   return choose(paired, other, name.value, name.notes, name.quotes);

@@ -200,23 +200,23 @@ export class Differences {
 
   /**
    * Pairs instances under the second one's name. One that is among the `final` answers keeps its id, because its
-   * corrections are stored under that. Pairs do not chain, so an instance that several others join keeps its id too.
+   * corrections are stored under that.
    */
   pairAll(resolution: Resolution, pairs: [Row, Row][], final: Set<string>): Resolution {
-    const isJoinedOnce = (other: Row) =>
-      pairs.filter(([, each]) => each === other).length === 1 &&
-      !resolution.pairs?.some(({ sameAs }) => sameAs === elementOf(other));
-    return pairs.reduce(
-      (paired, [row, other]) =>
-        final.has(keyOf(row)) && !final.has(keyOf(other)) && isJoinedOnce(other)
-          ? this.#pair(paired, other, row, other)
-          : this.#pair(paired, row, other, other),
-      resolution,
-    );
+    const survivors = new Map<Row, Row>();
+    return pairs.reduce((paired, [row, named]) => {
+      const other = survivors.get(named) ?? named;
+      if (!final.has(keyOf(row)) || final.has(keyOf(other))) return this.#pair(paired, row, other, named, final);
+      survivors.set(named, row);
+      return this.#pair(paired, other, row, named, final);
+    }, resolution);
   }
 
-  /** What was kept or left out with either instance is compared afresh, or it would hide differences. */
-  #pair(resolution: Resolution, row: Row, other: Row, named: Row): Resolution {
+  /**
+   * What was kept or left out with either instance is compared afresh, or it would hide differences. Corrections stay:
+   * the reconciler's own entries, and what they removed from an instance that is final.
+   */
+  #pair(resolution: Resolution, row: Row, other: Row, named: Row, final: Set<string>): Resolution {
     const scopeOf = (instance: Row) => {
       const owners = [instance, ...this.#resultsOf(instance)];
       return (place: Edit) => owners.some((owner) => isBelow(place, owner) || keyOf(place) === keyOf(owner));
@@ -227,7 +227,8 @@ export class Differences {
       !this.#byKey
         .get(keyOf(edit))
         ?.values.some((given) => contentOf({ question: edit.question, ...given }) === contentOf(edit));
-    const stays = (edit: Edit) => !isInRow(edit) && (!isInOther(edit) || isOwnEntry(edit));
+    const isRemoval = (edit: Edit) => edit.value === undefined && final.has(keyOf(other)) && !final.has(keyOf(edit));
+    const stays = (edit: Edit) => !isInRow(edit) && (!isInOther(edit) || isOwnEntry(edit) || isRemoval(edit));
     const { answers, withdrawn } = resolution;
     return pair(
       { ...resolution, answers: answers.filter(stays), withdrawn: withdrawn?.filter(stays) },
