@@ -67,7 +67,8 @@ struct evd_texts evd_missing_files_list(const struct evd_operation *const *impor
     }
     for (size_t i = count; i-- > 0;) {
         const struct evd_operation *import = imports[i];
-        if (!is_attempt(import) || (import->report != NULL && import->report->repeats != NULL)) continue;
+        /* A load's import of its new studies has no digest, and is no search. */
+        if (!is_attempt(import) || evd_uuid_is_nil(digest_of(import)) || import->report->repeats != NULL) continue;
         const struct attempt attempt = {.name = name_of(import),
                                         .digest =
                                             import->added + import->matched > 0 ? digest_of(import) : evd_uuid_nil(),
