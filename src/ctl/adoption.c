@@ -18,8 +18,13 @@ static enum evd_ctl_exit load(struct evd_ctl *ctl) {
     } else if (evd_ctl_has(ctl, EVD_CTL_OPTION_ADD_SIMILAR)) {
         return evd_ctl_misuse(ctl, "--add-similar needs --import.");
     }
-    return evd_ctl_bulk_upload(
+    const enum evd_ctl_exit loaded = evd_ctl_bulk_upload(
         ctl, evd_ctl_call_of(ctl, EVD_CTL_PATH_LOAD_EXTERNAL, evd_ctl_id(ctl, EVD_CTL_OPTION_TO_STAGE), "load"));
+    if (loaded != EVD_CTL_DONE && evd_ctl_has(ctl, EVD_CTL_OPTION_IMPORT))
+        evd_ctl_complain(ctl,
+                         "Any studies that --import added stay, and count in PRISMA. Correct the file and load it "
+                         "again, or remove them with `evidencectl import undo` and the id that was printed first.");
+    return loaded;
 }
 
 const struct evd_ctl_verb evd_ctl_verb_adoption_load = {

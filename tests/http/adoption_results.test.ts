@@ -1,11 +1,14 @@
 // Loading a team's table of results into an existing review.
 import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
+import { strToU8, zipSync } from 'fflate';
 import { External, idle } from './support/adoption.js';
 import { fileOf } from './support/bulk.js';
 import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { approve } from './support/gold.js';
+import { ctl, dataOf } from './support/integrity.js';
 import { complete, exported, outcomeTables } from './support/results.js';
 import { Review } from './support/review.js';
 import { Screening, body } from './support/screening.js';
@@ -203,4 +206,42 @@ test('a name finds the study that the stage holds, and any other is asked about'
   assert.match((await load('Lund 2020', `pick=2=${lund}`)).omissions![0]!.what, /screening has excluded/);
   assert.deepEqual((await load('Lund & Strand 2020')).refusals![0]!.candidateIds, [lund]);
   assert.equal((await load('Ek 2018')).refusals![0]!.code, 'unmatchedRow');
+});
+
+function workbookOf(sheets: Record<string, string[]>): Buffer {
+  const names = Object.keys(sheets);
+  const rowOf = (line: string) =>
+    `<row>${line
+      .split(',')
+      .map((cell) => `<c t="str"><v>${cell}</v></c>`)
+      .join('')}</row>`;
+  const files = {
+    'xl/workbook.xml': `<workbook>${names.map((name) => `<sheet name="${name}" id="${name}"/>`).join('')}</workbook>`,
+    'xl/_rels/workbook.xml.rels': `<R>${names.map((name) => `<R Id="${name}" Type="/worksheet" Target="${name}"/>`).join('')}</R>`,
+    ...Object.fromEntries(
+      names.map((name) => [`xl/${name}`, `<sheetData>${sheets[name]!.map(rowOf).join('')}</sheetData>`]),
+    ),
+  };
+  return Buffer.from(zipSync(Object.fromEntries(Object.entries(files).map(([path, xml]) => [path, strToU8(xml)]))));
+}
+
+test('a problem on a later sheet of a workbook names the sheet and its row', async () => {
+  const { review, ada, external } = await setUp();
+  const file = workbookOf({
+    Deaths: LONG,
+    Falls: [LONG[0]!, 'Moe 2018,Drug,Falls,1 year,3,50,None', ',Usual care,,,4,50,'],
+  });
+  const { json } = await review.admin.finish(external.loadPath(`reviewer=${ada.id}`, ...ANSWERS), fileOf(file));
+  assert.match(json.result.bulkUpdate.refusals[0].message, /^Sheet “Falls”, row 2: No study matches “Moe 2018”/);
+});
+
+test('evidencectl says that the new studies stay when their load is refused', async () => {
+  const { review, external } = await setUp();
+  const [token, file] = [`${dataOf(daemon)}/admin.token`, `${dataOf(daemon)}/results.csv`];
+  writeFileSync(token, review.admin.token, { mode: 0o600 });
+  writeFileSync(file, [LONG[0], 'Moe 2018,Drug,Falls,1 year,3,50,None', ',Usual care,,,4,50,'].join('\n'));
+  const access = ['--project', review.project, '--server', daemon.api, '--token-file', token];
+  const answers = ANSWERS.flatMap((answer) => ['--answer', answer.slice('answer='.length)]);
+  const load = ['adoption', 'load', file, '--import', '--to-stage', external.stage, '--reviewer', review.project];
+  assert.match(ctl([...load, ...answers, ...access], 3), /counts.added +1\n[^]*Any studies that --import added stay/);
 });

@@ -417,6 +417,16 @@ static void find_named_study(const struct parser *parser, const struct evd_loade
                 : "A study fits this row only in part. Pick it if it is the same, or add the row as a new study.");
 }
 
+/* Row numbers start again on each sheet. */
+static void name_sheet(const struct parser *parser, const struct evd_imported_study *study) {
+    struct evd_bulk_problem *problem = parser->row->problem;
+    if (problem == NULL || evd_text_equal(study->sheet, parser->load->results.items->study->sheet)) return;
+    problem->message =
+        evd_text_cut(evd_text_print(parser->arena, "Sheet “" EVD_TEXT_FMT "”, row %lld: " EVD_TEXT_FMT,
+                                    EVD_TEXT_ARG(study->sheet), (long long)study->row, EVD_TEXT_ARG(problem->message)),
+                     EVD_PROBLEM_BYTES);
+}
+
 /* One study of a table of results. */
 static bool read_results(const struct parser *parser, const struct evd_loaded_study *loaded) {
     struct evd_load *load = parser->load;
@@ -445,6 +455,7 @@ static bool read_results(const struct parser *parser, const struct evd_loaded_st
     assert(is_copied); /* the answers passed the checks of a Save */
     load->file.staged_bytes += image.size_bytes;
     find_named_study(parser, loaded);
+    name_sheet(parser, loaded->study);
     return true;
 }
 

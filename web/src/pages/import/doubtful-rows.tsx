@@ -3,6 +3,7 @@ import { useContext } from 'preact/hooks';
 import { Button, Choice } from '../../ui/controls';
 import { Candidate } from './candidate';
 import { PicksContext } from './picks';
+import { rowName } from '../../rules/sheet-rows';
 
 /** Rows with candidates, of which the lead picks one. */
 export function DoubtfulRows({ problems }: { problems: Schemas['BulkProblem'][] }) {
@@ -13,7 +14,7 @@ export function DoubtfulRows({ problems }: { problems: Schemas['BulkProblem'][] 
       {problems.map(({ row = 0, title, message, candidateIds = [] }) => (
         <fieldset key={row} class="stack">
           <legend>
-            Row {row}
+            {rowName(row)}
             {title && `: ${title}`}
           </legend>
           <small>{message}</small>

@@ -1,5 +1,6 @@
 import type { Schemas } from '@evidenced/client';
 import { sentenceOf } from '../../api/refusals';
+import { namesSheet, rowName } from '../../rules/sheet-rows';
 
 type Problem = Schemas['BulkProblem'];
 
@@ -13,9 +14,10 @@ function sentence({ code, message }: Problem): string {
 
 /** Why a row cannot be loaded. */
 export function LoadProblem({ problem }: { problem: Problem }) {
+  if (namesSheet(problem.message)) return <p class="error">{problem.message}</p>;
   return (
     <p class="error">
-      Row {problem.row}
+      {rowName(problem.row)}
       {problem.column && `, “${problem.column}”`}: {sentence(problem)}
     </p>
   );

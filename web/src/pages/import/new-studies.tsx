@@ -1,4 +1,5 @@
 import { useProject } from '../../api/context';
+import { rowName } from '../../rules/sheet-rows';
 import { Badge, PagedList } from '../../ui/layout';
 
 /** The rows that an import adds as studies, so that a mistyped title is noticed. */
@@ -13,7 +14,7 @@ export function NewStudies({ operation }: { operation: string }) {
       >
         {({ place, title }) => (
           <>
-            <Badge>Row {place}</Badge>
+            <Badge>{rowName(place)}</Badge>
             <p class="grow">{title}</p>
           </>
         )}

@@ -13,6 +13,7 @@ import { SourceFields, sourceOf } from '../../components/import/source-fields';
 import { useDuplicateSearch } from '../../components/duplicates/duplicate-search';
 import { Button, Field, Form } from '../../ui/controls';
 import { count, dateTime, words } from '../../rules/format';
+import { rowName } from '../../rules/sheet-rows';
 import { useAction } from '../../ui/hooks';
 import { Badge, Card, ErrorNote, Note, Page, PagedList, Table, Totals } from '../../ui/layout';
 import { MissingFiles, missingFilesOf } from './missing-files';
@@ -229,7 +230,7 @@ export function ImportReport({ operation }: { operation: OperationView }) {
     >
       {(row) => (
         <>
-          <Badge tone={filter.warned ? 'warn' : 'bad'}>Row {row.place}</Badge>
+          <Badge tone={filter.warned ? 'warn' : 'bad'}>{rowName(row.place)}</Badge>
           <div class="grow">
             <p>{row.title}</p>
             <small>

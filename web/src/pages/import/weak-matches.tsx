@@ -2,6 +2,7 @@ import type { OperationView } from '@evidenced/client';
 import { useContext } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { count } from '../../rules/format';
+import { rowName } from '../../rules/sheet-rows';
 import { Button, Choice } from '../../ui/controls';
 import { Note } from '../../ui/layout';
 import { PicksContext } from './picks';
@@ -22,9 +23,9 @@ export function WeakMatches({ operation: { dryRun, result } }: { operation: Oper
           ` The first ${weakMatches.length} are listed: split the file to see all.`}
       </Note>
       {weakMatches.map(({ row, citedAs, studyId, title }) => (
-        <div key={row} class="row" role="group" aria-label={`Row ${row}`}>
+        <div key={row} class="row" role="group" aria-label={rowName(row)}>
           <p class="grow">
-            Row {row}: {citedAs} →{' '}
+            {rowName(row)}: {citedAs} →{' '}
             <a href={link('studies', studyId)} target="_blank" rel="noreferrer">
               {title || 'Open the study'}
             </a>
