@@ -1,8 +1,10 @@
 // What the checks say about results entered in the outcomes template.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { withArmSubgroups } from '../../web/src/pages/forms/outcomes.js';
+import { withArmSubgroups, withOwnDirections } from '../../web/src/pages/forms/outcomes.js';
+import { withoutRepeats } from '../../web/src/rules/findings.js';
 import type { Question } from '../../web/src/rules/tree.js';
+import { Amending } from '../http/support/amending.js';
 import type { Schemas } from '../http/support/caller.js';
 import { Daemon } from '../http/support/daemon.js';
 import { approve } from '../http/support/gold.js';
@@ -167,4 +169,33 @@ test('a form of 0.5.0 can allow subgroups for arms, and its results stay pooled'
   await republish(review, allowed);
   assert.deepEqual(await findings(), []);
   assert.equal(cells(await exported(review, 'effects.csv'), 'm1i').join(), '30');
+});
+
+test('a form of 0.4.0 can ask for the direction of every scale, and its results stay pooled', async () => {
+  const released = PAIN.map((question) =>
+    question.measures === 'direction'
+      ? { ...question, unit: undefined, parent: { questionId: 'listed', anyOf: ['other'] } }
+      : question,
+  ) as Question[];
+  const { review, findings } = await extracted([means({ Drug: 30, Placebo: 40 })], released);
+  const asking = withOwnDirections(released)!;
+  const { unit, parent } = asking.find(({ id }) => id === 'direction')!;
+  assert.deepEqual([unit, parent], ['outcome', undefined]);
+  assert.equal(withOwnDirections(asking), undefined);
+  await republish(review, asking);
+  assert.deepEqual(await findings(), []);
+  assert.equal(cells(await exported(review, 'effects.csv'), 'm1i').join(), '30');
+});
+
+test('Approve all takes the arm that a sole reviewer renamed, and the checks ask once to sort it', async () => {
+  const made = await Amending.of(daemon, 1);
+  await made.analyse(...['8 weeks', '12 weeks'].map((time) => ({ name: time, times: [time], window: undefined })));
+  await made.change('arm', 'Aspirin', 'Drug');
+  await approve(made.review);
+  const { findings }: Schemas['ReviewChecks'] = await made.get('checks');
+  const rows = withoutRepeats(findings.filter(({ kind }) => kind === 'analysis'));
+  assert.deepEqual(
+    rows.map(({ detail, analysisCount }) => [detail, analysisCount]),
+    [['Waits until its arms are sorted into interventions: Aspirin.', 2]],
+  );
 });

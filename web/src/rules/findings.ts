@@ -1,11 +1,30 @@
 // Findings by kind, where each is settled, and the list as text. Pure.
 import type { Schemas } from '@evidenced/client';
+import { groupBy } from './tree';
 
 export type Finding = Schemas['ReviewFinding'];
 type Remedy = { label: string; path: string[]; needsAdmin?: boolean };
 
 export const byKind = (findings: Finding[]): Finding[][] =>
   [...new Set(findings.map(({ kind }) => kind))].map((kind) => findings.filter((each) => each.kind === kind));
+
+/** Sorting these names once settles the finding in every analysis. */
+const UNSORTED = /: ((?:Waits until its arms are sorted|May report this outcome under another name).*)$/s;
+
+/** `analysisCount`: it stands for the same finding in that many analyses, and leads to the first. */
+export type FoldedFinding = Finding & { analysisCount?: number };
+
+/** One row for a name that several analyses wait for, such as that of a renamed arm. */
+export function withoutRepeats(findings: Finding[]): FoldedFinding[] {
+  const causeOf = ({ kind, detail = '' }: Finding) => (kind === 'analysis' ? UNSORTED.exec(detail)?.[1] : undefined);
+  const keyOf = (finding: Finding) =>
+    causeOf(finding)
+      ? JSON.stringify([causeOf(finding), finding.studyCount, finding.studies.map(({ id }) => id)])
+      : finding.id;
+  return [...groupBy(findings, keyOf).values()].map(([first, ...others]) =>
+    others.length === 0 ? first! : { ...first!, detail: causeOf(first!), analysisCount: others.length + 1 },
+  );
+}
 
 export const isAboutNumber = ({ kind }: Finding): boolean => ['likelySlip', 'notInQuote'].includes(kind);
 

@@ -2,13 +2,13 @@ import { Button } from '../../ui/controls';
 import { count } from '../../rules/format';
 import { Card, Loaded, Note, Page } from '../../ui/layout';
 import { FindingRow } from './finding-row';
-import { byKind, type Finding } from '../../rules/findings';
+import { byKind, withoutRepeats, type FoldedFinding } from '../../rules/findings';
 import { useChecks } from '../../components/checks/use-checks';
 import { UpdateNote } from '../../components/versions/update-note';
 
 export function ChecksPage() {
   const checks = useChecks();
-  const rows = (findings: Finding[]) => (
+  const rows = (findings: FoldedFinding[]) => (
     <ul class="list">
       {findings.map((finding) => (
         <FindingRow key={finding.id} finding={finding} />
@@ -33,7 +33,7 @@ export function ChecksPage() {
             {byKind(findings.filter(({ accepted }) => !accepted)).map((group) => (
               <Card key={group[0]!.kind} title={group[0]!.title}>
                 <p class="muted">{group[0]!.effect}</p>
-                {rows(group)}
+                {rows(withoutRepeats(group))}
               </Card>
             ))}
             {findings.length > open && (

@@ -5,7 +5,7 @@ import { Button } from '../../ui/controls';
 import { dateTime } from '../../rules/format';
 import { nameOf, useMembers } from '../../components/members/members';
 import { FindingStudies } from './finding-studies';
-import { isAcceptable, remedyOf, type Finding } from '../../rules/findings';
+import { isAcceptable, remedyOf, type Finding, type FoldedFinding } from '../../rules/findings';
 
 /** The usual reasons to accept a finding, which take one click. */
 const CONFIRMATIONS: Partial<Record<Finding['kind'], { label: string; reason: string }>> = {
@@ -13,14 +13,14 @@ const CONFIRMATIONS: Partial<Record<Finding['kind'], { label: string; reason: st
   notInQuote: { label: 'I checked the number', reason: 'The number was checked against the paper.' },
 };
 
-export function FindingRow({ finding }: { finding: Finding }) {
+export function FindingRow({ finding }: { finding: FoldedFinding }) {
   const { api, link, stages, hasRole, archived } = useProject();
   const members = useMembers();
   const [isAsking, setAsking] = useState(false);
-  const { id: findingId, accepted } = finding;
+  const { id: findingId, accepted, analysisCount } = finding;
   const stage = stages.find(({ id, formId }) => (finding.formId ? formId === finding.formId : id === finding.stageId));
   const remedy = accepted ? undefined : remedyOf(finding, stage?.id);
-  const mayDecide = hasRole('admin') && !archived && isAcceptable(finding);
+  const mayDecide = hasRole('admin') && !archived && isAcceptable(finding) && !analysisCount;
   const confirmation = CONFIRMATIONS[finding.kind];
   return (
     <li class="row">
@@ -28,6 +28,9 @@ export function FindingRow({ finding }: { finding: Finding }) {
         {accepted && <strong>{finding.title}</strong>}
         <FindingStudies finding={finding} />
         <p>{finding.detail}</p>
+        {analysisCount && (
+          <p class="muted">This holds in {analysisCount} analyses. Sorting once settles all of them.</p>
+        )}
         {stage && <small>{stage.name}</small>}
         {accepted && (
           <p>

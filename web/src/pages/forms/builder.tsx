@@ -20,6 +20,7 @@ import {
   withOutcomeBias,
   withOutcomes,
   withOutcomeTables,
+  withOwnDirections,
 } from './outcomes';
 import { Outline } from './outline';
 import { Preview } from './preview';
@@ -51,6 +52,7 @@ export function Builder({ draft, reopen }: { draft: FormDraft; reopen: () => Pro
   const [status, tone] = statusOf(draft);
   const outcomeList = outcomeListOf(draft.questions);
   const withSubgroups = withArmSubgroups(draft.questions);
+  const withDirections = withOwnDirections(draft.questions);
 
   async function save() {
     checked.current = draft.questions;
@@ -130,6 +132,12 @@ export function Builder({ draft, reopen }: { draft: FormDraft; reopen: () => Pro
             <div class="row">
               <span>Let reviewers enter each arm’s numbers for men and women, or other subgroups:</span>
               <Button onClick={() => draft.edit(withSubgroups)}>Allow subgroups</Button>
+            </div>
+          )}
+          {withDirections && (
+            <div class="row">
+              <span>Let reviewers say whether lower or higher is better, when a study uses its own scale:</span>
+              <Button onClick={() => draft.edit(withDirections)}>Ask for the direction</Button>
             </div>
           )}
           {templates && !draft.questions.some(judgesBias) && (

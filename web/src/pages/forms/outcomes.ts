@@ -54,6 +54,14 @@ export function withArmSubgroups(questions: Question[]): Question[] | undefined 
   return anyOf.length > own.anyOf.length ? update(questions, subgroup.id, { parent: { ...own, anyOf } }) : undefined;
 }
 
+/** Tables from before release 0.5.0 ask for the direction of benefit only for unlisted outcomes. Undefined for others. */
+export function withOwnDirections(questions: Question[]): Question[] | undefined {
+  const list = outcomeListOf(questions);
+  const direction = questions.find(({ measures }) => measures === 'direction');
+  if (!list || direction?.parent?.questionId !== list.id) return undefined;
+  return update(questions, direction.id, { parent: undefined, unit: containerOf(new FormTree(questions, []), list) });
+}
+
 /** Asks a tool's judgements for each reported outcome, in place of the template's own list of results. */
 export function withOutcomeBias(questions: Question[], list: Question, tool: Templates['items'][number]): Question[] {
   const unit = containerOf(new FormTree(questions, []), list);
