@@ -1,6 +1,12 @@
 import type { OperationView } from '@evidenced/client';
 import { words } from '../rules/format';
 
+const PHASES: Partial<Record<OperationView['phase'], string>> = {
+  judging: 'Checking',
+  draining: 'Waiting for work that is being saved',
+  sweeping: 'Updating the studies',
+};
+
 /** Shows nothing unless the operation is running. */
 export function OperationProgress({ operation }: { operation?: OperationView }) {
   if (operation?.status !== 'running') return null;
@@ -8,7 +14,7 @@ export function OperationProgress({ operation }: { operation?: OperationView }) 
     reached = done || checked || 0;
   return (
     <label>
-      {operation.phase === 'judging' ? 'Checking' : words(operation.phase)}…{' '}
+      {PHASES[operation.phase] ?? words(operation.phase)}…{' '}
       {total > 0 && `${reached.toLocaleString('en')} of ${total.toLocaleString('en')}`}
       <progress {...(total > 0 && { max: total, value: reached })} />
     </label>
