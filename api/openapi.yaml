@@ -47443,6 +47443,9 @@ components:
           minimum: 1
           maximum: 100
           description: Maximum reviewer slots, including claims and unfinished work. Defaults to the target.
+        importedSuffices:
+          type: boolean
+          description: A study whose answers came with an imported project needs no further reviewer, whatever the target.
     CapacityInput:
       type: object
       description: Reviewers per study for a form.
@@ -47463,6 +47466,11 @@ components:
           minimum: 1
           maximum: 100
           description: Maximum reviewer slots, including claims and unfinished work. Defaults to the target.
+        importedSuffices:
+          type:
+            - boolean
+            - "null"
+          description: A study whose answers came with an imported project needs no further reviewer, whatever the target.
       additionalProperties: false
     CapacityInputOrNull:
       type:
@@ -47486,6 +47494,11 @@ components:
           minimum: 1
           maximum: 100
           description: Maximum reviewer slots, including claims and unfinished work. Defaults to the target.
+        importedSuffices:
+          type:
+            - boolean
+            - "null"
+          description: A study whose answers came with an imported project needs no further reviewer, whatever the target.
       additionalProperties: false
     CaptureEntry:
       type: object
@@ -50699,6 +50712,7 @@ components:
         - `recallTarget`: A recall target is a decimal from 0.5 to 0.999, with at most three places.
         - `notClearable`: Only formId, profileId, requiresInclude and maxUnfinishedStudies can be cleared, and not while they are also set.
         - `noUpdate`: The project is not updating a version.
+        - `notImported`: The project was not imported from a file.
         - `stageNotCompleted`: The stage is not completed.
         - `oneChange`: A change request holds exactly one command, for the stage in its path.
         - `registeredAndNot`: Give the registration, or say that the review is not registered, but not both.
@@ -50896,6 +50910,7 @@ components:
         - recallTarget
         - notClearable
         - noUpdate
+        - notImported
         - stageNotCompleted
         - oneChange
         - registeredAndNot
@@ -55516,6 +55531,14 @@ components:
             maxLength: 400
             x-max-bytes: 400
           description: Its usual time points.
+        subgroups:
+          type: array
+          maxItems: 100
+          items:
+            type: string
+            maxLength: 400
+            x-max-bytes: 400
+          description: The subgroups by which the review analyses it. The console offers them to reviewers.
     ListedOutcomeInputOrNull:
       type:
         - object
@@ -55547,6 +55570,16 @@ components:
             maxLength: 400
             x-max-bytes: 400
           description: Its usual time points.
+        subgroups:
+          type:
+            - array
+            - "null"
+          maxItems: 100
+          items:
+            type: string
+            maxLength: 400
+            x-max-bytes: 400
+          description: The subgroups by which the review analyses it. The console offers them to reviewers.
       additionalProperties: false
     ListedSubgroup:
       type: object
@@ -57380,6 +57413,15 @@ components:
           maxLength: 20000
           x-max-bytes: 20000
           description: The accepted query on it with its reply, or else the reason for withdrawing the study's final answers.
+        unchangedIn:
+          type: array
+          maxItems: 20
+          items:
+            type: string
+            maxLength: 2000
+            x-max-bytes: 2000
+          description: The arm's other results that still have all the numbers which this result had before. They may be copies of
+            it.
     OpenBatchReceipt:
       type: object
       description: What was opened.
@@ -62836,6 +62878,11 @@ components:
           maxLength: 400
           x-max-bytes: 400
           description: Such as "First submission".
+        asImported:
+          type:
+            - boolean
+            - "null"
+          description: Saves the review as it was when the project was imported from its file, without any later work.
       additionalProperties: false
     ScoreType:
       type: string

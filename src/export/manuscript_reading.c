@@ -8,8 +8,10 @@
 #include "evidenced/domain/manuscript/methods.h"
 #include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/domain/manuscript/retractions.h"
+#include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/versions/changes.h"
 #include "evidenced/formats/manuscript_sections.h"
+#include "evidenced/records/list.h"
 #include "export/analyses.h"
 #include "export/analysis_report.h"
 #include "export/grade.h"
@@ -84,10 +86,14 @@ static struct evd_cited_studies read_references(struct evd_manuscript_reading *r
         struct evd_reader_scope scope = evd_reader_scope_inherit(reading->call);
         const struct evd_list_batch batch = evd_list_batch_read(reading->call, reading->report, list, done);
         for (size_t i = 0; i < batch.count && done < count; i++, done++) {
-            const struct evd_manuscript_reference reference =
+            struct evd_manuscript_reference reference =
                 evd_reference_of_study(&batch.studies[i], list->studies.items[done].label, arena);
+            if (evd_study_is_retracted(&batch.studies[i]))
+                reference.text = evd_names_join(reference.text, " ", EVD_TEXT(EVD_REFERENCE_RETRACTED), arena);
             evd_builder_add_source(reading->builder, reference);
-            if (!list->is_of_exclusions) evd_retraction_facts_add(&reading->retractions, &batch.studies[i], arena);
+            if (!list->is_of_exclusions)
+                evd_retraction_facts_add(&reading->retractions, &batch.studies[i],
+                                         list->studies.items[done].main_report, arena);
             cited.untitled += batch.studies[i].title.size_bytes == 0;
             size_bytes += reference.text.size_bytes;
         }
@@ -116,6 +122,15 @@ static void read_other_references(struct evd_manuscript_reading *reading) {
     reading->included.untitled += read_references(reading, &others).untitled;
 }
 
+static void note_dropped_retractions(struct evd_manuscript_reading *reading) {
+    const struct evd_review_changes *changes = reading->report->changes;
+    for (size_t i = 0; i < changes->dropped.count; i++) {
+        const struct evd_changed_study *study = &changes->dropped.items[i];
+        if (study->is_retracted && evd_uuid_is_nil(study->successor))
+            EVD_LIST_PUT(reading->report->totals, reading->retractions.dropped, NULL, &study->id);
+    }
+}
+
 static void read_lists(struct evd_manuscript_reading *reading) {
     const struct evd_report_list *excluded = &reading->report->excluded;
     struct evd_exclusions *exclusions = &reading->exclusions;
@@ -127,6 +142,7 @@ static void read_lists(struct evd_manuscript_reading *reading) {
     if (reading->report->changes != NULL) {
         exclusions->previous = &reading->report->changes->from->name;
         exclusions->has_dropped = reading->report->changes->dropped.count > 0;
+        note_dropped_retractions(reading);
     }
     (void)read_references(reading, &reading->report->dropped);
     exclusions->unlisted = (int64_t)(excluded->studies.count - exclusions->studies.count);
@@ -159,6 +175,9 @@ static void pool_analyses(struct evd_manuscript_reading *reading) {
         if (size_bytes > EVD_MANUSCRIPT_BYTES) reading->outcome = too_long(reading->call);
         evd_arena_rewind(scratch, mark);
     }
+    const struct evd_project_origin *origin = reading->report->methods.origin;
+    reading->analyses.are_imported = origin != NULL && origin->kind.value != EVD_ORIGIN_SHEET;
+    reading->analyses.retractions = &reading->retractions;
     evd_analyses_number(reading->analyses, arena);
 }
 

@@ -33,7 +33,8 @@ static struct evd_outcome read_present(struct evd_call *call, struct evd_text *r
     report->analyses->data.keeps_sources = true;
     outcome = evd_manuscript_read(call, report, &content.manuscript);
     if (outcome.code == EVD_OK)
-        outcome = evd_version_content_read(call, report, &report->counted, &content, &(struct evd_version_summary){0});
+        outcome = evd_version_content_read(call, report, &report->counted, INT64_MAX, &content,
+                                           &(struct evd_version_summary){0});
     if (outcome.code != EVD_OK) return outcome;
     return write_page(call, (struct evd_reader_page){.content = &content}, ret_html);
 }

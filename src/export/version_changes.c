@@ -79,7 +79,8 @@ static struct evd_outcome read_side(const struct comparison *comparison, struct 
     outcome = evd_report_grade(call, report, &findings);
     if (outcome.code != EVD_OK) return outcome;
     evd_version_ratings_add(&findings, comparison->arena, &side->summary);
-    return evd_version_studies_read(call, report, included, comparison->arena, &side->summary);
+    const int64_t marks_ms = side->version == NULL ? INT64_MAX : evd_stamp_ms(side->stamp);
+    return evd_version_studies_read(call, report, included, marks_ms, comparison->arena, &side->summary);
 }
 
 /* What became of the earlier records. */

@@ -47,11 +47,11 @@ static void add_findings(struct evd_grade_summary *findings, struct evd_version_
 }
 
 struct evd_outcome evd_version_content_read(struct evd_call *call, const struct evd_report *report,
-                                            const struct evd_flow_reads *counted, struct evd_version_content *content,
-                                            struct evd_version_summary *summary) {
+                                            const struct evd_flow_reads *counted, int64_t marks_ms,
+                                            struct evd_version_content *content, struct evd_version_summary *summary) {
     const struct evd_uuids included = evd_flow_studies_of(counted->entries, EVD_FLOW_TOTAL_REPORTS, report->totals);
     struct evd_grade_summary findings;
-    struct evd_outcome outcome = evd_version_studies_read(call, report, included, report->totals, summary);
+    struct evd_outcome outcome = evd_version_studies_read(call, report, included, marks_ms, report->totals, summary);
     if (outcome.code == EVD_OK) outcome = evd_report_grade(call, report, &findings);
     if (outcome.code != EVD_OK) return outcome;
     evd_version_ratings_add(&findings, evd_call_arena(call), summary);
@@ -113,8 +113,9 @@ static struct evd_text summary_of(struct evd_version_summary summary, const stru
 }
 
 /* The first attempt chooses the cut, and the runtime hands it to the later ones. */
-static struct evd_outcome seal_present(struct evd_call *call) {
+static struct evd_outcome seal(struct evd_call *call, int64_t as_of_ms) {
     evd_stamp cut = call->cut.stamp;
+    if (cut == 0 && as_of_ms != 0) cut = evd_as_of_time(as_of_ms);
     if (cut == 0) {
         evd_cut_read(call, &(struct evd_cut_search){.covers_stages = true});
         int64_t last_ms = evd_stamp_ms(evd_cut_last_change(call));
@@ -135,19 +136,19 @@ static struct evd_outcome read_manuscript(struct evd_call *call, struct evd_repo
     return evd_manuscript_read(call, *ret_report, ret_manuscript);
 }
 
-struct evd_outcome evd_version_draft_read(struct evd_call *call, struct evd_text name,
+struct evd_outcome evd_version_draft_read(struct evd_call *call, struct evd_text name, int64_t as_of_ms,
                                           const struct evd_version_draft **ret_draft) {
     struct evd_arena *arena = evd_call_arena(call);
     struct evd_version_content content = {.name = name};
     struct evd_version_summary summary = {0};
     struct evd_report *report = NULL;
     arena->cap_bytes = EVD_LIMIT_DRIVEN_ARENA_BYTES;
-    struct evd_outcome outcome = seal_present(call);
+    struct evd_outcome outcome = seal(call, as_of_ms);
     if (outcome.code == EVD_OK) outcome = read_manuscript(call, &report, &content.manuscript);
     if (outcome.code != EVD_OK) return outcome;
     struct evd_version_draft draft = {.name = name, .counted = report->counted};
     draft.counted.flow->as_of = evd_stamp_ms(call->cut.stamp);
-    outcome = evd_version_content_read(call, report, &draft.counted, &content, &summary);
+    outcome = evd_version_content_read(call, report, &draft.counted, evd_stamp_ms(call->cut.stamp), &content, &summary);
     if (outcome.code == EVD_OK) outcome = evd_printed_labels_file(call, report, &draft.labels);
     if (outcome.code != EVD_OK) return outcome;
     struct evd_buffer markdown;
@@ -187,7 +188,8 @@ static struct evd_outcome recompute(struct evd_call *call, const struct evd_flow
     const struct evd_flow_reads frozen = evd_flow_report_read(call, version);
     outcome = frozen.outcome;
     if (outcome.code == EVD_OK)
-        outcome = evd_version_content_read(call, report, &frozen, &content, &(struct evd_version_summary){0});
+        outcome = evd_version_content_read(call, report, &frozen, evd_stamp_ms(request.stamp), &content,
+                                           &(struct evd_version_summary){0});
     if (outcome.code == EVD_OK) *ret_json = json_of(&content, evd_call_arena(call));
     return outcome;
 }

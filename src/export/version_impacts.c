@@ -46,19 +46,28 @@ static const struct evd_study *included_record(const struct wanted *wanted, cons
     return NULL;
 }
 
+/* As in the plots, with the letter that tells namesakes apart. */
+static struct evd_text label_of(const struct evd_report *report, const struct evd_study *record, evd_uuid study,
+                                struct evd_arena *arena) {
+    for (const struct evd_form_data *form = report->analyses->data.forms; form != NULL; form = form->next)
+        for (const struct evd_study_data *each = form->studies; each != NULL; each = each->next)
+            if (evd_uuid_equal(each->id, study)) return evd_text_copy(arena, each->label);
+    return evd_study_label(record, arena);
+}
+
 static struct evd_study_impact impact_of(struct evd_call *call, const struct evd_report *report,
                                          const struct evd_study *record) {
     const struct evd_report_analyses *analyses = report->analyses;
     struct evd_arena *arena = evd_call_arena(call), *scratch = &call->parts.arenas[EVD_ARENA_OF_SCRATCH];
     const evd_uuid main = evd_link_main_at(record, report->request.stamp);
-    struct evd_study_impact impact = {.label = evd_study_label(record, arena),
+    const evd_uuid study = evd_uuid_is_nil(main) ? record->base.id : main;
+    struct evd_study_impact impact = {.label = label_of(report, record, study, arena),
                                       .analyses.items =
                                           EVD_NEW_ARRAY(arena, struct evd_analysis_impact, analyses->count)};
     for (size_t i = 0; i < analyses->count; i++) {
         evd_arena_reset(scratch);
         const struct evd_analysis_impact *each =
-            evd_analysis_impact_of(&analyses->items[i], analyses->plan, &analyses->data,
-                                   evd_uuid_is_nil(main) ? record->base.id : main, scratch);
+            evd_analysis_impact_of(&analyses->items[i], analyses->plan, &analyses->data, study, scratch);
         if (each != NULL)
             impact.analyses.items[impact.analyses.count++] =
                 *(struct evd_analysis_impact *)evd_view_copy(&evd_type_analysis_impact, each, arena);

@@ -1,6 +1,7 @@
 #include "export/version_parts.h"
 
 #include "evidenced/domain/references/retraction.h"
+#include "evidenced/domain/references/study_identity.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/batch.h"
@@ -74,7 +75,7 @@ static struct evd_text copied(struct evd_text text, struct evd_arena *arena) {
     return text.size_bytes == 0 ? ((struct evd_text){0}) : evd_text_copy(arena, text);
 }
 
-static struct evd_version_study study_of(const struct evd_study *study, evd_stamp stamp,
+static struct evd_version_study study_of(const struct evd_study *study, evd_stamp stamp, int64_t marks_ms,
                                          const struct evd_uuid_map *labels, struct evd_arena *arena) {
     const evd_uuid main = evd_link_main_at(study, stamp);
     const struct evd_labelled_study *labelled = evd_uuid_map_get(labels, evd_uuid_is_nil(main) ? study->base.id : main);
@@ -82,9 +83,9 @@ static struct evd_version_study study_of(const struct evd_study *study, evd_stam
     return (struct evd_version_study){.id = study->base.id,
                                       .label = evd_text_copy(arena, evd_text_cut(label, EVD_LIMIT_RESULT_NAME_BYTES)),
                                       .title = copied(study->title, arena),
-                                      .doi = copied(study->doi, arena),
+                                      .doi = copied(evd_doi_repaired(study->doi, arena), arena),
                                       .main_report = main,
-                                      .is_retracted = evd_study_is_retracted(study),
+                                      .is_retracted = evd_study_was_retracted(study, marks_ms),
                                       .has_concern = study->concern.size_bytes > 0};
 }
 
@@ -96,7 +97,7 @@ static int by_label(const void *a, const void *b) {
 }
 
 struct evd_outcome evd_version_studies_read(struct evd_call *call, const struct evd_report *report,
-                                            struct evd_uuids included, struct evd_arena *arena,
+                                            struct evd_uuids included, int64_t marks_ms, struct evd_arena *arena,
                                             struct evd_version_summary *summary) {
     assert(arena != evd_call_arena(call));
     const struct evd_uuid_map labels = labels_of(report, included.count);
@@ -109,7 +110,8 @@ struct evd_outcome evd_version_studies_read(struct evd_call *call, const struct 
             EVD_WANT(call, STUDY, included.items[first + i], &studies[i]);
         evd_reader_fetch(call);
         for (size_t i = 0; i < EVD_BATCH_RECORDS; i++)
-            if (studies[i] != NULL) items[count++] = study_of(studies[i], report->request.stamp, &labels, arena);
+            if (studies[i] != NULL)
+                items[count++] = study_of(studies[i], report->request.stamp, marks_ms, &labels, arena);
         evd_reader_scope_end(call, &scope);
     }
     if (count < included.count) return evd_outcome_of(EVD_STORE_IS_CORRUPT);

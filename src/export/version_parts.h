@@ -23,9 +23,12 @@ struct evd_analysed_request {
 struct evd_outcome evd_analysed_report_read(struct evd_call *call, struct evd_analysed_request request,
                                             struct evd_report **ret_report);
 
-/** The included reports with these ids, as they were at the report's cut, into summary->studies. StoreCorrupt. */
+/**
+ * The included reports with these ids, as they were at the report's cut, into summary->studies. They are marked as
+ * retracted if they were by `marks_ms`. StoreCorrupt.
+ */
 struct evd_outcome evd_version_studies_read(struct evd_call *call, const struct evd_report *report,
-                                            struct evd_uuids included, struct evd_arena *arena,
+                                            struct evd_uuids included, int64_t marks_ms, struct evd_arena *arena,
                                             struct evd_version_summary *summary);
 
 /** The tables' rows, into summary->ratings. Borrows their texts. */
@@ -37,8 +40,8 @@ void evd_version_ratings_add(const struct evd_grade_summary *findings, struct ev
  * forms were visited. SizeLimitExceeded; StoreCorrupt.
  */
 struct evd_outcome evd_version_content_read(struct evd_call *call, const struct evd_report *report,
-                                            const struct evd_flow_reads *counted, struct evd_version_content *content,
-                                            struct evd_version_summary *summary);
+                                            const struct evd_flow_reads *counted, int64_t marks_ms,
+                                            struct evd_version_content *content, struct evd_version_summary *summary);
 
 /** The reports that a version included, in `arena`. StoreCorrupt. */
 struct evd_outcome evd_version_included_read(struct evd_call *call, const struct evd_flow_report *version,

@@ -196,8 +196,8 @@ static void add_reporting_bias_methods(struct evd_written_analyses analyses, str
     for (size_t i = 0; i < analyses.count; i++)
         funnels += analyses.items[i].funnel.count > 0;
     evd_prose_section(builder, 2, "reporting-bias-methods", "Assessment of reporting bias");
-    evd_builder_print(builder,
-                      "For each analysis, we counted the included studies that had no result for its outcome. ");
+    evd_builder_print(builder, "For each analysis, we counted the included studies that had no result %s. ",
+                      analyses.are_imported ? "in it" : "for its outcome");
     add_topic(analyses, EVD_META_SMALL_STUDIES, builder);
     if (funnels < analyses.count)
         evd_builder_print(builder, "%s, because we required at least %d studies pooled in one model. ",
@@ -255,6 +255,8 @@ static void add_analysis(const struct evd_written_analyses *analyses, size_t at,
     size_t first_bytes = end == NULL ? analysis->results.size_bytes : (size_t)(end - analysis->results.bytes);
     evd_builder_section(builder, 3, evd_builder_id(builder, "analysis", analysis->id), title)->analysis = analysis->id;
     evd_builder_print(builder, "%.*s ", (int)first_bytes, analysis->results.bytes);
+    if (analyses->retractions != NULL)
+        evd_retractions_write_analysed(analyses->retractions, analysis->row_studies, builder);
     evd_grade_write_certainty(&analyses->certainty, analysis->id, builder);
     if (analysis->forest.count > 0) {
         evd_builder_refer(builder, evd_builder_id(builder, "forest", analysis->id));
@@ -292,9 +294,10 @@ static void add_reporting_bias(struct evd_written_analyses analyses, struct evd_
     add_asymmetry(analyses, builder);
     evd_builder_table(builder, "reporting-bias-table");
     evd_builder_print(builder, "Missing results and small-study effects");
-    evd_builder_headings(builder,
-                         (const char *const[]){"Analysis", "Studies with a result", "Studies without this outcome",
-                                               "Studies left out for other reasons", "Egger's test", NULL});
+    evd_builder_headings(builder, (const char *const[]){"Analysis", "Studies with a result",
+                                                        analyses.are_imported ? "Studies without a result"
+                                                                              : "Studies without this outcome",
+                                                        "Studies left out for other reasons", "Egger's test", NULL});
     for (size_t i = 0; i < analyses.count; i++) {
         const struct evd_written_analysis *analysis = &analyses.items[i];
         const int64_t counts[] = {analysis->with_rows, analysis->without_outcome, analysis->left_out};
@@ -312,6 +315,9 @@ static void add_reporting_bias(struct evd_written_analyses analyses, struct evd_
     }
     evd_builder_table_note(builder);
     evd_builder_print(builder, "Studies that are known to make only other comparisons are not counted.");
+    if (analyses.are_imported)
+        evd_builder_print(builder, " An imported analysis holds the results that its authors entered, so a study "
+                                   "without a result in it may have reported the outcome.");
     for (size_t i = 0; i < analyses.count; i++)
         add_plot(&analyses.items[i], EVD_FIGURE_FUNNEL, builder);
 }

@@ -124,3 +124,46 @@ story('after a correction of imported data, the next page says that the study mu
   await sees(page, 'Still to finalise: 1 study.');
   await audit(page, 'start-corrected');
 });
+
+story(
+  'a RevMan review offers its subgroups, a second extraction, and its published version if that is missing',
+  async () => {
+    const lead = new Caller(daemon, 'evidenced:create-project');
+    await lead.ask('PUT', '/v1/me', { body: { name: 'Ada' } });
+    const file = { text: readFileSync(ZINC), headers: { 'Content-Type': 'application/octet-stream' } };
+    const { id, versionId } = (await lead.ask('POST', '/v1/project-imports', file)).json;
+    const get = async (path: string) => (await lead.get(`/v1/projects/${id}${path}`)).json;
+    const stage = (await get('/stages')).items.find(({ formId }: any) => formId);
+    const { rows } = (await get(`/versions/${versionId}/content`)).analyses[0];
+    const { studyId } = rows.find(({ label }: any) => label.startsWith('Møller'));
+
+    const page = await open(lead, `/projects/${id}/extract/${stage.id}/${studyId}`);
+    await click(page, '+ Children');
+    await page
+      .getByRole('group', { name: /Children, .*: Events$/ })
+      .first()
+      .waitFor();
+
+    await visit(page, 'Stages');
+    await click(card(page, 'Data extraction'), 'Settings and batches');
+    await click(page, 'Extract them again');
+    await sees(page, 'are extracted again, and compared with the import');
+    assert.deepEqual((await get(`/forms/${stage.formId}`)).capacity, { target: 2 });
+
+    // The list lacks the version that the import saved.
+    await page.evaluate((hidden) => {
+      const send = window.fetch;
+      window.fetch = async (url, options) => {
+        const response = await send(url, options);
+        if (options?.method === 'POST' || !/\/versions(\?|$)/.test(String(url))) return response;
+        const list = await response.json();
+        const items = list.items.filter((version: { id: string }) => version.id !== hidden);
+        return new Response(JSON.stringify({ ...list, items }), { headers: { 'Content-Type': 'application/json' } });
+      };
+    }, versionId);
+    await visit(page, 'Versions');
+    await click(page, 'Save the published review');
+    await page.getByRole('button', { name: 'Start an update' }).waitFor();
+    await page.getByText('The published review is not saved yet').waitFor({ state: 'detached' });
+  },
+);

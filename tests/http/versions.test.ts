@@ -86,7 +86,7 @@ test('an update keeps the published count, names the trial that left, and shows 
   const section = textOf(await manuscriptOf(review), 'changes');
   assert.doesNotMatch(textOf(await manuscriptOf(review), 'selection'), /has warnings/);
   assert.match(section, /included 12 studies, and this one includes 12\./);
-  assert.match(section, /One study is no longer included: Author0 2000 \[\d+\] \(Not randomised\)\./);
+  assert.match(section, /One study is no longer included: Author0 2000 \[\d+\] \(reason: Not randomised\)\./);
   assert.match(section, /^Previous version \| Mean difference: −3\.00 .*^This version \| Mean difference: −3\.83 /ms);
   const archive = await fetch(`${daemon.api}${review.path}/exports/paper.zip`, {
     headers: { Authorization: `Bearer ${review.admin.token}` },
@@ -268,6 +268,14 @@ test('a frozen report is a version whose results are recomputed, and says so', a
   assert.deepEqual(stepsOf(changes.analyses[0]!), [
     ['corrected', '−6.50 (95% CI −8.46 to −4.54; 2 studies)', 'Author0 2000'],
   ]);
+});
+
+test('a retracted study is named with the letter that tells it from its namesake', async () => {
+  const { review, get, post } = await Published.of(daemon, [36, 37], FIXED);
+  const path = `studies/${review.studies[1]}`;
+  const set = { authors: 'Author0, B.', year: 2000, retraction: 'By the journal' };
+  await post(`${path}/correction`, { metadataVersion: (await get(path)).metadataVersion, set });
+  assert.match(JSON.stringify(await get('retractions')), /"label":"Author0 2000[ab]"/);
 });
 
 test('a version of several chunks comes back whole', async () => {

@@ -8,13 +8,14 @@
 struct evd_version_draft;
 
 /**
- * For a read hook that has checked the caller's role: seal a cut of the present, and read all that a version stores.
+ * For a read hook that has checked the caller's role: seal a cut, and read all that a version stores. The cut is at
+ * `as_of_ms`, which must be past, or at the present if that is 0.
  *
  * The attempt starts again for the seal and for the long read, so its derive may only insert. It uses all of
  * call->parts.arenas and overwrites call->state. Malformed as for the flow; SizeLimitExceeded; StoreUnavailable if the
  * cut cannot be sealed; StoreCorrupt.
  */
-struct evd_outcome evd_version_draft_read(struct evd_call *call, struct evd_text name,
+struct evd_outcome evd_version_draft_read(struct evd_call *call, struct evd_text name, int64_t as_of_ms,
                                           const struct evd_version_draft **ret_draft);
 
 /** In derive of the same attempt: insert the version. Its id follows from the command's. */

@@ -4,6 +4,7 @@
 
 #include "evidenced/domain/analysis/views.h"
 #include "evidenced/domain/grade/views.h"
+#include "evidenced/domain/manuscript/retractions.h"
 #include "evidenced/domain/manuscript/studies.h"
 #include "evidenced/formats/figure_pages.h"
 #include "evidenced/formats/meta_write.h"
@@ -48,6 +49,8 @@ struct evd_written_analyses {
     struct evd_written_analysis *items;
     size_t count;
     struct evd_grade_summary certainty;
+    const struct evd_retraction_facts *retractions; /* may be NULL */
+    bool are_imported; /* the review came from RevMan, whose analyses hold only what their authors entered */
 };
 
 /** Number them from 1. If each title begins with a number of its own, as in "1.2 Pain", that moves from the title. */

@@ -78,7 +78,8 @@ static bool waits_for_caller(struct evd_call *call, struct next *state, const st
         return false;
     const struct evd_summary_member *own = evd_task_reviewer(study, form->base.id, call->caller);
     return !evd_standing_qualifies((enum evd_standing)own->standing.value) &&
-           evd_summary_find(study->summary, form->base.id)->qualifying + 1 >= form->capacity->target;
+           ((own->is_imported && form->capacity->imported_suffices) ||
+            evd_summary_find(study->summary, form->base.id)->qualifying + 1 >= form->capacity->target);
 }
 
 /* Such a study counts as outside the pool, because the rest of its entry depends on a hidden vote. */

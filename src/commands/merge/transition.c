@@ -1,6 +1,7 @@
 #include "commands/merge/transition.h"
 
 #include "evidenced/domain/reconciliation/task.h"
+#include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/references/study_fields.h"
 #include "evidenced/domain/results/flow.h"
 #include "evidenced/domain/screening/blinding.h"
@@ -273,6 +274,7 @@ static void fill_primary(struct evd_call *call, struct evd_transition *transitio
     merge->is_duplicate_assessed = is_assessed(update->workflow, merge->duplicate);
     merge->primary->metadata_seq += evd_merge_fill(merge);
     evd_study_note_extension(merge->primary, update->before, call->now_ms);
+    evd_study_note_retraction(merge->primary, update->before, call->now_ms);
 }
 
 /* A holder says which study it is merged into, so that an identifier that both hold still names one study. */

@@ -5,7 +5,8 @@
  * a deletion record, so no request or job touches it. The load's record says how far the import is: a retry with the
  * same key goes on from there, and commands/deletion erases an import that was abandoned.
  *
- * A RevMan file has one more commit, which saves the published version. That needs the complete project.
+ * A RevMan file has one more commit, which saves the published version. That needs the complete project. The version is
+ * cut at the import, so a retry, or SaveVersion with `asImported`, gives the same one after work has begun.
  */
 #include "commands/project/create.h"
 #include "commands/project/setup.h"
@@ -97,8 +98,9 @@ static void version_read(struct evd_call *call, struct importing *state) {
     evd_reader_fetch(call);
     state->saving = evd_outcome_of(EVD_NOT_FOUND);
     if (evd_authority_has(call->membership, EVD_CAN_ADMINISTER))
-        state->saving = evd_version_draft_read(
-            call, evd_names_join(EVD_TEXT("Published review"), ", ", year, evd_call_arena(call)), &state->version);
+        state->saving =
+            evd_version_draft_read(call, evd_names_join(EVD_TEXT("Published review"), ", ", year, evd_call_arena(call)),
+                                   state->project->origin->imported_at, &state->version);
     call->state = state;
 }
 
@@ -126,7 +128,7 @@ static struct evd_outcome import_refuse(struct evd_call *call) {
     return state->saving.code == EVD_SIZE_LIMIT_EXCEEDED ? evd_ok() : state->saving;
 }
 
-/* Two reviewers screen what an update adds. The file is the one extraction that the form asks for. */
+/* Two reviewers screen and extract what an update adds. The file's own studies need no second extraction. */
 static void write_stages(struct evd_call *call, const struct evd_review_source *source) {
     const struct evd_form_templates *templates = source->templates;
     const struct evd_form_version *version = &source->project->version;
@@ -136,7 +138,7 @@ static void write_stages(struct evd_call *call, const struct evd_review_source *
     struct evd_profile_definition full_text = screening;
     strict.unsure_is_conflict = full_text.reason_required = true;
     full_text.agreement = &strict;
-    struct evd_form_setup form = {.capacity = &(struct evd_capacity){.target = 1},
+    struct evd_form_setup form = {.capacity = &(struct evd_capacity){.target = 2, .imported_suffices = true},
                                   .questions = {version->questions.items, version->questions.count},
                                   .consensus = true};
     struct evd_stage_setup stages[EVD_IMPORTED_STAGES] = {
@@ -183,7 +185,7 @@ static void finish(struct evd_call *call, const struct importing *state) {
     static struct evd_text roles[] = {EVD_TEXT_INIT("admin"), EVD_TEXT_INIT("reviewer")};
     const struct evd_review_source *source = call->parts.state;
     struct evd_project_origin origin = evd_review_source_origin(source);
-    origin.imported_at = call->now_ms;
+    origin.imported_at = evd_stamp_ms(call->stamp); /* the published version is cut there */
     write_analyses(call, source->project);
     evd_project_insert(call, &(struct evd_project){.name = source->name, .is_strict = true, .origin = &origin},
                        (struct evd_texts){roles, sizeof roles / sizeof *roles});

@@ -133,7 +133,8 @@ static void write_session(struct evd_call *call, const struct evd_import_slice *
                                        .current_version = evd_session_version_id(id, 1, slice->step),
                                        .version_seq = 1,
                                        .state = evd_name_of(EVD_SESSION_COMPLETED),
-                                       .pinned_form_version = 1};
+                                       .pinned_form_version = 1,
+                                       .is_imported = true};
     struct evd_session_draft draft = {.base.id = id, .session = id, .base_version = session.current_version, .etag = 1};
     const struct evd_form_session *members[] = {&session};
     write_version(call, slice, &session, evd_imported_project_answers(slice->source->project, at, arena));

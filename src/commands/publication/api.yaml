@@ -156,6 +156,8 @@ enums:
 types:
   capacity:
     description: Reviewers per study for a form.
+    members:
+      importedSuffices: "A study whose answers came with an imported project needs no further reviewer, whatever the target."
   create_form_request:
     description: A form and its draft definition.
   form_page:
@@ -188,6 +190,7 @@ types:
       unit: "Its unit or scale."
       direction: "Which values are better."
       times: "Its usual time points."
+      subgroups: "The subgroups by which the review analyses it. The console offers them to reviewers."
   question_parent:
     description: When a question is asked.
   edit_form_request:

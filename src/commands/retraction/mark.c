@@ -122,6 +122,7 @@ static void write_marks(struct evd_call *call, struct marking *state, const stru
     study->metadata_seq++;
     study->fill_writes++;
     evd_study_note_extension(study, named->stored, call->now_ms);
+    evd_study_note_retraction(study, named->stored, call->now_ms);
     evd_identities_move(&state->identities, named->stored, study);
     EVD_REPLACE_RECORD(call, study, study);
     if (evd_study_is_retracted(study) && !evd_study_is_retracted(named->stored) && evd_retraction_is_news(study))

@@ -3,6 +3,7 @@
  * other studies hold only when its title differs from theirs.
  */
 #include "commands/support.h"
+#include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/references/title.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/studies/study.h"
@@ -45,6 +46,7 @@ static void correct_read(struct evd_call *call) {
     evd_study_set_fields(state->corrected, &marks, evd_study_row_fields(&marks) & ~evd_study_row_fields(&own));
     for (size_t i = 0; i < request->clear.count; i++)
         evd_study_set_fields(state->corrected, NULL, field_named(request->clear.items[i]));
+    evd_study_note_retraction(state->corrected, state->study, call->now_ms);
 }
 
 static struct evd_error *note(struct evd_call *call, struct correct_study *state, size_t field,

@@ -106,7 +106,9 @@ enums:
 types:
   save_version_request:
     description: A version to save.
-    members: {name: 'Such as "First submission".'}
+    members:
+      name: 'Such as "First submission".'
+      asImported: Saves the review as it was when the project was imported from its file, without any later work.
   start_update_request:
     description: An update to start.
     members: {versionId: The version to update.}
@@ -177,6 +179,7 @@ types:
       formId: The form that asks for it.
       result: The outcome, time and subgroup.
       arm: The arm.
+      unchangedIn: The arm's other results that still have all the numbers which this result had before. They may be copies of it.
       before: The earlier number with its quotes. Absent if it was added.
       after: The later number with its quotes. Absent if it was removed.
       reason: The accepted query on it with its reply, or else the reason for withdrawing the study's final answers.

@@ -16,14 +16,19 @@ struct saving {
 static void save_read(struct evd_call *call) {
     const struct evd_save_version_request *request = call->request;
     struct saving *state = EVD_CALL_STATE(call, saving);
+    const struct evd_project *project = NULL;
+    if (request->is_as_imported) EVD_WANT(call, PROJECT, call->ids.project, &project);
     evd_reader_fetch(call);
+    const int64_t as_of_ms = project == NULL || project->origin == NULL ? 0 : project->origin->imported_at;
     /* The runtime checks the role only after this hook. */
     if (!evd_authority_has(call->membership, call->command->needs))
         state->outcome = evd_outcome_of(EVD_REFUSED);
     else if (evd_text_is_blank(request->name))
         state->outcome = evd_invalid(call, "/name", EVD_ERROR_EMPTY);
+    else if (request->is_as_imported && as_of_ms == 0)
+        state->outcome = evd_invalid(call, "/asImported", EVD_ERROR_NOT_IMPORTED);
     else
-        state->outcome = evd_version_draft_read(call, request->name, &state->draft);
+        state->outcome = evd_version_draft_read(call, request->name, as_of_ms, &state->draft);
     call->state = state;
 }
 

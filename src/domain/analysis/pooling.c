@@ -77,6 +77,16 @@ static void note_unstated(const struct run *run, const struct evd_study_part *pa
     view->is_finding = true;
 }
 
+/* A study that is entered without a subgroup, or under another name, would otherwise form one of its own unnoticed. */
+static void note_unlisted(const struct run *run, const struct evd_study_part *part, struct evd_analysis_study *view) {
+    const struct evd_analysis_definition *definition = run->rules.definition;
+    if (definition->subgroups_within.value != EVD_WITHIN_PARTICIPANTS || definition->subgroups.count == 0 ||
+        part->subgroup.listed != EVD_NOT_LISTED)
+        return;
+    evd_analysis_study_warn(view, "Is in none of the listed subgroups, and is shown under:", part->subgroup.term.name,
+                            run->rules.arena);
+}
+
 static struct evd_analysis_study add_study(struct run *run, const struct evd_study_data *study, struct evd_risk risk) {
     struct evd_pooling *pooling = run->pooling;
     struct evd_analysis_study view = {.id = study->id, .label = study->label};
@@ -95,6 +105,7 @@ static struct evd_analysis_study add_study(struct run *run, const struct evd_stu
     for (size_t i = 0; i < parts.count; i++) {
         note_scores(run, parts.items[i].selected);
         note_unstated(run, &parts.items[i], &view);
+        note_unlisted(run, &parts.items[i], &view);
     }
     if (parts.overlap > pooling->overlap) pooling->overlap = parts.overlap;
     evd_analysis_rows_add(&run->rows, study, risk, &parts);

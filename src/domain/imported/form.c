@@ -87,6 +87,23 @@ static void add_characteristics(struct draft *draft) {
 
 /* Outcome tables. */
 
+/* Each analysis of a file has an outcome of its own. */
+static void list_subgroups(const struct draft *draft, size_t outcome, struct evd_listed_outcome *listed) {
+    enum { MOST_LISTED = 100 };
+    const struct evd_imported_review *review = draft->review;
+    for (size_t at = 0; at < review->analysis_count; at++) {
+        const struct evd_imported_analysis *analysis = &review->analyses[at];
+        if (analysis->outcome != outcome || analysis->subgroup_count == 0) continue;
+        listed->subgroups.items = EVD_NEW_ARRAY(draft->arena, struct evd_text, analysis->subgroup_count);
+        for (size_t i = 0; i < analysis->subgroup_count && listed->subgroups.count < MOST_LISTED; i++) {
+            const struct evd_text name = evd_term_of(analysis->subgroups[i].name, draft->arena).name;
+            if (name.size_bytes > 0 && name.size_bytes <= EVD_LIMIT_NAME_BYTES)
+                listed->subgroups.items[listed->subgroups.count++] = name;
+        }
+        return;
+    }
+}
+
 static void list_outcomes(const struct draft *draft, struct evd_question *list) {
     const struct evd_imported_review *review = draft->review;
     struct evd_question_option *options = EVD_NEW_ARRAY(draft->arena, struct evd_question_option, EVD_LIMIT_OPTIONS);
@@ -108,6 +125,7 @@ static void list_outcomes(const struct draft *draft, struct evd_question *list) 
         listed = EVD_NEW(draft->arena, struct evd_listed_outcome);
         *listed = (struct evd_listed_outcome){
             .type = evd_name_of(each->format), .unit = unit, .direction = evd_name_of(each->better)};
+        list_subgroups(draft, i, listed);
         evd_uuid_map_put(&seen, term.key, listed);
         options[count++] = (struct evd_question_option){
             .id = evd_text_print(draft->arena, "outcome%zu", i + 1), .label = term.name, .outcome = listed};

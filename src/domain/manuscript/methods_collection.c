@@ -17,6 +17,9 @@ void evd_methods_add_extraction(const struct evd_methods_form *form, struct evd_
         evd_prose_counted(builder, "Imported data were compared with a new extraction", form->imported_and_extracted,
                           "");
         evd_prose_counted(builder, "Imported data were used without a second extraction", form->imported, "");
+        if (form->imported_and_revised > 0)
+            evd_builder_print(builder, "We revised the imported data of %s. ",
+                              evd_prose_count(builder, form->imported_and_revised, "study", "studies"));
         evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Describe how the imported data were collected. ");
     } else if (form->team.reviewers.count == 0)
         evd_builder_gap(builder, EVD_PLACE_OVERVIEW, "The form “" EVD_TEXT_FMT "” has no usable answers yet. ",

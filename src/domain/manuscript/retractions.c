@@ -5,21 +5,30 @@
 #include "evidenced/domain/references/retraction_list.h"
 #include "evidenced/records/list.h"
 
-void evd_retraction_facts_add(struct evd_retraction_facts *facts, const struct evd_study *report,
+#include <assert.h>
+
+void evd_retraction_facts_add(struct evd_retraction_facts *facts, const struct evd_study *report, evd_uuid main_report,
                               struct evd_arena *arena) {
     facts->reports++;
     if (report->doi.size_bytes == 0 && report->pmid.size_bytes == 0)
         facts->unidentified++;
     else if (facts->coverage.ended_at != 0 && report->added_at > facts->coverage.ended_at)
         facts->uncovered++;
-    if (evd_study_is_retracted(report))
+    if (evd_study_is_retracted(report)) {
         EVD_LIST_PUT(arena, facts->retracted, NULL, &report->base.id);
-    else if (report->concern.size_bytes > 0)
+        EVD_LIST_PUT(arena, facts->retracted_studies, NULL,
+                     evd_uuid_is_nil(main_report) ? &report->base.id : &main_report);
+    } else if (report->concern.size_bytes > 0) {
         EVD_LIST_PUT(arena, facts->doubted, NULL, &report->base.id);
+    }
+}
+
+static int64_t looked_up(const struct evd_retraction_facts *facts) {
+    return facts->reports - facts->unidentified - facts->uncovered;
 }
 
 static bool was_compared(const struct evd_retraction_facts *facts) {
-    return facts->coverage.check != NULL && facts->reports > facts->unidentified + facts->uncovered;
+    return facts->coverage.check != NULL && looked_up(facts) > 0;
 }
 
 void evd_retractions_write_methods(const struct evd_retraction_facts *facts, struct evd_builder *builder) {
@@ -32,11 +41,15 @@ void evd_retractions_write_methods(const struct evd_retraction_facts *facts, str
                                    "looked up in the Retraction Watch database. ");
         return;
     }
-    evd_builder_print(builder,
-                      "We looked up the included reports by DOI or PubMed identifier in a copy of the Retraction Watch "
-                      "database (%s, loaded on " EVD_TEXT_FMT,
-                      evd_prose_count(builder, check->rows, "notice", "notices"),
-                      EVD_TEXT_ARG(evd_prose_day(check->loaded_at, arena)));
+    if (looked_up(facts) == facts->reports)
+        evd_builder_print(builder, "We looked up the included reports");
+    else
+        evd_builder_print(builder, "We looked up %lld of the %s", (long long)looked_up(facts),
+                          evd_prose_count(builder, facts->reports, "included report", "included reports"));
+    evd_builder_print(
+        builder, " by DOI or PubMed identifier in a copy of the Retraction Watch database (%s, loaded on " EVD_TEXT_FMT,
+        evd_prose_count(builder, check->rows, "notice", "notices"),
+        EVD_TEXT_ARG(evd_prose_day(check->loaded_at, arena)));
     if (check->newest_date.size_bytes > 0)
         evd_builder_print(builder, "; the newest was dated " EVD_TEXT_FMT,
                           EVD_TEXT_ARG(evd_prose_date(check->newest_date, arena)));
@@ -62,10 +75,40 @@ static void cite_marked(struct evd_builder *builder, struct evd_uuids reports, c
     evd_builder_print(builder, ". ");
 }
 
+static void write_none_found(const struct evd_retraction_facts *facts, struct evd_builder *builder) {
+    if (looked_up(facts) == facts->reports)
+        evd_builder_print(builder, "We found no retraction of an included report. ");
+    else
+        evd_builder_print(builder, "We found no retraction of the included reports that we looked up (%lld of %lld). ",
+                          (long long)looked_up(facts), (long long)facts->reports);
+}
+
 void evd_retractions_write_results(const struct evd_retraction_facts *facts, struct evd_builder *builder) {
     evd_builder_paragraph(builder);
-    if (was_compared(facts) && facts->retracted.count == 0)
-        evd_builder_print(builder, "We found no retraction of an included report. ");
+    if (facts->dropped.count > 0) {
+        evd_builder_print(builder,
+                          "We know of a retraction of %s that the previous version included and this one does not",
+                          evd_prose_count(builder, (int64_t)facts->dropped.count, "study", "studies"));
+        for (size_t i = 0; i < facts->dropped.count; i++)
+            evd_builder_cite_study(builder, facts->dropped.items[i]);
+        evd_builder_print(builder, ". ");
+    }
+    if (was_compared(facts) && facts->retracted.count == 0) write_none_found(facts, builder);
     cite_marked(builder, facts->retracted, "We know of a retraction of");
     cite_marked(builder, facts->doubted, "We know of an expression of concern about");
+}
+
+void evd_retractions_write_analysed(const struct evd_retraction_facts *facts, struct evd_uuids studies,
+                                    struct evd_builder *builder) {
+    struct evd_uuids reports = {0};
+    assert(facts->retracted.count == facts->retracted_studies.count);
+    for (size_t i = 0; i < facts->retracted.count; i++)
+        if (evd_uuids_contain(studies, facts->retracted_studies.items[i]))
+            EVD_LIST_PUT(evd_builder_arena(builder), reports, NULL, &facts->retracted.items[i]);
+    if (reports.count == 0) return;
+    evd_builder_print(builder, "Among the reports of the analysed studies, %s retracted",
+                      evd_prose_count(builder, (int64_t)reports.count, "has been", "have been"));
+    for (size_t i = 0; i < reports.count; i++)
+        evd_builder_cite_study(builder, reports.items[i]);
+    evd_builder_print(builder, ". ");
 }

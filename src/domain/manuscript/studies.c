@@ -68,6 +68,7 @@ static struct evd_text answer_of(const struct evd_result_form *form, const struc
     const struct evd_question *question = evd_definition_question(form->definition, column->question->id),
                               *arms = evd_characteristic_arms(form, column);
     if (question == NULL || evd_characteristic_is_about_bias(form, question)) return EVD_TEXT("");
+    if (evd_characteristic_is_made_up(study, question)) return EVD_TEXT("");
     if (evd_characteristic_is_of_study(form, column))
         return column->question->kind == EVD_QUESTION_UNIT ? names_of(&study->elements, column->question, scratch)
                                                            : evd_characteristic_cell(study, column, scratch).text;

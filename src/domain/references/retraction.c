@@ -78,6 +78,16 @@ bool evd_study_is_retracted(const struct evd_study *study) {
     return evd_reference_is_retracted(&row);
 }
 
+void evd_study_note_retraction(struct evd_study *study, const struct evd_study *before, int64_t now_ms) {
+    if (evd_study_is_retracted(study) && !evd_study_is_retracted(before)) study->retracted_at = now_ms;
+}
+
+bool evd_study_was_retracted(const struct evd_study *study, int64_t then_ms) {
+    if (study->retracted_at != 0) return study->retracted_at <= then_ms && evd_study_is_retracted(study);
+    const struct evd_study earlier = evd_study_extended_by(study, then_ms);
+    return evd_study_is_retracted(&earlier);
+}
+
 struct evd_text evd_retraction_in_note(struct evd_text note) {
     static const char *const citing[] = {"retraction in:", "retraction in (rin)",
                                          "retracted in:", "retraction of:", NULL};

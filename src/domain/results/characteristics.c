@@ -8,6 +8,12 @@ bool evd_characteristic_is_of_study(const struct evd_result_form *form, const st
            evd_question_within(form->definition, question) == NULL;
 }
 
+bool evd_characteristic_is_made_up(const struct evd_result_study *study, const struct evd_question *question) {
+    const struct evd_study_origin *origin = study->study == NULL ? NULL : study->study->origin;
+    return origin != NULL && origin->has_analyses && origin->has_answers &&
+           evd_measure_is_in(evd_question_measure(question), EVD_MEASURES(ARM) | EVD_MEASURES(OUTCOME));
+}
+
 const struct evd_question *evd_characteristic_arms(const struct evd_result_form *form,
                                                    const struct evd_result_column *column) {
     const uint64_t descriptive =

@@ -182,6 +182,8 @@ static evd_uuid fingerprint_of(const struct evd_stage_rules *rules) {
     }
     const struct evd_form *form = rules->form;
     const struct evd_profile *profile = rules->profile;
+    if (form != NULL && form->capacity->imported_suffices)
+        mix(&stages, evd_made_id("importedSuffices", form->base.id, evd_uuid_nil(), 0));
     const int64_t numbers[] = {form == NULL ? 0 : form->capacity->target, form == NULL ? 0 : form->capacity->cap,
                                form != NULL && form->consensus,
                                profile == NULL || profile->agreement == NULL ? -1 : profile->agreement->consensus};

@@ -2,6 +2,7 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/domain/sessions/standing.h"
+#include "evidenced/domain/stages/capacity.h"
 
 #include <assert.h>
 
@@ -14,6 +15,7 @@ static struct evd_summary_member member_of(const struct evd_form *form, const st
                                        .standing = evd_name_of(standing),
                                        .version_seq = session->version_seq,
                                        .repeats_seq = session->repeats_seq,
+                                       .is_imported = session->is_imported,
                                        .route_stage = session->route_stage,
                                        .admitted_under = session->admitted_under};
 }
@@ -48,7 +50,7 @@ static struct evd_form_summary *begin_entry(const struct evd_form *form, size_t 
 static struct evd_form_summary *end_entry(struct evd_form_summary *entry, const struct evd_form *form) {
     if (entry->members.count > 1)
         qsort(entry->members.items, entry->members.count, sizeof(struct evd_summary_member), by_reviewer);
-    entry->ready = form->capacity != NULL && entry->qualifying >= form->capacity->target;
+    entry->ready = form->capacity != NULL && evd_capacity_is_met(entry, form->capacity, evd_uuid_nil());
     return entry;
 }
 

@@ -74,8 +74,7 @@ static void add_earlier(const struct evd_change_inputs *inputs, const struct gro
         changes->dropped.items[changes->dropped.count++] = study;
     else if (!evd_uuid_is_nil(study.successor))
         changes->merged.items[changes->merged.count++] = study;
-    /* Retractions have no history, so a version that stored nothing cannot say which it knew of. */
-    if (!study.is_retracted || (group->is_retracted && !inputs->from->is_recomputed)) return;
+    if (!study.is_retracted || group->is_retracted) return;
     study.reason = group->match == NULL ? EVD_TEXT("No longer included") : EVD_TEXT("Still included");
     changes->retracted.items[changes->retracted.count++] = study;
 }

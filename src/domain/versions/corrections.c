@@ -1,5 +1,6 @@
 /* The numbers of a study that differ between two times. */
 #include "evidenced/base/buffer.h"
+#include "evidenced/domain/analysis/follow_up.h"
 #include "evidenced/domain/versions/changes.h"
 #include "evidenced/domain/versions/totals.h"
 
@@ -92,12 +93,68 @@ static void match(struct numbers before, struct numbers after, size_t key, struc
     }
 }
 
+/* Copies. A review from RevMan has one result again in each of its analyses, so a correction may miss some. */
+
+enum { MOST_COPIES = 20 };
+
+struct copies {
+    const struct evd_study_result *items[MOST_COPIES];
+    size_t count;
+};
+
+static evd_uuid numbers_key(const struct evd_study_result *result) {
+    evd_uuid key = result->arm == NULL ? evd_uuid_nil() : result->arm->name.key;
+    for (size_t i = 0; i < result->number_count; i++) {
+        const double shown = evd_shown_number(result->numbers[i].value);
+        const struct evd_text parts[] = {
+            evd_uuid_part(&key), result->numbers[i].question, {(const char *)&shown, sizeof shown}};
+        key = evd_uuid_derive("resultNumbers", parts, sizeof parts / sizeof *parts);
+    }
+    return key;
+}
+
+static bool is_changed(const struct number *number) {
+    return number->match == NULL ||
+           evd_shown_number(number->match->value->value) != evd_shown_number(number->value->value);
+}
+
+/* The unchanged results by their numbers. Different outcomes often have no events, so those are left out. */
+static struct evd_uuid_map index_unchanged(struct numbers after, struct evd_arena *scratch) {
+    struct evd_uuid_map index;
+    evd_uuid_map_init(&index, scratch, after.count + 1);
+    for (size_t first = 0; first < after.count; first += after.items[first].result->number_count) {
+        const struct evd_study_result *result = after.items[first].result;
+        bool is_unchanged = true;
+        for (size_t i = 0; i < result->number_count; i++)
+            is_unchanged &= !is_changed(&after.items[first + i]);
+        if (!is_unchanged || result->value == 0) continue;
+        const evd_uuid key = numbers_key(result);
+        struct copies *copies = evd_uuid_map_get(&index, key);
+        if (copies == NULL) copies = EVD_NEW(scratch, struct copies);
+        evd_uuid_map_put(&index, key, copies);
+        if (copies->count < MOST_COPIES) copies->items[copies->count++] = result;
+    }
+    return index;
+}
+
+/* Corrections. */
+
+static struct evd_text name_of(const struct evd_study_result *result, struct evd_arena *arena) {
+    const struct evd_text time = evd_time_is_unstated(result->time.name) ? EVD_TEXT("") : result->time.name;
+    return evd_names_join(evd_names_join(result->outcome.name, ", ", time, arena), ", ", result->subgroup.name, arena);
+}
+
+/* `copies` may be NULL. */
 static void add_correction(struct evd_buffer *out, struct evd_number_correction correction,
-                           const struct evd_study_result *result) {
-    const struct evd_text name = evd_names_join(result->outcome.name, ", ", result->time.name, out->arena);
-    correction.result = evd_names_join(name, ", ", result->subgroup.name, out->arena);
+                           const struct evd_study_result *result, const struct copies *copies) {
+    correction.result = name_of(result, out->arena);
     if (result->arm != NULL)
         correction.arm = evd_names_join(result->arm->experiment.name, ", ", result->arm->name.name, out->arena);
+    if (copies != NULL) {
+        correction.unchanged_in.items = EVD_NEW_ARRAY(out->arena, struct evd_text, copies->count);
+        for (size_t i = 0; i < copies->count; i++)
+            correction.unchanged_in.items[correction.unchanged_in.count++] = name_of(copies->items[i], out->arena);
+    }
     evd_buffer_add(out, &correction, sizeof correction);
 }
 
@@ -107,17 +164,18 @@ static void compare_study(const struct evd_study_data *earlier, const struct evd
     struct evd_number_correction correction = {.study = later->id, .study_label = later->label, .form = form};
     for (size_t key = 0; key < KEYS; key++)
         match(before, after, key, scratch);
+    const struct evd_uuid_map unchanged = index_unchanged(after, scratch);
     for (const struct number *number = after.items; number < after.items + after.count; number++) {
+        if (!is_changed(number)) continue;
         correction.before = number->match == NULL ? NULL : number->match->value;
         correction.after = number->value;
-        if (correction.before == NULL ||
-            evd_shown_number(correction.before->value) != evd_shown_number(number->value->value))
-            add_correction(out, correction, number->result);
+        add_correction(out, correction, number->result,
+                       number->match == NULL ? NULL : evd_uuid_map_get(&unchanged, numbers_key(number->match->result)));
     }
     for (const struct number *number = before.items; number < before.items + before.count; number++) {
         correction.before = number->value;
         correction.after = NULL;
-        if (number->match == NULL) add_correction(out, correction, number->result);
+        if (number->match == NULL) add_correction(out, correction, number->result, NULL);
     }
 }
 

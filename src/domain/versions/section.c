@@ -3,6 +3,7 @@
 #include "evidenced/domain/versions/changes.h"
 
 #include <assert.h>
+#include <ctype.h>
 
 enum { MOST_NAMED = 50 };
 
@@ -16,8 +17,19 @@ static void write_count(struct evd_builder *builder, size_t count, const char *o
         evd_builder_print(builder, "A total of %s", evd_prose_count(builder, (int64_t)count, one, many));
 }
 
+/* An exclusion's reason is the team's text. The others are ours, such as "Still included". */
+static void write_reason(struct evd_builder *builder, const struct evd_changed_study *study, bool is_dropped) {
+    const struct evd_text reason = study->reason;
+    if (reason.size_bytes == 0) return;
+    if (is_dropped && evd_uuid_is_nil(study->successor))
+        evd_builder_print(builder, " (reason: " EVD_TEXT_FMT ")", EVD_TEXT_ARG(reason));
+    else
+        evd_builder_print(builder, " (%c%.*s)", tolower((unsigned char)reason.bytes[0]), (int)reason.size_bytes - 1,
+                          reason.bytes + 1);
+}
+
 static void write_studies(struct evd_builder *builder, const struct evd_changed_study *studies, size_t count,
-                          const char *one, const char *many) {
+                          bool are_dropped, const char *one, const char *many) {
     size_t named = count < MOST_NAMED ? count : MOST_NAMED;
     if (count == 0) return;
     write_count(builder, count, one, many);
@@ -25,8 +37,7 @@ static void write_studies(struct evd_builder *builder, const struct evd_changed_
     for (size_t i = 0; i < named; i++) {
         evd_builder_print(builder, "%s" EVD_TEXT_FMT, evd_prose_separator(i, count), EVD_TEXT_ARG(studies[i].label));
         evd_builder_cite_study(builder, studies[i].id);
-        if (studies[i].reason.size_bytes > 0)
-            evd_builder_print(builder, " (" EVD_TEXT_FMT ")", EVD_TEXT_ARG(studies[i].reason));
+        write_reason(builder, &studies[i], are_dropped);
     }
     if (named < count) evd_builder_print(builder, " and %zu more", count - named);
     evd_builder_print(builder, ". ");
@@ -40,13 +51,13 @@ static void write_overview(const struct evd_review_changes *changes, struct evd_
                       EVD_TEXT_ARG(evd_prose_day(changes->from->as_of, evd_builder_arena(builder))),
                       evd_prose_count(builder, changes->studies_before, "study", "studies"),
                       (long long)changes->studies_after);
-    write_studies(builder, changes->added.items, changes->added.count, "study is new", "studies are new");
-    write_studies(builder, changes->dropped.items, changes->dropped.count, "study is no longer included",
+    write_studies(builder, changes->added.items, changes->added.count, false, "study is new", "studies are new");
+    write_studies(builder, changes->dropped.items, changes->dropped.count, true, "study is no longer included",
                   "studies are no longer included");
-    write_studies(builder, changes->merged.items, changes->merged.count, "study has another main report",
+    write_studies(builder, changes->merged.items, changes->merged.count, false, "study has another main report",
                   "studies have another main report");
-    write_studies(builder, changes->retracted.items, changes->retracted.count, "study is marked as retracted",
-                  "studies are marked as retracted");
+    write_studies(builder, changes->retracted.items, changes->retracted.count, false,
+                  "study has been marked as retracted since", "studies have been marked as retracted since");
     if (changes->amendments.count > 0)
         evd_builder_print(builder, "The protocol has %s since then. ",
                           evd_prose_count(builder, (int64_t)changes->amendments.count, "amendment", "amendments"));
@@ -89,6 +100,25 @@ static void write_status(struct evd_builder *builder, size_t count, const char *
     evd_builder_print(builder, ". ");
 }
 
+/* As when an analysis loses or gains a trial without events. */
+static void write_same_results(const struct evd_review_changes *changes, struct evd_builder *builder) {
+    size_t changed = 0, same = 0;
+    for (size_t i = 0; i < changes->analyses.count; i++) {
+        const struct evd_analysis_change *change = &changes->analyses.items[i];
+        if (change->status.value != EVD_ANALYSIS_CHANGED) continue;
+        changed++;
+        same += change->before != NULL && change->after != NULL && change->after->pooled != NULL &&
+                evd_text_equal(change->before->measure_name, change->after->measure_name) &&
+                evd_text_equal(change->before->text, change->after->text);
+    }
+    if (same == 0) return;
+    if (same < changed)
+        evd_builder_print(builder, "In %zu of these, the", same);
+    else
+        evd_builder_print(builder, changed == 1 ? "Its" : "In all of these, the");
+    evd_builder_print(builder, " pooled estimate and its interval stay as they were reported. ");
+}
+
 static void write_analyses(const struct evd_review_changes *changes, struct evd_builder *builder) {
     size_t counts[EVD_END_OF_analysis_change_status] = {0};
     if (changes->analyses.count == 0) return;
@@ -97,6 +127,7 @@ static void write_analyses(const struct evd_review_changes *changes, struct evd_
     evd_builder_paragraph(builder);
     write_status(builder, counts[EVD_ANALYSIS_UNCHANGED], "analysis is unchanged", "analyses are unchanged");
     write_status(builder, counts[EVD_ANALYSIS_CHANGED], "analysis has changed", "analyses have changed");
+    write_same_results(changes, builder);
     write_status(builder, counts[EVD_ANALYSIS_ADDED], "analysis is new", "analyses are new");
     write_status(builder, counts[EVD_ANALYSIS_DELETED], "analysis is no longer reported",
                  "analyses are no longer reported");
@@ -139,9 +170,28 @@ static void write_correction(const struct evd_number_correction *correction, str
     write_cell(builder, before->value, "None");
     write_cell(builder, after->value, "None");
     evd_builder_cell(builder);
+    if (after != &none && after->quotes.count == 0) evd_builder_print(builder, "No quote recorded");
     for (size_t i = 0; i < after->quotes.count; i++)
         evd_builder_print(builder, "“" EVD_TEXT_FMT "” (p. %lld) ", EVD_TEXT_ARG(after->quotes.items[i].text),
                           (long long)after->quotes.items[i].page);
+}
+
+/* Once for each result, although several of its numbers may have changed. */
+static void write_copies(const struct evd_review_changes *changes, struct evd_builder *builder) {
+    const struct evd_number_correction *last = NULL;
+    for (size_t at = 0; at < changes->corrections.count; at++) {
+        const struct evd_number_correction *each = &changes->corrections.items[at];
+        if (each->unchanged_in.count == 0 ||
+            (last != NULL && evd_uuid_equal(last->study, each->study) && evd_text_equal(last->result, each->result)))
+            continue;
+        last = each;
+        evd_builder_print(builder, "In " EVD_TEXT_FMT ", the earlier numbers of “" EVD_TEXT_FMT "” still stand under ",
+                          EVD_TEXT_ARG(each->study_label), EVD_TEXT_ARG(each->result));
+        for (size_t i = 0; i < each->unchanged_in.count; i++)
+            evd_builder_print(builder, "%s“" EVD_TEXT_FMT "”", evd_prose_separator(i, each->unchanged_in.count),
+                              EVD_TEXT_ARG(each->unchanged_in.items[i]));
+        evd_builder_print(builder, ". ");
+    }
 }
 
 static void write_corrections(const struct evd_review_changes *changes, struct evd_builder *builder) {
@@ -152,7 +202,12 @@ static void write_corrections(const struct evd_review_changes *changes, struct e
                                       "extracted numbers have changed"));
     evd_builder_refer(builder, "corrections");
     evd_builder_print(builder, "). ");
-    evd_builder_table(builder, "corrections")->is_wide = true;
+    write_copies(changes, builder);
+    bool has_quotes = false;
+    for (size_t i = 0; i < changes->corrections.count; i++)
+        has_quotes |=
+            changes->corrections.items[i].after != NULL && changes->corrections.items[i].after->quotes.count > 0;
+    evd_builder_table(builder, "corrections")->is_wide = has_quotes;
     evd_builder_print(builder, "Numbers that changed since the previous version.");
     evd_builder_headings(builder, (const char *const[]){"Study", "Number", "Before", "Now", "Source", NULL});
     for (size_t i = 0; i < changes->corrections.count; i++)

@@ -1,4 +1,5 @@
 /* The manuscript in the reader's page, without what is meant for its authors. */
+#include "evidenced/domain/manuscript/retractions.h"
 #include "formats/reader/writer.h"
 
 /* What is not for readers. */
@@ -163,6 +164,14 @@ static void write_figure(const struct evd_page_writer *writer, const struct evd_
 
 /* Sections. */
 
+/* The page has a mark of its own, which also shows later retractions. */
+static struct evd_text without_mark(struct evd_text reference) {
+    static const struct evd_text mark = EVD_TEXT_INIT(" " EVD_REFERENCE_RETRACTED);
+    if (reference.size_bytes < mark.size_bytes) return reference;
+    const struct evd_text rest = {reference.bytes, reference.size_bytes - mark.size_bytes};
+    return memcmp(rest.bytes + rest.size_bytes, mark.bytes, mark.size_bytes) == 0 ? rest : reference;
+}
+
 static void write_references(const struct evd_page_writer *writer) {
     struct evd_buffer *out = writer->out;
     evd_html_markup(out, "<ol class=\"references\">\n");
@@ -170,9 +179,12 @@ static void write_references(const struct evd_page_writer *writer) {
         const struct evd_manuscript_reference *reference = &writer->manuscript->references.items[i];
         const struct evd_page_report *report = evd_page_reports_of(writer, reference->study);
         evd_buffer_print(out, "<li id=\"reference_%lld\">", (long long)reference->number);
-        evd_html_text(out, "<bdi>", reference->text, "</bdi>");
+        const struct evd_text text = without_mark(reference->text);
+        const bool is_retracted =
+            text.size_bytes < reference->text.size_bytes || (report != NULL && report->is_retracted);
+        evd_html_text(out, "<bdi>", text, "</bdi>");
         evd_html_doi(out, reference->doi);
-        evd_html_markup(out, report != NULL && report->is_retracted ? EVD_PAGE_RETRACTED "</li>\n" : "</li>\n");
+        evd_html_markup(out, is_retracted ? EVD_PAGE_RETRACTED "</li>\n" : "</li>\n");
     }
     evd_html_markup(out, "</ol>\n");
 }

@@ -12,6 +12,15 @@ bool evd_reference_is_retracted(const struct evd_study_row *reference);
 
 bool evd_study_is_retracted(const struct evd_study *study);
 
+/** After a change of a study's fields: records the time if that change marked it as retracted. */
+void evd_study_note_retraction(struct evd_study *study, const struct evd_study *before, int64_t now_ms);
+
+/**
+ * Is the study marked, and was it already at that time? Releases up to 0.5.0 recorded no time for a mark. Theirs counts
+ * from when an import or merge first filled in such a field, or else from the study's creation.
+ */
+bool evd_study_was_retracted(const struct evd_study *study, int64_t then_ms);
+
 /** The part of a publication type or a database's note that reports a retraction; empty if none does. Borrows. */
 struct evd_text evd_retraction_in_note(struct evd_text note);
 

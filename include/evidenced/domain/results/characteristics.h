@@ -15,6 +15,12 @@ const struct evd_question *evd_characteristic_arms(const struct evd_result_form 
 /** Is it a judgement of bias, the reason for one, or a list of results that exists only to be judged? */
 bool evd_characteristic_is_about_bias(const struct evd_result_form *form, const struct evd_question *question);
 
+/**
+ * Is it the list of arms or of outcomes of a study from RevMan? The import made those from the headings of the file's
+ * analyses, as in "Placebo #2", so they do not describe the trial.
+ */
+bool evd_characteristic_is_made_up(const struct evd_result_study *study, const struct evd_question *question);
+
 /** The study's own answer. Empty without gold. */
 struct evd_result_cell evd_characteristic_cell(const struct evd_result_study *study,
                                                const struct evd_result_column *column, struct evd_arena *arena);

@@ -38,6 +38,7 @@ struct evd_methods_form {
     bool has_judgements;          /* of bias, in any current gold. Only the manuscript sets it */
     struct evd_methods_team team; /* of the studies whose data were not imported */
     int64_t imported, imported_and_extracted;
+    int64_t imported_and_revised; /* among the `imported` */
     int64_t approved, by_reconciler, by_consensus, unfinished, in_doubt;
     int64_t revised;                             /* by one of the reviewers, where there was nothing to agree on */
     int64_t by_class[EVD_END_OF_exposure_class]; /* studies with several reviewers, by the worst class among them */

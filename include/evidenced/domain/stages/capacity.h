@@ -10,12 +10,18 @@
 #include "evidenced/records/dictionary.h"
 
 /**
+ * Does the study have the reviews that it needs, without that of the reviewer `except`? It needs as many qualifying
+ * sessions as the target, or only its imported one if the capacity says that this suffices. `entry` may be NULL.
+ */
+bool evd_capacity_is_met(const struct evd_form_summary *entry, const struct evd_capacity *capacity, evd_uuid except);
+
+/**
  * May `reviewer`, who holds no place, take one?
  *
  * entry     borrowed, recomputed in this snapshot; NULL when nobody has worked on it
  * capacity  borrowed, the form's
  *
- * Returns EVD_OK, or the first that holds: EVD_ENOUGH_REVIEWERS (as many qualifying completed members as the target),
+ * Returns EVD_OK, or the first that holds: EVD_ENOUGH_REVIEWERS (see evd_capacity_is_met),
  * EVD_AT_CAPACITY (as many places taken as the cap, which is the target unless set).
  */
 struct evd_outcome evd_capacity_admit(const struct evd_form_summary *entry, const struct evd_capacity *capacity,

@@ -12,7 +12,7 @@ static const char *text_of(const struct evd_retraction_check *check, struct evd_
         reports[i].base.id = (evd_uuid){{(uint8_t)(i + 1)}};
         evd_builder_add_source(builder,
                                (struct evd_manuscript_reference){.study = reports[i].base.id, .text = EVD_TEXT("R")});
-        evd_retraction_facts_add(&facts, &reports[i], &arena);
+        evd_retraction_facts_add(&facts, &reports[i], evd_uuid_nil(), &arena);
     }
     (void)evd_builder_section(builder, 1, "all", EVD_TEXT("All"));
     evd_retractions_write_methods(&facts, builder);
@@ -41,10 +41,12 @@ START_TEST(a_check_is_claimed_only_of_a_list_and_of_reports_with_identifiers) {
                                                   "so none could be looked up in the Retraction Watch database.\n");
     ck_assert_str_eq(
         text_of(&check, reports, 2),
-        "We looked up the included reports by DOI or PubMed identifier in a copy of the Retraction Watch "
+        "We looked up 1 of the 2 included reports by DOI or PubMed identifier in a copy of the Retraction Watch "
         "database (68,214 notices, loaded on 1 March 2026; the newest was dated 26 February 2026). This was "
         "not possible for 1 report without either identifier.\n"
-        "We found no retraction of an included report.\n");
+        "We found no retraction of the included reports that we looked up (1 of 2).\n");
+    ck_assert_ptr_nonnull(strstr(text_of(&check, reports + 1, 1), "We looked up the included reports by DOI"));
+    ck_assert_ptr_nonnull(strstr(text_of(&check, reports + 1, 1), "We found no retraction of an included report."));
     ck_assert_ptr_null(strstr(text_of(&check, reports + 1, 2), "no retraction"));
     ck_assert_ptr_null(strstr(text_of(&check, reports + 1, 2), "not possible"));
     ck_assert_str_eq(text_of(NULL, reports, 4), "We know of a retraction of 1 included report [1]. We know of an "

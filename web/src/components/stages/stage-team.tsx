@@ -9,6 +9,7 @@ import { useRead } from '../../api/query';
 import { NEWCOMER_ADVICE } from '../../rules/blinding';
 import { agreementOf, TEAM_SIZES, teamSizeOf, votesOf, type TeamSize } from '../../rules/team-size';
 import { TeamSizePicker } from './team-size-picker';
+import { ImportedStudies, setCapacity } from './imported-studies';
 import { listedIfCutOff } from '../../api/unfinished';
 
 const RESIZING = { label: 'Change the team size', advice: 'Check the size, and choose it again if necessary.' };
@@ -44,9 +45,8 @@ async function resizeScreening(api: ProjectApi, profile: string, size: TeamSize)
 async function resizeExtraction(api: ProjectApi, stage: Stage, form: string, size: TeamSize) {
   const { reviewers, consensus } = TEAM_SIZES[size];
   await api.post('/forms/{form}/consensus', { form }, { consensus });
-  const { settingsVersion } = await api.get('/stages/{stage}', { stage: stage.id });
-  const settings = { baseVersion: settingsVersion, capacity: { target: reviewers }, force: true };
-  await api.succeeded((await api.post('/stages/{stage}/settings', { stage: stage.id }, settings)).id);
+  const { importedSuffices } = (await api.get('/forms/{form}', { form })).capacity;
+  await setCapacity(api, stage.id, { target: reviewers, importedSuffices });
 }
 
 /** Lets the two reviewers of each stage that expects a third person settle their own differences. */
@@ -92,6 +92,7 @@ export function StageTeam({ stage }: { stage: Stage }) {
                 </Button>
               </div>
             )}
+            {stage.formId && <ImportedStudies stage={stage.id} form={stage.formId} />}
           </>
         )}
       </Loaded>

@@ -35,6 +35,7 @@ export function FormCard({ view: { id: form, name, publishedVersion, capacity } 
     >
       <p class="muted">
         Filled in by {count(capacity.target, 'reviewer')} for each study
+        {capacity.importedSuffices && ' that was not imported'}
         {users.length > 0 && `, in the stage ${users.join(' and ')}`}.
       </p>
     </Card>

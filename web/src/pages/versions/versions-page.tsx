@@ -3,6 +3,7 @@ import { useProject } from '../../api/context';
 import { useAll } from '../../api/query';
 import { useUpdate } from '../../components/versions/use-update';
 import { Card, Empty, Loaded, Page } from '../../ui/layout';
+import { MissingPublished } from './missing-published';
 import { UpdateCard } from './update-card';
 import { VersionRow } from './version-row';
 
@@ -31,6 +32,7 @@ export function VersionsPage() {
         {(current) => (
           <>
             {current && <UpdateCard update={current} reopened={reopened} mayEdit={mayEdit} />}
+            {mayEdit && versions.value && <MissingPublished versions={versions.value} />}
             <Card title="Saved versions">
               <Loaded from={versions}>
                 {(items) =>

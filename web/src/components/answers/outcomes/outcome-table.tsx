@@ -6,6 +6,7 @@ import { AnswerTable } from '../table/answer-table';
 import { RemoveButton } from '../table/remove-button';
 import { splitBias } from './bias';
 import { ListStatus } from './list-status';
+import { ListedSubgroups } from './listed-subgroups';
 import { NameInput } from './name-input';
 import { joined, measuring, type Outcome, type TimePoint } from './outcome';
 import { OutcomeBias } from './outcome-bias';
@@ -100,6 +101,7 @@ export function OutcomeTable({ outcome, previous, taken, editor, onPerRow, onSub
         editor={editor}
         onPerRow={onPerRow}
       />
+      {!readOnly && onSubgroups && <ListedSubgroups outcome={outcome} onSubgroups={onSubgroups} />}
       <ListStatus lists={outcome.lists} editor={editor} compact />
       {groups.length > 0 && rows.length === 0 && <small>Each arm above gets a row here.</small>}
       {rows.length > 0 && columns.length > 0 && (

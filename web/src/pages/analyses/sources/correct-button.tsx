@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks';
 import { useProject } from '../../../api/context';
 import { problemOf } from '../../../api/project-api';
+import { useGet } from '../../../api/query';
 import { Button, Field, Form, textOf, type ButtonProps } from '../../../ui/controls';
 import { Dialog } from '../../../ui/dialog';
 import { useNavigate } from '../../../ui/hooks';
@@ -15,6 +16,7 @@ export function CorrectButton({ analysis, study, answer = '', kind, children }: 
   const navigate = useNavigate();
   const [refusal, setRefusal] = useState<unknown>();
   const form = analysis.definition.formId;
+  const hasConsensus = useGet('/forms/{form}', { form }).value?.consensus;
   const ofForm = stages.filter(({ formId }) => formId === form);
   const stage = ofForm.find(({ status }) => status === 'Completed') ?? ofForm[0];
   if (!stage || archived) return null;
@@ -51,7 +53,7 @@ export function CorrectButton({ analysis, study, answer = '', kind, children }: 
               </Field>
             </Form>
           )}
-          {isOwn && hasRole('admin') && (
+          {isOwn && hasConsensus === false && hasRole('admin') && (
             <Button kind="primary" onClick={allow}>
               Turn on consensus and correct
             </Button>

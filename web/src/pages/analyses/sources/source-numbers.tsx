@@ -3,6 +3,7 @@ import { useProject } from '../../../api/context';
 import { QuoteList } from '../../../components/quotes/quote-list';
 import { showPassage } from '../../../components/viewer/passage';
 import { passageOf } from '../../../rules/quote';
+import { NO_TIME } from '../../../rules/outcome-table';
 import { compareNames, keyOf } from '../../../rules/tree';
 import { Card, Note } from '../../../ui/layout';
 import { useQueryState } from '../../../ui/location';
@@ -63,7 +64,7 @@ export function SourceNumbers({ result, study }: { result: Result; study: string
           {sourcesOf(row).map((source) => (
             <div>
               <h3>
-                {source.arm} <small>{source.result}</small>
+                {source.arm} <small>{source.result.replace(`, ${NO_TIME},`, ',')}</small>
               </h3>
               {source.numbers.map((number) => (
                 <div

@@ -3,6 +3,7 @@ import { dateTime } from '../../../rules/format';
 import { Card, Loaded, Table, Totals } from '../../../ui/layout';
 import { AnalysisChange } from './analysis-change';
 import { Corrections } from './corrections';
+import { MissedCopies } from './missed-copies';
 import { StudyChanges } from './study-changes';
 import { useChanges, type Changes } from './use-changes';
 
@@ -22,6 +23,7 @@ export function ChangesView({ version }: { version: string }) {
         <>
           <Card>
             <Totals values={totalsOf(changes)} />
+            <MissedCopies changes={changes} />
             {changes.notes.map((note) => (
               <p class="muted">{note}</p>
             ))}

@@ -1,0 +1,196 @@
+// Updating a review from RevMan: who extracts what, and what the changes and the manuscript say.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { Caller, type Schemas } from './support/caller.js';
+import { Daemon } from './support/daemon.js';
+import { reconcile } from './support/gold.js';
+import { manuscriptOf, textOf } from './support/manuscript.js';
+import { cells, exported } from './support/results.js';
+import { Review } from './support/review.js';
+import { body } from './support/screening.js';
+import { verified } from './support/upgrade.js';
+
+let daemon: Daemon;
+before(async () => (daemon = await Daemon.start()));
+after(() => daemon.done());
+
+const row = (study: string, events: number, controlEvents: number) =>
+  `<DICH_DATA STUDY_ID="${study}" EVENTS_1="${events}" TOTAL_1="42" EVENTS_2="${controlEvents}" TOTAL_2="40"/>`;
+const subgroup = (name: string, rows: string) => `<DICH_SUBGROUP><NAME>${name}</NAME>${rows}</DICH_SUBGROUP>`;
+const outcome = (number: number, name: string, content: string) =>
+  `<DICH_OUTCOME NO="${number}" EFFECT_MEASURE="RR" METHOD="MH" RANDOM="NO" TOTALS="YES" SUBGROUPS="YES"><NAME>${name}</NAME>
+  <GROUP_LABEL_1>Drug</GROUP_LABEL_1><GROUP_LABEL_2>Placebo</GROUP_LABEL_2>${content}</DICH_OUTCOME>`;
+const REVIEW = `<COCHRANE_REVIEW><STUDIES_AND_REFERENCES><STUDIES><INCLUDED_STUDIES>
+  <STUDY ID="a" NAME="Aas 1957"/><STUDY ID="b" NAME="Berg 1992"/><STUDY ID="c" NAME="Cole 2000"/>
+  </INCLUDED_STUDIES></STUDIES></STUDIES_AND_REFERENCES><ANALYSES_AND_DATA><COMPARISON NO="1">
+  ${outcome(1, 'Pain', row('a', 21, 26) + row('b', 10, 20))}
+  ${outcome(2, 'Pain by blinding', subgroup('Open', row('a', 21, 26)) + subgroup('Blind', row('b', 10, 20)))}
+  ${outcome(3, 'Quinsy', row('a', 1, 3) + row('b', 0, 0) + row('c', 2, 4))}
+  </COMPARISON></ANALYSES_AND_DATA></COCHRANE_REVIEW>`;
+
+async function updating() {
+  const admin = new Caller(daemon, 'evidenced:create-project');
+  const file = { text: REVIEW, headers: { 'Content-Type': 'application/octet-stream' } };
+  const { id, versionId } = await body(admin.ask('POST', '/v1/project-imports', file));
+  const review = Review.of(daemon, admin, id);
+  const get = (path: string) => body(admin.get(review.path + path));
+  const post = (path: string, request: object, caller = admin) => body(caller.post(review.path + path, request));
+  const stages: Schemas['StageView'][] = (await get('/stages')).items;
+  const stage = (name: string) => stages.find((each) => each.name === name)!.id;
+  review.stage = stage('Data extraction');
+  review.form = stages.find(({ formId }) => formId)!.formId!;
+  const studies: Schemas['VersionStudy'][] = (await get(`/versions/${versionId}/content`)).studies;
+  const [aas, berg] = studies.map((study) => study.id) as [string, string];
+  await post('/update', { versionId });
+  const ben = await review.member('reviewer', 'reconciler');
+  const changes = (): Promise<Schemas['ReviewChanges']> => get(`/versions/${versionId}/changes`);
+  const session = (study: string) => `/studies/${study}/forms/${review.form}/session`;
+  const next = async () => (await post(`/stages/${review.stage}/next`, {}, ben)).study;
+
+  /** The importer changes her answers, and makes them final. */
+  async function revise(study: string, edit: (answers: Schemas['AnswerView'][]) => object[]) {
+    const { answers, versionId: baseVersion } = await get(session(study));
+    const request = { stage: review.stage, formVersion: 1, draft: null, baseVersion, answers: edit(answers) };
+    await post(`${session(study)}/complete`, request);
+    await reconcile(admin, review.path + session(study).replace('/session', ''), { answers: [] });
+  }
+  /** Sets the first of the answers that have the value. */
+  const replace = (study: string, from: unknown, to: unknown) =>
+    revise(study, (answers) => {
+      const { question, path, revision } = answers.find(({ value }) => value === from)!;
+      return [{ question, path, baseRevision: revision, value: to }];
+    });
+  async function retract(study: string) {
+    const { metadataVersion } = await get(`/studies/${study}`);
+    await post(`/studies/${study}/correction`, { metadataVersion, set: { retraction: 'By the journal' } });
+  }
+  return { review, get, post, stage, aas, berg, ben, changes, session, next, replace, retract, versionId };
+}
+
+test('two reviewers extract a new study, and nobody is asked for the imported ones unless the lead wants it', async () => {
+  const { review, get, post, stage, ben, session, next } = await updating();
+  assert.equal(await next(), null);
+
+  await review.addStudies([{ title: 'A new trial' }]);
+  const added = review.studies[0]!;
+  for (const name of ['Title and abstract', 'Full text'])
+    for (const person of [review.admin, ben])
+      await post(
+        `/stages/${stage(name)}/studies/${added}/decision`,
+        { profileVersion: 1, decision: 'include' },
+        person,
+      );
+  await post(`${session(added)}/complete`, review.body({ design: 'parallel' }));
+  assert.equal(await next(), added);
+  await post(`${session(added)}/complete`, review.body({ design: 'parallel' }), ben);
+  assert.equal(await next(), null);
+  await verified(review);
+
+  const { settingsVersion } = await get(`/stages/${review.stage}`);
+  const settings = { baseVersion: settingsVersion, capacity: { target: 2 } };
+  await body(review.admin.finish(`${review.path}/stages/${review.stage}/settings`, { body: settings }));
+  assert.notEqual(await next(), null);
+  await verified(review);
+});
+
+test('a correction names the copies that it missed, and the methods say that imported data were revised', async () => {
+  const { review, aas, changes, replace } = await updating();
+  await replace(aas, 21, 12);
+  const [{ result, unchangedIn }] = (await changes()).corrections as [Schemas['NumberCorrection']];
+  assert.deepEqual([result, ...unchangedIn!].sort(), ['Pain', 'Pain by blinding, Open']);
+  const manuscript = await manuscriptOf(review);
+  assert.match(textOf(manuscript, 'changes'), /In Aas 1957, the earlier numbers of “Pain.*” still stand under “Pain/);
+  assert.match(textOf(manuscript, 'collection'), /\(3 studies\)\. We revised the imported data of 1 study\./);
+
+  await replace(aas, 21, 12);
+  assert.deepEqual(
+    (await changes()).corrections.map((correction) => correction.unchangedIn),
+    [undefined, undefined],
+  );
+});
+
+test('the form lists the subgroups of an outcome, and a study in none of them is a finding', async () => {
+  const { review, get, aas, replace } = await updating();
+  const { publishedVersionId } = await get(`/forms/${review.form}`);
+  const { questions }: Schemas['FormVersionView'] = await get(`/forms/${review.form}/versions/${publishedVersionId}`);
+  const { options } = questions.find(({ measures }) => measures === 'listedOutcome')!;
+  assert.deepEqual(
+    options!.slice(0, 2).map((option) => option.outcome!.subgroups),
+    [undefined, ['Open', 'Blind']],
+  );
+  assert.doesNotMatch(JSON.stringify(await get('/checks')), /listed subgroups/);
+  await replace(aas, 'Open', 'Unblinded');
+  await replace(aas, 'Open', 'Unblinded');
+  assert.match(
+    JSON.stringify(await get('/checks')),
+    /Is in none of the listed subgroups, and is shown under: Unblinded/,
+  );
+});
+
+test('the manuscript does not describe a trial by the headings of its analyses', async () => {
+  const { review } = await updating();
+  const manuscript = await manuscriptOf(review);
+  assert.doesNotMatch(textOf(manuscript, 'characteristics'), /Placebo|Pain/);
+  const table = await exported(review, 'characteristics.csv');
+  assert.match(table, /,Arms,/);
+  assert.deepEqual(cells(table, 'Study', 'Arms'), ['Aas 1957|', 'Berg 1992|', 'Cole 2000|']);
+  assert.doesNotMatch(textOf(manuscript), /without this outcome|no result for its outcome/);
+  assert.match(textOf(manuscript, 'reporting-bias'), /may have reported the outcome/);
+  assert.doesNotMatch((await review.admin.get(`${review.path}/exports/review.html`)).text, /, Not specified, /);
+});
+
+test('a retraction is named with each result that it is in, and after the study has left', async () => {
+  const { review, get, post, stage, berg, retract } = await updating();
+  await retract(berg);
+  const included = await manuscriptOf(review);
+  const [pain] = (await get('/analyses')).items;
+  assert.match(textOf(included, `analysis-${pain.id}`), /analysed studies, 1 has been retracted \[1\]\./);
+  assert.match(included.references[0]!.text, /^Berg 1992\. Retracted\.$/);
+
+  const overrule = { profileVersion: 1, decision: 'exclude', inputs: [], overruleReason: 'Retracted' };
+  const { id, profileId } = await get(`/stages/${stage('Full text')}`);
+  const { adjudication } = await get(`/studies/${berg}/profiles/${profileId}`);
+  await post(`/stages/${id}/studies/${berg}/adjudication`, {
+    ...overrule,
+    baseDecision: adjudication.id,
+    reason: 'design',
+  });
+  const dropped = await manuscriptOf(review);
+  assert.match(
+    textOf(dropped, 'flow'),
+    /a retraction of 1 study that the previous version included and this one does not/,
+  );
+  const changes = textOf(dropped, 'changes');
+  assert.match(changes, /One study has been marked as retracted since: Berg 1992 \[\d\] \(no longer included\)\./);
+  assert.match(changes, /Three analyses have changed\. In 1 of these, the pooled estimate and its interval stay as/);
+});
+
+test('a version that stored no marks knows which retractions came after it', async () => {
+  const { get, post, aas, berg, retract } = await updating();
+  await retract(aas);
+  const { id } = await post('/prisma/reports', { name: 'Frozen' });
+  await retract(berg);
+  const { retracted }: Schemas['ReviewChanges'] = await get(`/versions/${id}/changes`);
+  assert.deepEqual(
+    retracted.map(({ label }) => label),
+    ['Berg 1992'],
+  );
+});
+
+test('the published review can be saved after work has begun, and has none of that work', async () => {
+  const { get, post, aas, berg, replace, retract, versionId } = await updating();
+  await replace(aas, 21, 12);
+  await retract(berg);
+  const { id } = await post('/versions', { name: 'Late', asImported: true });
+  const [first, late] = [await get(`/versions/${versionId}/content`), await get(`/versions/${id}/content`)];
+  assert.equal(late.asOf, (await get('')).origin.importedAt);
+  assert.deepEqual(
+    [late.asOf, late.studies, late.analyses, late.flow],
+    [first.asOf, first.studies, first.analyses, first.flow],
+  );
+
+  const plain = await Review.create(daemon);
+  await plain.admin.refused('ValidationFailed', 'POST', `${plain.path}/versions`, {
+    body: { name: 'None', asImported: true },
+  });
+});
