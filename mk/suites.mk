@@ -71,7 +71,7 @@ $(abspath $(BUILD))/tools/r-meta/bin/Rscript:
 .PHONY: check-metafor
 
 # check-metafor: compare effects.csv, the analyses and their scripts with metafor and meta (PROFILE=test)
-check-metafor: $(PROGRAMS) $(META_DRIVER) $(NPM_PACKAGES) $(META_RSCRIPT)
+check-metafor: console $(PROGRAMS) $(META_DRIVER) $(NPM_PACKAGES) $(META_RSCRIPT)
 	@$(ESBUILD) --platform=node --packages=external --sourcemap --outdir=$(ANALYSIS) $(wildcard tests/analysis/*.test.ts)
 	@META_RSCRIPT=$(META_RSCRIPT) $(RUN_NODE) $(ANALYSIS)
 
