@@ -286,6 +286,17 @@ void evd_form_checks_add(struct evd_form_checks *results, const struct evd_resul
             check_quotes(results, study, &study->elements.items[at], &study->elements.items[at].answers[i]);
 }
 
+static void mark_listed_outcomes(struct evd_form_checks *results) {
+    const struct evd_form_version *version = evd_definition_version(results->form->definition);
+    for (size_t i = 0; i < version->questions.count; i++) {
+        const struct evd_question *question = &version->questions.items[i];
+        for (size_t at = 0; at < question->options.count; at++)
+            if (question->options.items[at].outcome != NULL)
+                evd_analysis_groups_mark_listed(&results->groups, question->options.items[at].label,
+                                                results->checks->scratch);
+    }
+}
+
 void evd_form_checks_finish(struct evd_form_checks *results, const struct evd_analysis_plan *plan) {
     struct evd_arena *scratch = results->checks->scratch;
     const struct evd_sorted_names sorted = evd_sorted_names_of(plan, scratch);
@@ -295,6 +306,7 @@ void evd_form_checks_finish(struct evd_form_checks *results, const struct evd_an
             evd_analysis_groups_join(&results->groups, evd_analysis_outcome_names(&sorted, definition, scratch),
                                      scratch);
     }
+    mark_listed_outcomes(results);
     check_groups(results);
     evd_comparison_checks_finish(&results->comparisons, results->checks, results->form->id, &results->analysed);
     evd_slip_checks_finish(&results->slips, results->checks, results->form->id);

@@ -71,13 +71,24 @@ void evd_analysis_groups_join(struct evd_analysis_groups *groups, struct evd_tex
     }
 }
 
+void evd_analysis_groups_mark_listed(struct evd_analysis_groups *groups, struct evd_text outcome,
+                                     struct evd_arena *scratch) {
+    struct evd_arena_mark mark = evd_arena_mark(scratch);
+    const evd_uuid name = evd_result_name_id(EVD_MEASURE_OUTCOME, outcome, scratch);
+    for (size_t i = 0; i < groups->count; i++)
+        groups->items[i]->is_listed |=
+            evd_uuid_equal(evd_result_name_id(EVD_MEASURE_OUTCOME, groups->items[i]->outcome, scratch), name);
+    evd_arena_rewind(scratch, mark);
+}
+
 bool evd_analysis_group_may_be_split(const struct evd_analysis_groups *groups, size_t at) {
     assert(at < groups->count);
     const struct evd_analysis_group *group = groups->items[at];
     for (size_t i = 0; i < groups->count; i++) {
         const struct evd_analysis_group *other = groups->items[i];
-        bool is_other_time =
-            evd_text_equal(other->outcome, group->outcome) && !evd_text_equal(other->time, group->time);
+        bool is_same_outcome = evd_text_equal(other->outcome, group->outcome);
+        bool is_other_time = is_same_outcome && !evd_text_equal(other->time, group->time);
+        if (!is_same_outcome && group->is_listed && other->is_listed) continue;
         if ((other->type == group->type || is_other_time) && !group->shares_study[i]) return true;
     }
     return false;

@@ -17,6 +17,7 @@ struct evd_analysis_group {
     enum evd_result_type type;
     evd_uuid last_study;
     size_t study_count;
+    bool is_listed; /* its outcome is in the form's list */
     bool shares_study[EVD_MOST_ANALYSIS_GROUPS];
 };
 
@@ -37,6 +38,10 @@ void evd_analysis_groups_add(struct evd_analysis_groups *groups, evd_uuid study,
 
 /** After all results: the groups of one stored analysis's outcomes are no longer compared with each other. */
 void evd_analysis_groups_join(struct evd_analysis_groups *groups, struct evd_texts outcomes, struct evd_arena *scratch);
+
+/** After all results: the review lists this outcome, so it is not another name for a second listed one. */
+void evd_analysis_groups_mark_listed(struct evd_analysis_groups *groups, struct evd_text outcome,
+                                     struct evd_arena *scratch);
 
 /** Is there a group of the same type, or of this outcome at another time, that has none of this one's studies? */
 bool evd_analysis_group_may_be_split(const struct evd_analysis_groups *groups, size_t at);

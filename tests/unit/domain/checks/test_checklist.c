@@ -130,6 +130,22 @@ START_TEST(groups_of_one_type_without_a_common_study_may_be_one) {
 }
 END_TEST
 
+START_TEST(two_outcomes_that_the_review_lists_are_not_one) {
+    const struct evd_text outcomes[] = {EVD_TEXT("Death"), EVD_TEXT("Stroke")};
+    struct evd_arena memory = {.cap_bytes = SIZE_MAX};
+    struct evd_analysis_groups groups = {0};
+    for (uint8_t i = 0; i < 2; i++)
+        evd_analysis_groups_add(&groups, (evd_uuid){{i + 1}}, EVD_RESULT_RATE,
+                                (struct evd_result_subject){.outcome = outcomes[i], .time = EVD_TEXT("")}, EVD_TEXT(""),
+                                &memory);
+    evd_analysis_groups_mark_listed(&groups, outcomes[0], &memory);
+    ck_assert(evd_analysis_group_may_be_split(&groups, 0));
+    evd_analysis_groups_mark_listed(&groups, outcomes[1], &memory);
+    ck_assert(!evd_analysis_group_may_be_split(&groups, 0));
+    evd_arena_done(&memory);
+}
+END_TEST
+
 START_TEST(units_are_compared_in_lower_case_as_in_the_analysis_script) {
     static const struct {
         const char *units[2];
@@ -149,7 +165,8 @@ START_TEST(units_are_compared_in_lower_case_as_in_the_analysis_script) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: checks before publishing", units_are_compared_in_lower_case_as_in_the_analysis_script,
+EVD_TEST_MAIN("domain: checks before publishing", two_outcomes_that_the_review_lists_are_not_one,
+              units_are_compared_in_lower_case_as_in_the_analysis_script,
               groups_of_one_type_without_a_common_study_may_be_one,
               a_number_is_found_in_any_spelling_but_not_inside_another,
               a_retraction_needs_the_mark_of_a_publisher_or_database,
