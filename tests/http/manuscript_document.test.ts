@@ -264,7 +264,7 @@ test('a scoping review has fewer sections, and shows what is unfinished', async 
     [manuscript.references[0]!.text, manuscript.references[0]!.doi],
     ['Lee A, Öz B. Ghana. BMJ. 2020;3:1-9.', '10.1/a'],
   );
-  assert.equal(manuscript.references[1]!.text, 'Moss, C. Out. 2019.');
+  assert.equal(manuscript.references[1]!.text, 'Moss C. Out. 2019.');
   assert.deepEqual(itemsWith(manuscript, 'authors'), [1, 2, 3, 23]);
   assert.deepEqual(itemsWith(manuscript, 'filled'), [5, 10]);
   assert.deepEqual(itemsWith(manuscript, 'missing'), [4, 7, 13, 25, 26, 27]);

@@ -67,7 +67,7 @@ static bool is_particle(struct evd_text word) {
     return evd_cell_is(word, "al;da;de;del;della;den;der;di;dos;du;el;la;le;ten;ter;van;von");
 }
 
-static bool names_group(struct evd_text name) {
+bool evd_author_is_group(struct evd_text name) {
     while (name.size_bytes > 0)
         if (evd_cell_is(take_word(&name),
                         "of;for;the;on;academy;administration;agency;association;board;center;centre;collaboration;"
@@ -98,7 +98,7 @@ static struct evd_text without_given_names(struct evd_text name) {
         if (count == MOST_NAMES || !is_word) return name;
         words[count++] = word;
     }
-    if (count < 2 || is_particle(words[0]) || names_group(name)) return name;
+    if (count < 2 || is_particle(words[0]) || evd_author_is_group(name)) return name;
     const struct evd_text last = words[count - 1];
     if (is_asian_surname(words[0]) && !is_asian_surname(last)) return words[0];
     size_t start = 1;

@@ -19,6 +19,9 @@ struct evd_text evd_study_label(const struct evd_study *study, struct evd_arena 
 /** The part of that label before the year. Borrows from the study. */
 struct evd_text evd_study_short_name(const struct evd_study *study);
 
+/** Has the name a word such as "Group" or "Ministry", so that it is no person's? */
+bool evd_author_is_group(struct evd_text name);
+
 /* Namesakes get their letters in this order, so that records which are in no paper take none from those that are. */
 enum evd_label_rank { EVD_LABEL_IN_FORM, EVD_LABEL_SCREENED_IN, EVD_LABEL_OTHER, EVD_LABEL_GONE };
 
