@@ -1,7 +1,5 @@
 #include "export/analysis_report.h"
 
-#include "evidenced/domain/analysis/follow_up.h"
-
 static void add_studies(struct evd_meta_report *report, const struct evd_analysis_result *view,
                         struct evd_arena *arena) {
     struct evd_meta_omission *omissions = EVD_NEW_ARRAY(arena, struct evd_meta_omission, view->studies.count),
@@ -21,13 +19,13 @@ static void add_studies(struct evd_meta_report *report, const struct evd_analysi
 
 static struct evd_meta_row_detail detail_of(const struct evd_pooled_row *row, struct evd_arena *arena) {
     struct evd_meta_time *times = EVD_NEW_ARRAY(arena, struct evd_meta_time, row->times.count);
-    for (size_t i = 0; i < row->times.count; i++) {
-        const struct evd_follow_up follow_up = evd_follow_up_of(row->times.items[i]);
-        times[i] = (struct evd_meta_time){
-            .name = row->times.items[i], .has_days = follow_up.kind == EVD_FOLLOW_UP_DAYS, .days = follow_up.length};
-    }
+    for (size_t i = 0; i < row->times.count; i++)
+        times[i] = evd_meta_time_of(row->times.items[i]);
     return (struct evd_meta_row_detail){.times = times,
                                         .time_count = row->times.count,
+                                        .treated = {row->arms[0].items, row->arms[0].count},
+                                        .controls = {row->arms[1].items, row->arms[1].count},
+                                        .is_crossover = row->is_crossover,
                                         .year = row->year,
                                         .is_new = row->new_since.size_bytes > 0,
                                         .is_of_some_participants = row->participants.size_bytes > 0,

@@ -57,9 +57,9 @@ static void add_comparator(struct evd_grade_cells *cells, const struct evd_grade
     struct evd_arena *arena = cells->arena;
     const struct evd_meta_shown level = {.estimate = absolute->comparator};
     const struct evd_text source = evd_grade_sentence(effect->source, arena);
-    const char *computed = effect->is_overall_risk
-                               ? "The risk in all control arms together, because their median is 0 or 100%."
-                               : "The median of the control arms.";
+    const char *computed =
+        format->evidence->row_count == 1 ? "As in the study's control arm." : "The median of the control arms.";
+    if (effect->is_overall_risk) computed = "The risk in all control arms together, because their median is 0 or 100%.";
     evd_grade_line(cells, EVD_GRADE_COLUMN_COMPARATOR,
                    EVD_META_PRINT(arena, "%s%s", evd_grade_label(effect, arena),
                                   evd_grade_level(format, absolute->per, level).estimate));

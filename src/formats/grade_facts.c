@@ -1,10 +1,11 @@
 /* The facts that bear on each GRADE domain. They judge nothing. */
 #include "evidenced/domain/grade/certainty.h"
 #include "formats/grade_text.h"
+#include "formats/name_list.h"
 
 #include <assert.h>
 
-enum { MOST_FACTS = 20, MOST_NAMES = 12 };
+enum { MOST_FACTS = 20 };
 
 struct facts {
     const struct evd_grade_format *format;
@@ -26,28 +27,9 @@ static bool is_fitted(const struct facts *facts) {
     return facts->evidence->fit->status == EVD_META_FITTED;
 }
 
-/* Distinct names, of which the first few are listed. */
-struct names {
-    struct evd_uuid_map seen;
-    const char *listed;
-    size_t count;
-};
-
-static void names_add(struct names *names, struct evd_text name, struct evd_arena *arena) {
-    if (names->seen.arena == NULL) evd_uuid_map_init(&names->seen, arena, MOST_NAMES);
-    const struct evd_term term = evd_term_of(name, arena);
-    if (evd_term_is_empty(term) || evd_uuid_map_get(&names->seen, term.key) != NULL) return;
-    evd_uuid_map_put(&names->seen, term.key, names);
-    const char *shown = evd_meta_name(name, "", arena);
-    if (++names->count <= MOST_NAMES)
-        names->listed = names->count == 1 ? shown : EVD_META_PRINT(arena, "%s; %s", names->listed, shown);
-}
-
-static void add_names(struct facts *facts, const char *heading, const struct names *names) {
-    if (names->count > MOST_NAMES)
-        ADD(facts, "%s: %s; and %zu more.", heading, names->listed, names->count - MOST_NAMES);
-    else if (names->count > 0)
-        ADD(facts, "%s: %s", heading, evd_grade_sentence(evd_text_from(names->listed), facts->arena).bytes);
+static void add_names(struct facts *facts, const char *heading, const struct evd_name_list *names) {
+    const struct evd_text listed = evd_text_from(evd_name_list_text(names, facts->arena));
+    if (names->count > 0) ADD(facts, "%s: %s", heading, evd_grade_sentence(listed, facts->arena).bytes);
 }
 
 static bool is_high(enum evd_judgement risk) {
@@ -145,23 +127,21 @@ static void add_question(struct facts *facts) {
 static void add_indirectness(struct facts *facts) {
     const struct evd_pooling *pooling = facts->evidence->pooling;
     const struct evd_text subgroup = facts->evidence->row->subgroup;
-    struct names treated = {0}, controls = {0}, times = {0}, results = {0};
+    const char *times = evd_meta_finding_times(pooling, subgroup, facts->arena);
+    struct evd_name_list arms[2] = {0}, results = {0};
     for (size_t i = 0; i < pooling->view.rows.count; i++) {
         const struct evd_analysis_row *row = &pooling->view.rows.items[i];
         if (subgroup.size_bytes > 0 && !evd_text_equal(row->subgroup, subgroup)) continue;
-        for (size_t at = 0; at < pooling->details[i].times.count; at++)
-            names_add(&times, pooling->details[i].times.items[at], facts->arena);
-        for (size_t at = 0; at < row->sources.count; at++) {
-            const struct evd_analysis_source *source = &row->sources.items[at];
-            names_add(evd_text_equal(source->part, EVD_TEXT("comparator")) ? &controls : &treated, source->arm,
-                      facts->arena);
-            names_add(&results, source->result, facts->arena);
-        }
+        for (size_t side = 0; side < 2; side++)
+            for (size_t at = 0; at < pooling->details[i].arms[side].count; at++)
+                evd_name_list_add_arm(&arms[side], pooling->details[i].arms[side].items[at], facts->arena);
+        for (size_t at = 0; at < row->sources.count; at++)
+            evd_name_list_add(&results, row->sources.items[at].result, facts->arena);
     }
     add_question(facts);
-    add_names(facts, "Intervention arms", &treated);
-    add_names(facts, "Comparator arms", &controls);
-    add_names(facts, "Times", &times);
+    add_names(facts, "Intervention arms", &arms[0]);
+    add_names(facts, "Comparator arms", &arms[1]);
+    if (times[0] != '\0') ADD(facts, "Times: %s", evd_grade_sentence(evd_text_from(times), facts->arena).bytes);
     add_names(facts, "Reported as", &results);
 }
 
@@ -225,7 +205,7 @@ static void add_imprecision(struct facts *facts) {
 static void add_publication_bias(struct facts *facts) {
     const struct evd_analysis_result *view = &facts->evidence->pooling->view;
     const struct evd_meta_egger *egger = &facts->alone.egger;
-    struct names silent = {0}, unused = {0};
+    struct evd_name_list silent = {0}, unused = {0};
     if (!facts->alone.has_funnel && facts->evidence->fit->study_count < EVD_META_FUNNEL_MIN_STUDIES)
         ADD(facts, "There is no funnel plot, because fewer than ten studies give an estimate.");
     if (egger->df > 0)
@@ -233,9 +213,9 @@ static void add_publication_bias(struct facts *facts) {
     for (size_t i = 0; i < view->studies.count; i++) {
         const struct evd_analysis_study *study = &view->studies.items[i];
         if (evd_text_equal(study->reason, EVD_TEXT("notReported")))
-            names_add(&silent, study->label, facts->arena);
+            evd_name_list_add(&silent, study->label, facts->arena);
         else if (study->reason.size_bytes > 0 && !evd_text_equal(study->reason, EVD_TEXT("otherComparison")))
-            names_add(&unused, study->label, facts->arena);
+            evd_name_list_add(&unused, study->label, facts->arena);
     }
     if (silent.count + unused.count == 0)
         ADD(facts, "Every included study that makes this comparison is in the analysis.");

@@ -30,7 +30,10 @@ static struct evd_evidence evidence_of(struct run *run, const struct evd_grade_d
         return (struct evd_evidence){.problem = "The analysis of this outcome now makes another comparison."};
     if (evd_review_data_refuse(run->sources.data, run->arena).code != EVD_OK)
         return (struct evd_evidence){.problem = "The review has more data than its analyses can read."};
-    return evd_evidence_of(row, pooling_of(run, analysis), run->arena);
+    const struct evd_pooling *pooling = pooling_of(run, analysis);
+    struct evd_grade_row *named = evd_arena_copy(run->arena, row, sizeof *row);
+    named->outcome = evd_meta_finding_name(row->outcome, pooling, row->subgroup, run->arena);
+    return evd_evidence_of(named, pooling, run->arena);
 }
 
 /* Results. */
@@ -224,15 +227,17 @@ static void show_row(struct run *run, const struct evd_grade_table *table, struc
     const struct evd_grade_rating *rating = evd_grade_rating_find(table, stored->id);
     struct evd_grade_row_view *row = &view->rows.items[at];
     struct evd_grade_cells cells = {.table = view, .row = row, .arena = arena};
+    const struct evd_evidence evidence =
+        evd_uuid_is_nil(stored->analysis) ? ((struct evd_evidence){0}) : evidence_of(run, table->definition, stored);
     *row = (struct evd_grade_row_view){
         .id = stored->id,
-        .outcome = stored->outcome,
+        .outcome = evidence.row == NULL ? stored->outcome : evd_text_cut(evidence.row->outcome, EVD_LIMIT_NAME_BYTES),
         .analysis = stored->analysis,
         .state = evd_name_of(evd_grade_state_of(rating, NULL)),
         .rating = rating == NULL ? NULL : evd_arena_copy(arena, rating, sizeof *rating),
         .cells = {EVD_NEW_ARRAY(arena, struct evd_grade_cell, EVD_GRADE_COLUMNS), EVD_GRADE_COLUMNS},
         .suggestions.items = EVD_NEW_ARRAY(arena, struct evd_grade_suggestion, EVD_CERTAINTY_HIGH)};
-    evd_grade_line(&cells, EVD_GRADE_COLUMN_OUTCOME, evd_text_copy(arena, evd_text_trim(stored->outcome)).bytes);
+    evd_grade_line(&cells, EVD_GRADE_COLUMN_OUTCOME, evd_text_copy(arena, evd_text_trim(row->outcome)).bytes);
     if (evd_text_trim(stored->follow_up).size_bytes > 0)
         evd_grade_line(&cells, EVD_GRADE_COLUMN_OUTCOME,
                        EVD_META_PRINT(arena, "Follow-up: %s", evd_meta_name(stored->follow_up, "", arena)));
@@ -241,14 +246,11 @@ static void show_row(struct run *run, const struct evd_grade_table *table, struc
         if (run->sources.included_count != NULL && stored->study_count > *run->sources.included_count)
             row->request = evd_text_print(arena, "Correct the number of studies: the review includes only %lld.",
                                           (long long)*run->sources.included_count);
+    } else if (evidence.problem == NULL) {
+        show_evidence(run, &cells, &evidence);
     } else {
-        const struct evd_evidence evidence = evidence_of(run, table->definition, stored);
-        if (evidence.problem == NULL) {
-            show_evidence(run, &cells, &evidence);
-        } else {
-            row->problem = evd_text_from(evidence.problem);
-            evd_grade_line(&cells, EVD_GRADE_COLUMN_STATEMENT, evidence.problem);
-        }
+        row->problem = evd_text_from(evidence.problem);
+        evd_grade_line(&cells, EVD_GRADE_COLUMN_STATEMENT, evidence.problem);
     }
     show_rating(&cells);
     for (int column = 0; column < EVD_GRADE_COLUMNS; column++)
@@ -306,7 +308,7 @@ static struct evd_grade_table_view show_table(struct run *run, const struct evd_
     const struct evd_text columns[EVD_GRADE_COLUMNS] = {
         [EVD_GRADE_COLUMN_OUTCOME] = EVD_TEXT("Outcome"),
         [EVD_GRADE_COLUMN_PARTICIPANTS] = EVD_TEXT("Participants (studies)"),
-        [EVD_GRADE_COLUMN_RELATIVE] = EVD_TEXT("Pooled effect (95% CI)"),
+        [EVD_GRADE_COLUMN_RELATIVE] = EVD_TEXT("Effect (95% CI)"),
         [EVD_GRADE_COLUMN_COMPARATOR] = heading_of(run, table->definition->comparator, "With the comparator", ""),
         [EVD_GRADE_COLUMN_INTERVENTION] =
             heading_of(run, table->definition->intervention, "In the studied group", " (95% CI)"),

@@ -224,13 +224,25 @@ static void write_restriction(const struct evd_meta_report *report, struct evd_b
                     out);
 }
 
+static bool has_crossover(const struct evd_meta_report *report) {
+    if (!evd_meta_measure_info(report->result->settings.measure)->has_comparator) return false;
+    for (size_t i = 0; report->details != NULL && i < report->result->row_count; i++)
+        if (report->details[i].is_crossover) return true;
+    return false;
+}
+
 void evd_meta_write_topic(const struct evd_meta_report *report, enum evd_meta_topic topic, struct evd_buffer *out) {
     const struct evd_meta_result *result = report->result;
     const struct evd_meta_survey survey = evd_meta_survey_of(result);
     if (report->excess_row_count > 0) return;
     switch (topic) {
     case EVD_META_RESTRICTION: write_restriction(report, out); break;
-    case EVD_META_PREPARATION: write_preparation(report, out); break;
+    case EVD_META_PREPARATION:
+        write_preparation(report, out);
+        evd_meta_add_if(
+            has_crossover(report),
+            "For a crossover trial, we used the effect that it reported, because its arms are not independent.", out);
+        break;
     case EVD_META_MODEL:
         write_model(result, true, out);
         evd_meta_add_exceptions(report, out);

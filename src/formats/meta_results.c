@@ -4,6 +4,7 @@
 #include "evidenced/formats/manuscript_sections.h"
 #include "formats/meta_sentences.h"
 #include "formats/meta_text.h"
+#include "formats/name_list.h"
 
 #include <assert.h>
 #include <math.h>
@@ -317,6 +318,21 @@ static struct evd_uuids studies_of(const struct evd_meta_row *rows, size_t count
     return studies;
 }
 
+/* "Control (Placebo; Warfarin)", or only the name if every study calls its arm that. */
+static const char *side_of(const struct evd_meta_report *report, bool is_control, struct evd_arena *arena) {
+    const char *name = is_control ? evd_meta_name(report->comparator, "comparator", arena)
+                                  : evd_meta_name(report->intervention, "Intervention", arena);
+    struct evd_name_list arms = {0};
+    for (size_t i = 0; report->details != NULL && i < report->result->row_count; i++) {
+        const struct evd_meta_arm_names own = is_control ? report->details[i].controls : report->details[i].treated;
+        for (size_t at = 0; at < own.count; at++)
+            evd_name_list_add_arm(&arms, own.items[at], arena);
+    }
+    const char *listed = evd_name_list_text(&arms, arena);
+    if (arms.count == 0 || evd_text_equal_ignoring_case(evd_text_from(listed), evd_text_from(name))) return name;
+    return EVD_META_PRINT(arena, "%s (%s)", name, listed);
+}
+
 static void keep_subject(struct keeping keeping, const struct evd_meta_report *report) {
     struct evd_written_analysis *written = keeping.written;
     struct evd_arena *scratch = keeping.scratch;
@@ -329,9 +345,8 @@ static void keep_subject(struct keeping keeping, const struct evd_meta_report *r
     written->measure = keep(keeping, evd_text_print(scratch, "%s%s", evd_meta_measure_info(measure)->name,
                                                     measure == EVD_META_SMD ? " as Hedges' g" : ""));
     if (evd_meta_measure_info(measure)->has_comparator)
-        written->comparison = keep(keeping, evd_text_print(scratch, "%s versus %s",
-                                                           evd_meta_name(report->intervention, "Intervention", scratch),
-                                                           evd_meta_name(report->comparator, "comparator", scratch)));
+        written->comparison = keep(keeping, evd_text_print(scratch, "%s versus %s", side_of(report, false, scratch),
+                                                           side_of(report, true, scratch)));
 }
 
 static void keep_plots(struct keeping keeping, const struct evd_meta_report *report) {

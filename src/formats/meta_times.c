@@ -1,7 +1,11 @@
 /* The times of an analysis's rows in words, and the title that names them. */
 #include "formats/meta_text.h"
 
+#include "evidenced/domain/analysis/follow_up.h"
+#include "evidenced/domain/analysis/pooling.h"
+
 #include <assert.h>
+#include <math.h>
 
 enum { MOST_NAMED_TIMES = 3 };
 
@@ -65,12 +69,18 @@ static const char *range_of(const struct time_set *set, struct evd_arena *arena)
     return EVD_META_PRINT(arena, "%s %s %s", first, is_close ? "or" : "to", last);
 }
 
+static bool is_baseline(const struct evd_meta_time *time) {
+    return evd_follow_up_of(time->name).kind == EVD_FOLLOW_UP_BASELINE;
+}
+
 static const char *describe(const struct time_set *set, struct evd_arena *arena) {
     const char *parts[MOST_NAMED_TIMES + 3], *text = "";
     size_t count = 0;
+    for (size_t i = 0; i < set->named_count; i++)
+        if (is_baseline(set->named[i])) parts[count++] = name_of(set->named[i], arena);
     if (set->earliest != NULL) parts[count++] = range_of(set, arena);
     for (size_t i = 0; i < set->named_count; i++)
-        parts[count++] = name_of(set->named[i], arena);
+        if (!is_baseline(set->named[i])) parts[count++] = name_of(set->named[i], arena);
     if (set->has_more_names) parts[count++] = "other times";
     if (set->has_unstated && count > 0) parts[count++] = "an unstated time";
     for (size_t i = 0; i < count; i++)
@@ -135,4 +145,66 @@ const char *evd_meta_title(const struct evd_meta_report *report, struct evd_aren
     bool is_plain = strpbrk(title, "0123456789(),:;") == NULL && strstr(title, " at ") == NULL;
     return is_plain ? EVD_META_PRINT(arena, "%s at %s", title, times)
                     : EVD_META_PRINT(arena, "%s (results at %s)", title, times);
+}
+
+/* Findings. */
+
+static struct time_set times_of_finding(const struct evd_pooling *pooling, struct evd_text subgroup,
+                                        struct evd_arena *arena) {
+    struct time_set set = {0};
+    for (size_t i = 0; pooling->details != NULL && i < pooling->meta.row_count; i++) {
+        const struct evd_texts names = pooling->details[i].times;
+        if (subgroup.size_bytes > 0 && !evd_text_equal(pooling->meta.rows[i].subgroup, subgroup)) continue;
+        if (pooling->meta.row_results[i].effect.estimability != EVD_META_ESTIMABLE) continue;
+        struct evd_meta_time *times = EVD_NEW_ARRAY(arena, struct evd_meta_time, names.count);
+        for (size_t at = 0; at < names.count; at++)
+            times[at] = evd_meta_time_of(names.items[at]);
+        add_row(&set, &(struct evd_meta_row_detail){.times = times, .time_count = names.count});
+    }
+    return set;
+}
+
+struct evd_meta_time evd_meta_time_of(struct evd_text name) {
+    const struct evd_follow_up follow_up = evd_follow_up_of(name);
+    return (struct evd_meta_time){
+        .name = name, .has_days = follow_up.kind == EVD_FOLLOW_UP_DAYS, .days = follow_up.length};
+}
+
+const char *evd_meta_finding_times(const struct evd_pooling *pooling, struct evd_text subgroup,
+                                   struct evd_arena *arena) {
+    const struct time_set set = times_of_finding(pooling, subgroup, arena);
+    return describe(&set, arena);
+}
+
+/* The words after " at ", if they are a duration, a baseline or one of the listed times. Empty if there are none. */
+static struct evd_text stated_time(const char *name, struct evd_texts listed) {
+    for (size_t i = 0; i < listed.count; i++) {
+        const char *found = find_time(name, listed.items[i]);
+        if (found != NULL) return (struct evd_text){found, listed.items[i].size_bytes};
+    }
+    for (const char *at = strstr(name, " at "); at != NULL; at = strstr(at + 1, " at ")) {
+        const char *start = at + strlen(" at ");
+        const struct evd_text words = evd_text_trim((struct evd_text){start, strcspn(start, ",;:()")});
+        enum evd_follow_up_kind kind = evd_follow_up_of(words).kind;
+        if (kind == EVD_FOLLOW_UP_DAYS || kind == EVD_FOLLOW_UP_BASELINE) return words;
+    }
+    return EVD_TEXT("");
+}
+
+static bool covers(struct evd_meta_time stated, const struct time_set *set) {
+    return stated.has_days && set->earliest != NULL && set->named_count == 0 && !set->has_unstated &&
+           fmax(stated.days - set->earliest->days, set->latest->days - stated.days) <= stated.days / 10;
+}
+
+struct evd_text evd_meta_finding_name(struct evd_text name, const struct evd_pooling *pooling, struct evd_text subgroup,
+                                      struct evd_arena *arena) {
+    const struct time_set set = times_of_finding(pooling, subgroup, arena);
+    const char *whole = evd_text_copy(arena, evd_text_trim(name)).bytes, *times = describe(&set, arena);
+    const struct evd_text stated = stated_time(whole, pooling->view.analysis->definition->times);
+    if (stated.size_bytes == 0 || times[0] == '\0') return name;
+    const char *rest = stated.bytes + stated.size_bytes;
+    /* A proposed name ends in its subgroup, which may be that very time. */
+    bool repeats_times = strncmp(rest, ": ", 2) == 0 && strcmp(rest + 2, times) == 0;
+    if (!repeats_times && covers(evd_meta_time_of(stated), &set)) return name;
+    return evd_text_print(arena, "%.*s%s%s", (int)(stated.bytes - whole), whole, times, repeats_times ? "" : rest);
 }

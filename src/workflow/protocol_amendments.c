@@ -61,7 +61,7 @@ static struct evd_protocol_change compare(struct changes *changes, const struct 
     if (history->in == EVD_IN_PROTOCOL_ENTRY) return evd_question_change(before, after, &changes->stated, arena);
     if (history->in == EVD_IN_PROFILE_VERSION) return evd_criteria_change(before, after, history->name, arena);
     if (history->in == EVD_IN_FORM_VERSION) return evd_outcomes_change(before, after, history->name, arena);
-    const struct evd_analysis_plan *plan = before;
+    const struct evd_analysis_plan *plan = after;
     if (plan->analyses.count > 0 && plan->base.stamp < changes->planned) changes->planned = plan->base.stamp;
     return evd_analyses_change(before, after, arena);
 }
@@ -86,14 +86,18 @@ static bool read_versions(struct changes *changes, const struct history *history
     for (size_t i = 0; i < count; i++) {
         reading->is_corrupt |= !is_whole(history->in, versions[i]);
         if (reading->is_corrupt || versions[i]->stamp > reading->cut) return false;
-        if (i > 0) keep(changes, compare(changes, history, versions[i - 1], versions[i]));
+        if (i > 0)
+            keep(changes, compare(changes, history, versions[i - 1], versions[i]));
+        else if (first == 1 && history->in == EVD_IN_ANALYSIS_PLAN)
+            keep(changes, compare(changes, history, &(struct evd_analysis_plan){0}, versions[i]));
     }
     return true;
 }
 
 static void read_history(struct changes *changes, struct history history) {
-    bool has_more = true;
-    for (int64_t first = 1; has_more && first < history.last_seq; first += BATCH_VERSIONS) {
+    bool has_more =
+        history.last_seq > 1 || history.in == EVD_IN_ANALYSIS_PLAN; /* whose first version adds to nothing */
+    for (int64_t first = 1; has_more && (first == 1 || first < history.last_seq); first += BATCH_VERSIONS) {
         evd_protocol_count(changes->reading, (size_t)BATCH_VERSIONS * VERSION_WEIGHT);
         const struct evd_reader_scope scope = evd_reader_scope_begin(changes->reading->call);
         has_more = read_versions(changes, &history, first);
@@ -224,6 +228,8 @@ void evd_protocol_read_amendments(struct evd_protocol_reading *reading) {
     const struct evd_protocol_change *found = changes_list(&changes, &change_count);
     struct evd_amendment *items = EVD_NEW_ARRAY(reading->kept, struct evd_amendment, change_count);
     for (size_t i = 0; i < change_count; i++) {
+        if (found[i].adds_analysis && found[i].amendment.stamp == changes.planned)
+            reading->protocol.has_late_analyses = began_in(&changes, found[i].scope) < changes.planned;
         if (!evd_change_is_amendment(&found[i], began_in(&changes, found[i].scope), changes.planned)) continue;
         const struct evd_protocol_entry *explained = evd_uuid_map_get(&reading->entries, found[i].amendment.id);
         struct evd_amendment *amendment = &items[count++];

@@ -19,10 +19,21 @@ struct evd_meta_time {
     double days;
 };
 
+/** Borrows the name. */
+struct evd_meta_time evd_meta_time_of(struct evd_text name);
+
+/* The arms on one side of a row, as the study names them. */
+struct evd_meta_arm_names {
+    const struct evd_text *items;
+    size_t count;
+};
+
 /* What the files say about a row, apart from its numbers. */
 struct evd_meta_row_detail {
     const struct evd_meta_time *times; /* of its results: none if unstated, several if its experiments differ */
     size_t time_count;
+    struct evd_meta_arm_names treated, controls;
+    bool is_crossover;
     int year;                     /* of publication, or 0 */
     bool is_change_negated;       /* the paper gives the change with the opposite sign */
     bool is_new;                  /* the study is not in the version that `new_since` names */

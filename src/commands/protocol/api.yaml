@@ -49,6 +49,7 @@ types:
       amendments: Oldest first.
       unlistedSearches: How many older searches are left out, beyond the limit of 1,000.
       unlistedAmendments: Likewise for amendments.
+      analysesEnteredLate: The first analysis was stored after the first save of its form, so entering one is no amendment.
   protocol_statements:
     description: What only the authors can state.
     members:

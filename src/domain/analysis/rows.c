@@ -88,6 +88,17 @@ static const struct evd_meta_value *moderators_of(const struct evd_analysis_rows
 
 /* Rows. */
 
+/* An estimate has both of its arms, in either order. */
+static void add_arms(struct evd_pooled_row *detail, const struct evd_candidate *candidate, struct evd_arena *arena) {
+    for (const struct evd_candidate_member *each = candidate->members; each != NULL; each = each->next) {
+        const struct evd_study_result *result = each->result;
+        assert(each->side < EVD_SIDE_NEITHER);
+        if (result->arm != NULL) EVD_LIST_PUT(arena, detail->arms[each->side], NULL, &result->arm->name.name);
+        if (result->comparator != NULL)
+            EVD_LIST_PUT(arena, detail->arms[1 - each->side], NULL, &result->comparator->name.name);
+    }
+}
+
 static struct evd_pooled_row detail_of(struct evd_analysis_rows *rows, const struct source *source) {
     struct evd_arena *arena = rows->rules->arena;
     struct evd_pooled_row detail = {.year = source->study->year,
@@ -97,6 +108,8 @@ static struct evd_pooled_row detail_of(struct evd_analysis_rows *rows, const str
         struct evd_candidate *each = source->items[i];
         detail.is_change_negated |= each->is_change_negated;
         detail.shares_control |= each->shares_control;
+        detail.is_crossover |= each->first->is_crossover;
+        add_arms(&detail, each, arena);
         if (evd_term_is_empty(each->time.term)) continue;
         if (evd_uuid_map_get(&rows->spellings, each->time.term.key) == NULL)
             evd_uuid_map_put(&rows->spellings, each->time.term.key, &each->time.term.name);

@@ -1,5 +1,6 @@
 #include "evidenced/domain/grade/manuscript.h"
 
+#include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/grade/certainty.h"
 #include "evidenced/domain/grade/statement.h"
 
@@ -104,20 +105,31 @@ void evd_grade_write_tables(const struct evd_grade_summary *summary, struct evd_
     evd_builder_paragraph(builder);
 }
 
+static void write_certainty(const struct evd_grade_row_view *row, struct evd_text subgroup,
+                            struct evd_builder *builder) {
+    const struct evd_text level = level_of(row, builder);
+    if (row->state.value != EVD_GRADE_STATE_CURRENT)
+        evd_builder_gap(builder, EVD_PLACE_FINDINGS, "The rating of its certainty is outdated. ");
+    else if (subgroup.size_bytes == 0)
+        evd_builder_print(builder, "The certainty of the evidence was " EVD_TEXT_FMT ". ", EVD_TEXT_ARG(level));
+    else
+        evd_builder_print(builder, "For “" EVD_TEXT_FMT "”, the certainty of the evidence was " EVD_TEXT_FMT ". ",
+                          EVD_TEXT_ARG(subgroup), EVD_TEXT_ARG(level));
+}
+
 void evd_grade_write_certainty(const struct evd_grade_summary *summary, evd_uuid analysis,
                                struct evd_builder *builder) {
+    struct evd_uuid_map written; /* several rows may show one result */
+    evd_uuid_map_init(&written, evd_builder_arena(builder), 1);
     for (size_t i = 0; i < summary->tables.count; i++) {
         const struct evd_grade_table_view *table = &summary->tables.items[i];
         for (size_t at = 0; at < table->rows.count; at++) {
             const struct evd_grade_row_view *row = &table->rows.items[at];
-            bool is_of_total = table->definition->rows.items[at].subgroup.size_bytes == 0;
-            if (!evd_uuid_equal(row->analysis, analysis) || !is_of_total || row->rating == NULL) continue;
-            const struct evd_text level = level_of(row, builder);
-            if (row->state.value == EVD_GRADE_STATE_CURRENT)
-                evd_builder_print(builder, "The certainty of the evidence was " EVD_TEXT_FMT ". ", EVD_TEXT_ARG(level));
-            else
-                evd_builder_gap(builder, EVD_PLACE_FINDINGS, "The rating of its certainty is outdated. ");
-            return;
+            const struct evd_text subgroup = table->definition->rows.items[at].subgroup;
+            if (!evd_uuid_equal(row->analysis, analysis) || row->rating == NULL) continue;
+            const evd_uuid key = evd_uuid_derive("subgroup", &subgroup, 1);
+            if (evd_uuid_map_get(&written, key) == NULL) write_certainty(row, subgroup, builder);
+            evd_uuid_map_put(&written, key, builder);
         }
     }
 }

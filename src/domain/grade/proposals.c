@@ -1,5 +1,6 @@
 #include "evidenced/domain/grade/proposals.h"
 
+#include "evidenced/domain/analysis/follow_up.h"
 #include "evidenced/domain/grade/evidence.h"
 
 bool evd_grade_lacks_table(const struct evd_grade_set *set, const struct evd_analysis_definition *analysis) {
@@ -64,11 +65,18 @@ static void add_row(struct evd_grade_summary *summary, const struct evd_pooling 
     table->rows.items[table->rows.count++] = row;
 }
 
+/* A difference before the treatment is no finding. */
+static bool is_baseline(const struct evd_pooling *pooling, struct evd_text subgroup) {
+    return pooling->view.analysis->definition->subgroups_within.value == EVD_WITHIN_TIME &&
+           evd_follow_up_of(subgroup).kind == EVD_FOLLOW_UP_BASELINE;
+}
+
 void evd_grade_propose(struct evd_grade_summary *summary, const struct evd_pooling *pooling,
                        struct evd_uuid_map *totals, struct evd_arena *arena) {
     if (pooling->meta.settings.totals == EVD_META_ALL_TOTALS)
         add_row(summary, pooling, (struct evd_text){0}, totals, arena);
     else
         for (size_t i = 0; i < pooling->subgroup_order.count; i++)
-            add_row(summary, pooling, pooling->subgroup_order.items[i], totals, arena);
+            if (!is_baseline(pooling, pooling->subgroup_order.items[i]))
+                add_row(summary, pooling, pooling->subgroup_order.items[i], totals, arena);
 }

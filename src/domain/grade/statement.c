@@ -57,6 +57,16 @@ static struct evd_text subject_of(struct evd_text name, struct evd_arena *arena)
     return evd_text_print(arena, "The use of " EVD_TEXT_FMT, EVD_TEXT_ARG(name));
 }
 
+/* Without the phrases that do not turn a name round: "from any cause", and the "to" of a range of times. */
+static char *plain_words(struct evd_text outcome, const char *ends, struct evd_arena *arena) {
+    static const char any_cause[] = " from any cause";
+    char *words = words_of(outcome, ends, arena), *cause = strstr(words, any_cause);
+    if (cause != NULL) memmove(cause, cause + strlen(any_cause), strlen(cause + strlen(any_cause)) + 1);
+    char *time = strstr(words, " at "), *range = time == NULL ? NULL : strstr(time, " to ");
+    if (range != NULL) memset(range, ' ', strlen(" to"));
+    return words;
+}
+
 /* As in "Death at 1 year". Other names need not be that of the counted event: "Overall survival" counts deaths. */
 static bool names_harm(struct evd_text outcome, struct evd_arena *arena) {
     static const char *const harms[] = {"death",           "mortality", "admission",  "readmission",  "hospitalisation",
@@ -64,8 +74,8 @@ static bool names_harm(struct evd_text outcome, struct evd_arena *arena) {
                                         "stroke",          "fracture",  "bleeding",   "adverse event"};
     static const char *const turns[] = {" no ",   " non ", " without ", "free",  "surviv",  " of ",
                                         " from ", " to ",  " against ", "avoid", "prevent", NULL};
-    if (has_any(words_of(outcome, "", arena), turns)) return false;
-    char *head = words_of(outcome, "(,:", arena), *time = strstr(head, " at ");
+    if (has_any(plain_words(outcome, "", arena), turns)) return false;
+    char *head = plain_words(outcome, "(,:", arena), *time = strstr(head, " at ");
     if (time != NULL) time[1] = '\0';
     for (size_t i = 0; i < sizeof harms / sizeof *harms; i++) {
         const char *found = strstr(head, evd_text_print(arena, " %s", harms[i]).bytes);

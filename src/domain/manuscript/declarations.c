@@ -45,8 +45,8 @@ static void add_amendment(const struct evd_amendment *amendment, struct evd_buil
     evd_builder_text(builder, evd_prose_day(amendment->at, evd_builder_arena(builder)));
     evd_builder_cell(builder);
     evd_builder_text(builder, amendment->summary);
-    add_wording("Before", amendment->before, builder);
-    add_wording("After", amendment->after, builder);
+    add_wording(evd_prose_is_blank(amendment->after) ? "Removed" : "Before", amendment->before, builder);
+    add_wording(evd_prose_is_blank(amendment->before) ? "Added" : "After", amendment->after, builder);
     evd_builder_cell(builder);
     evd_builder_text(builder, amendment->reason);
     if (evd_prose_is_blank(amendment->reason)) evd_builder_gap(builder, EVD_PLACE_AMENDMENTS, "Give the reason.");
@@ -54,9 +54,14 @@ static void add_amendment(const struct evd_amendment *amendment, struct evd_buil
 
 static void add_amendments(const struct evd_protocol *protocol, struct evd_builder *builder) {
     evd_prose_section(builder, 2, "amendments", "Amendments");
+    if (protocol->has_late_analyses)
+        evd_builder_print(builder, "The analyses were first entered after data extraction had begun, so the records do "
+                                   "not show whether they were planned in advance. ");
     if (protocol->amendments.count == 0) {
-        evd_builder_print(builder, "The review's records show no change to the question, the criteria, the outcomes or "
-                                   "the analyses after the work on them began.");
+        evd_builder_print(builder,
+                          "The review's records show no %schange to the question, the criteria, the outcomes or the "
+                          "analyses after the work on them began.",
+                          protocol->has_late_analyses ? "other " : "");
         return;
     }
     evd_builder_refer(builder, "amendments-table");

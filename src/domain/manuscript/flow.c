@@ -40,35 +40,56 @@ static const char *how_many_were(int64_t n, struct evd_builder *builder) {
     return n == 0 ? "none was" : evd_prose_count(builder, n, "was", "were");
 }
 
-static void add_screening(const struct evd_methods *methods, struct evd_builder *builder) {
-    int64_t excluded = evd_flow_n(methods->flow, EVD_FLOW_SCREENED_OUT) +
-                       evd_flow_n(methods->flow, EVD_FLOW_OTHER_SCREENED_OUT),
-            screened = evd_flow_n(methods->flow, EVD_FLOW_SCREENED) +
-                       evd_flow_n(methods->flow, EVD_FLOW_OTHER_SCREENED_OUT) +
-                       evd_flow_n(methods->flow, EVD_FLOW_OTHER_SOUGHT);
-    if (screened == 0 || (excluded == 0 && !has_step(methods, false))) return;
-    evd_builder_print(builder, "Of %s screened, %s excluded. ", evd_prose_count(builder, screened, "record", "records"),
-                      how_many_were(excluded, builder));
+/* One column of the diagram. */
+struct route {
+    const char *origin; /* for its first sentence; empty if the other column has no records */
+    int64_t screened, screened_out, sought, missing, assessed, excluded;
+};
+
+static const char *take_origin(struct route *route) {
+    const char *origin = route->origin;
+    route->origin = "";
+    return origin;
 }
 
-static void add_assessment(const struct evd_methods *methods, struct evd_builder *builder) {
-    int64_t sought = evd_flow_n(methods->flow, EVD_FLOW_SOUGHT) + evd_flow_n(methods->flow, EVD_FLOW_OTHER_SOUGHT),
-            missing = evd_flow_n(methods->flow, EVD_FLOW_NOT_RETRIEVED) +
-                      evd_flow_n(methods->flow, EVD_FLOW_OTHER_NOT_RETRIEVED),
-            assessed =
-                evd_flow_n(methods->flow, EVD_FLOW_ASSESSED) + evd_flow_n(methods->flow, EVD_FLOW_OTHER_ASSESSED),
-            excluded =
-                evd_flow_n(methods->flow, EVD_FLOW_EXCLUDED) + evd_flow_n(methods->flow, EVD_FLOW_OTHER_EXCLUDED);
-    if (missing > 0)
-        evd_builder_print(builder, "Of %s sought, %lld could not be retrieved. ",
-                          evd_prose_count(builder, sought, "report", "reports"), (long long)missing);
-    if (assessed == 0 || (excluded == 0 && !has_step(methods, true))) return;
-    evd_builder_print(builder, "Of %s assessed for eligibility, %s excluded%s",
-                      evd_prose_count(builder, assessed, "report", "reports"), how_many_were(excluded, builder),
-                      excluded == 0 ? ". " : " (see “");
-    if (excluded == 0) return;
+static void add_route(const struct evd_methods *methods, struct route route, struct evd_builder *builder) {
+    if (route.screened > 0 && (route.screened_out > 0 || has_step(methods, false)))
+        evd_builder_print(builder, "Of %s screened%s, %s excluded. ",
+                          evd_prose_count(builder, route.screened, "record", "records"), take_origin(&route),
+                          how_many_were(route.screened_out, builder));
+    if (route.missing > 0)
+        evd_builder_print(builder, "Of %s sought%s, %lld could not be retrieved. ",
+                          evd_prose_count(builder, route.sought, "report", "reports"), take_origin(&route),
+                          (long long)route.missing);
+    if (route.assessed == 0 || (route.excluded == 0 && !has_step(methods, true))) return;
+    evd_builder_print(builder, "Of %s assessed for eligibility%s, %s excluded%s",
+                      evd_prose_count(builder, route.assessed, "report", "reports"), take_origin(&route),
+                      how_many_were(route.excluded, builder), route.excluded == 0 ? ". " : " (see “");
+    if (route.excluded == 0) return;
     evd_builder_refer(builder, "excluded");
     evd_builder_print(builder, "”). ");
+}
+
+/* Apart, so that each number is one of the diagram's. */
+static void add_routes(const struct evd_methods *methods, struct evd_builder *builder) {
+    const struct evd_flow *flow = methods->flow;
+    struct route searched = {.screened = evd_flow_n(flow, EVD_FLOW_SCREENED),
+                             .screened_out = evd_flow_n(flow, EVD_FLOW_SCREENED_OUT),
+                             .sought = evd_flow_n(flow, EVD_FLOW_SOUGHT),
+                             .missing = evd_flow_n(flow, EVD_FLOW_NOT_RETRIEVED),
+                             .assessed = evd_flow_n(flow, EVD_FLOW_ASSESSED),
+                             .excluded = evd_flow_n(flow, EVD_FLOW_EXCLUDED)};
+    struct route other = {.screened_out = evd_flow_n(flow, EVD_FLOW_OTHER_SCREENED_OUT),
+                          .sought = evd_flow_n(flow, EVD_FLOW_OTHER_SOUGHT),
+                          .missing = evd_flow_n(flow, EVD_FLOW_OTHER_NOT_RETRIEVED),
+                          .assessed = evd_flow_n(flow, EVD_FLOW_OTHER_ASSESSED),
+                          .excluded = evd_flow_n(flow, EVD_FLOW_OTHER_EXCLUDED)};
+    other.screened = other.screened_out + other.sought;
+    bool has_both = searched.screened > 0 && other.screened > 0;
+    searched.origin = has_both ? " from databases and registers" : "";
+    other.origin = has_both ? " from other methods" : "";
+    add_route(methods, searched, builder);
+    add_route(methods, other, builder);
 }
 
 /* Where the included studies came from, and how many left. */
@@ -130,8 +151,7 @@ void evd_studies_write_flow(const struct evd_methods *methods, struct evd_builde
     evd_builder_refer(builder, "flow-diagram");
     evd_builder_print(builder, " shows the selection of the studies. ");
     add_identification(methods, builder);
-    add_screening(methods, builder);
-    add_assessment(methods, builder);
+    add_routes(methods, builder);
     add_inclusion(methods, builder);
     add_pending(methods, builder);
     evd_prose_counted_gap(builder, EVD_PLACE_OVERVIEW, "Records still await a decision", evd_methods_awaiting(methods),

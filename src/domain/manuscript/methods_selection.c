@@ -124,8 +124,12 @@ void evd_methods_add_screenings(const struct evd_methods *methods, struct evd_bu
     if (methods->imported > 0)
         evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Describe how the imported studies were selected.");
     for (size_t i = 0; i < methods->screening_count; i++) {
+        const struct evd_counted_unit unit = *evd_builder_unit(builder);
+        if (unit.one != NULL && methods->screenings[i].is_full_text)
+            *evd_builder_unit(builder) = (struct evd_counted_unit){.one = "report", .many = "reports"};
         evd_builder_paragraph(builder);
         add_screening(methods, &methods->screenings[i], builder);
+        *evd_builder_unit(builder) = unit;
     }
 }
 

@@ -257,14 +257,36 @@ static const char *model_name(const struct evd_analysis_definition *definition) 
     return names[evd_analysis_model(definition)];
 }
 
+/* One line, so that a change shows the whole list before and after. */
+static void add_list(struct evd_buffer *out, const char *label, struct evd_texts items) {
+    for (size_t i = 0, count = 0; i < items.count; i++) {
+        if (items.items[i].size_bytes == 0) continue;
+        if (count++ == 0)
+            add_line(out, label, items.items[i]);
+        else
+            evd_buffer_print(out, "; " EVD_TEXT_FMT, EVD_TEXT_ARG(items.items[i]));
+    }
+}
+
+static struct evd_text grouping_of(const struct evd_analysis_definition *definition, struct evd_arena *arena) {
+    const struct evd_text within = evd_name_text(&evd_names_subgroup_kind, definition->subgroups_within);
+    if (definition->subgroups_within.value != 0) return evd_text_print(arena, "by " EVD_TEXT_FMT, EVD_TEXT_ARG(within));
+    if (definition->subgroups_by_bias) return EVD_TEXT("by risk of bias");
+    return definition->subgroup_question.size_bytes > 0 ? EVD_TEXT("by a question of the form") : EVD_TEXT("none");
+}
+
 /* The settings that have a short value. */
 static struct evd_text setting_lines(const struct evd_analysis_definition *definition, struct evd_arena *arena) {
     struct evd_buffer out;
     evd_buffer_init(&out, arena, 0);
-    for (size_t i = 0; i < definition->outcomes.count; i++)
-        add_line(&out, "Outcome: ", definition->outcomes.items[i]);
-    for (size_t i = 0; i < definition->times.count; i++)
-        add_line(&out, "Time: ", definition->times.items[i]);
+    add_list(&out, "Outcomes: ", definition->outcomes);
+    add_list(&out, "Times: ", definition->times);
+    if (definition->window != NULL) {
+        add_line(&out, "Earliest time: ", definition->window->from);
+        add_line(&out, "Latest time: ", definition->window->to);
+        add_line(&out, "Preferred time: ", definition->window->preferred);
+    }
+    add_line(&out, "Subgroups: ", grouping_of(definition, arena));
     add_line(&out, "Measure: ", evd_name_text(&evd_names_effect_measure, definition->measure));
     add_line(&out, "Model: ", evd_text_from(model_name(definition)));
     add_line(&out, "Interval: ", definition->hartung_knapp ? EVD_TEXT("Hartung-Knapp") : EVD_TEXT("Wald"));

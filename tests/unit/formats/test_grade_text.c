@@ -39,13 +39,13 @@ START_TEST(each_measure_has_its_absolute_effect_or_says_why_not) {
         {EVD_META_RR,
          {0.92, 0.8, 1.05},
          {.is_event_free = false},
-         "RR 0.92 (0.80 to 1.05)|300 per 1,000|276 per 1,000 (240 to 315)|24 fewer per 1,000 (60 fewer to 15 more)|The "
-         "median of the control arms."},
+         "RR 0.92 (0.80 to 1.05)|300 per 1,000|276 per 1,000 (240 to 315)|24 fewer per 1,000 (60 fewer to 15 more)|As "
+         "in the study's control arm."},
         {EVD_META_RR,
          {0.92, 0.8, 1.05},
          {.is_event_free = true},
-         "RR 0.92 (0.80 to 1.05)|700 per 1,000|724 per 1,000 (685 to 760)|24 more per 1,000 (15 fewer to 60 more)|The "
-         "median of the control arms."},
+         "RR 0.92 (0.80 to 1.05)|700 per 1,000|724 per 1,000 (685 to 760)|24 more per 1,000 (15 fewer to 60 more)|As "
+         "in the study's control arm."},
         {EVD_META_RR,
          {0.9, 0.5, 2},
          {.risks = {&rare, 1}},
@@ -54,8 +54,8 @@ START_TEST(each_measure_has_its_absolute_effect_or_says_why_not) {
         {EVD_META_OR,
          {0.73, 0.54, 1},
          {.is_event_free = false},
-         "OR 0.73 (0.54 to 1.00)|300 per 1,000|238 per 1,000 (188 to 300)|62 fewer per 1,000 (112 fewer to 0)|The "
-         "median of the control arms."},
+         "OR 0.73 (0.54 to 1.00)|300 per 1,000|238 per 1,000 (188 to 300)|62 fewer per 1,000 (112 fewer to 0)|As in "
+         "the study's control arm."},
         {EVD_META_RD,
          {-0.2, -0.35, -0.05},
          {.is_event_free = false},
@@ -84,7 +84,7 @@ START_TEST(each_measure_has_its_absolute_effect_or_says_why_not) {
         {EVD_META_MD,
          {-2, -5, 1},
          {.is_event_free = true},
-         "MD −2.00 (−5.00 to 1.00)|40.00||2.00 lower (5.00 lower to 1.00 higher)|The median of the control arms."},
+         "MD −2.00 (−5.00 to 1.00)|40.00||2.00 lower (5.00 lower to 1.00 higher)|As in the study's control arm."},
         {EVD_META_SMD,
          {-0.5, -0.8, -0.2},
          {.is_event_free = false},

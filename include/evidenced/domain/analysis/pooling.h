@@ -18,8 +18,9 @@ struct evd_pooled_row {
     struct evd_texts times;       /* none if unstated, several if its experiments differ */
     struct evd_text participants; /* the subgroup to which it is limited, unless its heading names that */
     struct evd_text new_since;    /* of its study */
+    struct evd_texts arms[2];     /* of the intervention and of the comparator, as the study names them */
     int year;
-    bool is_change_negated, shares_control;
+    bool is_change_negated, shares_control, is_crossover;
 };
 
 struct evd_pooling {

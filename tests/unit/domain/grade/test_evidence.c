@@ -224,6 +224,8 @@ START_TEST(the_sentence_is_true_whatever_the_names_are) {
         const char *intervention, *outcome, *sentence;
     } cases[] = {
         {EVD_META_RR, "Aspirin", "Death at 30 days", "Aspirin probably reduces death at 30 days."},
+        {EVD_META_RR, "Aspirin", "Death from any cause at 1 to 2 years",
+         "Aspirin probably reduces death from any cause at 1 to 2 years."},
         {EVD_META_RR, "Antibiotics", "Serious adverse events",
          "The use of antibiotics probably reduces serious adverse events."},
         {EVD_META_RR, "Diet and exercise", "Stroke", "The use of diet and exercise probably reduces stroke."},

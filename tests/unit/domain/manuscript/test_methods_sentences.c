@@ -5,6 +5,8 @@
 #include "../forms.h"
 #include "evidenced/domain/manuscript/declarations.h"
 #include "evidenced/domain/manuscript/methods.h"
+#include "evidenced/domain/manuscript/prose.h"
+#include "evidenced/domain/manuscript/studies.h"
 
 #define TRIAL_QUESTIONS                                                                                                \
     "{'id':'setting','label':'Setting','kind':'text'},"                                                                \
@@ -41,16 +43,8 @@ static struct evd_flow_count *count_of(enum evd_flow_key key) {
     return &review.flow->counts.items[key];
 }
 
-static const char *text_now(void) {
-    struct evd_builder *builder = evd_builder_new(&arena);
+static const char *text_of(struct evd_builder *builder) {
     struct evd_buffer out;
-    evd_methods_write_question(&review.methods, builder);
-    evd_methods_write_sources(&review.methods, builder);
-    evd_methods_write_selection(&review.methods, builder);
-    evd_methods_write_collection(&review.methods, builder);
-    evd_methods_write_bias(&review.methods, builder);
-    evd_declarations_write(&review.protocol, builder);
-    evd_methods_write_strategies(&review.methods, builder);
     const struct evd_manuscript *manuscript = evd_builder_document(builder);
     evd_buffer_init(&out, &arena, EVD_KIB);
     for (size_t i = 0; i < manuscript->sections.count; i++)
@@ -61,6 +55,18 @@ static const char *text_now(void) {
             evd_buffer_print(&out, EVD_TEXT_FMT "\n", EVD_TEXT_ARG(block->text));
         }
     return evd_text_copy(&arena, evd_buffer_text(&out)).bytes;
+}
+
+static const char *text_now(void) {
+    struct evd_builder *builder = evd_builder_new(&arena);
+    evd_methods_write_question(&review.methods, builder);
+    evd_methods_write_sources(&review.methods, builder);
+    evd_methods_write_selection(&review.methods, builder);
+    evd_methods_write_collection(&review.methods, builder);
+    evd_methods_write_bias(&review.methods, builder);
+    evd_declarations_write(&review.protocol, builder);
+    evd_methods_write_strategies(&review.methods, builder);
+    return text_of(builder);
 }
 
 /* Two reviewers screened and extracted ten records from Embase. The protocol is empty. */
@@ -198,12 +204,12 @@ START_TEST(one_reviewer_is_never_called_two) {
     review.steps[0].team = review.steps[1].team = review.form.team = alone;
     expect("two reviewers", false);
     expect("Titles and abstracts were screened by one reviewer (10 records).\n", true);
-    expect("Full texts were assessed by one reviewer (10 records).\n", true);
+    expect("Full texts were assessed by one reviewer (10 reports).\n", true);
     adds("was filled in for each study by one reviewer (10 studies).\n");
     review.steps[1].team.studies[0] = 1;
     adds("In all, 2 reviewers took part.");
     review.steps[1].team.studies[2] = 1;
-    adds("assessed by two reviewers (10 records) and by three or more reviewers (1 record).");
+    adds("assessed by two reviewers (10 reports) and by three or more reviewers (1 report).");
     review.steps[1].team = (struct evd_methods_team){0};
     adds("Full texts were assessed [no decision is final yet].");
     review.methods.screening_count = 0;
@@ -379,6 +385,24 @@ START_TEST(the_items_and_the_tool_are_those_of_the_form) {
 }
 END_TEST
 
+START_TEST(each_column_of_the_flow_diagram_has_its_own_sentences) {
+    start();
+    count_of(EVD_FLOW_SCREENED)->n = 93;
+    count_of(EVD_FLOW_SCREENED_OUT)->n = 87;
+    count_of(EVD_FLOW_ASSESSED)->n = 6;
+    count_of(EVD_FLOW_OTHER_SOUGHT)->n = count_of(EVD_FLOW_OTHER_ASSESSED)->n = 1;
+    struct evd_builder *builder = evd_builder_new(&arena);
+    evd_prose_section(builder, 2, "flow", "Study selection");
+    evd_studies_write_flow(&review.methods, builder);
+    evd_prose_section(builder, 2, "flow-diagram", "Diagram");
+    ck_assert_ptr_nonnull(strstr(text_of(builder),
+                                 "Of 93 records screened from databases and registers, 87 were excluded. Of 6 reports "
+                                 "assessed for eligibility, none was excluded. "
+                                 "Of 1 record screened from other methods, none was excluded. Of 1 report assessed for "
+                                 "eligibility, none was excluded."));
+}
+END_TEST
+
 START_TEST(the_declarations_say_only_what_the_authors_stated) {
     struct evd_amendment amendment = {.summary = EVD_TEXT_INIT("The criteria changed.")};
     start();
@@ -429,4 +453,5 @@ EVD_TEST_MAIN("domain: the sentences of the methods", the_question_and_the_crite
               one_reviewer_is_never_called_two, independence_is_claimed_only_where_it_is_recorded,
               each_way_of_settling_has_its_words, stopping_early_is_stated_with_its_test,
               imported_data_are_called_imported, the_items_and_the_tool_are_those_of_the_form,
-              the_declarations_say_only_what_the_authors_stated, methods_txt_asks_for_nothing_that_the_project_holds)
+              each_column_of_the_flow_diagram_has_its_own_sentences, the_declarations_say_only_what_the_authors_stated,
+              methods_txt_asks_for_nothing_that_the_project_holds)
