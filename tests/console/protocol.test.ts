@@ -4,6 +4,8 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { Caller } from '../http/support/caller.js';
 import { republishProfile } from '../http/support/publishing.js';
+import type { Schemas } from '../http/support/caller.js';
+import { choice } from '../http/support/outcome-form.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
 import { attach, audit, card, click, MARKUP, sees, textbox, visit } from './browser.js';
@@ -104,13 +106,13 @@ story('the overview of an imported review asks for no screening until an update 
 
 story('an analysis is planned before any study is extracted', async () => {
   const review = await Review.create(daemon);
-  await review.addForm(
-    { target: 1 },
-    listing({
+  await review.addForm({ target: 1 }, [
+    ...listing({
       Death: { type: 'events', direction: 'lower' },
       Pain: { type: 'meanSd', unit: 'mm', direction: 'lower', times: ['6 weeks'] },
     }),
-  );
+    choice('biasOverall', undefined, 'Low', 'High') as Schemas['QuestionInput'],
+  ]);
   const page = await open(review.admin, `/projects/${review.project}/protocol`);
   await click(page, 'Plan an analysis');
   const dialog = page.getByRole('dialog');
@@ -121,10 +123,10 @@ story('an analysis is planned before any study is extracted', async () => {
   await click(page, 'Add the analysis');
   await sees(page, 'Exercise versus Usual care');
   const { items } = await body(review.admin.get(`${review.path}/analyses`));
-  const { name, outcomes, times, measure, unit, better } = items[0].definition;
+  const { name, outcomes, times, measure, unit, better, biasFormId } = items[0].definition;
   assert.deepEqual(
-    [name, outcomes, times, measure, unit, better],
-    ['Pain at 6 weeks', ['Pain'], ['6 weeks'], 'MD', 'mm', 'lower'],
+    [name, outcomes, times, measure, unit, better, biasFormId],
+    ['Pain at 6 weeks', ['Pain'], ['6 weeks'], 'MD', 'mm', 'lower', review.form],
   );
 
   await page.getByRole('link', { name }).click();

@@ -37,3 +37,9 @@ export function withIntervention(sorting: Sorting, name: string): Sorting {
   while (ids.has(`i${number}`)) number++;
   return { ...sorting, interventions: [...sorting.interventions, { id: `i${number}`, name }] };
 }
+
+/** The form from which a new analysis takes the risk of bias: its own, or else the only one that judges it. */
+export function biasFormFor(form: string, forms: { id: string; judgesBias?: boolean }[]): string | undefined {
+  const judging = forms.filter(({ judgesBias }) => judgesBias).map(({ id }) => id);
+  return judging.includes(form) ? form : judging.length === 1 ? judging[0] : undefined;
+}

@@ -1,11 +1,11 @@
 // An analysis of a listed outcome, defined before any study has results. Pure.
 import type { Schemas } from '@evidenced/client';
-import { comparesArms, hasUnit, interventionNamed, withIntervention } from '../../rules/analysis';
+import { biasFormFor, comparesArms, hasUnit, interventionNamed, withIntervention } from '../../rules/analysis';
 import type { FormOutcomes } from './use-definitions';
 
 type Measure = Schemas['EffectMeasure'];
 type Sorting = Schemas['ArmSorting'];
-export type ListedOutcome = { form: string; label: string } & Schemas['ListedOutcome'];
+export type ListedOutcome = { form: string; biasForm?: string; label: string } & Schemas['ListedOutcome'];
 export type Plan = { outcome: ListedOutcome; time: string; measure: Measure; intervention: string; comparator: string };
 
 const OF_MEANS: Measure[] = ['MD', 'SMD'];
@@ -25,12 +25,16 @@ export const MEASURES_OF: Record<ListedOutcome['type'], Measure[]> = {
   diagnostic: [],
 };
 
-export const plannableOutcomes = (forms: FormOutcomes[]): ListedOutcome[] =>
-  forms
+export function plannableOutcomes(forms: FormOutcomes[]): ListedOutcome[] {
+  const judging = forms.map(({ form, judgesBias }) => ({ id: form, judgesBias }));
+  return forms
     .flatMap(({ form, outcomes }) =>
-      outcomes.flatMap(({ label, outcome }) => (outcome ? { form, label, ...outcome } : [])),
+      outcomes.flatMap(({ label, outcome }) =>
+        outcome ? { form, biasForm: biasFormFor(form, judging), label, ...outcome } : [],
+      ),
     )
     .filter(({ type }) => MEASURES_OF[type].length > 0);
+}
 
 export function plannedAnalysis({ outcome, time, measure, intervention, comparator }: Plan, stored: Sorting) {
   const sorting = comparesArms({ measure })
@@ -39,6 +43,7 @@ export function plannedAnalysis({ outcome, time, measure, intervention, comparat
   const definition: Schemas['AnalysisDefinition'] = {
     name: time ? `${outcome.label} at ${time}` : outcome.label,
     formId: outcome.form,
+    biasFormId: outcome.biasForm,
     interventionId: sorting && interventionNamed(sorting, intervention)!.id,
     comparatorId: sorting && interventionNamed(sorting, comparator)!.id,
     outcomes: [outcome.label],

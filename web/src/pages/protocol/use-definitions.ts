@@ -5,7 +5,7 @@ import { useRead } from '../../api/query';
 
 /** Profiles with the same criteria share an item. */
 export type Criteria = { names: string[]; text: string; reasons: string[] };
-export type FormOutcomes = { form: string; name: string; outcomes: Schemas['QuestionOption'][] };
+export type FormOutcomes = { form: string; name: string; outcomes: Schemas['QuestionOption'][]; judgesBias: boolean };
 
 async function readCriteria(api: ProjectApi, ids: string[]): Promise<Criteria[]> {
   const byContent = new Map<string, Criteria>();
@@ -25,7 +25,8 @@ async function readOutcomes(api: ProjectApi, form: string): Promise<FormOutcomes
   const { name, publishedVersion } = await api.get('/forms/{form}', { form });
   const questions = publishedVersion ? await api.questions(form, publishedVersion) : [];
   const options = questions.flatMap(({ measures, options }) => (measures === 'listedOutcome' ? (options ?? []) : []));
-  return { form, name, outcomes: options.filter(({ outcome }) => outcome) };
+  const judgesBias = questions.some(({ measures }) => measures === 'biasDomain' || measures === 'biasOverall');
+  return { form, name, outcomes: options.filter(({ outcome }) => outcome), judgesBias };
 }
 
 /** The published criteria and outcomes of the project's stages, in the order of the work. */

@@ -1,4 +1,4 @@
-import { comparesArms, MEASURES } from '../../../rules/analysis';
+import { biasFormFor, comparesArms, MEASURES } from '../../../rules/analysis';
 import { armsText, type Sorting } from '../sorting/sorting';
 import { groupingChange, measureChange, measureOf, SETTINGS } from '../definition';
 import { Select } from '../../../ui/select';
@@ -16,6 +16,10 @@ export function ComparisonFields({ definition, survey, sorting, onChange }: Fiel
           onChange={(formId) =>
             onChange({
               formId,
+              ...(definition.biasFormId === definition.formId && {
+                biasFormId: biasFormFor(formId!, survey.forms),
+                biasResults: undefined,
+              }),
               moderators: undefined,
               ...(definition.subgroupQuestionId && groupingChange(definition)),
             })

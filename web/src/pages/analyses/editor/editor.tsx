@@ -1,5 +1,6 @@
 import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../../api/context';
+import { biasFormFor } from '../../../rules/analysis';
 import { Button, Field } from '../../../ui/controls';
 import { useAction, useNavigate } from '../../../ui/hooks';
 import { Card, ErrorNote, Note } from '../../../ui/layout';
@@ -26,7 +27,9 @@ function firstDraft({ source, isCopy, survey }: Props, stored?: Analysis): Draft
   if (input && isCopy) return { input: { ...input, name: `${input.name} (copy)` } };
   if (source) return input && { base: stored, input };
   const form = survey.forms.find(({ outcomes }) => outcomes.length > 0);
-  return form && { input: { name: '', formId: form.id, measure: 'RR', outcomes: [], times: [] } };
+  if (!form) return undefined;
+  const biasFormId = biasFormFor(form.id, survey.forms);
+  return { input: { name: '', formId: form.id, biasFormId, measure: 'RR', outcomes: [], times: [] } };
 }
 
 export function Editor(props: Props) {
