@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { upload } from '../http/support/full_texts.js';
 import { complete } from '../http/support/results.js';
 import { body } from '../http/support/screening.js';
-import { audit, click, sees, textbox } from './browser.js';
+import { audit, click, picture, sees, textbox } from './browser.js';
 import { drawBox, gridOf, rowsInForm } from './grid.js';
 import { misnamedPdf } from './pdfs/misnamed.js';
 import { story } from './stories.js';
@@ -54,9 +54,10 @@ story('a boxed table fills the form only when it is confirmed, and one Undo take
   await drawBox(page, 1, WHOLE_PAGE);
   await gridOf(page).getByRole('img').waitFor();
   await audit(page, 'grid');
+  await picture(page, 'grid', 480, 1280);
   await page.setViewportSize(LAPTOP);
-  await click(gridOf(page), 'Fill in 4 cells');
-  await sees(page, 'Filled in: 4 cells of the table');
+  await click(gridOf(page), 'Fill in 4 results');
+  await sees(page, 'Filled in: 4 results of the table');
   assert.deepEqual(await rowsInForm(page), PAIN);
   await click(page, 'Undo');
   await page.locator('.outcome').waitFor({ state: 'detached' });
@@ -81,10 +82,10 @@ story('the keys draw a box and correct the grid, and a typed number is replaced 
   await grid.getByLabel('Arm of column 1').press('ArrowDown');
   await grid.getByLabel('Outcome of row 2').press('End');
   await grid.getByRole('textbox').pressSequentially('Sleep\n');
-  await grid.getByRole('button', { name: 'Fill in 7 cells' }).waitFor();
+  await grid.getByRole('button', { name: 'Fill in 7 results' }).waitFor();
   await grid.getByRole('checkbox', { name: 'Replace the form’s numbers for 1 cell' }).press('Space');
-  await grid.getByRole('button', { name: 'Fill in 8 cells' }).press('Enter');
-  await sees(page, 'Filled in: 8 cells');
+  await grid.getByRole('button', { name: 'Fill in 8 results' }).press('Enter');
+  await sees(page, 'Filled in: 8 results');
   const rows = await rowsInForm(page);
   assert.deepEqual(
     rows.slice(0, 4),
@@ -103,7 +104,7 @@ story('a sideways table is boxed by two clicks', async () => {
   const { width, height } = (await sheet.boundingBox())!;
   await sheet.click({ position: { x: 0.02 * width, y: 0.02 * height } });
   await sheet.click({ position: { x: 0.6 * width, y: 0.7 * height } });
-  await click(gridOf(page), 'Fill in 4 cells');
+  await click(gridOf(page), 'Fill in 4 results');
   await sees(page, 'Filled in');
   assert.deepEqual(await rowsInForm(page), PAIN);
 });
@@ -118,7 +119,7 @@ story('a misnamed sign is asked about once for the whole grid', async () => {
   await audit(page, 'grid-question');
   await click(grid, '− (minus or dash)');
   await click(grid, '±');
-  await click(grid, 'Fill in 2 cells');
+  await click(grid, 'Fill in 2 results');
   await sees(page, 'Filled in');
   assert.deepEqual(await rowsInForm(page), ['Pain, 12 weeks, Aspirin: -5.1 1.1', 'Pain, 12 weeks, Placebo: -2.5 1.3']);
 });
@@ -130,7 +131,7 @@ story('a minus that is only drawn is asked about, as in a single selection', asy
   await drawBox(page, 1, WHOLE_PAGE);
   await click(gridOf(page), 'Answer the questions');
   await click(gridOf(page), '− (minus or dash)');
-  await click(gridOf(page), 'Fill in 4 cells');
+  await click(gridOf(page), 'Fill in 4 results');
   await sees(page, 'Filled in');
   assert.equal((await rowsInForm(page))[2], 'Pain, 12 weeks, Aspirin: -3.2 1.2 40');
 });
@@ -141,7 +142,7 @@ story('a reconciler takes a table into the final answers, and undoes it', async 
   await complete(review, ben, review.studies[0]!, { design: 'crossover' });
   const page = await show(ada, 'reconcile');
   await paste(textbox(page, 'Add an outcome'), '\tAspirin\tPlacebo\nDeath\t4/40\t8/41');
-  await click(gridOf(page), 'Fill in 2 cells');
+  await click(gridOf(page), 'Fill in 2 results');
   await sees(page, 'Filled in');
   assert.deepEqual(await rowsInForm(page), ['Death, Aspirin: 4 40', 'Death, Placebo: 8 41']);
   await click(page, 'Undo');
@@ -160,7 +161,7 @@ story('a pasted range with headings opens the same grid', async () => {
   );
   await gridOf(page).waitFor();
   await audit(page, 'grid-pasted');
-  await click(gridOf(page), 'Fill in 4 cells');
+  await click(gridOf(page), 'Fill in 2 results');
   await sees(page, 'Filled in');
   assert.deepEqual(await rowsInForm(page), ['Death, Aspirin: 4 40', 'Death, Placebo: 8 41']);
 });

@@ -298,6 +298,30 @@ test('a change beside final values gets an outcome of its own', () => {
   );
 });
 
+test('a change or an estimate counts as the listed outcome that it is of', () => {
+  const source = sheet('|Drug', 'Mean (SD)|Week 4|Change', 'Pain|5.1 (1.1)|−1.0 (0.5)');
+  const takeAll = (mapping: Mapping) => changed(mapping, 'columns', () => ({ isTaken: true }));
+  const { tree } = confirmed(source, listing('Pain', { type: 'meanSd' }), { correct: takeAll });
+  const list = FORM.find(({ measures }) => measures === 'listedOutcome')!;
+  assert.deepEqual(answersTo(tree, list.id), ['Pain', 'Pain']);
+});
+
+test('a difference between the only two arms is of the treatment against the control', () => {
+  const source = sheet(
+    'Mean (SD)|Placebo|Drug|Mean difference (95% CI)',
+    'Pain|5.1 (1.1)|4.1 (1.2)|−1.0 (−1.5 to −0.5)',
+  );
+  const takeAll = (mapping: Mapping) => changed(mapping, 'columns', () => ({ isTaken: true }));
+  const { tree, open } = confirmed(source, FORM, { correct: takeAll });
+  assert.deepEqual(open, []);
+  assert.deepEqual([answersTo(tree, 'treatmentArm'), answersTo(tree, 'controlArm')], [['Drug'], ['Placebo']]);
+});
+
+test('a column of n is no result of its own', () => {
+  const { plan } = confirmed(sheet('|Drug mean|Drug SD|Drug n', 'Pain|5.1|1.1|40'), FORM);
+  assert.deepEqual([plan.cells.length, plan.resultCount], [3, 1]);
+});
+
 test('“A vs B” names the arms of an estimate, and the heading its type', () => {
   const source = sheet('|Death, OR (95% CI)', 'Low vs placebo|0.8 (0.6–1.1)', 'High vs placebo|0.5 (0.3–0.8)');
   const named = (mapping: Mapping) => renamed(mapping, { axis: 'table', at: 0 }, 'outcome', 'Death');

@@ -12,18 +12,18 @@ import { countActions, LAPTOP, listing, submit, trial } from '../tables.js';
 
 const papers = testData('papers');
 
-/** The edges of `box` are in points. `cells` is how many a form without outcomes gets before any correction or reply. */
-type Table = [name: string, page: number, box: number[], size: string, cells: number];
+/** The edges of `box` are in points. `results` is how many a form without outcomes gets before any correction or reply. */
+type Table = [name: string, page: number, box: number[], size: string, results: number];
 
 const TABLES: Record<string, Table[]> = {
   'lee-2021': [
     ['1', 4, [80, 56, 505, 738], '40×3', 80],
-    ['2', 5, [45, 56, 540, 512], '13×10', 78],
-    ['3', 7, [45, 56, 540, 502], '12×10', 70],
+    ['2', 5, [45, 56, 540, 512], '13×10', 52],
+    ['3', 7, [45, 56, 540, 502], '12×10', 46],
   ],
   'caramelli-2022': [
     ['1', 6, [52, 84, 545, 535], '27×2', 54],
-    ['2', 7, [52, 84, 545, 406], '12×7', 48],
+    ['2', 7, [52, 84, 545, 406], '12×7', 24],
   ],
   'chu-2022': [
     ['1', 4, [52, 86, 545, 334], '13×4', 24],
@@ -137,7 +137,7 @@ function stories(): void {
     await gridOf(page).getByRole('img').waitFor();
     await audit(page, 'grid-lee');
     await page.setViewportSize(LAPTOP);
-    await click(gridOf(page), 'Fill in 36 cells');
+    await click(gridOf(page), 'Fill in 24 results');
     await sees(page, 'Filled in');
     assert.equal(await actions(), 3);
     const rows = ['Baseline, Empagliflozin', 'Baseline, Placebo', '36 weeks, Empagliflozin', '36 weeks, Placebo'];
@@ -155,7 +155,7 @@ function stories(): void {
     const { page, stored } = await opened('kerrigan-2014');
     const actions = await countActions(page);
     await box(page, 4, [297, 582, 558, 743]);
-    for (const name of ['Answer the questions', '− (minus or dash)', '±', 'Fill in 24 cells'])
+    for (const name of ['Answer the questions', '− (minus or dash)', '±', 'Fill in 24 results'])
       await click(gridOf(page), name);
     await sees(page, 'Filled in');
     assert.equal(await actions(), 6);
@@ -180,7 +180,7 @@ function stories(): void {
       }
       assert.deepEqual(
         found,
-        tables.map(([name, , , size, cells]) => `${name}: ${size}, Fill in ${cells} cells`),
+        tables.map(([name, , , size, results]) => `${name}: ${size}, Fill in ${results} results`),
       );
     });
 }

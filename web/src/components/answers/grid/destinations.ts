@@ -10,6 +10,8 @@ import { isNumeric, numericValue, type Row } from '../table/cells';
 
 export type Destination = {
   outcome: string;
+  /** The outcome that it is a further kind of result of, such as “Pain” for “Pain (change)”. */
+  parent?: string;
   arm: string;
   time: string;
   kind: Kind;
@@ -117,7 +119,17 @@ export class Staging {
     const point = this.#outcome(destination)?.times.find(({ name }) => timeKey(name) === timeKey(time));
     const rows = point?.rows.filter(({ subgroup }) => !subgroup) ?? [];
     if (needsArm(this.tree, format)) return rows.find((row) => row.arm !== undefined && isSame(row.arm, arm));
-    return format === 'estimate' && arm && rows[0] ? this.#comparisonRow(rows, arm) : rows[0];
+    if (format !== 'estimate' || !rows[0]) return rows[0];
+    const arms = arm ? arm.split(VERSUS) : rows[0].instance ? [] : this.#onlyComparison();
+    return arms[0] ? this.#comparisonRow(rows, arms) : rows[0];
+  }
+
+  /** The treatment and the control of a study that has just these two arms. The analyses assume the same. */
+  #onlyComparison(): string[] {
+    const arms = armsNode(this.tree)?.elements ?? [];
+    const control = arms.filter(({ children }) => measuring(children, 'control')?.answer?.value === true);
+    if (arms.length !== 2 || control.length !== 1) return [];
+    return [arms.find((each) => each !== control[0])!, control[0]!].map(({ answer }) => nameOf(answer));
   }
 
   #write(edits: Edit[]): void {
@@ -163,8 +175,10 @@ export class Staging {
   }
 
   #addOutcomes(destinations: Destination[]): void {
-    this.added.outcomes = destinations.filter((each) => !this.#outcome(each)).map(({ outcome }) => outcome);
-    this.#write(this.added.outcomes.flatMap((name) => addOutcome(this.tree, outcomesNode(this.tree)!, name)));
+    const missing = destinations.filter((each) => !this.#outcome(each));
+    const node = outcomesNode(this.tree)!;
+    this.added.outcomes = missing.map(({ outcome }) => outcome);
+    this.#write(missing.flatMap(({ outcome, parent }) => addOutcome(this.tree, node, outcome, parent)));
   }
 
   /** An outcome that has numbers keeps its settings. */
@@ -228,15 +242,12 @@ export class Staging {
   }
 
   /** The row of the estimate for “A”, or for “A vs B”. */
-  #comparisonRow(rows: Row[], arms: string): Row {
+  #comparisonRow(rows: Row[], arms: string[]): Row {
     const model = rows[0]!.nodes;
-    const links = arms
-      .split(VERSUS)
-      .slice(0, 2)
-      .flatMap((name, at) => {
-        const [link, arm] = [measuring(model, at === 0 ? 'treatment' : 'comparator'), this.#arm(name)];
-        return link && arm ? { question: link.question.id, value: [elementOf(arm.answer)!] } : [];
-      });
+    const links = arms.slice(0, 2).flatMap((name, at) => {
+      const [link, arm] = [measuring(model, at === 0 ? 'treatment' : 'comparator'), this.#arm(name)];
+      return link && arm ? { question: link.question.id, value: [elementOf(arm.answer)!] } : [];
+    });
     const isLinked = ({ instance }: Row) =>
       links.every(
         ({ question, value }) =>
@@ -247,6 +258,7 @@ export class Staging {
     const { path } = model[0]!;
     const instance = newInstance(this.tree.questions.get(path.at(-1)!.question)!, path.slice(0, -1), ROW_NAME);
     const creation = [instance, ...links.map((link) => ({ ...link, path: instance.path }))];
-    return { key: arms, label: arms, nodes: this.tree.blankNodes(instance.path), creation };
+    const label = arms.join(' vs ');
+    return { key: label, label, nodes: this.tree.blankNodes(instance.path), creation };
   }
 }

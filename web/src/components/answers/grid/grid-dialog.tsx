@@ -53,7 +53,8 @@ export function GridDialog({ form, source, onClose }: Props) {
   useLayoutEffect(() => setAsked(undefined), [mapping]);
 
   function close(result: string) {
-    const summary = `${counted(filled.length, 'cell')} of the table${leftOut > 0 ? `, without ${leftOut} others` : ''}`;
+    const rest = leftOut > 0 ? `, without ${counted(leftOut, 'yellow cell')}` : '';
+    const summary = `${counted(plan.resultCount, 'result')} of the table${rest}`;
     if (result === 'fill')
       form.cursor.applyFill(plan.edits(), summary, [...new Set(filled.flatMap(({ warnings = [] }) => warnings))]);
     onClose();
@@ -112,7 +113,7 @@ export function GridDialog({ form, source, onClose }: Props) {
         )}
         <button>Cancel</button>
         <button class={doubtful[0] ? undefined : 'primary'} value="fill" disabled={filled.length === 0}>
-          Fill in {counted(filled.length, 'cell')}
+          Fill in {counted(plan.resultCount, 'result')}
         </button>
       </form>
     </Dialog>

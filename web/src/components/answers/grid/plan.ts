@@ -20,6 +20,8 @@ import { editsOf, readResult, type Part, type Reader, type Reading } from './rea
 export type Plan = {
   /** For each cell that is taken. `isFixed` says that the outcome's numbers in the form fix its format. */
   cells: (Reading & { entry: Entry; format?: Format; isFixed?: boolean; isFilled: boolean })[];
+  /** How many rows of the form's tables get numbers. */
+  resultCount: number;
   added: Staging['added'];
   edits: () => Edit[];
 };
@@ -73,6 +75,7 @@ function jobsOf({ source }: Reader, tree: FormTree, results: Result[]): Job[] {
       const destination = {
         ...result,
         outcome,
+        parent: printed,
         format,
         estimateType: (types.size === 1 && [...types][0]) || undefined,
         level: levels.size === 1 ? [...levels][0] : undefined,
@@ -132,5 +135,5 @@ export function planOf(reader: Reader, tree: FormTree, mapping: Mapping, replace
     );
     return [...new Map([...staging.edits, ...numbers].map((edit) => [keyOf(edit), edit])).values()];
   }
-  return { cells: [...cells.values()], added: staging.added, edits };
+  return { cells: [...cells.values()], resultCount: ready.length, added: staging.added, edits };
 }

@@ -38,12 +38,13 @@ export function nestsByOutcome(tree: FormTree, unit: Question): boolean {
 export const listedOutcomes = (tree: FormTree, unit: Question): Option[] =>
   inside(tree, unit, 'listedOutcome')?.options?.filter(({ outcome }) => outcome) ?? [];
 
-/** A listed outcome starts with its type and its usual time points. */
-export function addOutcome(tree: FormTree, { question: unit, path: above }: Node, name: string): Edit[] {
+/** A listed outcome starts with its type and its usual time points. Another counts as `parent`, if that is listed. */
+export function addOutcome(tree: FormTree, { question: unit, path: above }: Node, name: string, parent = name): Edit[] {
   const list = inside(tree, unit, 'listedOutcome');
   const format = inside(tree, unit, 'format');
-  const listed = listedOutcomes(tree, unit).find(({ label }) => folded(label) === folded(name));
-  const option = listed ?? list?.options?.find(({ outcome }) => !outcome);
+  const listedAs = (wanted: string) => listedOutcomes(tree, unit).find(({ label }) => folded(label) === folded(wanted));
+  const listed = listedAs(name);
+  const option = listed ?? listedAs(parent) ?? list?.options?.find(({ outcome }) => !outcome);
   const instance = newInstance(unit, above, listed?.label ?? name);
   const { path } = instance;
   const times = listed?.outcome?.times?.length ? listed.outcome.times : [NO_TIME];
