@@ -41,3 +41,16 @@ test('a corrected number loses only an inherited quote that does not show it', (
   assert.deepEqual(finalise('0.88', null, [OLD, added]).quotes, [added]);
   assert.deepEqual(finalise('0.11', published('0.88')).quotes, [OLD]);
 });
+
+test('removed answers are listed in the order of the form', () => {
+  const questions = [{ id: 'mean', label: 'Mean', kind: 'decimal' }, ...QUESTIONS] as Question[];
+  const answers = ['sd', 'mean'].map((question) => ({ ...published('1').answers[0]!, question }));
+  const corrections = correctionsOf(new FormTree(questions, []), [], {
+    answers,
+    tree: new FormTree(questions, answers),
+  });
+  assert.deepEqual(
+    corrections.map(({ label }) => label),
+    ['Mean', 'SD'],
+  );
+});

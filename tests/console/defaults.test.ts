@@ -33,6 +33,9 @@ story('a new project with every default gives a forest plot and a bias figure', 
   await submit(page, 'Complete');
 
   await visit(lead, 'Conflicts');
+  await click(lead, 'Compare'); // which reserves the study
+  await sees(lead, 'No differences left');
+  await visit(lead, 'Conflicts');
   await click(lead, 'Accept all that agree');
   await sees(lead, 'Accepted 2 studies');
   await visit(lead, 'Analyses');
@@ -41,5 +44,8 @@ story('a new project with every default gives a forest plot and a bias figure', 
   await pooled(lead, '0.50 (95% CI 0.34 to 0.74), 2 studies');
   await plotRow(lead, 'Baker', '0.50').waitFor();
   assert.match(await analysisRows(lead), /Abbott.*Low.*\nBaker.*High/);
+  await click(lead, 'New analysis');
+  await click(lead, 'Define your own');
+  assert.equal(await lead.getByLabel('Risk of bias from').inputValue(), review.form);
   assert.match(await biasFigure(lead), /Abbott 2020 \(Death\).*Baker 2020 \(Death\)/s);
 });

@@ -1,7 +1,7 @@
 // What a form's outline lists as missing.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { outlineOf } from '../../web/src/components/answers/outline.js';
+import { countToDo, outlineOf } from '../../web/src/components/answers/outline.js';
 import { FormTree, type Answer, type Node } from '../../web/src/rules/tree.js';
 
 const QUESTIONS: any[] = [
@@ -14,8 +14,13 @@ const QUESTIONS: any[] = [
 
 const arm = (element: string): Answer => ({ question: 'arm', path: [{ question: 'arm', element }], value: element });
 
-const lacking = (answers: Answer[], isUndecided?: (node: Node) => boolean) =>
-  outlineOf(new FormTree(QUESTIONS, answers), isUndecided).flatMap(({ title, entries }) =>
+const differing = (isOpen: (node: Node) => boolean) => ({
+  isOpen,
+  countOpen: (nodes: Node[]) => nodes.filter(isOpen).length,
+});
+
+const lacking = (answers: Answer[], isOpen: (node: Node) => boolean = () => false) =>
+  outlineOf(new FormTree(QUESTIONS, answers), differing(isOpen)).flatMap(({ title, entries }) =>
     entries.filter(({ lacks }) => lacks).map(({ label, lacks }) => `${title}, ${label}: ${lacks}`),
   );
 
@@ -35,6 +40,19 @@ test('a list counts what its entries lack, and leads to the first', () => {
 test('a difference is listed even if its question is optional', () => {
   const isUndecided = ({ question }: Node) => question.id === 'setting';
   assert.deepEqual(lacking([{ question: 'trial', value: false }], isUndecided), ['Questions, Setting: to decide']);
+});
+
+test('each difference counts as one thing to do', () => {
+  const tree = new FormTree(QUESTIONS, [{ question: 'trial', value: false }, arm('a'), arm('b')]);
+  const entries = outlineOf(
+    tree,
+    differing(({ question }) => question.id === 'size'),
+  ).flatMap(({ entries }) => entries);
+  assert.deepEqual(
+    entries.flatMap(({ lacks }) => lacks ?? []),
+    ['2 to decide'],
+  );
+  assert.equal(countToDo(entries), 2);
 });
 
 test('an answer with a doubt is listed until that is settled', () => {

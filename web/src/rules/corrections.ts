@@ -39,9 +39,15 @@ function staleQuotesOf(tree: FormTree, answer: Answer, replaced: Answer[]): Quot
   return quotes.filter((quote) => inherited.has(identity(quote)));
 }
 
+function inFormOrder({ tree, answers }: Published): Published['answers'] {
+  const positions = new Map(tree.inOrder().map((answer, at) => [keyOf(answer), at]));
+  const positionOf = (answer: Answer) => positions.get(keyOf(answer)) ?? positions.size;
+  return [...answers].sort((a, b) => positionOf(a) - positionOf(b));
+}
+
 /** `tree` has the answers to publish. An earlier correction that has its reason is not listed again. */
 export function correctionsOf(tree: FormTree, rows: Row[], published: Published | null): Correction[] {
-  const earlier = published ? followRenames(published.answers, published.tree, tree) : [];
+  const earlier = published ? followRenames(inFormOrder(published), published.tree, tree) : [];
   const final = new Map(earlier.map((answer) => [keyOf(answer), answer]));
   const agreed = new Map(finalAnswers(rows, { answers: [] }).map((answer) => [keyOf(answer), answer]));
   const changed = tree.inOrder().flatMap((answer): Correction[] => {

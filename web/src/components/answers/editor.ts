@@ -9,6 +9,8 @@ export type Comparison = {
   show: (nodes: Node[], compact?: boolean) => ComponentChildren;
   /** Whether the node still needs a choice. */
   isOpen: (node: Node) => boolean;
+  /** How many differences are left at the nodes. */
+  countOpen: (nodes: Node[]) => number;
   /** What the reviewers entered at the node. */
   answersAt: (node: Node) => { notes?: string | null }[];
 };

@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/ho
 import { useWindowEvent } from '../../ui/hooks';
 import { Icon } from '../../ui/icon';
 import type { Comparison } from './editor';
-import { outlineOf, type OutlineEntry } from './outline';
+import { countToDo, outlineOf, type OutlineEntry } from './outline';
 import { jumpTo } from './outline-jump';
 import { OutlineList } from './outline-list';
 import type { LiveForm } from './use-form';
@@ -15,7 +15,7 @@ const COLUMN_FROM_PX = 900;
 type Props = { form: LiveForm; comparison?: Comparison };
 
 function useSections({ form, comparison }: Props) {
-  const read = () => outlineOf(form.tree, comparison?.isOpen);
+  const read = () => outlineOf(form.tree, comparison);
   const [sections, setSections] = useState(read);
   useEffect(() => {
     const timer = setTimeout(() => {
@@ -56,7 +56,7 @@ export function FormOutline(props: Props) {
 
   // The same element is not rendered again on a key press.
   return useMemo(() => {
-    const lacking = sections.flatMap(({ entries }) => entries).filter(({ lacks }) => lacks).length;
+    const lacking = countToDo(sections.flatMap(({ entries }) => entries));
     const summary = (
       <>
         Outline{' '}

@@ -1,5 +1,5 @@
 import { Icon } from '../../ui/icon';
-import type { OutlineEntry, OutlineSection } from './outline';
+import { countToDo, type OutlineEntry, type OutlineSection } from './outline';
 
 /** A longer section lists only what it lacks, and no more than this. */
 const MAX_ENTRIES = 40;
@@ -33,7 +33,7 @@ export function OutlineList({ sections, withEntries, onJump }: Props) {
               <span>{title}</span>{' '}
               {lacking.length > 0 && (
                 <b>
-                  {lacking.length}
+                  {countToDo(lacking)}
                   <span class="visually-hidden"> to do</span>
                 </b>
               )}

@@ -2,6 +2,7 @@
 import { doubtsIn } from '../../rules/doubts';
 import { count } from '../../rules/format';
 import { keyOf, placeOf, type FormTree, type Node } from '../../rules/tree';
+import type { Comparison } from './editor';
 import { nestsByOutcome, outcomesOf } from './outcomes/by-outcome';
 import type { Outcome } from './outcomes/outcome';
 import { isNumeric, readCell, type Row } from './table/cells';
@@ -15,14 +16,17 @@ export type OutlineEntry = {
   isAnswered: boolean;
   /** What it lacks, such as "2 empty rows". An optional question lacks nothing. */
   lacks?: string;
+  /** How many differences it has left. */
+  differences?: number;
   /** The key of the first node in it that needs an answer or a choice. */
   firstOpen?: string;
 };
 
 export type OutlineSection = { title: string; entries: OutlineEntry[] };
 
-/** Whether the reviewers differ at a node, and nobody has chosen yet. */
-type IsUndecided = (node: Node) => boolean;
+/** Where the reviewers differ, and nobody has chosen yet. */
+type Undecided = Pick<Comparison, 'isOpen' | 'countOpen'>;
+const NOTHING_UNDECIDED: Undecided = { isOpen: () => false, countOpen: () => 0 };
 
 const hasAnswer = ({ answer, elements }: Node): boolean => answer !== undefined || elements.length > 0;
 
@@ -30,9 +34,20 @@ const withDescendants = (nodes: Node[]): Node[] =>
   nodes.flatMap((node) => [node, ...withDescendants(node.elements.flatMap(({ children }) => children))]);
 
 /** Differences hide the rest, since a choice may fill what is empty. The outline leads to the first gap that is named. */
-function gapsOf(nodes: Node[], isUndecided: IsUndecided, rows?: string): Pick<OutlineEntry, 'lacks' | 'firstOpen'> {
-  const undecided = nodes.find(isUndecided);
-  if (undecided) return { lacks: 'to decide', firstOpen: keyOf(placeOf(undecided)) };
+function gapsOf(
+  nodes: Node[],
+  undecided: Undecided,
+  rows?: string,
+): Pick<OutlineEntry, 'lacks' | 'differences' | 'firstOpen'> {
+  const open = nodes.find(undecided.isOpen);
+  if (open) {
+    const differences = undecided.countOpen(nodes);
+    return {
+      lacks: differences > 1 ? `${differences} to decide` : 'to decide',
+      differences,
+      firstOpen: keyOf(placeOf(open)),
+    };
+  }
   const doubted = nodes.find(({ answer }) => doubtsIn(answer?.notes).length > 0);
   const unanswered = nodes.filter((node) => node.question.required && !hasAnswer(node));
   const required = nodes.length === 1 ? 'required' : `${count(unanswered.length, 'answer')} required`;
@@ -70,22 +85,26 @@ function gapsInRows(tree: FormTree, { times }: Outcome): string | undefined {
   return gaps.filter(Boolean).join(', ') || undefined;
 }
 
-function entriesOf(tree: FormTree, node: Node, isUndecided: IsUndecided): OutlineEntry[] {
+function entriesOf(tree: FormTree, node: Node, undecided: Undecided): OutlineEntry[] {
   const own = { label: node.question.label, key: keyOf(placeOf(node)), isAnswered: hasAnswer(node) };
-  if (!nestsByOutcome(tree, node.question)) return [{ ...own, ...gapsOf(withDescendants([node]), isUndecided) }];
-  const tables = outcomesOf(tree, node, { needsAttention: isUndecided, addedSubgroups: {} }).map((outcome) => {
+  if (!nestsByOutcome(tree, node.question)) return [{ ...own, ...gapsOf(withDescendants([node]), undecided) }];
+  const tables = outcomesOf(tree, node, { needsAttention: undecided.isOpen, addedSubgroups: {} }).map((outcome) => {
     const { children } = node.elements.find(({ answer }) => keyOf(answer) === outcome.key)!;
-    const gaps = gapsOf(withDescendants(children), isUndecided, gapsInRows(tree, outcome));
+    const gaps = gapsOf(withDescendants(children), undecided, gapsInRows(tree, outcome));
     return { ...own, label: outcome.name, outcome: outcome.name, ...gaps };
   });
-  return [{ ...own, ...gapsOf([node], isUndecided) }, ...tables];
+  return [{ ...own, ...gapsOf([node], undecided) }, ...tables];
 }
 
-export function outlineOf(tree: FormTree, isUndecided: IsUndecided = () => false): OutlineSection[] {
+export function outlineOf(tree: FormTree, undecided = NOTHING_UNDECIDED): OutlineSection[] {
   const sections: OutlineSection[] = [];
   for (const node of tree.roots) {
     if (node.heading || sections.length === 0) sections.push({ title: node.heading ?? 'Questions', entries: [] });
-    sections.at(-1)!.entries.push(...entriesOf(tree, node, isUndecided));
+    sections.at(-1)!.entries.push(...entriesOf(tree, node, undecided));
   }
   return sections;
 }
+
+/** Each difference counts, as it does beside Finalise. Any other entry that lacks something counts once. */
+export const countToDo = (entries: OutlineEntry[]): number =>
+  entries.reduce((sum, { lacks, differences }) => sum + (differences || (lacks ? 1 : 0)), 0);

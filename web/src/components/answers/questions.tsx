@@ -85,6 +85,7 @@ export function Questions({ form, error, disabled, readOnly, hasToolbar, compari
       comparison: comparison && {
         show: (nodes, compact) => latest.current!.show(nodes, compact),
         isOpen: (node) => latest.current!.isOpen(node),
+        countOpen: (nodes) => latest.current!.countOpen(nodes),
         answersAt: (node) => latest.current!.answersAt(node),
       },
       errorsAt: (key) =>

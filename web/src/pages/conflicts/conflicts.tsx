@@ -16,6 +16,7 @@ import { useNavigate, useLoad } from '../../ui/hooks';
 import { useGet } from '../../api/query';
 import { ScreeningFullText } from '../../components/viewer/screening-full-text';
 import { Badge, Card, Loaded, Note, Page, PagedList } from '../../ui/layout';
+import { releaseUntouched } from './release-untouched';
 import { FormConsensus } from './form-consensus';
 import { nextConflict } from './next-conflict';
 import { PartnerNote } from '../../components/members/partner-note';
@@ -29,6 +30,7 @@ function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
   const [approval, setApproval] = useState<Schemas['ApprovalCounts']>();
   const solo = useGet('/forms/{form}', { form }).value?.capacity.target === 1;
   async function approve() {
+    await releaseUntouched(api, form);
     const { id } = await api.post('/forms/{form}/tasks/approve', { form }, {});
     setApproval((await api.succeeded(id)).result?.approval);
   }
@@ -40,7 +42,7 @@ function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
           <Button
             confirm={
               solo
-                ? 'Make every completed form its study’s final answers?'
+                ? 'Make every completed form its study’s final answers? A study that you finalised before is skipped: choose Compare for it.'
                 : 'Finalise the answers of every study whose reviewers agree completely, unless it was compared before?'
             }
             onClick={approve}

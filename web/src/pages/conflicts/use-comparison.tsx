@@ -73,15 +73,17 @@ export function useComparison(opened: Opened, page: Pick<Reconciling, 'action' |
       form.apply(picked.flatMap((row) => differences.pick(row, candidate, stillOpen)));
     },
   };
+  const isLeft = (row: Row) => view.isOpen(row) && form.tree.asks(row);
   const comparison: Comparison = {
     show: (nodes, compact) => show(view, nodes, compact),
     isOpen: (node) => differences.at(node).some(view.isOpen),
+    countOpen: (nodes) => new Set(nodes.flatMap((node) => differences.at(node)).filter(isLeft)).size,
     answersAt: (node) => differences.at(node).flatMap(({ values }) => values),
   };
   return {
     form,
     comparison,
     differences,
-    remaining: rows.filter((row) => view.isOpen(row) && form.tree.asks(row)).length,
+    remaining: rows.filter(isLeft).length,
   };
 }
