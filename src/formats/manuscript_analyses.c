@@ -175,7 +175,7 @@ static void add_measures(struct evd_written_analyses analyses, struct evd_builde
     }
     evd_builder_print(builder, ", with 95%% confidence intervals (CI). ");
     evd_builder_refer(builder, "analyses-table");
-    evd_builder_print(builder, " gives the comparison, outcome and times of each analysis. ");
+    evd_builder_print(builder, " gives the comparison and the outcome of each analysis. ");
     ask_for_outcome_names(analyses, builder);
     evd_builder_table(builder, "analyses-table");
     evd_builder_print(builder, "The analyses");

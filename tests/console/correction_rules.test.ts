@@ -54,3 +54,14 @@ test('removed answers are listed in the order of the form', () => {
     ['Mean', 'SD'],
   );
 });
+
+test('a result without a time is named without one', () => {
+  const questions = [
+    { id: 'time', label: 'Time', kind: 'unit' },
+    { ...QUESTIONS[0], unit: 'time' },
+  ] as Question[];
+  const path = [{ question: 'time', element: 'a' }];
+  const labelAt = (value: string) =>
+    new FormTree(questions, [{ question: 'time', path, value }]).fullLabel({ ...SD, path });
+  assert.deepEqual(['1 year', 'Not specified'].map(labelAt), ['SD (1 year)', 'SD']);
+});

@@ -86,3 +86,21 @@ test('the methods name the arms of a comparison, and say how a crossover trial w
   assert.match(await section(review, 'measures'), / \| Drug versus Control \(Placebo; Warfarin\) \| /);
   assert.match(await section(review, 'synthesis'), /For a crossover trial, we used the effect that it reported/);
 });
+
+test('two judged results of one listed outcome keep their own names', async () => {
+  const twice = () => {
+    const answers: any = means({ Drug: 30, Placebo: 40 }, { listed: 'pain', biasOverall: 'Low' })();
+    answers.outcome.instances.unshift({
+      ...answers.outcome.instances[0],
+      outcome: 'Pain (change)',
+      biasOverall: 'High',
+    });
+    return answers;
+  };
+  const questions = [
+    ...QUESTIONS.filter(({ id }) => id !== 'biasOverall'),
+    choice('biasOverall', 'outcome', 'Low', 'High'),
+  ];
+  const text = await section(await reviewOf(daemon, [twice], questions as typeof QUESTIONS), 'judgements');
+  assert.deepEqual(text.match(/Pain.*/g)!.sort(), ['Pain (change) | High', 'Pain | Low']);
+});

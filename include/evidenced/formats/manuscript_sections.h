@@ -9,7 +9,7 @@
 #include "evidenced/formats/figure_pages.h"
 #include "evidenced/formats/meta_write.h"
 
-/** In the Vancouver style, with the authors as they are stored. `label` stands in for a study without details. */
+/** In the Vancouver style, as far as the authors' names allow. `label` stands in for a study without details. */
 struct evd_manuscript_reference evd_reference_of_study(const struct evd_study *study, struct evd_text label,
                                                        struct evd_arena *arena);
 

@@ -282,6 +282,7 @@ static void copy_bias(const struct copying *copying, const struct evd_result_stu
         study->has_waiting_bias |= from->waiting != NULL && from->waiting->bias_rows[i];
         if (!row.is_complete) continue;
         row.name = copy_name(copying, row.name).name;
+        row.own_name = (struct evd_text){0}; /* no analysis reads it */
         row.judgements = evd_arena_copy(copying->arena, row.judgements, column_count * sizeof *row.judgements);
         study->bias_rows[study->bias_count++] = row;
     }

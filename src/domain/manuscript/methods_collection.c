@@ -3,12 +3,28 @@
 
 #include "evidenced/domain/results/characteristics.h"
 
-void evd_methods_add_extraction(const struct evd_methods_form *form, struct evd_builder *builder) {
+/* Each study is counted under one of them. Joined by "and", they would read as steps that one study went through. */
+static void add_settlements(const struct evd_methods_form *form, struct evd_builder *builder) {
     const struct evd_share settled[] = {
         {"approved without changes", form->approved},
         {"settled by a person who had not filled in the form", form->by_reconciler},
         {"settled by a consensus that one of the reviewers recorded", form->by_consensus},
         {"revised later by a reviewer who had filled in the form", form->revised}};
+    if (evd_builder_unit(builder)->one == NULL) { /* methods.txt keeps its released sentence */
+        evd_prose_shares(builder, "The answers were", settled, COUNT(settled));
+        return;
+    }
+    for (size_t i = 0, written = 0; i < COUNT(settled); i++) {
+        if (settled[i].n == 0) continue;
+        if (written++ == 0)
+            evd_prose_shares(builder, "The answers were", &settled[i], 1);
+        else
+            evd_builder_print(builder, "For %s, they were %s. ",
+                              evd_prose_count(builder, settled[i].n, "other study", "other studies"), settled[i].words);
+    }
+}
+
+void evd_methods_add_extraction(const struct evd_methods_form *form, struct evd_builder *builder) {
     const struct evd_text name = form->results->name;
     int64_t imported = form->imported + form->imported_and_extracted;
     if (imported > 0) {
@@ -34,7 +50,7 @@ void evd_methods_add_extraction(const struct evd_methods_form *form, struct evd_
     evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS,
                           "It is not recorded whether a reviewer had seen a colleague's answers",
                           form->by_class[EVD_EXPOSURE_UNKNOWN], "Say whether they had.");
-    evd_prose_shares(builder, "The answers were", settled, COUNT(settled));
+    add_settlements(form, builder);
     evd_prose_counted_gap(builder, EVD_PLACE_OVERVIEW, "Some studies have no final answers yet", form->unfinished,
                           "They are not counted here.");
     evd_prose_counted_gap(builder, EVD_PLACE_CHECKS, "The final answers of some studies are outdated or queried",

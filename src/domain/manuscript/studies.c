@@ -94,6 +94,20 @@ static void add_answers(struct evd_described_form *described, const struct evd_r
     kept->answers = evd_arena_copy(described->arena, answers, kept->answer_count * sizeof *answers);
 }
 
+/* Two results of one listed outcome are told apart by what the study calls them, rather than by "#2". */
+static struct evd_text judged_name(const struct evd_result_study *study, size_t at) {
+    const struct evd_bias_row *row = &study->bias_rows[at];
+    bool is_followed = at + 1 < study->bias_count && row[1].number_bytes > 0;
+    if (row->number_bytes == 0 && !is_followed) return row->name;
+    if (row->own_name.size_bytes > 0) return row->own_name;
+    size_t first = at, namesakes = 0;
+    while (study->bias_rows[first].number_bytes > 0)
+        first--;
+    for (size_t i = first; i < at; i++)
+        namesakes += study->bias_rows[i].own_name.size_bytes == 0;
+    return namesakes == 0 ? study->bias_rows[first].name : row->name;
+}
+
 static void add_judgements(struct evd_described_form *described, const struct evd_result_study *study) {
     struct evd_described_study *kept = described->last;
     size_t column_count = described->form->bias.count;
@@ -102,7 +116,7 @@ static void add_judgements(struct evd_described_form *described, const struct ev
         const struct evd_bias_row *row = &study->bias_rows[i];
         if (!row->is_complete) continue;
         kept->judged[kept->judged_count++] = (struct evd_judged_result){
-            .name = keep(described, row->name),
+            .name = keep(described, judged_name(study, i)),
             .judgements = evd_arena_copy(described->arena, row->judgements, column_count * sizeof *row->judgements)};
         described->size_bytes += column_count * sizeof(struct evd_manuscript_run);
     }

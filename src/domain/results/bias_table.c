@@ -69,6 +69,7 @@ size_t evd_bias_rows(const struct evd_bias_form *form, const struct evd_elements
     for (const struct evd_element *element = elements->items; element < elements->items + elements->count; element++) {
         if (!is_judged(form, element)) continue;
         *row = (struct evd_bias_row){.name = full_name(element, arena), .judgements = judgements, .is_complete = true};
+        if (element->parent != NULL && !evd_text_equal(name_of(element), element->name)) row->own_name = element->name;
         for (size_t i = 0; i < form->count; i++, judgements++) {
             *judgements = judgement_in(element, form->columns[i]);
             row->is_complete &= *judgements != EVD_JUDGEMENT_NONE;

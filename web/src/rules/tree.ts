@@ -1,7 +1,7 @@
 // Which questions a form asks, given the answers so far. The server applies the same rules on Complete.
 import type { Place, Schemas } from '@evidenced/client';
 import type { Quote } from './quote';
-import { ROW_NAME } from './outcome-table';
+import { NO_TIME, ROW_NAME } from './outcome-table';
 
 export type Question = Schemas['Question'];
 export type Value = Schemas['AnswerValue'];
@@ -184,7 +184,7 @@ export class FormTree {
   /** "Events (Death, 1 year, Aspirin)", for an answer that is shown outside its form. */
   fullLabel(place: Place): string {
     const names = this.namesOn((place.path ?? []).filter(({ question }) => question !== place.question)).filter(
-      Boolean,
+      (name) => name && name !== NO_TIME,
     );
     return this.label(place) + (names.length > 0 ? ` (${names.join(', ')})` : '');
   }

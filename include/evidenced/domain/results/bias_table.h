@@ -17,6 +17,7 @@ struct evd_bias_form evd_bias_form_of(const struct evd_definition *newest, struc
 
 struct evd_bias_row {
     struct evd_text name;           /* of the result, unique in the study; empty for the study as a whole */
+    struct evd_text own_name;       /* what the study calls a result that is listed under another name, or empty */
     enum evd_judgement *judgements; /* by column */
     size_t number_bytes;            /* of the " #2" that ends a repeated name */
     bool is_complete;

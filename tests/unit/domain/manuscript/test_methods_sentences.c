@@ -272,7 +272,8 @@ START_TEST(each_way_of_settling_has_its_words) {
     adds("The exclusions also count records that were removed before a decision (1 record).");
     review.form.approved = 7;
     review.form.by_reconciler = 3;
-    adds("approved without changes (7 studies) and settled by a person who had not filled in the form (3 studies).");
+    adds("approved without changes (7 studies). For 3 other studies, they were settled by a person who had not filled "
+         "in the form.");
     review.form.by_consensus = 1;
     adds("The answers were settled by a consensus that one of the reviewers recorded (1 study).");
     review.form.revised = 1;
