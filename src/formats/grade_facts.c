@@ -127,7 +127,7 @@ static void add_question(struct facts *facts) {
 static void add_indirectness(struct facts *facts) {
     const struct evd_pooling *pooling = facts->evidence->pooling;
     const struct evd_text subgroup = facts->evidence->row->subgroup;
-    const char *times = evd_meta_finding_times(pooling, subgroup, facts->arena);
+    const char *times = evd_finding_times(pooling, subgroup, facts->arena);
     struct evd_name_list arms[2] = {0}, results = {0};
     for (size_t i = 0; i < pooling->view.rows.count; i++) {
         const struct evd_analysis_row *row = &pooling->view.rows.items[i];

@@ -32,7 +32,7 @@ static struct evd_evidence evidence_of(struct run *run, const struct evd_grade_d
         return (struct evd_evidence){.problem = "The review has more data than its analyses can read."};
     const struct evd_pooling *pooling = pooling_of(run, analysis);
     struct evd_grade_row *named = evd_arena_copy(run->arena, row, sizeof *row);
-    named->outcome = evd_meta_finding_name(row->outcome, pooling, row->subgroup, run->arena);
+    named->outcome = evd_finding_name(row->outcome, pooling, row->subgroup, run->arena);
     return evd_evidence_of(named, pooling, run->arena);
 }
 

@@ -2,14 +2,10 @@
 #ifndef EVIDENCED_SRC_FORMATS_META_TEXT_H
 #define EVIDENCED_SRC_FORMATS_META_TEXT_H
 
+#include "evidenced/domain/analysis/shown_name.h"
 #include "evidenced/formats/meta_write.h"
 
-struct evd_pooling;
-
 #define EVD_META_PRINT(arena, ...) (evd_text_print((arena), __VA_ARGS__).bytes)
-
-/** A user's text on one line, shortened if it is very long. `fallback` if it is empty. */
-const char *evd_meta_name(struct evd_text text, const char *fallback, struct evd_arena *arena);
 
 /** The times of the estimable rows: "8 weeks", "36 weeks to 3 years" or "1 year or discharge". Empty if none is stated.
  */
@@ -20,17 +16,6 @@ const char *evd_meta_shown_times(const struct evd_meta_report *report, struct ev
 
 /** The same for one row. */
 const char *evd_meta_row_times(const struct evd_meta_report *report, size_t row, struct evd_arena *arena);
-
-/**
- * The name of a finding, with its "at 2 years" made to say the times that it rests on: those of the subgroup's rows,
- * or of all for an empty subgroup. A name without a time stays as it is, and so does one that is within a tenth.
- */
-struct evd_text evd_meta_finding_name(struct evd_text name, const struct evd_pooling *pooling, struct evd_text subgroup,
-                                      struct evd_arena *arena);
-
-/** The same as evd_meta_pooled_times for that subgroup. */
-const char *evd_meta_finding_times(const struct evd_pooling *pooling, struct evd_text subgroup,
-                                   struct evd_arena *arena);
 
 /** Whether the rows have several times. A row without one differs from a row with one. */
 bool evd_meta_times_differ(const struct evd_meta_report *report, bool is_estimable_only);

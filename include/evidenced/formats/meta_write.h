@@ -4,6 +4,7 @@
 
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/analysis/meta.h"
+#include "evidenced/domain/analysis/time_words.h"
 
 enum evd_meta_direction { EVD_META_DIRECTION_UNKNOWN, EVD_META_LOWER_IS_BETTER, EVD_META_HIGHER_IS_BETTER };
 
@@ -11,16 +12,6 @@ enum evd_meta_direction { EVD_META_DIRECTION_UNKNOWN, EVD_META_LOWER_IS_BETTER, 
 struct evd_meta_omission {
     struct evd_text label, reason;
 };
-
-/* A time as the review names it, such as "8 weeks". */
-struct evd_meta_time {
-    struct evd_text name;
-    bool has_days; /* false for a name that is no duration, such as "end of treatment" */
-    double days;
-};
-
-/** Borrows the name. */
-struct evd_meta_time evd_meta_time_of(struct evd_text name);
 
 /* The arms on one side of a row, as the study names them. */
 struct evd_meta_arm_names {
