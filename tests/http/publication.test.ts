@@ -225,25 +225,24 @@ test('a profile publication re-evaluates outcomes under its agreement mode and p
   await verified(review);
 });
 
-test('another reviewer may extract a study whose session is not counted, unless it is to be updated', async () => {
-  for (const [completed, expected] of [
-    ['notCounted', 'offered'],
-    ['needsUpdating', 'allTaken'],
-  ] as const) {
-    const review = await Review.create(daemon);
-    await review.addForm({ target: 1 }, [text('a')]);
-    await review.addStudies([{ title: 'Zinc for colds' }]);
-    const [ada, ben] = [await review.member('reviewer'), await review.member('reviewer')];
-    const complete = `${review.session(review.studies[0])}/complete`;
-    await posted(ada, complete, review.body({ a: 'first' }));
-    await republish(review, [text('a'), text('b')], { policy: { completed } });
+test('a session that is not counted keeps its slot, and a higher cap lets another reviewer in', async () => {
+  const review = await Review.create(daemon);
+  await review.addForm({ target: 1 }, [text('a')]);
+  await review.addStudies([{ title: 'Zinc for colds' }]);
+  const [ada, ben] = [await review.member('reviewer'), await review.member('reviewer')];
+  const complete = `${review.session(review.studies[0])}/complete`;
+  await posted(ada, complete, review.body({ a: 'first' }));
+  await republish(review, [text('a'), text('b')], { policy: { completed: 'notCounted' } });
+  const request = review.body({ a: 'second' }, { formVersion: 2 });
+  await ben.refused('AtCapacity', 'POST', complete, { body: request });
 
-    const { study, reason } = await posted(ben, `${review.path}/stages/${review.stage}/next`, {});
-    assert.equal(study ? 'offered' : reason, expected);
-    const request = review.body({ a: 'second' }, { formVersion: 2 });
-    if (study) await posted(ben, complete, request);
-    else await ben.refused('AtCapacity', 'POST', complete, { body: request });
-    assert.equal((await summary(review)).ready, Boolean(study));
-    await verified(review);
-  }
+  const stage = `${review.path}/stages/${review.stage}`;
+  const { settingsVersion } = await read(review, `/stages/${review.stage}`);
+  await review.admin.finish(`${stage}/settings`, {
+    body: { baseVersion: settingsVersion, capacity: { target: 1, cap: 2 } },
+  });
+  assert.equal((await posted(ben, `${stage}/next`, {})).study, review.studies[0]);
+  await posted(ben, complete, request);
+  assert.equal((await summary(review)).ready, true);
+  await verified(review);
 });

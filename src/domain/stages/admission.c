@@ -105,7 +105,8 @@ static struct occupancy occupancy_of(struct evd_slot slot, const struct evd_stud
         const struct evd_form_summary *entry = evd_summary_find(summary, scope);
         const struct evd_capacity *capacity = slot.rules->form->capacity;
         occupancy.full = evd_capacity_admit(entry, capacity, evd_uuid_nil()).code;
-        occupancy.unfilled = evd_capacity_unfilled(entry, capacity);
+        occupancy.unfilled =
+            (capacity->cap == 0 ? capacity->target : capacity->cap) - (entry == NULL ? 0 : entry->places);
     } else {
         const struct evd_screening_outcome *outcome =
             evd_screening_evaluate(evd_screening_find(study, scope), slot.rules->profile, arena);
@@ -241,12 +242,6 @@ static int64_t chain_versions(const struct evd_stage_rules *rules) {
     return (int64_t)(sum & INT64_MAX);
 }
 
-static bool has_uncounted_versions(const struct evd_form *form) {
-    for (size_t i = 0; form != NULL && i < form->policies.count; i++)
-        if (form->policies.items[i].completed.value == EVD_NOT_COUNTED) return true;
-    return false;
-}
-
 evd_uuid evd_pool_fingerprint(const struct evd_stage_rules *rules) {
     const struct evd_form *form = rules->form;
     const int64_t numbers[] = {rules->settings->seq,
@@ -257,9 +252,7 @@ evd_uuid evd_pool_fingerprint(const struct evd_stage_rules *rules) {
                                rules->profile == NULL ? 0 : rules->profile->base.version,
                                rules->pool == NULL ? 0 : rules->pool->all_opened_seq,
                                chain_versions(rules)};
-    /* Up to release 0.5.0, sessions that were not counted held slots. Pools that were filled so are filled again. */
-    return evd_uuid_derive(has_uncounted_versions(form) ? "pool/2" : "pool",
-                           &(struct evd_text){(const char *)numbers, sizeof numbers}, 1);
+    return evd_uuid_derive("pool", &(struct evd_text){(const char *)numbers, sizeof numbers}, 1);
 }
 
 bool evd_pool_is_filled(const struct evd_stage_rules *rules) {

@@ -113,7 +113,7 @@ static struct evd_uuids add_sessions(struct expected *expected, struct chain *ch
         if (session->state.value == EVD_SESSION_WITHDRAWN) continue;
         bool is_completed = session->state.value == EVD_SESSION_COMPLETED;
         enum treatment treatment = policy_for(&chain->stages[EXTRACTION], session->pinned_form_version).completed;
-        slots += !is_completed || treatment != NOT_COUNTED;
+        slots++;
         expected->started |= bit;
         (is_completed ? expected->completed : expected->incomplete)[who] |= bit;
         if (!is_completed || treatment == NEEDS_UPDATING) expected->unfinished[who] |= bit;

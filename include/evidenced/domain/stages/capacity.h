@@ -27,10 +27,4 @@ bool evd_capacity_is_met(const struct evd_form_summary *entry, const struct evd_
 struct evd_outcome evd_capacity_admit(const struct evd_form_summary *entry, const struct evd_capacity *capacity,
                                       evd_uuid reviewer);
 
-/**
- * The cap, less the sessions that hold a slot: those that are saved or completed, unless a `notCounted` policy applies.
- * Negative if the cap was lowered, or if reviewers who were replaced have updated their sessions. `entry` may be NULL.
- */
-int64_t evd_capacity_unfilled(const struct evd_form_summary *entry, const struct evd_capacity *capacity);
-
 #endif

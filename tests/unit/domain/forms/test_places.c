@@ -78,8 +78,7 @@ START_TEST(only_a_completed_session_has_a_standing) {
 }
 END_TEST
 
-/* A member each letter: s saved, c completed and qualifying, n completed and to be updated, x not counted, w withdrawn.
- */
+/* A member each letter: s saved, c completed and qualifying, n completed and not counted, w withdrawn. */
 static struct evd_form_summary entry_of(const char *members, struct evd_summary_member *storage) {
     struct evd_form_summary entry = {.members = {storage, strlen(members)}};
     for (size_t i = 0; members[i] != '\0'; i++) {
@@ -89,7 +88,6 @@ static struct evd_form_summary entry_of(const char *members, struct evd_summary_
                                                   : EVD_SESSION_COMPLETED;
         enum evd_standing standing = m == 'c'   ? EVD_STANDING_QUALIFYING
                                      : m == 'n' ? EVD_STANDING_NEEDS_UPDATING
-                                     : m == 'x' ? EVD_STANDING_PINNED_OLDER_NOT_COUNTED
                                                 : EVD_STANDING_NOT_APPLICABLE;
         storage[i] = (struct evd_summary_member){
             .reviewer = id((unsigned)i + 1), .state = evd_name_of(state), .standing = evd_name_of(standing)};
@@ -114,8 +112,6 @@ static const struct {
     {"ww", 1, 0, EVD_OK},         /* the withdrawn hold nothing */
     {"n", 1, 0, EVD_AT_CAPACITY}, /* holds a place, does not fill the target */
     {"n", 1, 2, EVD_OK},
-    {"xx", 2, 0, EVD_OK},
-    {"xs", 1, 0, EVD_AT_CAPACITY},
 };
 
 START_TEST(a_place_is_taken_by_the_saved_and_the_completed_and_the_target_is_filled_by_the_qualifying) {

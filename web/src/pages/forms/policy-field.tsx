@@ -7,7 +7,7 @@ const CHOICES: Record<'forms' | 'votes', Partial<Record<Policy, string>>> = {
   forms: {
     keepCounted: 'They still count. Reviewers may update them if they wish.',
     needsUpdating: 'Their reviewers must update them. They do not count until then.',
-    notCounted: 'They no longer count. Their reviewers may update them.',
+    notCounted: 'They no longer count. Their reviewers keep these studies, and may update them.',
   },
   votes: {
     keepCounted: 'They still count.',
