@@ -59879,6 +59879,9 @@ components:
           format: int64
           minimum: 0
           description: Likewise for amendments.
+        analysesEnteredLate:
+          type: boolean
+          description: The first analysis was stored after the first save of its form, so entering one is no amendment.
     ProtocolSearch:
       type: object
       description: One search of one source.
