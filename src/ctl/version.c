@@ -28,11 +28,13 @@ static struct evd_ctl_call call_of(struct evd_ctl *ctl, enum evd_ctl_path what, 
 
 static enum evd_ctl_exit save(struct evd_ctl *ctl) {
     const struct evd_ctl_call call = call_of(ctl, EVD_CTL_PATH_SAVE_VERSION, NULL, NULL);
-    return evd_ctl_make(ctl, &call, json_pack("{ss}", "name", ctl->operands[0]), NULL);
+    json_t *as_imported = evd_ctl_has(ctl, EVD_CTL_OPTION_AS_IMPORTED) ? json_true() : NULL;
+    return evd_ctl_make(ctl, &call, json_pack("{ssso*}", "name", ctl->operands[0], "asImported", as_imported), NULL);
 }
 
 const struct evd_ctl_verb evd_ctl_verb_version_save = {
-    EVD_CTL_PROJECT_VERB("version save", "NAME", TEXT, 1, EVD_CTL_CHANGING | PROFILES | EVD_CTL_TAKES(PREVIOUS), 0),
+    EVD_CTL_PROJECT_VERB("version save", "NAME", TEXT, 1,
+                         EVD_CTL_CHANGING | PROFILES | EVD_CTL_TAKES(PREVIOUS) | EVD_CTL_TAKES(AS_IMPORTED), 0),
     .summary = "Save the whole review as it is now, and print the id.",
     .example = "evidencectl version save 'First submission'",
     .run = save,

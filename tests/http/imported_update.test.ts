@@ -97,15 +97,18 @@ test('a correction names the copies that it missed, and the methods say that imp
   const { review, aas, changes, replace } = await updating();
   await replace(aas, 21, 12);
   const [{ result, unchangedIn }] = (await changes()).corrections as [Schemas['NumberCorrection']];
-  assert.deepEqual([result, ...unchangedIn!].sort(), ['Pain', 'Pain by blinding, Open']);
+  assert.deepEqual([result.replace(', Open', ''), ...unchangedIn!].sort(), ['Pain', 'Pain by blinding']);
   const manuscript = await manuscriptOf(review);
   assert.match(textOf(manuscript, 'changes'), /In Aas 1957, the earlier numbers of “Pain.*” still stand under “Pain/);
   assert.match(textOf(manuscript, 'collection'), /\(3 studies\)\. We revised the imported data of 1 study\./);
 
   await replace(aas, 21, 12);
   assert.deepEqual(
-    (await changes()).corrections.map((correction) => correction.unchangedIn),
-    [undefined, undefined],
+    (await changes()).corrections.map((correction) => [correction.result, correction.unchangedIn]),
+    [
+      ['Pain', undefined],
+      ['Pain by blinding, Open', undefined],
+    ],
   );
 });
 

@@ -316,6 +316,7 @@ test('evidencectl saves, updates and prints the changes, and the sources say whe
   await search('MEDLINE', '2025-01-10');
   assert.match(run(['update', 'start'], 1), /no version yet/);
   const version = run(['version', 'save', 'Published']).trim();
+  assert.match(run(['version', 'save', 'Imported', '--as-imported'], 3), /was not imported from a file/);
   assert.match(run(['version', 'list']), new RegExp(`${version} .* 3 .*Published`));
   assert.match(run(['update', 'start']), new RegExp(`Updating version ${version}`));
   assert.match(run(['update', 'show']), /version\.name +Published/);

@@ -4,6 +4,8 @@
 #include "evidenced/domain/versions/changes.h"
 #include "evidenced/domain/versions/totals.h"
 
+#include <stdlib.h>
+
 /*
  * A number is found again by what it measures, or after a renaming by its place in the form. An arm that all reviewers
  * renamed has a new place too, so its numbers are found by their values.
@@ -152,10 +154,39 @@ static void add_correction(struct evd_buffer *out, struct evd_number_correction 
         correction.arm = evd_names_join(result->arm->experiment.name, ", ", result->arm->name.name, out->arena);
     if (copies != NULL) {
         correction.unchanged_in.items = EVD_NEW_ARRAY(out->arena, struct evd_text, copies->count);
-        for (size_t i = 0; i < copies->count; i++)
-            correction.unchanged_in.items[correction.unchanged_in.count++] = name_of(copies->items[i], out->arena);
+        for (size_t i = 0; i < copies->count; i++) {
+            struct evd_study_result copy = *copies->items[i];
+            /* Another outcome's name is enough to find it, and RevMan's subgroups tend to repeat that name. */
+            if (!evd_terms_equal(copy.outcome, result->outcome)) copy.subgroup = (struct evd_term){0};
+            correction.unchanged_in.items[correction.unchanged_in.count++] = name_of(&copy, out->arena);
+        }
     }
     evd_buffer_add(out, &correction, sizeof correction);
+}
+
+struct ordered {
+    struct evd_number_correction correction;
+    size_t position;
+};
+
+static int by_result_and_arm(const void *a, const void *b) {
+    const struct ordered *left = a, *right = b;
+    int order = evd_text_compare(left->correction.result, right->correction.result);
+    if (order == 0) order = evd_text_compare(left->correction.arm, right->correction.arm);
+    return order != 0 ? order : (left->position > right->position) - (left->position < right->position);
+}
+
+/* Those from `first_byte` on. A study's results come in the order of their random ids. */
+static void sort_corrections(struct evd_buffer *out, size_t first_byte, struct evd_arena *scratch) {
+    const size_t count = (out->size_bytes - first_byte) / sizeof(struct evd_number_correction);
+    if (count < 2) return;
+    struct evd_number_correction *items = (struct evd_number_correction *)(out->bytes + first_byte);
+    struct ordered *sorted = EVD_NEW_ARRAY(scratch, struct ordered, count);
+    for (size_t i = 0; i < count; i++)
+        sorted[i] = (struct ordered){items[i], i};
+    qsort(sorted, count, sizeof *sorted, by_result_and_arm);
+    for (size_t i = 0; i < count; i++)
+        items[i] = sorted[i].correction;
 }
 
 static void compare_study(const struct evd_study_data *earlier, const struct evd_study_data *later, evd_uuid form,
@@ -190,7 +221,9 @@ void evd_corrections_find(const struct evd_review_pair *pair, struct evd_review_
             const struct evd_study_data *later = evd_uuid_map_get(&pairing.successors, study->id);
             if (later == NULL || study->reason != EVD_NOT_OMITTED || later->reason != EVD_NOT_OMITTED) continue;
             struct evd_arena_mark mark = evd_arena_mark(scratch);
+            const size_t first_byte = out.size_bytes;
             compare_study(study, later, form->id, &out, scratch);
+            sort_corrections(&out, first_byte, scratch);
             evd_arena_rewind(scratch, mark);
         }
     }

@@ -9,7 +9,9 @@ export function ListedSubgroups({ outcome: { listed, subgroups }, onSubgroups }:
   if (missing.length === 0) return null;
   return (
     <div role="group" aria-label="The review’s subgroups">
-      <small>The review analyses this outcome by subgroup. Add the study’s, and enter the numbers in its rows.</small>
+      {subgroups.length === 0 && (
+        <small>The review analyses this outcome by subgroup. Add the study’s, and enter the numbers in its rows.</small>
+      )}
       <div class="row tight">
         {missing.map((name) => (
           <button key={name} type="button" class="quiet" onClick={() => onSubgroups([...subgroups, name])}>

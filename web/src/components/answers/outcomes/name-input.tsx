@@ -31,6 +31,7 @@ export function NameInput({ label, placeholder = label, value = '', taken, tabIn
         aria-label={label}
         aria-invalid={isTaken}
         placeholder={placeholder}
+        title={value || undefined}
         tabIndex={tabIndex}
         value={typed ?? value}
         onInput={(event) => {
