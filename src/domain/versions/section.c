@@ -1,9 +1,9 @@
 /* The manuscript's section on the changes since the previous version. */
+#include "evidenced/base/ascii.h"
 #include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/domain/versions/changes.h"
 
 #include <assert.h>
-#include <ctype.h>
 
 enum { MOST_NAMED = 50 };
 
@@ -24,7 +24,7 @@ static void write_reason(struct evd_builder *builder, const struct evd_changed_s
     if (is_dropped && evd_uuid_is_nil(study->successor))
         evd_builder_print(builder, " (reason: " EVD_TEXT_FMT ")", EVD_TEXT_ARG(reason));
     else
-        evd_builder_print(builder, " (%c%.*s)", tolower((unsigned char)reason.bytes[0]), (int)reason.size_bytes - 1,
+        evd_builder_print(builder, " (%c%.*s)", evd_ascii_lower(reason.bytes[0]), (int)reason.size_bytes - 1,
                           reason.bytes + 1);
 }
 
