@@ -249,7 +249,8 @@ static void write_results(const struct evd_manuscript_reading *reading) {
 static void write_rest(const struct evd_manuscript_reading *reading) {
     const struct evd_report *report = reading->report;
     struct evd_builder *builder = reading->builder;
-    evd_declarations_write(report->methods.protocol, builder);
+    evd_declarations_write(report->methods.protocol, reading->analyses.are_imported && reading->analyses.count > 0,
+                           builder);
     evd_methods_write_strategies(&report->methods, builder);
     evd_studies_write_excluded(&reading->exclusions, builder);
     evd_bias_write_tables(reading->forms, report->form_count, builder);

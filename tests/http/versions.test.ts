@@ -270,6 +270,18 @@ test('a frozen report is a version whose results are recomputed, and says so', a
   ]);
 });
 
+test('the changes and a retraction name an analysis by the times that it pools', async () => {
+  const published = await Published.of(daemon, [36, 37], FIXED);
+  const { review, get, post } = published;
+  const first = await published.save('Published');
+  await published.redefine({ name: 'Pain at 2 years', times: ['2 years', '8 weeks'] });
+  const path = `studies/${review.studies[0]}`;
+  const { metadataVersion } = await get(path);
+  await post(`${path}/correction`, { metadataVersion, set: { retraction: 'By the journal' } });
+  assert.equal((await published.changes(first)).analyses[0]!.name, 'Pain at 8 weeks');
+  assert.doesNotMatch(JSON.stringify(await get('retractions')), /at 2 years/);
+});
+
 test('a retracted study is named with the letter that tells it from its namesake', async () => {
   const { review, get, post } = await Published.of(daemon, [36, 37], FIXED);
   const path = `studies/${review.studies[1]}`;

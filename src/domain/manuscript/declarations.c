@@ -52,9 +52,13 @@ static void add_amendment(const struct evd_amendment *amendment, struct evd_buil
     if (evd_prose_is_blank(amendment->reason)) evd_builder_gap(builder, EVD_PLACE_AMENDMENTS, "Give the reason.");
 }
 
-static void add_amendments(const struct evd_protocol *protocol, struct evd_builder *builder) {
+static void add_amendments(const struct evd_protocol *protocol, bool has_imported_analyses,
+                           struct evd_builder *builder) {
     evd_prose_section(builder, 2, "amendments", "Amendments");
-    if (protocol->has_late_analyses)
+    if (has_imported_analyses)
+        evd_builder_print(builder, "The published review's analyses were imported with it, and its file does not show "
+                                   "whether they were planned in advance. ");
+    else if (protocol->has_late_analyses)
         evd_builder_print(builder, "The analyses were first entered after data extraction had begun, so the records do "
                                    "not show whether they were planned in advance. ");
     if (protocol->amendments.count == 0) {
@@ -80,13 +84,14 @@ static void add_statement(struct evd_text text, const char *request, struct evd_
     evd_prose_lines(builder, text);
 }
 
-void evd_declarations_write(const struct evd_protocol *protocol, struct evd_builder *builder) {
+void evd_declarations_write(const struct evd_protocol *protocol, bool has_imported_analyses,
+                            struct evd_builder *builder) {
     const struct evd_protocol_statements *statements = protocol->statements;
     evd_prose_section(builder, 1, "declarations", "Other information");
     evd_prose_section(builder, 2, "registration", "Registration and protocol");
     add_registration(statements, builder);
     add_location(statements, builder);
-    add_amendments(protocol, builder);
+    add_amendments(protocol, has_imported_analyses, builder);
     evd_prose_section(builder, 2, "funding", "Funding");
     add_statement(statements->funding, "State the support for the review, and the role of its funders.", builder);
     evd_prose_section(builder, 2, "interests", "Competing interests");

@@ -1,6 +1,7 @@
 #include "evidenced/domain/versions/steps.h"
 
 #include "evidenced/domain/analysis/pooling.h"
+#include "evidenced/domain/analysis/time_words.h"
 #include "evidenced/domain/versions/totals.h"
 
 #include <assert.h>
@@ -10,6 +11,7 @@ struct stop {
     const struct evd_analysis_result *result;
     struct evd_pooled_totals *totals;
     enum evd_meta_measure measure;
+    struct evd_text name; /* with the times that it pools */
 };
 
 struct run {
@@ -25,8 +27,11 @@ static struct stop stop_of(const struct evd_analysis *analysis, struct evd_revie
     struct evd_pooling *pooling = evd_analysis_pool(analysis, state.plan, state.data, scratch);
     enum evd_meta_measure measure = pooling->meta.settings.measure;
     evd_pooling_show_numbers(pooling, scratch);
-    return (struct stop){
-        .result = &pooling->view, .totals = evd_pooled_totals_of(&pooling->view, measure, arena), .measure = measure};
+    const struct evd_text name = evd_finding_name(analysis->definition->name, pooling, EVD_TEXT(""), scratch);
+    return (struct stop){.result = &pooling->view,
+                         .totals = evd_pooled_totals_of(&pooling->view, measure, arena),
+                         .measure = measure,
+                         .name = evd_text_copy(arena, evd_text_cut(name, EVD_LIMIT_NAME_BYTES))};
 }
 
 typedef bool study_filter(const void *context, evd_uuid study);
@@ -189,13 +194,14 @@ struct evd_analysis_change evd_analysis_change_of(const struct evd_review_pair *
     assert(earlier != NULL || later != NULL);
     struct run run = {.pair = pair,
                       .change = {.analysis = analysis,
-                                 .name = evd_text_copy(arena, (later != NULL ? later : earlier)->definition->name),
                                  .status = evd_name_of(later == NULL ? EVD_ANALYSIS_DELETED : EVD_ANALYSIS_ADDED)},
                       .arena = arena,
                       .scratch = scratch};
     evd_arena_reset(scratch);
     if (earlier == NULL) {
-        run.change.after = stop_of(later, pair->after, arena, scratch).totals;
+        const struct stop added = stop_of(later, pair->after, arena, scratch);
+        run.change.name = added.name;
+        run.change.after = added.totals;
         return run.change;
     }
     const struct stop recomputed = run.last = stop_of(earlier, pair->before, arena, scratch);
@@ -203,10 +209,12 @@ struct evd_analysis_change evd_analysis_change_of(const struct evd_review_pair *
         run.last =
             (struct stop){.result = published, .totals = evd_pooled_totals_of(published, recomputed.measure, arena)};
     run.change.before = run.last.totals;
+    run.change.name = recomputed.name;
     if (later == NULL) return run.change;
     add_steps(&run, earlier, later, recomputed);
     const struct evd_shift shift = evd_shift_of(run.change.before, run.last.totals, arena);
     run.change.after = run.last.totals;
+    run.change.name = run.last.name;
     run.change.status = evd_name_of(run.change.steps.count > 0 ? EVD_ANALYSIS_CHANGED : EVD_ANALYSIS_UNCHANGED);
     run.change.shift = evd_name_of(shift.kind);
     run.change.warning = shift.warning;
@@ -230,7 +238,7 @@ struct evd_analysis_impact *evd_analysis_impact_of(const struct evd_analysis *an
     if (view == NULL || view->reason.size_bytes > 0) return NULL;
     const struct evd_review_state rest = {plan, filtered(data, form, is_other, &study, arena)};
     struct evd_analysis_impact impact = {.analysis = analysis->id,
-                                         .name = analysis->definition->name,
+                                         .name = with.name,
                                          .with = with.totals,
                                          .without = stop_of(analysis, rest, arena, arena).totals};
     const struct evd_shift shift = evd_shift_of(impact.with, impact.without, arena);

@@ -5,6 +5,7 @@
 #include "evidenced/domain/manuscript/builder.h"
 #include "evidenced/domain/protocol/views.h"
 
-void evd_declarations_write(const struct evd_protocol *protocol, struct evd_builder *builder);
+void evd_declarations_write(const struct evd_protocol *protocol, bool has_imported_analyses,
+                            struct evd_builder *builder);
 
 #endif
