@@ -95,6 +95,7 @@ story('the overview of an imported review asks for no screening until an update 
   const page = await open(admin, `/projects/${id}`);
   await sees(card(page, 'Imported review'), 'From zinc.rm5');
   await sees(card(page, 'Imported review'), /awaiting assessment|ongoing/);
+  await page.getByText('Not checked yet').first().waitFor({ state: 'detached' });
   assert.doesNotMatch(await page.locator('.steps').innerText(), /to screen|to find|Title and abstract|Comparison/);
   await audit(page, 'overview-imported');
 
