@@ -363,11 +363,9 @@ static struct evd_text describe(const struct diagram *diagram) {
     if (counts[EVD_FLOW_SCREENED].is_unknown)
         return evd_text_print(diagram->out->arena, "Studies included: %" PRId64 ". The search is not recorded.",
                               counts[EVD_FLOW_TOTAL_STUDIES].n);
-    return evd_text_print(diagram->out->arena,
-                          "Records screened: %" PRId64 ". Reports assessed for eligibility: %" PRId64
-                          ". Studies included: %" PRId64 ".",
-                          counts[EVD_FLOW_SCREENED].n, counts[EVD_FLOW_ASSESSED].n + counts[EVD_FLOW_OTHER_ASSESSED].n,
-                          counts[EVD_FLOW_TOTAL_STUDIES].n);
+    return evd_text_print(
+        diagram->out->arena, "Reports assessed for eligibility: %" PRId64 ". Studies included: %" PRId64 ".",
+        counts[EVD_FLOW_ASSESSED].n + counts[EVD_FLOW_OTHER_ASSESSED].n, counts[EVD_FLOW_TOTAL_STUDIES].n);
 }
 
 /* The boxes stay on one page. If they are too tall for it, the longest lists of sources and reasons move below them. */

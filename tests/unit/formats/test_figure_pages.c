@@ -298,9 +298,20 @@ START_TEST(the_flow_diagram_fits_a_page_with_any_columns_and_reasons) {
 }
 END_TEST
 
+START_TEST(the_flow_diagram_is_described_by_the_totals_of_both_columns) {
+    const struct evd_flow flow = flow_of(false, true, 3);
+    flow.counts.items[EVD_FLOW_ASSESSED].n = 6;
+    flow.counts.items[EVD_FLOW_OTHER_ASSESSED].n = 1;
+    flow.counts.items[EVD_FLOW_TOTAL_STUDIES].n = 4;
+    ck_assert_str_eq(evd_flow_pages(&flow, &arena).description.bytes,
+                     "Reports assessed for eligibility: 7. Studies included: 4.");
+}
+END_TEST
+
 EVD_TEST_MAIN("formats: figures for journals", a_long_forest_plot_repeats_its_headings_and_axis,
               means_and_one_judgement_fit_beside_the_plot, columns_that_do_not_fit_follow_as_tables,
               long_notes_continue_on_the_next_page, a_new_study_is_marked_and_the_mark_is_explained,
               funnel_and_bubble_plots_fit_one_page, each_page_of_traffic_lights_has_its_headings_and_key,
               many_domains_are_split_and_stay_legible, the_year_stays_right_of_a_right_to_left_name,
-              the_flow_diagram_fits_a_page_with_any_columns_and_reasons)
+              the_flow_diagram_fits_a_page_with_any_columns_and_reasons,
+              the_flow_diagram_is_described_by_the_totals_of_both_columns)
