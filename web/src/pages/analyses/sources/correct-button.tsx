@@ -53,7 +53,7 @@ export function CorrectButton({ analysis, study, answer = '', kind, children }: 
               </Field>
             </Form>
           )}
-          {isOwn && hasConsensus === false && hasRole('admin') && (
+          {isOwn && !hasConsensus && hasRole('admin') && (
             <Button kind="primary" onClick={allow}>
               Turn on consensus and correct
             </Button>
