@@ -154,7 +154,7 @@ static bool add_guide_file(struct contents *contents, const char *directory, con
 /* Returns 0 or an errno value. A console may have no guide. */
 static int list_guide(struct contents *contents, const char *directory) {
     struct dirent **entries;
-    int count = scandir(directory, &entries, is_guide_file, NULL);
+    int count = scandir(directory, &entries, is_guide_file, alphasort);
     if (count < 0) return errno == ENOENT ? 0 : errno;
     contents->guide = calloc((size_t)count + 1, sizeof *contents->guide);
     bool is_listed = contents->guide != NULL;

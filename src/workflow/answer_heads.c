@@ -35,7 +35,7 @@ static uint32_t page_set(unsigned number) {
 }
 
 static struct evd_text entries_of(const struct evd_head_page *page) {
-    return page == NULL ? (struct evd_text){0} : page->heads;
+    return page == NULL ? ((struct evd_text){0}) : page->heads;
 }
 
 static uint32_t stored_overflow(const struct evd_author_heads *author) {

@@ -24,7 +24,7 @@ static struct evd_protocol_search item_of(const struct evd_protocol_reading *rea
 static void set_source(const struct evd_protocol_reading *reading, struct evd_protocol_search *item,
                        struct evd_text name, struct evd_name type) {
     name = evd_text_trim(name);
-    item->source = name.size_bytes == 0 ? (struct evd_text){0} : evd_text_copy(reading->kept, name);
+    item->source = name.size_bytes == 0 ? ((struct evd_text){0}) : evd_text_copy(reading->kept, name);
     item->source_type = evd_name_of(type.value == 0 ? EVD_FROM_DATABASE : type.value);
 }
 
@@ -48,7 +48,7 @@ static void add_imports(struct evd_protocol_reading *reading, const struct evd_b
             continue;
         struct evd_protocol_search item = item_of(reading, import.base.id, EVD_SEARCH_OF_IMPORT, import.requested_at);
         set_source(reading, &item, source != NULL && source->name.size_bytes > 0 ? source->name : import.source,
-                   source == NULL ? (struct evd_name){0} : source->type);
+                   source == NULL ? ((struct evd_name){0}) : source->type);
         item.imports = (struct evd_uuids){evd_arena_copy(reading->kept, &item.id, sizeof item.id), 1};
         evd_buffer_add(items, &item, sizeof item);
     }

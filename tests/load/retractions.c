@@ -4,6 +4,7 @@
  */
 #include "bench.h"
 
+#include <assert.h>
 #include <math.h>
 #include <pthread.h>
 #include <stdio.h>
@@ -22,6 +23,7 @@ struct loading {
 static void write_list(const char *path, unsigned rows) {
     FILE *file = fopen(path, "we");
     if (file == NULL) bench_fail("cannot write %s", path);
+    assert(file != NULL);
     (void)fputs("Record ID,Title,RetractionDate,RetractionDOI,OriginalPaperDOI,OriginalPaperPubMedID,"
                 "RetractionNature,Paywalled,Notes\n",
                 file);

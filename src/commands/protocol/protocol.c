@@ -79,7 +79,7 @@ static void edit_derive(struct evd_call *call) {
 }
 
 static struct evd_text trimmed(struct evd_text text) {
-    return evd_text_is_blank(text) ? (struct evd_text){0} : evd_text_trim(text);
+    return evd_text_is_blank(text) ? ((struct evd_text){0}) : evd_text_trim(text);
 }
 
 /* A copy of a struct of the request, in which a blank text is absent. */

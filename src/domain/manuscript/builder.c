@@ -95,6 +95,7 @@ static struct evd_manuscript_run *append_run(struct evd_builder *builder, enum e
     struct evd_manuscript_run *run = &(*runs.items)[(*runs.count)++];
     *run = (struct evd_manuscript_run){.kind = evd_name_of((int)kind),
                                        .text = kind == EVD_RUN_LINE_BREAK ? EVD_TEXT("\n") : line_of(builder, text)};
+    // cppcheck-suppress returnDanglingLifetime ; items points outside the struct
     return run;
 }
 

@@ -258,7 +258,7 @@ END_TEST
 START_TEST(a_proposal_drops_the_numbers_of_analyses_and_totals_that_subgroups_repeat) {
     const struct evd_meta_data trials[] = {counts(5, 50, 10, 50), counts(9, 100, 40, 100)};
     const char *const names[] = {"1.1 Pain", "1.2 Pain by blinding", "2.5 mg or more"};
-    struct evd_grade_proposal proposal;
+    struct evd_grade_proposal proposal = {0};
     struct evd_grade_summary summary = {.proposals.items = &proposal};
     struct evd_uuid_map totals;
     evd_uuid_map_init(&totals, test_arena(), COUNT(names));
