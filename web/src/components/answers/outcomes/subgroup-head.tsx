@@ -6,6 +6,9 @@ import { renameSubgroup } from './by-outcome';
 import { NameInput } from './name-input';
 import { joined, type Outcome, type TimePoint } from './outcome';
 
+/** The field cuts off a longer name, so that is repeated below it. */
+const FITTING_CHARACTERS = 11;
+
 type Props = {
   name: string;
   time: TimePoint;
@@ -38,7 +41,7 @@ export function SubgroupHead({ name, time, outcome, editor: { form, readOnly }, 
     <div class="time subgroup">
       <NameInput label="Subgroup" value={name} taken={names} tabIndex={-1} onCommit={rename} />
       <RemoveButton name={label} isInTable onClick={remove} />
-      <small>{time.name}</small>
+      <small>{name.length > FITTING_CHARACTERS ? joined(time.name, name) : time.name}</small>
     </div>
   );
 }
