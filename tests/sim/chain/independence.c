@@ -110,6 +110,8 @@ static void end_step(struct independence *model, study_set changed) {
         if ((changed >> study & 1) != 0) independence_check_study(model, &expected, study);
     independence_check_methods(model, &expected);
     model->chain->step++;
+    /* Within one millisecond, stamps do not order commands that share no record. The oracle needs their order. */
+    evd_test_clock_advance(&model->chain->house.clock, 1);
 }
 
 static void take_step(struct independence *model) {
