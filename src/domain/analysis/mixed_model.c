@@ -154,7 +154,7 @@ static void add_residuals(const struct evd_mixed_data *data, const struct study 
 bool evd_mixed_solve(const struct evd_mixed_data *data, struct evd_mixed_variances variances,
                      struct evd_mixed_fit *fit) {
     assert(data->row_count > data->column_count);
-    struct study study;
+    struct study study = {0};
     clear(fit, data->column_count);
     for (size_t row = 0; row < data->row_count; row = study.end) {
         read_study(data, variances, row, &study);
