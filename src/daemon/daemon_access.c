@@ -134,7 +134,7 @@ static bool select_restore_log(struct comparison *comparison, const char *data, 
     return select_log(comparison, data, "");
 }
 
-static void print_result(const struct comparison *comparison, bool holds, FILE *out) {
+static void print_result(const struct comparison *comparison, FILE *out) {
     if (comparison->disabled_count > 0)
         (void)fprintf(out,
                       "People who are now disabled for that reason: %zu. For each who should sign in again, repeat "
@@ -144,7 +144,7 @@ static void print_result(const struct comparison *comparison, bool holds, FILE *
         (void)fprintf(
             out, "Passwords that were changed since, and are now cleared: %zu. Those people need a sign-in link.\n",
             comparison->cleared_count);
-    if (holds || comparison->state.is_held)
+    if (comparison->state.is_held)
         (void)fputs("It is not known who else lost access after the backup. " HOLD_ADVICE "\n", out);
     else if (!comparison->state.is_tracked)
         (void)fputs("This backup is from before 0.6.0, so it is not known who lost access after it. Before people sign "
@@ -156,16 +156,28 @@ static void print_result(const struct comparison *comparison, bool holds, FILE *
 
 /* A snapshot takes the log back with the store, and on MongoDB each daemon has only its own losses. A store of an
  * earlier release is not held, because the scripts that restore it know no confirmation. */
+static bool hold_if_unknown(struct comparison *comparison, const struct evd_config *config, const char *backup,
+                            struct evd_restore *restore) {
+    if (!select_restore_log(comparison, evd_config_text(config, EVD_CONFIG_DATA).bytes, backup)) return false;
+    if (comparison->state.is_tracked && (backup == NULL || !comparison->state.is_complete)) {
+        if (!run(comparison, &evd_hold_access, evd_uuid_nil(), restore, NULL)) return false;
+        comparison->state.is_held = true;
+    }
+    restore->is_untracked = !comparison->state.is_tracked;
+    return true;
+}
+
+bool evd_daemon_hold_access(struct evd_runtime *runtime, const struct evd_config *config, struct evd_restore *restore,
+                            char ret_error[EVD_DAEMON_ERROR_BYTES]) {
+    struct comparison comparison = {.runtime = runtime, .error = ret_error};
+    return hold_if_unknown(&comparison, config, NULL, restore);
+}
+
 bool evd_daemon_restore_access(struct evd_runtime *runtime, const struct evd_config *config, const char *backup,
                                struct evd_restore *restore, FILE *out, char ret_error[EVD_DAEMON_ERROR_BYTES]) {
     struct comparison comparison = {.runtime = runtime, .report = print_loss, .self = out, .error = ret_error};
-    if (!select_restore_log(&comparison, evd_config_text(config, EVD_CONFIG_DATA).bytes, backup)) return false;
-    bool holds = comparison.state.is_tracked && (backup == NULL || !comparison.state.is_complete);
-    if (holds && !run(&comparison, &evd_hold_access, evd_uuid_nil(), restore, NULL)) return false;
-    restore->is_untracked = !comparison.state.is_tracked;
-    if (out == NULL) return true; /* a starting daemon compares next */
-    if (!disable_undone(&comparison)) return false;
-    print_result(&comparison, holds, out);
+    if (!hold_if_unknown(&comparison, config, backup, restore) || !disable_undone(&comparison)) return false;
+    print_result(&comparison, out);
     return true;
 }
 

@@ -101,10 +101,12 @@ static bool update_origin(struct evd_runtime *runtime, const struct evd_config *
     bool is_restored = is_declared || !evd_uuid_is_nil(origin.fingerprint);
     if (!is_declared) restore->id = fingerprint;
     origin.fingerprint = fingerprint;
-    if (is_restored &&
-        (!record_restore(runtime, restore, ret_error) ||
-         !evd_daemon_restore_access(runtime, config, NULL, restore, is_declared ? stderr : NULL, ret_error)))
-        return false;
+    if (is_restored) {
+        if (!record_restore(runtime, restore, ret_error)) return false;
+        bool is_done = is_declared ? evd_daemon_restore_access(runtime, config, NULL, restore, stderr, ret_error)
+                                   : evd_daemon_hold_access(runtime, config, restore, ret_error);
+        if (!is_done) return false;
+    }
     return run(runtime, &evd_set_origin, evd_uuid_nil(), &origin, ret_error);
 }
 
