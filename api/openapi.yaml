@@ -58296,6 +58296,11 @@ components:
           format: int64
           minimum: 0
           description: Out of how many. 0 for duplicates and checks, and while a stage is not counted.
+        notRetrieved:
+          type: integer
+          format: int64
+          minimum: 0
+          description: In the step `fullTexts`, the studies that are marked as not retrieved. `total` does not count them.
         waiting:
           type: array
           maxItems: 21

@@ -24,9 +24,10 @@ static uint64_t weigh_own(uint64_t sum, const struct evd_own_totals *own) {
 static uint64_t checksum_of(const struct evd_stage_totals *totals) {
     const struct evd_screening_progress *screening = totals->screening;
     const struct evd_extraction_progress *extraction = totals->extraction;
-    const int64_t counts[] = {totals->studies,     screening->untouched, screening->pending,    screening->conflict,
-                              screening->included, screening->excluded,  extraction->untouched, extraction->in_progress,
-                              extraction->ready,   totals->retrieved,    totals->need_text,     totals->set_aside};
+    const int64_t counts[] = {
+        totals->studies,     screening->untouched,  screening->pending,      screening->conflict, screening->included,
+        screening->excluded, extraction->untouched, extraction->in_progress, extraction->ready,   totals->retrieved,
+        totals->need_text,   totals->set_aside,     totals->not_retrieved};
     uint64_t sum = weigh(0, counts, sizeof counts / sizeof *counts);
     sum = weigh_step(sum, totals->votes);
     sum = weigh_step(sum, totals->forms);

@@ -8,6 +8,20 @@ import { Tab } from '../http/support/tab.js';
 import { audit, card, click, sees, visit } from './browser.js';
 import { daemon, open, story } from './stories.js';
 
+story('a report that was not retrieved still counts among those sought', async () => {
+  const chain = await Chain.ready(daemon, 2),
+    { review } = chain;
+  for (const study of review.studies) await chain.include(study);
+  for (const [at, status] of ['retrieved', 'notRetrieved'].entries()) {
+    const study = `${review.path}/studies/${review.studies[at]}`;
+    const { retrieval: baseStatus = null } = await body(review.admin.get(study));
+    await body(review.admin.post(`${study}/retrieval`, { status, baseStatus }));
+  }
+  const page = await open(review.admin, `/projects/${review.project}`);
+  await sees(card(page, 'PDFs'), '1 of 2 retrieved');
+  await sees(card(page, 'PDFs'), '1 study could not be retrieved');
+});
+
 story('a review looks finished only once it is checked, and not while a correction waits', async () => {
   const chain = await Chain.ready(daemon, 1),
     { review, ada, ben } = chain,

@@ -46,6 +46,7 @@ types:
       asImported: The review was imported from a file, and has had no new study and no vote since. The step was taken elsewhere, so it is `optional`.
       done: Studies that are imported, decided, retrieved, extracted or reconciled; or the number of analyses.
       total: Out of how many. 0 for duplicates and checks, and while a stage is not counted.
+      notRetrieved: In the step `fullTexts`, the studies that are marked as not retrieved. `total` does not count them.
       waiting: In the order in which to do it.
       missingFiles: In the import step, the files that were checked, refused or reported, and neither imported nor dismissed since.
   missing_files_request:

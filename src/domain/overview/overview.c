@@ -218,6 +218,7 @@ static void count_full_texts(const struct builder *builder, const struct evd_ove
     bool may_upload = may(builder, EVD_CAN_EXTRACT) || may(builder, EVD_CAN_ADMINISTER);
     step->done = totals->retrieved;
     step->total = totals->studies;
+    step->not_retrieved = totals->not_retrieved;
     int64_t missing = totals->need_text;
     if (is_blinded(builder, stage) || hides_sessions(builder, stage)) {
         bool has_votes = evd_totals_for(totals, stage->rules, builder->facts->viewer).votes > 0;

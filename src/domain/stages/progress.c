@@ -12,7 +12,7 @@
 #include "evidenced/records/list.h"
 
 /* Change this name when the counting rules change: every stage is then recounted. */
-static const char counting_rules[] = "stageTotals5";
+static const char counting_rules[] = "stageTotals6";
 
 static struct evd_progress_fact *add_fact(struct evd_progress_entry *entry, evd_uuid scope, evd_uuid reviewer,
                                           enum evd_progress_state state) {
@@ -322,6 +322,7 @@ void evd_totals_apply(struct evd_stage_totals *totals, const struct evd_stage_ru
     enum evd_position position = evd_position_in_stage(rules->workflow, rules, &facts, arena);
     int64_t sign = entry->subtract ? -1 : 1;
     totals->set_aside += sign * (position == EVD_POSITION_SET_ASIDE);
+    totals->not_retrieved += sign * (position == EVD_POSITION_NOT_RETRIEVED);
     if (!evd_position_counts(position)) return;
     const struct evd_waiting_study study = evd_waiting_study_of(rules, entry, &facts, arena);
     count_waiting(totals, &study, sign, arena);

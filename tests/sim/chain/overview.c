@@ -105,8 +105,13 @@ static void check_full_texts(struct chain *chain, const struct expected *expecte
         missing &= (stage->open & ~stage->done) | stage->results[CONFLICT];
     else if (waiting(find(viewer->steps, "screening", chain->stages[FULL_TEXT].id), "votes", "forYou") == 0)
         missing = 0;
-    expect_work(chain, viewer, find(viewer->steps, "fullTexts", chain->stages[FULL_TEXT].id), "fullTexts",
-                missing & stage->counted, all_if(viewer->reviews || viewer->administers));
+    const json_t *step = find(viewer->steps, "fullTexts", chain->stages[FULL_TEXT].id);
+    expect_work(chain, viewer, step, "fullTexts", missing & stage->counted,
+                all_if(viewer->reviews || viewer->administers));
+    const json_int_t not_retrieved = json_integer_value(json_object_get(step, "notRetrieved"));
+    const study_set lost = expected->present & expected->stages[ABSTRACTS].results[INCLUDED] & expected->not_retrieved;
+    CHAIN_EXPECT(chain, not_retrieved == __builtin_popcount(lost), "the overview has %lld not retrieved, not %#x",
+                 not_retrieved, lost);
 }
 
 static void check_form(struct chain *chain, const struct expected *expected, const struct viewer *viewer) {

@@ -62,7 +62,8 @@ export function stepTitle({ kind, stageId, stageName = '' }: Step, steps: Step[]
 
 const DONE = { screening: 'decided', fullTexts: 'retrieved', extraction: 'extracted', comparison: 'finalised' };
 
-export function progressText({ kind, done, total, blinded }: Step, isReviewer: boolean): string {
+export function progressText({ kind, done, blinded, ...step }: Step, isReviewer: boolean): string {
+  const total = step.total + (step.notRetrieved ?? 0);
   if (total === 0 || kind === 'duplicates' || kind === 'checks') return '';
   if (kind === 'import') return studies(total);
   if (kind === 'analyses') return count(total, 'analysis', 'analyses');
@@ -77,7 +78,10 @@ const shortfallText = (kind: Step['kind'], n: number) =>
     : `${count(n, 'study is', 'studies are')} left. No work waits for ${n === 1 ? 'it' : 'them'}`;
 
 /** For a step that lists no work. */
-export function idleText({ kind, state, blinded, done, total, stageId, asImported }: Step, skippedRecords = 0): string {
+export function idleText(step: Step, skippedRecords = 0): string {
+  const { kind, state, blinded, done, total, notRetrieved = 0, stageId, asImported } = step;
+  if (notRetrieved > 0 && done === total && (state === 'done' || asImported))
+    return `${studies(notRetrieved)} could not be retrieved`;
   if (asImported && kind === 'screening') return 'Imported with the review. Nothing was screened here';
   if (asImported && kind === 'fullTexts' && done === total) return 'Every study has its PDF';
   if (state === 'done' && kind === 'import' && skippedRecords > 0)
