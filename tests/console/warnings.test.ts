@@ -47,6 +47,22 @@ test('impossible numbers are reported at their question', () => {
   }
 });
 
+test('a crossover trial gets a warning until all of its results are estimates', () => {
+  const asked: any = ['design', 'events', 'estimate'].map((id) => ({ id, measures: id }));
+  const warned = (values: object, form = asked) =>
+    numberWarnings(
+      form,
+      Object.entries(values).map(([question, value]) => ({ question, value })),
+    ).map(({ place, message }) => `${place.question}: ${message}`);
+  const unpaired = 'design: A crossover trial is pooled only from a paired estimate, not from the numbers of its arms.';
+  const advised = [`${unpaired} Enter each result as an effect estimate.`];
+  assert.deepEqual(warned({ design: 'parallel', events: 3 }), []);
+  assert.deepEqual(warned({ design: 'crossover' }), advised);
+  assert.deepEqual(warned({ design: 'crossover', events: 3, estimate: '0.5' }), advised);
+  assert.deepEqual(warned({ design: 'crossover', estimate: '0.5' }), []);
+  assert.deepEqual(warned({ design: 'crossover', events: 3 }, asked.slice(0, 2)), [unpaired]);
+});
+
 test('an overall judgement that is milder than a domain of the same result gets a warning', () => {
   const asked: any = TEMPLATES.flatMap(({ definition }) => definition.questions);
   const judged = (id: string, value: string, element = 'a') => ({

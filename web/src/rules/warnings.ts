@@ -1,4 +1,4 @@
-// Warnings about impossible numbers and inconsistent judgements.
+// Warnings about impossible or unusable numbers, and inconsistent judgements.
 import type { Place } from '@evidenced/client';
 import { groupBy, keyOf, type Answer, type Path, type Question } from './tree';
 import { biasWarning } from './bias-warning';
@@ -10,6 +10,8 @@ export type NumberWarning = { place: Place; message: string };
 type Measured = { question: Question; answer: Answer };
 
 const RATIOS: unknown[] = ['OR', 'RR', 'HR', 'IRR'];
+
+const ARM_RESULTS: unknown[] = ['events', 'mean', 'median', 'eventCount'];
 
 const frameKey = (path: Path): string => keyOf({ question: '', path });
 
@@ -51,8 +53,18 @@ export function numberWarnings(questions: Question[], answers: Answer[]): Number
     );
   }
 
+  /** Shown before any result is entered too, which is when it saves work. */
+  function crossoverWarning(): string | undefined {
+    const has = (wanted: unknown[]) => measured.some(({ question }) => wanted.includes(question.measures));
+    if (has(['estimate']) && !has(ARM_RESULTS)) return undefined;
+    const takesEstimates = questions.some(({ measures }) => measures === 'estimate');
+    const advice = takesEstimates ? ' Enter each result as an effect estimate.' : '';
+    return `A crossover trial is pooled only from a paired estimate, not from the numbers of its arms.${advice}`;
+  }
+
   function problem({ question, answer }: Measured, path: Path): string | undefined {
     const measure = question.measures!;
+    if (measure === 'design') return answer.value === 'crossover' ? crossoverWarning() : undefined;
     if (measure === 'biasOverall') return biasWarning({ question, answer }, byFrame.get(frameKey(path)) ?? []);
     if ([find(path, 'notReported')?.answer.value].flat().includes(measure))
       return 'This is also marked as not reported.';
