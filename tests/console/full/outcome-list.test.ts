@@ -25,6 +25,8 @@ test('a lead adds outcome tables to a form in use, lists outcomes and edits them
   await field(2, 'Unit or scale').fill('mm');
   await field(2, 'Benefit').selectOption('Lower is better');
   await field(2, 'Usual time points').pressSequentially('6 weeks,1,5 years');
+  await page.getByRole('group', { name: 'Outcome 2' }).getByText('Subgroups', { exact: true }).click();
+  await field(2, 'Subgroups, one on each line').pressSequentially('Adults, over 65\n\nChildren');
   await field(2, 'Move up').click();
   await audit(page, 'outcome-list');
   await click(page, 'Review and publish');
@@ -43,7 +45,13 @@ test('a lead adds outcome tables to a form in use, lists outcomes and edits them
     {
       id: 'pain',
       label: 'Pain',
-      outcome: { type: 'meanSd', unit: 'cm', direction: 'lower', times: ['6 weeks', '1,5 years'] },
+      outcome: {
+        type: 'meanSd',
+        unit: 'cm',
+        direction: 'lower',
+        times: ['6 weeks', '1,5 years'],
+        subgroups: ['Adults, over 65', 'Children'],
+      },
     },
     { id: 'other', label: 'Another outcome' },
   ]);

@@ -14,6 +14,15 @@ export const parseTimes = (text: string): string[] => [
   ),
 ];
 
+export const parseSubgroups = (text: string): string[] => [
+  ...new Set(
+    text
+      .split('\n')
+      .map((name) => name.trim())
+      .filter(Boolean),
+  ),
+];
+
 const MOST_TIMES = 20;
 
 /** The first list of a review, without its empty rows and with readable ids. Throws if a row needs correcting. */

@@ -3,16 +3,19 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Format } from '../../rules/outcome-table';
 import type { ListedOutcome } from './listed-outcome';
 import { OutcomeFields } from './outcome-fields';
+import { SubgroupsField } from './subgroups-field';
 
 type Props = {
   outcomes: ListedOutcome[];
   newId: () => string;
   newFormat?: Format;
+  /** Whether the form's tables have rows for subgroups. */
+  hasSubgroups?: boolean;
   /** `step` is the same for successive edits of one field. */
   onChange: (outcomes: ListedOutcome[], step?: string) => void;
 };
 
-export function OutcomeList({ outcomes, newId, newFormat = 'events', onChange }: Props) {
+export function OutcomeList({ outcomes, newId, newFormat = 'events', hasSubgroups, onChange }: Props) {
   const focusNext = useRef('');
   useLayoutEffect(() => {
     if (focusNext.current) document.getElementById(`outcome/${focusNext.current}`)?.focus();
@@ -81,6 +84,14 @@ export function OutcomeList({ outcomes, newId, newFormat = 'events', onChange }:
               ×
             </button>
           </div>
+          {hasSubgroups && (
+            <SubgroupsField
+              subgroups={listed.outcome.subgroups ?? []}
+              onChange={(subgroups) =>
+                replace(index, 1, [{ ...listed, outcome: { ...listed.outcome, subgroups } }], `${listed.id} subgroups`)
+              }
+            />
+          )}
         </div>
       ))}
       <div>

@@ -126,6 +126,7 @@ export function Builder({ draft, reopen }: { draft: FormDraft; reopen: () => Pro
           <OutcomeList
             outcomes={outcomesIn(outcomeList)}
             newId={provisionalId}
+            hasSubgroups={!withSubgroups && draft.questions.some(({ measures }) => measures === 'subgroup')}
             onChange={(outcomes, step) => draft.edit(withOutcomes(draft.questions, outcomeList, outcomes), step)}
           />
           {withSubgroups && (

@@ -37,6 +37,8 @@ export function problemsOf(error: unknown): Problem[] {
     const [, index, member = ''] = /^\/questions\/(\d+)(?:\/(\w+))?/.exec(pointer ?? '') ?? [];
     if (pointer?.includes('/outcome/times'))
       return { index: Number(index), text: 'list at most 20 short time points for an outcome' };
+    if (pointer?.includes('/outcome/subgroups'))
+      return { index: Number(index), text: 'list at most 100 short subgroups for an outcome' };
     const general = code === 'malformed' || code === 'blankLabel' ? BY_MEMBER[member] : undefined;
     return index ? { index: Number(index), text: BY_CODE[code] ?? general ?? message ?? 'it is not valid' } : [];
   });
