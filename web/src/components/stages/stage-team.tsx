@@ -10,6 +10,7 @@ import { NEWCOMER_ADVICE } from '../../rules/blinding';
 import { agreementOf, TEAM_SIZES, teamSizeOf, votesOf, type TeamSize } from '../../rules/team-size';
 import { TeamSizePicker } from './team-size-picker';
 import { ImportedStudies, setCapacity } from './imported-studies';
+import { ReviewerCap } from './reviewer-cap';
 import { listedIfCutOff } from '../../api/unfinished';
 
 const RESIZING = { label: 'Change the team size', advice: 'Check the size, and choose it again if necessary.' };
@@ -93,6 +94,7 @@ export function StageTeam({ stage }: { stage: Stage }) {
               </div>
             )}
             {stage.formId && <ImportedStudies stage={stage.id} form={stage.formId} />}
+            {stage.formId && <ReviewerCap stage={stage.id} form={stage.formId} />}
           </>
         )}
       </Loaded>
