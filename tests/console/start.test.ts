@@ -5,6 +5,7 @@ import type { Page } from 'playwright-core';
 import { Caller } from '../http/support/caller.js';
 import { pooled } from './analyses.js';
 import { attach, audit, card, click, MARKUP, picture, question, reloadDuring, sees, visit } from './browser.js';
+import { giveReason } from './reasons.js';
 import { daemon, open, story } from './stories.js';
 
 const ZINC = 'tests/fixtures/revman/zinc.rm5';
@@ -125,6 +126,41 @@ story('after a correction of imported data, the next page says that the study mu
   await audit(page, 'start-corrected');
 });
 
+story('a correction of a RevMan review reaches the other analyses that are ticked', async () => {
+  const outcome = (name: string, at: number) =>
+    `<DICH_OUTCOME NO="${at + 1}" EFFECT_MEASURE="RR" METHOD="MH" RANDOM="NO" TOTALS="YES"><NAME>${name}</NAME>
+    <GROUP_LABEL_1>Drug</GROUP_LABEL_1><GROUP_LABEL_2>Placebo</GROUP_LABEL_2>
+    <DICH_DATA STUDY_ID="a" EVENTS_1="21" TOTAL_1="42" EVENTS_2="26" TOTAL_2="40"/></DICH_OUTCOME>`;
+  const text = `<COCHRANE_REVIEW><STUDIES_AND_REFERENCES><STUDIES><INCLUDED_STUDIES><STUDY ID="a" NAME="Aas 1957"/>
+    </INCLUDED_STUDIES></STUDIES></STUDIES_AND_REFERENCES><ANALYSES_AND_DATA><COMPARISON NO="1">
+    ${['Pain', 'Pain in open trials', 'Fever'].map(outcome).join('')}</COMPARISON></ANALYSES_AND_DATA></COCHRANE_REVIEW>`;
+  const lead = new Caller(daemon, 'evidenced:create-project');
+  await lead.ask('PUT', '/v1/me', { body: { name: 'Ada' } });
+  const file = { text, headers: { 'Content-Type': 'application/octet-stream' } };
+  const { id, versionId } = (await lead.ask('POST', '/v1/project-imports', file)).json;
+  const get = async (path: string) => (await lead.get(`/v1/projects/${id}${path}`)).json;
+  const stage = (await get('/stages')).items.find(({ formId }: any) => formId);
+  const page = await open(lead, `/projects/${id}/reconcile/${stage.id}/${(await get('/studies')).items[0].id}`);
+  await page
+    .getByRole('group', { name: /^Pain, .*Drug: Events$/ })
+    .getByRole('textbox')
+    .fill('12');
+  await click(page, 'Finalise');
+  await sees(page, '2 other results have the old numbers too.');
+  await page.getByRole('checkbox', { name: 'Pain in open trials, Drug' }).check();
+  await audit(page, 'correction-copies');
+  await giveReason(page);
+  await sees(page, 'No extractions are waiting');
+  const { corrections } = await get(`/versions/${versionId}/changes`);
+  assert.deepEqual(
+    corrections.map(({ result, after, unchangedIn }: any) => [result, after.value, unchangedIn]),
+    [
+      ['Pain', '12', ['Fever']],
+      ['Pain in open trials', '12', ['Fever']],
+    ],
+  );
+});
+
 story(
   'a RevMan review offers its subgroups, a second extraction, and its published version if that is missing',
   async () => {
@@ -149,6 +185,12 @@ story(
     await click(page, 'Extract them again');
     await sees(page, 'are extracted again, and compared with the import');
     assert.deepEqual((await get(`/forms/${stage.formId}`)).capacity, { target: 2 });
+    await page.getByText('Let more reviewers work on a study').click();
+    await page.getByLabel('Most reviewers per study').fill('4');
+    await click(page, 'Save the limit');
+    await sees(page, 'The limit is saved.');
+    assert.deepEqual((await get(`/forms/${stage.formId}`)).capacity, { target: 2, cap: 4 });
+    await audit(page, 'stage-cap');
 
     // The list lacks the version that the import saved.
     await page.evaluate((hidden) => {

@@ -6,11 +6,12 @@ import { tokensOf } from './printed/tokens';
 import type { Quote } from './quote';
 import { finalAnswers, type Resolution, type Row } from './resolution';
 import { followRenames } from './renames';
-import { keyOf, type Answer, type FormTree } from './tree';
+import { keyOf, type Answer, type FormTree, type Value } from './tree';
 
 export type Correction = {
   place: Place;
   label: string;
+  oldValue: Value;
   before: string;
   /** Undefined if the answer is removed. */
   after?: string;
@@ -63,6 +64,7 @@ export function correctionsOf(tree: FormTree, rows: Row[], published: Published 
       {
         place: answer,
         label: tree.fullLabel(answer),
+        oldValue: replaced[0].value,
         before: (isChanged ? published!.tree : tree).describe(replaced[0]),
         after: tree.describe(answer),
         quotes: (answer.quotes ?? []).filter((quote) => !staleQuotes.includes(quote)),
@@ -75,6 +77,7 @@ export function correctionsOf(tree: FormTree, rows: Row[], published: Published 
     .map((answer) => ({
       place: answer,
       label: published!.tree.fullLabel(answer),
+      oldValue: answer.value,
       before: published!.tree.describe(answer),
       quotes: [],
       staleQuotes: [],

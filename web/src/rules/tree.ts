@@ -181,12 +181,17 @@ export class FormTree {
     return this.questions.get(place.question)?.label ?? 'A removed question';
   }
 
+  /** "Death, 1 year, Aspirin": the instances that an answer lies in. */
+  placeName(place: Place): string {
+    return this.namesOn((place.path ?? []).filter(({ question }) => question !== place.question))
+      .filter((name) => name && name !== NO_TIME)
+      .join(', ');
+  }
+
   /** "Events (Death, 1 year, Aspirin)", for an answer that is shown outside its form. */
   fullLabel(place: Place): string {
-    const names = this.namesOn((place.path ?? []).filter(({ question }) => question !== place.question)).filter(
-      (name) => name && name !== NO_TIME,
-    );
-    return this.label(place) + (names.length > 0 ? ` (${names.join(', ')})` : '');
+    const name = this.placeName(place);
+    return this.label(place) + (name && ` (${name})`);
   }
 
   /** Changes name only what they change, so they are described by a tree that has the other answers too. */

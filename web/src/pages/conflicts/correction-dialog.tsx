@@ -1,6 +1,8 @@
+import { useState } from 'preact/hooks';
 import type { Correction } from '../../rules/corrections';
 import { count } from '../../rules/format';
-import { Button, Field, textOf } from '../../ui/controls';
+import type { ResultCopy } from '../../rules/result-copies';
+import { Button, Choice, Field, textOf } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
 import { Note } from '../../ui/layout';
 
@@ -22,12 +24,16 @@ const describe = ({ label, before, after, quotes: [quote] }: Correction) => (
 
 type Props = {
   corrections: Correction[];
+  copies: ResultCopy[];
   suggested: string;
-  /** Without a reason if the user goes back. */
-  onClose: (reason?: string) => void;
+  /** Without a reason if the user goes back. `copies` are those to correct too. */
+  onClose: (reason?: string, copies?: ResultCopy[]) => void;
 };
 
-export function CorrectionDialog({ corrections, suggested, onClose }: Props) {
+export function CorrectionDialog({ corrections, copies, suggested, onClose }: Props) {
+  const [chosen, setChosen] = useState<ResultCopy[]>([]);
+  const toggle = (copy: ResultCopy) =>
+    setChosen(chosen.includes(copy) ? chosen.filter((other) => other !== copy) : [...chosen, copy]);
   const unquoted = corrections.filter(({ quotes, staleQuotes }) => staleQuotes[0] && !quotes[0]).length;
   return (
     <Dialog title="Give a reason for the correction" onClose={() => onClose()}>
@@ -50,9 +56,22 @@ export function CorrectionDialog({ corrections, suggested, onClose }: Props) {
         class="stack"
         onSubmit={(event) => {
           event.preventDefault();
-          onClose(textOf(new FormData(event.currentTarget), 'reason'));
+          onClose(textOf(new FormData(event.currentTarget), 'reason'), chosen);
         }}
       >
+        {copies.length > 0 && (
+          <div class="stack" role="group" aria-label="Results with the old numbers">
+            <Note tone="warn">
+              {count(copies.length, 'other result has', 'other results have')} the old numbers too. Tick each that is
+              the same result, and it gets the same correction.
+            </Note>
+            {copies.map((copy) => (
+              <Choice checked={chosen.includes(copy)} onChange={() => toggle(copy)}>
+                {copy.label}
+              </Choice>
+            ))}
+          </div>
+        )}
         <Field label="Reason" hint="Your team sees it in the study’s history and in the changes between versions.">
           <input
             name="reason"

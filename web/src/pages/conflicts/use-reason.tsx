@@ -4,6 +4,7 @@ import { useProject } from '../../api/context';
 import { readFinalAnswers } from '../../components/answers/final-answer-tree';
 import { correctionsOf, withoutStaleQuotes, type Correction } from '../../rules/corrections';
 import { finalAnswers, openKeys, type Resolution, type Row } from '../../rules/resolution';
+import { copiesOf, withCopiesCorrected, type ResultCopy } from '../../rules/result-copies';
 import { FormTree, keyOf, type Question } from '../../rules/tree';
 import type { Action } from '../../ui/hooks';
 import { readAcceptedQueries } from './accepted-queries';
@@ -16,7 +17,7 @@ type Opened = {
 };
 export type Explained = { resolution: Resolution; reason?: string };
 type Send = (explained: Explained) => Promise<void>;
-type Asking = { corrections: Correction[]; resolution: Resolution; send: Send };
+type Asking = { corrections: Correction[]; copies: ResultCopy[]; resolution: Resolution; send: Send };
 
 export function useReason({ ids, questions, comparison: { rows, task } }: Opened, action: Action) {
   const { api } = useProject();
@@ -38,24 +39,31 @@ export function useReason({ ids, questions, comparison: { rows, task } }: Opened
     // The server refuses this one, and names the open differences.
     if (openKeys(rows, resolution).size > 0) return send({ resolution });
     const published = await getPublished();
-    const corrections = correctionsOf(new FormTree(questions, finalAnswers(rows, resolution)), rows, published);
+    const tree = new FormTree(questions, finalAnswers(rows, resolution));
+    const corrections = correctionsOf(tree, rows, published);
     if (corrections.length === 0) return send({ resolution });
     last.current ||= published?.queries[0]?.message ?? '';
-    setAsking({ corrections, resolution: withoutStaleQuotes(resolution, corrections), send });
+    setAsking({
+      corrections,
+      copies: copiesOf(tree, corrections),
+      resolution: withoutStaleQuotes(resolution, corrections),
+      send,
+    });
   }
 
-  function close({ resolution, send }: Asking, reason?: string) {
+  function close({ resolution, send }: Asking, reason?: string, copies: ResultCopy[] = []) {
     setAsking(undefined);
     if (reason === undefined) return;
     last.current = reason;
-    void action.run(() => send({ resolution, reason }));
+    void action.run(() => send({ resolution: withCopiesCorrected(resolution, copies), reason }));
   }
 
   const dialog = asking && (
     <CorrectionDialog
       corrections={asking.corrections}
+      copies={asking.copies}
       suggested={last.current}
-      onClose={(reason) => close(asking, reason)}
+      onClose={(reason, copies) => close(asking, reason, copies)}
     />
   );
   return { explain, dialog, finalKeys };
