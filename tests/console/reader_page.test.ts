@@ -9,7 +9,7 @@ import { createInterface } from 'node:readline';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
-import { audit, click, faults, launch, MARKUP, newProfile, skip, visit } from './browser.js';
+import { audit, click, faults, launch, MARKUP, newProfile, picture, sees, skip, visit } from './browser.js';
 import { savedFile } from './word_file.js';
 
 async function downloadFromExample(page: Page, directory: string): Promise<Buffer> {
@@ -23,7 +23,15 @@ async function downloadFromExample(page: Page, directory: string): Promise<Buffe
     await page.goto(lines.find((line) => line.startsWith('http://127.0.0.1:')) ?? assert.fail('no link was printed'));
     await click(page, 'Sign in as Ada (fictional)');
     await click(page, 'Self-management for adults with asthma (fictional example)');
+    await visit(page, 'Protocol');
+    await sees(page, 'Adults with asthma');
+    await picture(page, 'protocol', 760, 1366);
+    await visit(page, 'Findings');
+    await sees(page, 'probably reduces exacerbations');
+    await picture(page, 'findings', 700, 1366);
     await visit(page, 'Manuscript');
+    await page.getByRole('button', { name: 'Download Word' }).waitFor();
+    await picture(page, 'manuscript', 830, 1366);
     await page.getByText('A page for readers').click();
     await page.getByRole('textbox', { name: 'Authors (optional)' }).fill(MARKUP);
     return (await savedFile(page, 'Download the reader’s page')).bytes;
@@ -50,6 +58,8 @@ test('the example’s page works offline, and leads from a finding to a quote in
   assert.equal(await page.locator('.authors').innerText(), MARKUP);
   assert.doesNotMatch(await page.content(), /\bAda\b/);
   await audit(page, 'reader-page');
+  await page.locator('.authors').evaluate((authors) => authors.remove());
+  await picture(page, 'reader-page', 760);
 
   await page
     .locator('.findings')
