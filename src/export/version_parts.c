@@ -24,7 +24,7 @@ static struct evd_outcome visit_forms(struct evd_call *call, struct evd_report *
     for (size_t i = 0; outcome.code == EVD_OK && i < report->form_count; i++) {
         const evd_uuid form = report->forms[i].results.id;
         const struct evd_analysis_plan *user = uses_form(analyses->plan, form) ? analyses->plan : also;
-        if (!uses_form(user, form)) continue;
+        if (user == NULL || !uses_form(user, form)) continue;
         analyses->items = user->analyses.items;
         analyses->count = user->analyses.count;
         outcome = evd_report_visit(call, report, &report->forms[i], (struct evd_study_visitor){0});

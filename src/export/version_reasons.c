@@ -123,6 +123,7 @@ static void read_snapshots(struct reasons *reasons, const struct evd_number_corr
 static struct evd_text reason_of(struct reasons *reasons, const struct evd_number_correction *correction) {
     const struct evd_analysis_number *after = correction->after,
                                      *number = correction->before != NULL ? correction->before : after;
+    assert(number != NULL); /* a correction has at least one of its sides */
     const evd_uuid what =
         after == NULL ? removal() : evd_answer_context(after->question, after->path.items, after->path.count);
     const evd_uuid keys[] = {

@@ -132,6 +132,7 @@ static void suggest(struct evd_grade_row_view *row, int certainty, struct evd_te
 }
 
 static void show_evidence(const struct run *run, struct evd_grade_cells *cells, const struct evd_evidence *evidence) {
+    assert(evidence->pooling != NULL && evidence->row != NULL); /* it has no problem */
     struct evd_grade_row_view *row = cells->row;
     const struct evd_grade_format format = evd_grade_format_of(evidence, run->arena);
     const struct evd_absolute_effect *absolute = &evidence->effects[0].absolute;
@@ -169,6 +170,7 @@ static void show_narrative(struct evd_grade_cells *cells, const struct evd_grade
 }
 
 static struct evd_text change_of(const struct evd_grade_row_view *row, struct evd_arena *arena) {
+    assert(row->rating != NULL); /* only a rating can be outdated */
     const struct evd_text rated = row->rating->result->text;
     if (row->result == NULL)
         return evd_text_print(arena, "It was made for " EVD_TEXT_FMT ". The outcome now has no result.",

@@ -136,10 +136,11 @@ static inline bool contains(struct evd_text text, const char *word) {
 /** Is the text one of the `|`-separated words? */
 static inline bool is_listed(struct evd_text text, const char *words) {
     for (;;) {
-        size_t size = strcspn(words, "|");
+        const char *bar = strchr(words, '|');
+        size_t size = bar == NULL ? strlen(words) : (size_t)(bar - words);
         if (size == text.size_bytes && evd_text_equal_ignoring_case(text, (struct evd_text){words, size})) return true;
-        if (words[size] == '\0') return false;
-        words += size + 1;
+        if (bar == NULL) return false;
+        words = bar + 1;
     }
 }
 

@@ -138,7 +138,7 @@ static void draw_line(struct picture *picture, const struct line *line, const st
     if (line->step != NULL && line->step->studies.count > 0)
         height += evd_plot_paragraph(out, MARGIN + ROW_GAP, picture->y + height, NAME_WIDTH - ROW_GAP, " fill=\"#555\"",
                                      study_names(line->step, out->arena));
-    if (drawn_fit(picture, line, subgroup) != NULL)
+    if (fit != NULL && drawn_fit(picture, line, subgroup) != NULL)
         draw_interval(picture, fit, line->step != NULL);
     else if (fit != NULL)
         numbers =

@@ -167,7 +167,8 @@ static const struct place *arm_in(struct entry *entry, const struct place *paren
                                   const struct evd_imported_arm *arm) {
     const struct evd_imported_mapping *mapping = entry->mapping;
     const struct place *place = plain_arm_in(entry, parent, unit, arm);
-    const struct place *control = place == NULL ? NULL : plain_arm_in(entry, parent, unit, arm_at(entry, arm->control));
+    if (arm == NULL || place == NULL) return NULL;
+    const struct place *control = plain_arm_in(entry, parent, unit, arm_at(entry, arm->control));
     for (size_t i = 0; control != NULL && i < mapping->measuring_count; i++) {
         const struct evd_question *each = mapping->measuring[i].question;
         if (mapping->measuring[i].within == unit && evd_question_measure(each) == EVD_MEASURE_CONTROL &&
