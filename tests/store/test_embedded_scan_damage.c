@@ -29,11 +29,22 @@ static void await_compactions(void) {
     rocksdb_compactoptions_destroy(options);
 }
 
+/* Otherwise the listed names would not last. Nothing is due for compaction before the first snapshot ends. */
+static void open_keeping_tables(void) {
+    static const char *const option[] = {"disable_auto_compactions"}, *const value[] = {"true"};
+    char *error = NULL;
+    open_here();
+    const struct evd_database *database = &((struct evd_embedded *)store)->database;
+    for (enum evd_family family = EVD_FAMILY_RECORDS; family <= EVD_FAMILY_INDEX; family++) {
+        rocksdb_set_options_cf(database->base, database->families[family], 1, option, value, &error);
+        ck_assert_msg(error == NULL, "%s", error);
+    }
+}
+
 static void fill_store(void) {
     size_t found = 0;
-    ck_assert_int_eq(setenv("EVIDENCED_TEST_KEEP_TABLES", "1", 1), 0); /* or the listed names would not last */
     prepare();
-    open_here();
+    open_keeping_tables();
     struct evd_txn *reader = begin(); /* when it ends, RocksDB wants to rewrite every table that is listed here */
     for (unsigned i = 0; i < TABLES; i++) {
         ck_assert_int_eq(WRITE(inserting(key_in(NOTES, 1, i), IMAGE(.rank = i + 1))), EVD_STORE_OK);
@@ -65,7 +76,7 @@ static void flip_and_reopen(const char *table) {
     byte ^= 1;
     ck_assert_int_eq(pwrite(file, &byte, 1, 10), 1);
     (void)close(file);
-    open_here();
+    open_keeping_tables();
 }
 
 static void expect_scan(const struct evd_index *index, bool descending, enum evd_store_status expected) {
