@@ -9,6 +9,7 @@ import { BlindingNote } from './blinding-note';
 import { InvitePartner } from './invite-partner';
 import { OwnForms } from './own-forms';
 import { PlainRow } from './plain-row';
+import { RestoreNote } from './restore-note';
 import { StepRow } from './step-row';
 import { TeamNotes } from './team-notes';
 import { useHasEffects } from './use-has-effects';
@@ -84,6 +85,7 @@ export function OverviewPage() {
   const plain = usePlainStepFacts();
   return (
     <Page title="Overview">
+      <RestoreNote />
       {hasRole('admin') && !archived && plain.value && <InvitePartner isImported={Boolean(plain.value.origin)} />}
       <PartnerNote />
       <UpdateNote />
