@@ -171,3 +171,21 @@ test('the server ends with exactly the steps that are shown as done, and nothing
   }
   assert.ok(applied > 10 * SEEDS, `only ${applied} steps took effect`);
 });
+
+test('a step that was sent while signed out stops saying so after signing in', async () => {
+  const world = new World(0);
+  world.pick = (choices) => choices.find((choice) => choice === 'signedOut') ?? choices[0]!;
+  const before = new Tab(world);
+  before.outbox.add({ label: 'Save', path: '/a', body: 'Save', resumes: false });
+  await world.timers.advance(50);
+  assert.equal(before.outbox.list()[0]!.problem?.outcome, 'Unauthenticated');
+
+  before.isClosed = world.isHealthy = true;
+  const after = new Tab(world);
+  void after.outbox.poll();
+  await world.timers.advance(50);
+  assert.deepEqual(
+    after.outbox.list().map(({ state, problem }) => [state, problem]),
+    [['unconfirmed', undefined]],
+  );
+});

@@ -200,7 +200,11 @@ export class Outbox {
     const current = this.#copy(entry.id).read();
     if (!current || current.state === 'done' || hasReceipt === undefined) return;
     if (hasReceipt) return this.#markDone(current);
-    if (current.state === 'waiting') return;
+    if (current.state === 'waiting') {
+      // The server has answered the lookup, so the person is signed in again.
+      if (current.problem?.outcome === 'Unauthenticated') this.#write({ ...current, problem: undefined });
+      return;
+    }
     if (askedAt > (current.watchUntil ?? 0)) this.#write({ ...current, watchUntil: undefined });
     if (current.state !== 'refused') this.dismiss(entry.id);
   }
