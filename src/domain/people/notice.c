@@ -32,6 +32,8 @@ const char *evd_notice_message(const struct evd_notice_content *content) {
     if (content->is_namesake) return "Somebody joined under the name of another member. Check that they are two people";
     if (content->consensus != NULL && content->consensus->is_reopened)
         return "A colleague reopened your consensus on a study";
+    if (content->consensus != NULL && evd_uuid_is_nil(content->consensus->decision))
+        return "A colleague settled or corrected the final answers of a study. Reopen them if you disagree";
     if (content->consensus != NULL) return "A colleague recorded your consensus on a study. Reopen it if you disagree";
     struct evd_name kind = content->kind;
     bool known = (size_t)kind.value < sizeof messages / sizeof *messages && messages[kind.value] != NULL;

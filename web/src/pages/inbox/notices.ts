@@ -47,6 +47,12 @@ export function noticeText(notice: Notice, stages: Schemas['StageView'][], resul
     const subject = notice.consensus.decisionId ? 'the votes' : 'the final answers';
     if (notice.consensus.reopened)
       return { sentence: `${stage}: a colleague reopened your consensus on ${subject}`, path: 'conflicts' };
+    // It may also be a correction that the colleague made alone.
+    if (!notice.consensus.decisionId)
+      return {
+        sentence: `${stage}: a colleague settled or corrected the final answers`,
+        path: `studies/${notice.studyId}`,
+      };
     return {
       sentence: `${stage}: a colleague recorded your consensus on ${subject}${result ? `. The study is ${result.toLowerCase()}` : ''}`,
       path: `studies/${notice.studyId}`,
