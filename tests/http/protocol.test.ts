@@ -170,6 +170,37 @@ test('outcomes and analyses are amended after the first saved form, however long
   assert.match(outcomes!, /^Outcomes were added to the form/);
 });
 
+test('an amendment names a subgroup that was added', async () => {
+  const review = await Review.create(daemon);
+  const listing = (...subgroups: string[]): Schemas['QuestionInput'][] => [
+    { id: 'done', label: 'Done', kind: 'boolean' },
+    { id: 'outcome', label: 'Outcome', kind: 'unit', measures: 'outcome' },
+    {
+      id: 'listed',
+      label: 'Listed',
+      kind: 'choice',
+      unit: 'outcome',
+      measures: 'listedOutcome',
+      options: [{ id: 'falls', label: 'Falls', outcome: { type: 'incidence', subgroups } }],
+    },
+  ];
+  const definitionWith = (...names: string[]) => ({
+    ...{ name: 'Falls', formId: review.form, outcomes: ['Falls'], times: [''], measure: 'rate' },
+    ...{ subgroupsWithin: 'participants', subgroups: names.map((name) => ({ name })) },
+  });
+  await review.addForm({ target: 1 }, listing('Men'));
+  await review.addStudies([{ title: 'A' }]);
+  const { id } = await body(post(review, 'analyses', { definition: definitionWith('Men') }));
+  await body((await review.member('reviewer')).post(`${review.session()}/save`, review.body({ done: true })));
+  await body(post(review, `analyses/${id}`, { baseVersion: 1, definition: definitionWith('Men', 'Women') }));
+  await republish(review, listing('Men', 'Women'));
+  const { amendments } = await body(review.admin.get(`${review.path}/protocol`));
+  assert.deepEqual(
+    amendments.map(({ after }: any) => after),
+    ['Listed subgroups: Men; Women', 'Falls; by the subgroups “Men”, “Women”'],
+  );
+});
+
 test('under strict blinding, an amendment does not reveal that a colleague included a study', async () => {
   const review = await Review.create(daemon);
   await body(post(review, 'blinding', { blinding: 'strict' }));

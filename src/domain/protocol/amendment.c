@@ -164,6 +164,9 @@ static void add_outcome(struct evd_buffer *out, const struct evd_question_option
         evd_buffer_print(out, "%s" EVD_TEXT_FMT, i == 0 ? " at " : ", ", EVD_TEXT_ARG(outcome->times.items[i]));
     if (outcome->direction.value != 0)
         evd_buffer_print(out, "; %s is better", outcome->direction.value == EVD_BENEFIT_LOWER ? "lower" : "higher");
+    for (size_t i = 0; i < outcome->subgroups.count; i++)
+        evd_buffer_print(out, "%s“" EVD_TEXT_FMT "”", i == 0 ? "; by the subgroups " : ", ",
+                         EVD_TEXT_ARG(outcome->subgroups.items[i]));
 }
 
 static struct evd_text outcome_lines(const struct evd_form_version *version, struct evd_arena *arena) {
@@ -275,6 +278,14 @@ static struct evd_text grouping_of(const struct evd_analysis_definition *definit
     return definition->subgroup_question.size_bytes > 0 ? EVD_TEXT("by a question of the form") : EVD_TEXT("none");
 }
 
+static struct evd_texts subgroup_names(const struct evd_analysis_definition *definition, struct evd_arena *arena) {
+    const struct evd_texts names = {EVD_NEW_ARRAY(arena, struct evd_text, definition->subgroups.count),
+                                    definition->subgroups.count};
+    for (size_t i = 0; i < names.count; i++)
+        names.items[i] = definition->subgroups.items[i].name;
+    return names;
+}
+
 /* The settings that have a short value. */
 static struct evd_text setting_lines(const struct evd_analysis_definition *definition, struct evd_arena *arena) {
     struct evd_buffer out;
@@ -287,6 +298,7 @@ static struct evd_text setting_lines(const struct evd_analysis_definition *defin
         add_line(&out, "Preferred time: ", definition->window->preferred);
     }
     add_line(&out, "Subgroups: ", grouping_of(definition, arena));
+    add_list(&out, "Listed subgroups: ", subgroup_names(definition, arena));
     add_line(&out, "Measure: ", evd_name_text(&evd_names_effect_measure, definition->measure));
     add_line(&out, "Model: ", evd_text_from(model_name(definition)));
     add_line(&out, "Interval: ", definition->hartung_knapp ? EVD_TEXT("Hartung-Knapp") : EVD_TEXT("Wald"));

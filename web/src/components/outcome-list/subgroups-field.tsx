@@ -18,7 +18,7 @@ export function SubgroupsField({ subgroups, onChange }: Props) {
   return (
     <details class="listed-subgroups">
       <summary>Subgroups{subgroups.length > 0 && ` (${subgroups.length})`}</summary>
-      <Field label="Subgroups, one on each line" hint="Reviewers are offered these in the outcome’s table.">
+      <Field label="Subgroups, one on each line" hint="Reviewers are offered these in its table.">
         <textarea
           rows={3}
           value={typed ?? subgroups.join('\n')}
