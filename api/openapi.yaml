@@ -42586,7 +42586,7 @@ paths:
                   - id: 6f5e4d3c-2b1a-8f0e-9d8c-7b6a59483726
                     label: Lee 2020
                     reason: notReported
-                    explanation: Has no result for this outcome.
+                    explanation: No result was entered for this outcome.
                     needsAttention: false
                     options: []
                     obstacles: []

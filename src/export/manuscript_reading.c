@@ -27,7 +27,7 @@ struct evd_manuscript_reading {
     struct evd_builder *builder;
     const struct evd_review_checks *checks;
     struct evd_described_form *forms; /* parallel to the report's */
-    struct evd_cited_studies included;
+    struct evd_cited_studies included, unretrieved;
     struct evd_exclusions exclusions;
     struct evd_retraction_facts retractions;
     struct evd_written_analyses analyses;
@@ -137,6 +137,7 @@ static void read_lists(struct evd_manuscript_reading *reading) {
     reading->retractions.coverage = evd_retraction_coverage_read(reading->call, reading->report->request.stamp);
     reading->included = read_references(reading, &reading->report->included);
     read_other_references(reading);
+    reading->unretrieved = read_references(reading, &reading->report->unretrieved);
     exclusions->studies = read_references(reading, excluded);
     exclusions->reasons = &excluded->reasons;
     if (reading->report->changes != NULL) {
@@ -234,6 +235,8 @@ static void write_results(const struct evd_manuscript_reading *reading) {
     struct evd_arena *scratch = evd_call_arena(reading->call);
     evd_prose_section(builder, 1, "results", "Results");
     evd_flow_write_section(&report->methods, builder, scratch);
+    evd_builder_paragraph(builder);
+    evd_studies_write_unretrieved(&reading->unretrieved, builder);
     evd_retractions_write_results(&reading->retractions, builder);
     evd_studies_write_characteristics(&reading->included, reading->forms, report->form_count, builder);
     evd_bias_write_section(reading->forms, report->form_count, builder, scratch);

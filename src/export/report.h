@@ -76,6 +76,7 @@ struct evd_report {
     struct evd_report_form *forms;
     size_t form_count;
     struct evd_report_list included, excluded;
+    struct evd_report_list unretrieved;
     struct evd_report_list dropped; /* the previous version's reports that are no longer included */
     /* The rest lasts only for the attempt, so that a slow download does not hold it. */
     struct evd_arena *totals;

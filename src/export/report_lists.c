@@ -34,6 +34,7 @@ bool evd_report_is_previous(const struct evd_report *report, evd_uuid study) {
 }
 
 void evd_report_lists_begin(struct evd_report *report) {
+    report->unretrieved.is_of_exclusions = true;
     report->excluded.is_of_exclusions = report->dropped.is_of_exclusions = true;
     evd_uuid_map_init(&report->excluded.reasons, report->request.arena, EXPECTED_EXCLUSIONS);
     evd_uuid_map_init(&report->dropped.reasons, report->request.arena, EXPECTED_DROPS);
@@ -65,6 +66,8 @@ void evd_report_lists_add(struct evd_report *report, struct evd_cut_studies stud
             evd_study_labels_add(&report->included.studies, labelled, arena);
         } else if (study->flow.key == EVD_FLOW_EXCLUDED && !evd_report_is_previous(report, labelled.id)) {
             add_exclusion(&report->excluded, labelled, evd_flow_label(study->flow.reason), arena);
+        } else if (study->flow.key == EVD_FLOW_NOT_RETRIEVED && !evd_report_is_previous(report, labelled.id)) {
+            evd_study_labels_add(&report->unretrieved.studies, labelled, arena);
         }
     }
 }
@@ -80,6 +83,7 @@ void evd_report_lists_finish(struct evd_call *call, struct evd_report *report) {
     struct evd_arena *arena = report->request.arena;
     struct evd_external_exclusion **next = &report->excluded.elsewhere;
     evd_study_labels_make_unique(report->excluded.studies.items, report->excluded.studies.count, arena);
+    evd_study_labels_make_unique(report->unretrieved.studies.items, report->unretrieved.studies.count, arena);
     evd_study_labels_make_unique(report->dropped.studies.items, report->dropped.studies.count, arena);
     evd_study_labels_make_unique(report->included.studies.items, report->included.studies.count, arena);
     evd_study_labels_group(report->included.studies.items, report->included.studies.count, report->totals);

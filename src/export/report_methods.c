@@ -234,22 +234,30 @@ static bool is_imported(struct evd_call *call, const struct evd_study *study,
     return version != NULL;
 }
 
-static bool is_revision(struct evd_call *call, const struct evd_gold_snapshot *gold) {
-    const struct evd_gold_snapshot *previous;
-    if (!gold->by_consensus || evd_uuid_is_nil(gold->previous)) return false;
-    EVD_WANT(call, GOLD_SNAPSHOT, gold->previous, &previous);
-    evd_reader_fetch(call);
-    if (previous == NULL || previous->inputs.count != gold->inputs.count) return false;
-    for (size_t i = 0; i < gold->inputs.count; i++)
-        if (!evd_uuids_contain(previous->inputs, gold->inputs.items[i])) return false;
-    return true;
+static bool have_same_inputs(const struct evd_gold_snapshot *a, const struct evd_gold_snapshot *b) {
+    for (size_t i = 0; i < a->inputs.count; i++)
+        if (!evd_uuids_contain(b->inputs, a->inputs.items[i])) return false;
+    return a->inputs.count == b->inputs.count;
+}
+
+/* The snapshot before the reviewers' own revisions, which rest on the same versions. NULL if `gold` is none of those.
+ */
+static const struct evd_gold_snapshot *read_settlement(struct evd_call *call, const struct evd_gold_snapshot *gold) {
+    const struct evd_gold_snapshot *first = gold, *previous;
+    while (first->by_consensus && !evd_uuid_is_nil(first->previous)) {
+        EVD_WANT(call, GOLD_SNAPSHOT, first->previous, &previous);
+        evd_reader_fetch(call);
+        if (previous == NULL || previous->base.stamp >= first->base.stamp || !have_same_inputs(first, previous)) break;
+        first = previous;
+    }
+    return first == gold ? NULL : first;
 }
 
 static struct evd_methods_authors read_authors(struct evd_call *call, const struct evd_report_methods *draft,
                                                const struct evd_gold_subject *subject) {
     const struct evd_gold_snapshot *gold = subject->snapshot;
     struct evd_methods_authors authors = {.worst_class = EVD_EXPOSURE_INDEPENDENT,
-                                          .is_revision = is_revision(call, gold)};
+                                          .settlement = read_settlement(call, gold)};
     if (evd_step_was_joined_at(subject->study, gold->form, draft->report->request.stamp))
         authors.worst_class = EVD_EXPOSURE_UNKNOWN;
     for (size_t i = 0; i < gold->inputs.count; i++) {

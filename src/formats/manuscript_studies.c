@@ -130,6 +130,13 @@ static struct evd_bias_figure figure_of(const struct evd_described_form *describ
     return (struct evd_bias_figure){.form = &described->form->bias, .rows = rows, .count = count};
 }
 
+static struct evd_counted_unit unit_of(const struct evd_bias_form *form, struct evd_builder *builder) {
+    const char *subject = evd_bias_subject(form);
+    return (struct evd_counted_unit){
+        .one = subject,
+        .many = form->within == NULL ? "studies" : evd_text_print(evd_builder_arena(builder), "%ss", subject).bytes};
+}
+
 static void add_overall(const struct evd_bias_figure *figure, struct evd_builder *builder) {
     struct evd_share shares[EVD_JUDGEMENTS] = {{0}};
     for (enum evd_judgement judgement = EVD_JUDGEMENT_LOW; (int)judgement < EVD_JUDGEMENTS; judgement++)
@@ -137,9 +144,7 @@ static void add_overall(const struct evd_bias_figure *figure, struct evd_builder
             evd_text_print(evd_builder_arena(builder), "“%s”", evd_judgement_name(judgement)).bytes;
     for (size_t i = 0; i < figure->count; i++)
         shares[figure->rows[i].judgements[figure->form->count - 1]].n++;
-    *evd_builder_unit(builder) = figure->form->within == NULL
-                                     ? ((struct evd_counted_unit){.one = "study", .many = "studies"})
-                                     : ((struct evd_counted_unit){.one = "result", .many = "results"});
+    *evd_builder_unit(builder) = unit_of(figure->form, builder);
     evd_prose_shares(builder, "The overall judgements were", shares + 1, EVD_JUDGEMENTS - 1);
 }
 
@@ -149,9 +154,10 @@ static void add_summary(const struct evd_described_form *described, const struct
     int64_t judged = 0, unjudged = 0;
     for (const struct evd_described_study *study = described->studies; study != NULL; study = study->next)
         *(study->judged_count > 0 ? &judged : &unjudged) += 1;
+    const struct evd_counted_unit unit = unit_of(figure->form, builder);
     evd_builder_print(builder, "The risk of bias was judged for ");
     if (figure->form->within != NULL)
-        evd_builder_print(builder, "%s of ", evd_prose_count(builder, (int64_t)figure->count, "result", "results"));
+        evd_builder_print(builder, "%s of ", evd_prose_count(builder, (int64_t)figure->count, unit.one, unit.many));
     evd_builder_print(builder, "%s. ", evd_prose_count(builder, judged, "study", "studies"));
     if (figure->form->has_overall) add_overall(figure, builder);
     evd_builder_refer(builder, evd_builder_id(builder, "bias-summary", form));
@@ -160,6 +166,9 @@ static void add_summary(const struct evd_described_form *described, const struct
     evd_builder_print(builder, " shows each judgement (see also “");
     evd_builder_refer(builder, "judgements");
     evd_builder_print(builder, "”). ");
+    if (described->partial_count > 0)
+        evd_builder_print(builder, "That table also has %s with only some of the judgements, which the figures lack. ",
+                          evd_prose_count(builder, (int64_t)described->partial_count, unit.one, unit.many));
     evd_prose_counted_gap(builder, EVD_PLACE_CHECKS, "Some included studies have no complete, final judgement",
                           unjudged, "Judge them.");
 }
@@ -168,7 +177,7 @@ static void add_form(const struct evd_described_form *described, struct evd_buil
                      struct evd_arena *scratch) {
     evd_uuid form = described->form->id;
     const struct evd_bias_figure figure = figure_of(described, scratch);
-    const char *subject = figure.form->within == NULL ? "study" : "result";
+    const char *subject = evd_bias_subject(figure.form);
     add_summary(described, &figure, builder);
     evd_builder_paged_figure(builder, evd_builder_id(builder, "bias-summary", form), EVD_FIGURE_BIAS_SUMMARY,
                              evd_bias_summary_pages(&figure, scratch))
@@ -198,7 +207,7 @@ void evd_bias_write_section(const struct evd_described_form *forms, size_t form_
         if (forms[i].judged_count > 0)
             add_form(&forms[i], builder, scratch);
         else
-            evd_builder_gap(builder, EVD_PLACE_OVERVIEW, "No judgement of the risk of bias is final yet.");
+            evd_builder_gap(builder, EVD_PLACE_OVERVIEW, "No judgement of the risk of bias is complete and final yet.");
     }
 }
 
@@ -216,7 +225,7 @@ static void add_table(const struct evd_described_form *described, bool is_named,
         evd_builder_text(builder, form->bias.columns[i]->label);
     }
     for (const struct evd_described_study *study = described->studies; study != NULL; study = study->next)
-        for (size_t i = 0; i < study->judged_count; i++) {
+        for (size_t i = 0; i < study->judged_count + study->partial_count; i++) {
             evd_builder_row(builder)->study = study->labelled->id;
             evd_builder_cell(builder);
             evd_builder_text(builder, study->labelled->label);
@@ -225,7 +234,9 @@ static void add_table(const struct evd_described_form *described, bool is_named,
             if (has_results) evd_builder_text(builder, study->judged[i].name);
             for (size_t at = 0; at < form->bias.count; at++) {
                 evd_builder_cell(builder);
-                evd_builder_print(builder, "%s", evd_judgement_name(study->judged[i].judgements[at]));
+                const enum evd_judgement judgement = study->judged[i].judgements[at];
+                evd_builder_print(builder, "%s",
+                                  judgement == EVD_JUDGEMENT_NONE ? "Not judged" : evd_judgement_name(judgement));
             }
         }
 }
@@ -233,7 +244,7 @@ static void add_table(const struct evd_described_form *described, bool is_named,
 void evd_bias_write_tables(const struct evd_described_form *forms, size_t form_count, struct evd_builder *builder) {
     bool has_section = false;
     for (size_t i = 0; i < form_count; i++) {
-        if (forms[i].judged_count == 0) continue;
+        if (forms[i].judged_count + forms[i].partial_count == 0) continue;
         if (!has_section) evd_prose_section(builder, 1, "judgements", "Judgements of the risk of bias");
         has_section = true;
         add_table(&forms[i], count_judging(forms, form_count) > 1, builder);

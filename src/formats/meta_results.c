@@ -196,7 +196,7 @@ static void add_risks(const struct writing *writing, const struct evd_analysis_r
         if (at++ == 0) evd_buffer_print(writing->out, " result%s", counts[each] == 1 ? "" : "s");
     }
     if (counts[EVD_JUDGEMENT_NONE] > 0)
-        evd_buffer_print(writing->out, ", and was not judged for %zu", counts[EVD_JUDGEMENT_NONE]);
+        evd_buffer_print(writing->out, ", and was not fully judged for %zu", counts[EVD_JUDGEMENT_NONE]);
     evd_buffer_print(writing->out, ".");
 }
 
@@ -218,6 +218,9 @@ static void add_subgroups(const struct writing *writing) {
         evd_buffer_print(writing->out, "%s%s for “%s”, in %s", shown > 1 ? "; " : "",
                          effect_of(writing, &subgroup->fit), evd_meta_name(subgroup->name, "Not stated", arena),
                          evidence_of(writing, &subgroup->fit));
+        /* Without a total, no other sentence has it. */
+        if (result->overall.status != EVD_META_FITTED && subgroup->fit.heterogeneity.df > 0)
+            evd_buffer_print(writing->out, " (I² = %s%%)", evd_meta_fixed(subgroup->fit.i2, 0, arena));
     }
     if (shown > 0) evd_buffer_print(writing->out, ".");
     for (size_t i = 0; shown > 0 && i < result->subgroup_count; i++) {

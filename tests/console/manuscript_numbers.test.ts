@@ -9,6 +9,7 @@ import { createInterface } from 'node:readline';
 import { test, type TestContext } from 'node:test';
 import { strFromU8, unzipSync } from 'fflate';
 import type { Schemas } from '../http/support/caller.js';
+import { parseRecords } from '../http/support/csv.js';
 import { audit, faults, launch, newProfile, skip } from './browser.js';
 import { paragraphsOf, savedFile } from './word_file.js';
 
@@ -123,11 +124,15 @@ async function readResults(get: (path: string) => Promise<string>, asOf: string)
     await get(atCut('exports/included-studies.csv')),
     await get(atCut('exports/excluded-studies.csv')),
   ]);
+  const armSizes = (await each('forms', (id) => get(atCut(`forms/${id}/exports/effects.csv`))))
+    .flatMap((table) => parseRecords(String(table)))
+    .flatMap((row) => [Number(row['n1i']), Number(row['n2i'])]);
   const counts = numbersIn(flow.counts);
   return (heading: string): number[] => {
     const analysis = analyses.find(({ title }) => heading.endsWith(`: ${title}`));
     if (analysis) return analysisNumbers(analysis);
     if (heading === 'Study selection') return counts;
+    if (heading === 'Characteristics of the studies') return [...counts, ...records, ...armSizes];
     if (heading === 'Assessment of certainty')
       return [
         ...findings.tables.flatMap(({ rows }) => [

@@ -28,9 +28,9 @@ const REVIEW = `<COCHRANE_REVIEW><STUDIES_AND_REFERENCES><STUDIES><INCLUDED_STUD
   ${outcome(3, 'Quinsy', row('a', 1, 3) + row('b', 0, 0) + row('c', 2, 4))}
   </COMPARISON></ANALYSES_AND_DATA></COCHRANE_REVIEW>`;
 
-async function updating() {
+async function updating(text = REVIEW) {
   const admin = new Caller(daemon, 'evidenced:create-project');
-  const file = { text: REVIEW, headers: { 'Content-Type': 'application/octet-stream' } };
+  const file = { text, headers: { 'Content-Type': 'application/octet-stream' } };
   const { id, versionId } = await body(admin.ask('POST', '/v1/project-imports', file));
   const review = Review.of(daemon, admin, id);
   const get = (path: string) => body(admin.get(review.path + path));
@@ -121,13 +121,23 @@ test('the form lists the subgroups of an outcome, and a study in none of them is
     options!.slice(0, 2).map((option) => option.outcome!.subgroups),
     [undefined, ['Open', 'Blind']],
   );
-  assert.doesNotMatch(JSON.stringify(await get('/checks')), /listed subgroups/);
+  assert.doesNotMatch(JSON.stringify(await get('/checks')), /none of the subgroups/);
   await replace(aas, 'Open', 'Unblinded');
   await replace(aas, 'Open', 'Unblinded');
   assert.match(
     JSON.stringify(await get('/checks')),
-    /Is in none of the listed subgroups, and is shown under: Unblinded/,
+    /Is in none of the subgroups that this analysis lists, and is shown under: Unblinded/,
   );
+  assert.match(textOf(await manuscriptOf(review), 'synthesis'), /Subgroups by the review’s categories were compared/);
+});
+
+test('a title keeps the time of its outcome when one study states that time too', async () => {
+  const { get, post, aas, changes, replace } = await updating(REVIEW.replace('>Quinsy<', '>Quinsy at one week<'));
+  const { id, version, definition } = (await get('/analyses')).items[2];
+  for (let outcomes = 0; outcomes < 3; outcomes++) await replace(aas, 'Not specified', '1 week');
+  const times = [...definition.times, '1 week'];
+  await post(`/analyses/${id}`, { baseVersion: version, definition: { ...definition, times } });
+  assert.equal((await changes()).analyses[2]!.name, '1.3 Quinsy at one week');
 });
 
 test('the manuscript does not describe a trial by the headings of its analyses', async () => {

@@ -10,7 +10,7 @@ import { importCsv } from './support/flow.js';
 import { approve, choose, reconcile, taskPath } from './support/gold.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { itemsWith, manuscriptOf, textOf, type Manuscript } from './support/manuscript.js';
-import { add, reviewOf } from './support/outcome-form.js';
+import { add, choice, reviewOf } from './support/outcome-form.js';
 import { posted, read } from './support/publishing.js';
 import { complete } from './support/results.js';
 import { Review } from './support/review.js';
@@ -139,10 +139,27 @@ test('times that share participants get subtotals, and no total', async () => {
   const manuscript = await checked(review);
   const result = textOf(manuscript, 'analysis-');
   assert.match(result, /^The mean difference was estimated in 4 comparisons from 2 studies, and no overall total/);
-  assert.match(result, /−9\.00 VAS \(.*\) for “8 weeks”, in 2 studies with 400 participants\./);
+  assert.match(result, /−9\.00 VAS \(.*\) for “8 weeks”, in 2 studies with 400 participants \(I² = 0%\)\./);
   assert.match(result, /the estimate for “8 weeks” ranged from −10\.00 to −8\.00\./);
   assert.doesNotMatch(result, /test for differences/);
   assert.match(textOf(manuscript, 'synthesis'), /neither added up nor tested for differences/);
+});
+
+test('an arm has the size of its results, and a judgement holds for all times of its outcome', async () => {
+  const times = { '4 weeks': [{ means: [35, 40], n: 1200 }], '8 weeks': [{ means: [30, 40], n: 950 }] };
+  const domains = [choice('biasDomain', 'outcome', 'Low', 'High'), choice('biasOverall', 'outcome', 'Low', 'High')];
+  const questions = [
+    ...TRIAL_QUESTIONS.filter(({ id }) => !id.startsWith('bias')),
+    ...domains,
+  ] as typeof TRIAL_QUESTIONS;
+  const whole = trialWith(times, { outcome: { ...LOWER, biasDomain: 'Low', biasOverall: 'Low' } });
+  const partly = trialWith({ '8 weeks': [30, 40] }, { outcome: { ...LOWER, biasDomain: 'High' } });
+  const manuscript = await checked(await reviewOf(daemon, [whole, partly], questions));
+  assert.match(textOf(manuscript, 'characteristics'), /Drug \(n = 950 to 1,200\); Placebo \(n = 950 to 1,200\)/);
+  assert.match(textOf(manuscript, 'characteristics'), /Drug \(n = 100\); Placebo \(n = 100\)/);
+  assert.match(textOf(manuscript, 'bias-methods'), /for each outcome of a study \(once for all its times and arms\)/);
+  assert.match(textOf(manuscript, 'bias'), /judged for 1 outcome of 1 study\..* also has 1 outcome with only some/);
+  assert.match(textOf(manuscript, 'judgements'), /\nS1 n\.d\. \[2\] \| Pain \| High \| Not judged/);
 });
 
 const deaths = (events: number[][], children: boolean, biasOverall = 'Low') =>
@@ -210,7 +227,10 @@ test('a reviewer who reopens agreed answers has revised them', async () => {
   await approve(review);
   await body(review.admin.post(`${review.path}/forms/${review.form}/consensus`, { consensus: true }));
   await reconcile(ada, taskPath(review), choose({ randomised: false }));
-  assert.match(textOf(await checked(review), 'collection'), /were revised later by a reviewer who .* \(1 study\)\./);
+  assert.match(
+    textOf(await checked(review), 'collection'),
+    /approved without changes \(1 study\)\. Final answers were revised later by a reviewer who .* \(1 study\)\./,
+  );
 });
 
 /** Three records, of which one is included and described, one is excluded at full text, and one awaits screening. */
@@ -272,6 +292,24 @@ test('a scoping review has fewer sections, and shows what is unfinished', async 
 
   assert.deepEqual(JSON.parse(exported(review, 'manuscript', '--json')), manuscript);
   assert.equal(exported(review, 'manuscript'), (await review.admin.get(`${review.path}/exports/manuscript.md`)).text);
+});
+
+test('a report that could not be retrieved is cited', async () => {
+  const review = await scopingReview();
+  const { items }: Schemas['StudyPage'] = await read(review, '/studies');
+  const roy = items.find(({ year }) => year === 2018)!.id;
+  const { items: stages }: Schemas['StagePage'] = await read(review, '/stages');
+  const abstracts = stages.find(({ profileId, requiresInclude }) => profileId && !requiresInclude)!;
+  const vote = { profileVersion: 1, decision: 'include' };
+  await body(
+    (await review.member('reviewer')).post(`${review.path}/stages/${abstracts.id}/studies/${roy}/decision`, vote),
+  );
+  await body(
+    review.admin.post(`${review.path}/studies/${roy}/retrieval`, { status: 'notRetrieved', baseStatus: null }),
+  );
+  const manuscript = await checked(review);
+  assert.match(textOf(manuscript, 'flow'), /1 could not be retrieved\..*We could not retrieve Roy 2018 \[1\]\./s);
+  assert.equal(manuscript.references[0]!.text, 'Roy D. Late. 2018.');
 });
 
 test('a rating is reported with its result, and is a gap once that has changed', async () => {

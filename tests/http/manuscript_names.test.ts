@@ -70,6 +70,14 @@ test('each time is a finding under its own name, but the baseline is none', asyn
   assert.match(await section(review, 'measures'), /Pain at Baseline or 12 weeks to 1 year/);
 });
 
+test('the findings of one time are named by their outcome, whatever the title', async () => {
+  const times = ['12 weeks', '1 year'];
+  const review = await reviewOf(daemon, [at(means({ Drug: 30, Placebo: 40 }, { listed: 'pain' }), ...times)]);
+  await confirm(review, { name: 'Pain by time', times, subgroupsWithin: 'time' });
+  await tabled(review);
+  assert.deepEqual(await rowNames(review), ['Pain at 12 weeks', 'Pain at 1 year']);
+});
+
 test('the methods name the arms of a comparison, and say how a crossover trial was used', async () => {
   const paired = estimated({ estimateType: 'MD', listed: 'pain' }, ['-8', '-12', '-4'], ['Warfarin']);
   const review = await reviewOf(

@@ -67,7 +67,7 @@ operations:
     description: Returns the rows with their sources, the pooled effect and the plots, all from one cut.
     response:
       analysis: *analysis
-      studies: [{id: 6f5e4d3c-2b1a-8f0e-9d8c-7b6a59483726, label: Lee 2020, reason: notReported, explanation: Has no result for this outcome., needsAttention: false, options: [], obstacles: []}]
+      studies: [{id: 6f5e4d3c-2b1a-8f0e-9d8c-7b6a59483726, label: Lee 2020, reason: notReported, explanation: No result was entered for this outcome., needsAttention: false, options: [], obstacles: []}]
       rows: []
       subgroups: []
       suggestsHartungKnapp: false

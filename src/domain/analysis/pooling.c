@@ -83,8 +83,8 @@ static void note_unlisted(const struct run *run, const struct evd_study_part *pa
     if (definition->subgroups_within.value != EVD_WITHIN_PARTICIPANTS || definition->subgroups.count == 0 ||
         part->subgroup.listed != EVD_NOT_LISTED)
         return;
-    evd_analysis_study_warn(view, "Is in none of the listed subgroups, and is shown under:", part->subgroup.term.name,
-                            run->rules.arena);
+    evd_analysis_study_warn(view, "Is in none of the subgroups that this analysis lists, and is shown under:",
+                            part->subgroup.term.name, run->rules.arena);
 }
 
 static struct evd_analysis_study add_study(struct run *run, const struct evd_study_data *study, struct evd_risk risk) {

@@ -128,10 +128,12 @@ static bool covers(struct evd_meta_time stated, const struct evd_time_set *set) 
 
 struct evd_text evd_finding_name(struct evd_text name, const struct evd_pooling *pooling, struct evd_text subgroup,
                                  struct evd_arena *arena) {
-    const struct evd_time_set set = times_of_finding(pooling, subgroup, arena);
+    struct evd_time_set set = times_of_finding(pooling, subgroup, arena);
     const char *whole = evd_text_copy(arena, evd_text_trim(name)).bytes, *times = evd_time_set_words(&set, arena);
     const struct evd_text stated = stated_time(whole, pooling->view.analysis->definition->times);
     if (stated.size_bytes == 0 || times[0] == '\0') return name;
+    /* An outcome such as "Pain at one week" gives the time of its results that state none. */
+    if (evd_title_find_time(evd_text_copy(arena, pooling->outcome).bytes, stated) != NULL) set.has_unstated = false;
     const char *rest = stated.bytes + stated.size_bytes;
     /* A proposed name ends in its subgroup, which may be that very time. */
     bool repeats_times = strncmp(rest, ": ", 2) == 0 && strcmp(rest + 2, times) == 0;

@@ -47,14 +47,22 @@ static bool repeats_total(struct evd_uuid_map *totals, const struct evd_evidence
     return false;
 }
 
+/* A title such as "Pain by time" names the analysis, and is no outcome for a sentence about one of its times. */
+static struct evd_text outcome_name(const struct evd_pooling *pooling, struct evd_text subgroup,
+                                    struct evd_arena *arena) {
+    const struct evd_analysis_definition *definition = pooling->view.analysis->definition;
+    bool is_time =
+        definition->subgroups_within.value == EVD_WITHIN_TIME && evd_follow_up_of(subgroup).kind == EVD_FOLLOW_UP_DAYS;
+    if (is_time && pooling->outcome.size_bytes > 0) return evd_names_join(pooling->outcome, " at ", subgroup, arena);
+    const struct evd_text name =
+        evd_text_trim(definition->name).size_bytes > 0 ? without_number(definition->name) : pooling->outcome;
+    return evd_names_join(name, ": ", subgroup, arena);
+}
+
 static void add_row(struct evd_grade_summary *summary, const struct evd_pooling *pooling, struct evd_text subgroup,
                     struct evd_uuid_map *totals, struct evd_arena *arena) {
     const struct evd_analysis *analysis = pooling->view.analysis;
-    const struct evd_text name = evd_text_trim(analysis->definition->name).size_bytes > 0
-                                     ? without_number(analysis->definition->name)
-                                     : pooling->outcome;
-    struct evd_grade_row row = {.outcome =
-                                    evd_text_cut(evd_names_join(name, ": ", subgroup, arena), EVD_LIMIT_NAME_BYTES),
+    struct evd_grade_row row = {.outcome = evd_text_cut(outcome_name(pooling, subgroup, arena), EVD_LIMIT_NAME_BYTES),
                                 .analysis = analysis->id,
                                 .subgroup = subgroup};
     const struct evd_evidence evidence = evd_evidence_of(&row, pooling, arena);

@@ -8,8 +8,7 @@ static void add_settlements(const struct evd_methods_form *form, struct evd_buil
     const struct evd_share settled[] = {
         {"approved without changes", form->approved},
         {"settled by a person who had not filled in the form", form->by_reconciler},
-        {"settled by a consensus that one of the reviewers recorded", form->by_consensus},
-        {"revised later by a reviewer who had filled in the form", form->revised}};
+        {"settled by a consensus that one of the reviewers recorded", form->by_consensus}};
     if (evd_builder_unit(builder)->one == NULL) { /* methods.txt keeps its released sentence */
         evd_prose_shares(builder, "The answers were", settled, COUNT(settled));
         return;
@@ -51,6 +50,8 @@ void evd_methods_add_extraction(const struct evd_methods_form *form, struct evd_
                           "It is not recorded whether a reviewer had seen a colleague's answers",
                           form->by_class[EVD_EXPOSURE_UNKNOWN], "Say whether they had.");
     add_settlements(form, builder);
+    evd_prose_counted(builder, "Final answers were revised later by a reviewer who had filled in the form",
+                      form->revised, "");
     evd_prose_counted_gap(builder, EVD_PLACE_OVERVIEW, "Some studies have no final answers yet", form->unfinished,
                           "They are not counted here.");
     evd_prose_counted_gap(builder, EVD_PLACE_CHECKS, "The final answers of some studies are outdated or queried",
@@ -203,7 +204,9 @@ static void add_domains(const struct evd_bias_form *bias, struct evd_builder *bu
     size_t domain_count = bias->count - bias->has_overall;
     for (size_t i = 0; i < COUNT(tools); i++)
         if (has_domains(bias, &tools[i], evd_builder_arena(builder))) tool = &tools[i];
-    evd_builder_print(builder, "The risk of bias was judged for each %s", bias->within == NULL ? "study" : "result");
+    evd_builder_print(builder, "The risk of bias was judged for each %s", evd_bias_subject(bias));
+    if (bias->within != NULL && evd_question_measure(bias->within) == EVD_MEASURE_OUTCOME)
+        evd_builder_print(builder, " of a study (once for all its times and arms)");
     if (tool != NULL) {
         evd_builder_print(builder, " in the domains of %s", tool->name);
         evd_builder_cite(builder, tool->paper);

@@ -55,9 +55,8 @@ void evd_retractions_write_methods(const struct evd_retraction_facts *facts, str
                           EVD_TEXT_ARG(evd_prose_date(check->newest_date, arena)));
     evd_builder_print(builder, "). ");
     const struct evd_text warning = evd_retraction_list_warning(check->rows, check->newest_date, check->loaded_at);
-    if (warning.size_bytes > 0)
-        evd_builder_gap(builder, EVD_PLACE_AUTHORS,
-                        EVD_TEXT_FMT " Ask the person who runs this server to load it again. ", EVD_TEXT_ARG(warning));
+    /* It is no gap, because the reader's page would hide it. */
+    if (warning.size_bytes > 0) evd_builder_print(builder, EVD_TEXT_FMT " ", EVD_TEXT_ARG(warning));
     if (facts->unidentified > 0)
         evd_builder_print(builder, "This was not possible for %s without either identifier. ",
                           evd_prose_count(builder, facts->unidentified, "report", "reports"));

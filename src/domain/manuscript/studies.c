@@ -4,6 +4,7 @@
 #include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/domain/results/characteristics.h"
 
+#include <math.h>
 #include <stdlib.h>
 
 /* With more, the answers of a study are lines of one cell. A table with more than a few needs a landscape page. */
@@ -48,9 +49,33 @@ static int compare_names(const void *a, const void *b) {
     return evd_text_compare(*(const struct evd_text *)a, *(const struct evd_text *)b);
 }
 
-/* Sorted, because the order of a study's arms or outcomes is that of their random ids. */
-static struct evd_text names_of(const struct evd_elements *elements, const struct evd_dataset_question *unit,
+/* " (n = 48 to 50)", from the arm's results for all its participants. Empty without any. */
+static struct evd_text arm_size(const struct evd_effect_table *effects, struct evd_text arm,
                                 struct evd_arena *scratch) {
+    double least = INFINITY, most = 0;
+    for (size_t i = 0; i < effects->usable_count; i++) {
+        const struct evd_result *result = effects->usable[i].result;
+        const struct evd_text n = evd_result_reported(result, EVD_MEASURE_PARTICIPANTS);
+        if (!evd_result_needs_control(result) || !evd_text_equal(result->subject.arm, arm) ||
+            result->subject.subgroup.size_bytes > 0 || n.size_bytes == 0)
+            continue;
+        least = fmin(least, evd_result_number(n, scratch));
+        most = fmax(most, evd_result_number(n, scratch));
+    }
+    if (least > most || least < 1 || most > 1e15) return EVD_TEXT("");
+    return evd_text_print(scratch, " (n = %s%s%s)", evd_prose_number((size_t)least, scratch),
+                          least < most ? " to " : "", least < most ? evd_prose_number((size_t)most, scratch) : "");
+}
+
+static bool has_namesake(const struct evd_text *sorted, size_t count, size_t at) {
+    return (at > 0 && evd_text_equal(sorted[at - 1], sorted[at])) ||
+           (at + 1 < count && evd_text_equal(sorted[at + 1], sorted[at]));
+}
+
+/* Sorted, because the order of a study's arms or outcomes is that of their random ids. */
+static struct evd_text names_of(struct evd_described_form *described, const struct evd_result_study *study,
+                                const struct evd_dataset_question *unit, struct evd_arena *scratch) {
+    const struct evd_elements *elements = &study->elements;
     struct evd_text *names = EVD_NEW_ARRAY(scratch, struct evd_text, elements->count);
     struct evd_buffer out;
     size_t count = 0;
@@ -58,19 +83,25 @@ static struct evd_text names_of(const struct evd_elements *elements, const struc
         if (elements->items[i].question == unit) names[count++] = elements->items[i].name;
     qsort(names, count, sizeof *names, compare_names);
     evd_buffer_init(&out, scratch, 64);
-    for (size_t i = 0; i < count; i++)
-        evd_buffer_print(&out, "%s" EVD_TEXT_FMT, i > 0 ? "; " : "", EVD_TEXT_ARG(names[i]));
+    for (size_t i = 0; i < count; i++) {
+        bool is_arm = unit->measure == EVD_MEASURE_ARM && !has_namesake(names, count, i);
+        const struct evd_text size = is_arm ? arm_size(&study->effects, names[i], scratch) : EVD_TEXT("");
+        evd_buffer_print(&out, "%s" EVD_TEXT_FMT EVD_TEXT_FMT, i > 0 ? "; " : "", EVD_TEXT_ARG(names[i]),
+                         EVD_TEXT_ARG(size));
+        described->has_arm_sizes |= size.size_bytes > 0;
+    }
     return evd_buffer_text(&out);
 }
 
-static struct evd_text answer_of(const struct evd_result_form *form, const struct evd_result_study *study,
+static struct evd_text answer_of(struct evd_described_form *described, const struct evd_result_study *study,
                                  const struct evd_result_column *column, struct evd_arena *scratch) {
+    const struct evd_result_form *form = described->form;
     const struct evd_question *question = evd_definition_question(form->definition, column->question->id),
                               *arms = evd_characteristic_arms(form, column);
     if (question == NULL || evd_characteristic_is_about_bias(form, question)) return EVD_TEXT("");
     if (evd_characteristic_is_made_up(study, question)) return EVD_TEXT("");
     if (evd_characteristic_is_of_study(form, column))
-        return column->question->kind == EVD_QUESTION_UNIT ? names_of(&study->elements, column->question, scratch)
+        return column->question->kind == EVD_QUESTION_UNIT ? names_of(described, study, column->question, scratch)
                                                            : evd_characteristic_cell(study, column, scratch).text;
     if (arms == NULL || column->question->measure == EVD_MEASURE_CONTROL) return EVD_TEXT("");
     return evd_characteristic_arms_cell(study, arms, column, scratch);
@@ -86,7 +117,7 @@ static void add_answers(struct evd_described_form *described, const struct evd_r
     struct evd_described_study *kept = described->last;
     struct evd_characteristic *answers = EVD_NEW_ARRAY(scratch, struct evd_characteristic, described->columns.count);
     for (size_t i = 0; i < described->columns.count; i++) {
-        const struct evd_text text = answer_of(described->form, study, &described->columns.items[i], scratch);
+        const struct evd_text text = answer_of(described, study, &described->columns.items[i], scratch);
         if (evd_prose_is_blank(text)) continue;
         described->is_answered[i] = true;
         answers[kept->answer_count++] = (struct evd_characteristic){.column = i, .text = keep(described, text)};
@@ -108,19 +139,35 @@ static struct evd_text judged_name(const struct evd_result_study *study, size_t 
     return namesakes == 0 ? study->bias_rows[first].name : row->name;
 }
 
+/* Judgements that wait for a new comparison are not final. */
+static bool is_partly_judged(const struct evd_result_study *study, size_t at, size_t column_count) {
+    const struct evd_bias_row *row = &study->bias_rows[at];
+    if (row->is_complete || (study->waiting != NULL && study->waiting->bias_rows[at])) return false;
+    for (size_t i = 0; i < column_count; i++)
+        if (row->judgements[i] != EVD_JUDGEMENT_NONE) return true;
+    return false;
+}
+
+static struct evd_judged_result keep_judged(struct evd_described_form *described, const struct evd_result_study *study,
+                                            size_t at) {
+    const size_t column_count = described->form->bias.count;
+    const enum evd_judgement *judgements = study->bias_rows[at].judgements;
+    described->size_bytes += column_count * sizeof(struct evd_manuscript_run);
+    return (struct evd_judged_result){
+        .name = keep(described, judged_name(study, at)),
+        .judgements = evd_arena_copy(described->arena, judgements, column_count * sizeof *judgements)};
+}
+
 static void add_judgements(struct evd_described_form *described, const struct evd_result_study *study) {
     struct evd_described_study *kept = described->last;
-    size_t column_count = described->form->bias.count;
     kept->judged = EVD_NEW_ARRAY(described->arena, struct evd_judged_result, study->bias_count);
-    for (size_t i = 0; i < study->bias_count; i++) {
-        const struct evd_bias_row *row = &study->bias_rows[i];
-        if (!row->is_complete) continue;
-        kept->judged[kept->judged_count++] = (struct evd_judged_result){
-            .name = keep(described, judged_name(study, i)),
-            .judgements = evd_arena_copy(described->arena, row->judgements, column_count * sizeof *row->judgements)};
-        described->size_bytes += column_count * sizeof(struct evd_manuscript_run);
-    }
+    for (size_t i = 0; i < study->bias_count; i++)
+        if (study->bias_rows[i].is_complete) kept->judged[kept->judged_count++] = keep_judged(described, study, i);
+    for (size_t i = 0; i < study->bias_count; i++)
+        if (is_partly_judged(study, i, described->form->bias.count))
+            kept->judged[kept->judged_count + kept->partial_count++] = keep_judged(described, study, i);
     described->judged_count += kept->judged_count;
+    described->partial_count += kept->partial_count;
 }
 
 void evd_described_form_add(struct evd_described_form *described, const struct evd_result_study *study,
@@ -198,9 +245,10 @@ static void add_table(const struct evd_cited_studies *included, const struct evd
         (has_columns ? add_cells : add_lines)(described, study, builder);
         has_blank |= has_columns && study->answer_count < answered;
     }
-    if (!has_blank) return;
-    evd_builder_table_note(builder);
-    evd_builder_print(builder, "A dash means that nothing was recorded.");
+    if (has_blank || described->has_arm_sizes) evd_builder_table_note(builder);
+    if (described->has_arm_sizes)
+        evd_builder_print(builder, "An arm's n is the number analysed, over the results that we extracted. ");
+    if (has_blank) evd_builder_print(builder, "A dash means that nothing was recorded.");
 }
 
 /* The included studies that no table has. Returns their number, and names them if `total` gives it. */
@@ -253,6 +301,16 @@ void evd_studies_write_characteristics(const struct evd_cited_studies *included,
 }
 
 /* Exclusions. */
+
+void evd_studies_write_unretrieved(const struct evd_cited_studies *reports, struct evd_builder *builder) {
+    if (reports->count == 0) return;
+    evd_builder_print(builder, "We could not retrieve ");
+    for (size_t i = 0; i < reports->count; i++) {
+        evd_builder_print(builder, "%s", evd_prose_separator(i, reports->count));
+        evd_cited_studies_name(reports, reports->items[i].id, reports->items[i].label, builder);
+    }
+    evd_builder_print(builder, ". ");
+}
 
 static void add_exclusion(const struct evd_exclusions *exclusions, const struct evd_labelled_study *study,
                           struct evd_builder *builder) {

@@ -21,6 +21,11 @@ struct evd_bias_form evd_bias_form_of(const struct evd_definition *newest, struc
     return form;
 }
 
+const char *evd_bias_subject(const struct evd_bias_form *form) {
+    if (form->within == NULL) return "study";
+    return evd_question_measure(form->within) == EVD_MEASURE_OUTCOME ? "outcome" : "result";
+}
+
 static enum evd_judgement judgement_in(const struct evd_element *element, const struct evd_question *question) {
     for (size_t i = 0; i < element->answer_count; i++) {
         const struct evd_annotation_revision *answer = element->answers[i].revision;

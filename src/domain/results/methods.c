@@ -94,14 +94,17 @@ void evd_methods_add_gold(struct evd_methods_form *form, const struct evd_gold_s
     }
     add_work(&form->team, authors.ids, arena);
     form->by_class[authors.worst_class] += authors.ids.count > 1;
-    if (evd_uuid_is_nil(gold->saved))
+    const struct evd_gold_snapshot *first = authors.settlement != NULL ? authors.settlement : gold;
+    bool is_approved = evd_uuid_is_nil(first->saved);
+    /* One reviewer has nobody to agree with. */
+    bool is_own_revision = !is_approved && first->by_consensus && authors.ids.count == 1;
+    form->revised += authors.settlement != NULL || is_own_revision;
+    if (is_approved)
         form->approved++;
-    else if (gold->by_consensus && (authors.is_revision || authors.ids.count == 1))
-        form->revised++;
-    else if (gold->by_consensus)
-        form->by_consensus++;
-    else
+    else if (!first->by_consensus)
         form->by_reconciler++;
+    else if (!is_own_revision)
+        form->by_consensus++;
 }
 
 void evd_methods_add_import(struct evd_methods *methods, struct evd_text source, struct evd_text day, bool is_ignored,

@@ -37,8 +37,8 @@ struct evd_described_study {
     const struct evd_labelled_study *labelled;
     enum evd_omission_reason reason;
     struct evd_characteristic *answers; /* those that are not empty, in the order of the columns */
-    struct evd_judged_result *judged;   /* complete ones only */
-    size_t answer_count, judged_count;
+    struct evd_judged_result *judged;   /* the complete ones, then those that have only some judgements */
+    size_t answer_count, judged_count, partial_count;
 };
 
 /* What a form says about its included studies, kept while its gold is read in batches. */
@@ -48,7 +48,8 @@ struct evd_described_form {
     struct evd_result_columns columns;
     bool *is_answered; /* by column */
     struct evd_described_study *studies, *last;
-    size_t judged_count;
+    size_t judged_count, partial_count;
+    bool has_arm_sizes;
     size_t size_bytes; /* past EVD_MANUSCRIPT_BYTES no study is added, and the form must not be used */
 };
 
@@ -62,6 +63,9 @@ void evd_described_form_add(struct evd_described_form *described, const struct e
 
 /** The paragraph on the selection. It refers to the figure `flow-diagram` and to the section `excluded`. */
 void evd_studies_write_flow(const struct evd_methods *methods, struct evd_builder *builder);
+
+/** A sentence that cites the reports that could not be retrieved, if there are any. */
+void evd_studies_write_unretrieved(const struct evd_cited_studies *reports, struct evd_builder *builder);
 
 /** The section that cites each included study, with a table for each form that describes any. */
 void evd_studies_write_characteristics(const struct evd_cited_studies *included, const struct evd_described_form *forms,

@@ -15,6 +15,9 @@ struct evd_bias_form {
 /** Borrows from the definition. */
 struct evd_bias_form evd_bias_form_of(const struct evd_definition *newest, struct evd_arena *arena);
 
+/** What the form judges: "study", "outcome" or "result". Static. */
+const char *evd_bias_subject(const struct evd_bias_form *form);
+
 struct evd_bias_row {
     struct evd_text name;           /* of the result, unique in the study; empty for the study as a whole */
     struct evd_text own_name;       /* what the study calls a result that is listed under another name, or empty */

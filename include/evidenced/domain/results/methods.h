@@ -40,7 +40,7 @@ struct evd_methods_form {
     int64_t imported, imported_and_extracted;
     int64_t imported_and_revised; /* among the `imported` */
     int64_t approved, by_reconciler, by_consensus, unfinished, in_doubt;
-    int64_t revised;                             /* by one of the reviewers, where there was nothing to agree on */
+    int64_t revised; /* later, by one of the reviewers; also counted by how they were first settled */
     int64_t by_class[EVD_END_OF_exposure_class]; /* studies with several reviewers, by the worst class among them */
 };
 
@@ -89,8 +89,8 @@ void evd_methods_add_votes(struct evd_methods_screening *screening, const struct
 struct evd_methods_authors {
     struct evd_uuids ids;
     enum evd_exposure_class worst_class;
-    bool has_import;  /* it also rests on answers from the imported file, whose importer is not among `ids` */
-    bool is_revision; /* the snapshot before it rests on the same versions */
+    bool has_import; /* it also rests on answers from the imported file, whose importer is not among `ids` */
+    const struct evd_gold_snapshot *settlement; /* the earlier snapshot that a reviewer has since revised, or NULL */
 };
 
 /** Count one study of the form. `gold` is NULL if it has none. */

@@ -277,7 +277,7 @@ START_TEST(each_way_of_settling_has_its_words) {
     review.form.by_consensus = 1;
     adds("The answers were settled by a consensus that one of the reviewers recorded (1 study).");
     review.form.revised = 1;
-    adds("The answers were revised later by a reviewer who had filled in the form (1 study).");
+    adds("Final answers were revised later by a reviewer who had filled in the form (1 study).");
     review.form.unfinished = 1;
     adds("[Some studies have no final answers yet (n = 1).");
     review.form.in_doubt = 1;

@@ -55,20 +55,20 @@ START_TEST(a_check_is_claimed_only_of_a_list_and_of_reports_with_identifiers) {
 }
 END_TEST
 
-START_TEST(a_list_that_is_too_small_or_too_old_is_a_gap) {
+START_TEST(a_list_that_is_too_small_or_too_old_is_called_so) {
     struct evd_retraction_check check = {
         .rows = 49999, .newest_date = EVD_TEXT("2026-02-26"), .loaded_at = 1772334000000};
     struct evd_study report = {.doi = EVD_TEXT("10.5555/a")};
     evd_arena_init(&arena, 16 * EVD_MIB);
-    ck_assert_ptr_nonnull(strstr(text_of(&check, &report, 1), "[The whole database has more than 50,000 notices"));
+    ck_assert_ptr_nonnull(strstr(text_of(&check, &report, 1), "). The whole database has more than 50,000 notices"));
     check.rows++;
     check.newest_date = EVD_TEXT("2025-12-02");
-    ck_assert_ptr_null(strstr(text_of(&check, &report, 1), "["));
+    ck_assert_ptr_null(strstr(text_of(&check, &report, 1), "cut short"));
     check.newest_date = EVD_TEXT("2025-11-30");
-    ck_assert_ptr_nonnull(strstr(text_of(&check, &report, 1), "[This copy has no notice from the three months"));
+    ck_assert_ptr_nonnull(strstr(text_of(&check, &report, 1), "). This copy has no notice from the three months"));
     evd_arena_done(&arena);
 }
 END_TEST
 
 EVD_TEST_MAIN("domain: retractions in a manuscript", a_check_is_claimed_only_of_a_list_and_of_reports_with_identifiers,
-              a_list_that_is_too_small_or_too_old_is_a_gap)
+              a_list_that_is_too_small_or_too_old_is_called_so)

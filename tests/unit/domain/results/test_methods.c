@@ -95,15 +95,18 @@ END_TEST
 
 START_TEST(a_reviewers_correction_of_final_answers_is_no_consensus) {
     evd_uuid pair[] = {id_of(1), id_of(2)};
-    const struct evd_gold_snapshot gold = {.saved = id_of(3), .by_consensus = true};
-    const struct evd_methods_authors cases[] = {
-        {.ids = {pair, 2}}, {.ids = {pair, 2}, .is_revision = true}, {.ids = {pair, 1}}};
+    const struct evd_gold_snapshot gold = {.saved = id_of(3), .by_consensus = true}, approval = {0};
+    const struct evd_methods_authors cases[] = {{.ids = {pair, 2}},
+                                                {.ids = {pair, 2}, .settlement = &gold},
+                                                {.ids = {pair, 2}, .settlement = &approval},
+                                                {.ids = {pair, 1}}};
     struct evd_arena memory;
     evd_arena_init(&memory, EVD_MIB);
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct evd_methods_form form = {0};
         evd_methods_add_gold(&form, &gold, EVD_GOLD_CURRENT, cases[i], &memory);
-        ck_assert_int_eq(form.by_consensus, i == 0);
+        ck_assert_int_eq(form.by_consensus, i <= 1);
+        ck_assert_int_eq(form.approved, i == 2);
         ck_assert_int_eq(form.revised, i > 0);
     }
     evd_arena_done(&memory);
