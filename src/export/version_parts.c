@@ -9,7 +9,7 @@
 #include <assert.h>
 
 static bool uses_form(const struct evd_analysis_plan *plan, evd_uuid form) {
-    for (size_t i = 0; plan != NULL && i < plan->analyses.count; i++) {
+    for (size_t i = 0; i < plan->analyses.count; i++) {
         const struct evd_analysis_definition *definition = plan->analyses.items[i].definition;
         if (evd_uuid_equal(definition->form, form) || evd_uuid_equal(definition->bias_form, form)) return true;
     }
