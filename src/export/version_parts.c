@@ -23,8 +23,9 @@ static struct evd_outcome visit_forms(struct evd_call *call, struct evd_report *
     struct evd_outcome outcome = evd_ok();
     for (size_t i = 0; outcome.code == EVD_OK && i < report->form_count; i++) {
         const evd_uuid form = report->forms[i].results.id;
-        const struct evd_analysis_plan *user = uses_form(analyses->plan, form) ? analyses->plan : also;
-        if (user == NULL || !uses_form(user, form)) continue;
+        bool is_used = uses_form(analyses->plan, form);
+        if (!is_used && (also == NULL || !uses_form(also, form))) continue;
+        const struct evd_analysis_plan *user = is_used ? analyses->plan : also;
         analyses->items = user->analyses.items;
         analyses->count = user->analyses.count;
         outcome = evd_report_visit(call, report, &report->forms[i], (struct evd_study_visitor){0});

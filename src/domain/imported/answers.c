@@ -245,6 +245,7 @@ static bool is_inherited(const struct entry *entry, const struct place *place, e
     const struct evd_listed_outcome *listed =
         chosen == NULL ? NULL : evd_question_find_option(list, chosen->text)->outcome;
     if (listed == NULL) return false;
+    assert(subject->outcome != NULL); /* only an outcome gives a scale or a direction */
     bool has_own_unit = has_text(subject->outcome->unit) &&
                         !evd_text_equal_ignoring_case(evd_text_trim(subject->outcome->unit), listed->unit);
     return !has_own_unit && (measure == EVD_MEASURE_SCALE || listed->direction.value == (int)subject->outcome->better);

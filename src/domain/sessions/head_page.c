@@ -105,7 +105,7 @@ struct evd_text evd_head_entries_of(const struct evd_answer_head *heads, size_t 
     for (size_t i = 0; i < count; i++)
         items[i] = encode(&heads[i]);
     if (count > 1) qsort(items, count, sizeof *items, by_id);
-    assert(evd_head_entries_are_valid(text_of(items, count)));
+    assert(count == 0 || evd_head_entries_are_valid(text_of(items, count)));
     return text_of(items, count);
 }
 
