@@ -70,12 +70,12 @@ test('each time is a finding under its own name, but the baseline is none', asyn
   assert.match(await section(review, 'measures'), /Pain at Baseline or 12 weeks to 1 year/);
 });
 
-test('the findings of one time are named by their outcome, whatever the title', async () => {
+test('the findings of one time read as an outcome at that time', async () => {
   const times = ['12 weeks', '1 year'];
   const review = await reviewOf(daemon, [at(means({ Drug: 30, Placebo: 40 }, { listed: 'pain' }), ...times)]);
-  await confirm(review, { name: 'Pain by time', times, subgroupsWithin: 'time' });
+  await confirm(review, { name: 'Pain in adults by time', times, subgroupsWithin: 'time' });
   await tabled(review);
-  assert.deepEqual(await rowNames(review), ['Pain at 12 weeks', 'Pain at 1 year']);
+  assert.deepEqual(await rowNames(review), ['Pain in adults at 12 weeks', 'Pain in adults at 1 year']);
 });
 
 test('the methods name the arms of a comparison, and say how a crossover trial was used', async () => {

@@ -3,6 +3,8 @@
 #include "evidenced/domain/analysis/follow_up.h"
 #include "evidenced/domain/grade/evidence.h"
 
+#include <string.h>
+
 bool evd_grade_lacks_table(const struct evd_grade_set *set, const struct evd_analysis_definition *analysis) {
     for (size_t i = 0; i < set->tables.count; i++)
         if (evd_grade_compares(set->tables.items[i].definition, analysis)) return false;
@@ -47,15 +49,29 @@ static bool repeats_total(struct evd_uuid_map *totals, const struct evd_evidence
     return false;
 }
 
-/* A title such as "Pain by time" names the analysis, and is no outcome for a sentence about one of its times. */
+/* "Pain" for "Pain by time". */
+static struct evd_text without_grouping(struct evd_text name) {
+    static const struct evd_text endings[] = {EVD_TEXT_INIT(", by time"), EVD_TEXT_INIT(" by time"),
+                                              EVD_TEXT_INIT(" over time")};
+    for (size_t i = 0; i < sizeof endings / sizeof *endings; i++) {
+        if (name.size_bytes <= endings[i].size_bytes) continue;
+        const size_t kept = name.size_bytes - endings[i].size_bytes;
+        if (evd_text_equal_ignoring_case((struct evd_text){name.bytes + kept, endings[i].size_bytes}, endings[i]))
+            return (struct evd_text){name.bytes, kept};
+    }
+    return name;
+}
+
+/* It must fit into a sentence. If the title has a time already, evd_finding_name replaces that by the subgroup's. */
 static struct evd_text outcome_name(const struct evd_pooling *pooling, struct evd_text subgroup,
                                     struct evd_arena *arena) {
     const struct evd_analysis_definition *definition = pooling->view.analysis->definition;
+    const struct evd_text title = evd_text_trim(definition->name),
+                          name = title.size_bytes > 0 ? without_number(title) : pooling->outcome;
     bool is_time =
         definition->subgroups_within.value == EVD_WITHIN_TIME && evd_follow_up_of(subgroup).kind == EVD_FOLLOW_UP_DAYS;
-    if (is_time && pooling->outcome.size_bytes > 0) return evd_names_join(pooling->outcome, " at ", subgroup, arena);
-    const struct evd_text name =
-        evd_text_trim(definition->name).size_bytes > 0 ? without_number(definition->name) : pooling->outcome;
+    if (is_time && strstr(evd_text_copy(arena, name).bytes, " at ") == NULL)
+        return evd_names_join(without_grouping(name), " at ", subgroup, arena);
     return evd_names_join(name, ": ", subgroup, arena);
 }
 

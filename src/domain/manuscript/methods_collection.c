@@ -231,7 +231,7 @@ void evd_methods_write_bias(const struct evd_methods *methods, struct evd_builde
         has_section = true;
         if (!form->has_judgements) {
             evd_builder_gap(builder, EVD_PLACE_OVERVIEW,
-                            "The form “" EVD_TEXT_FMT "” has no final judgement of the risk of bias yet.",
+                            "The form “" EVD_TEXT_FMT "” has no complete, final judgement of the risk of bias yet.",
                             EVD_TEXT_ARG(form->results->name));
         } else {
             add_domains(&form->results->bias, builder);

@@ -365,7 +365,7 @@ START_TEST(the_items_and_the_tool_are_those_of_the_form) {
     adds("[List the outcomes");
     set_questions("[" ROB_2 "]");
     ck_assert_ptr_null(strstr(text_now(), "was judged"));
-    adds("has no final judgement of the risk of bias yet.");
+    adds("has no complete, final judgement of the risk of bias yet.");
     set_questions("[" ROB_2 "]");
     review.form.has_judgements = true;
     expect("were made and settled as “Data collection process” describes.", true);
