@@ -234,20 +234,15 @@ static bool is_imported(struct evd_call *call, const struct evd_study *study,
     return version != NULL;
 }
 
-static bool have_same_inputs(const struct evd_gold_snapshot *a, const struct evd_gold_snapshot *b) {
-    for (size_t i = 0; i < a->inputs.count; i++)
-        if (!evd_uuids_contain(b->inputs, a->inputs.items[i])) return false;
-    return a->inputs.count == b->inputs.count;
-}
-
-/* The snapshot before the reviewers' own revisions, which rest on the same versions. NULL if `gold` is none of those.
- */
+/* The snapshot before the reviewers' own revisions, which rest on the same versions. NULL if there were none. */
 static const struct evd_gold_snapshot *read_settlement(struct evd_call *call, const struct evd_gold_snapshot *gold) {
     const struct evd_gold_snapshot *first = gold, *previous;
     while (first->by_consensus && !evd_uuid_is_nil(first->previous)) {
         EVD_WANT(call, GOLD_SNAPSHOT, first->previous, &previous);
         evd_reader_fetch(call);
-        if (previous == NULL || previous->base.stamp >= first->base.stamp || !have_same_inputs(first, previous)) break;
+        if (previous == NULL || previous->base.stamp >= first->base.stamp ||
+            !evd_uuids_match(first->inputs, previous->inputs))
+            break;
         first = previous;
     }
     return first == gold ? NULL : first;

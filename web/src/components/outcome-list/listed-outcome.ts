@@ -4,24 +4,19 @@ import type { Option } from '../../rules/tree';
 
 export type ListedOutcome = Option & { outcome: NonNullable<Option['outcome']> };
 
-/** Commas and semicolons separate, except the decimal comma of "1,5 years". */
-export const parseTimes = (text: string): string[] => [
+const distinctParts = (text: string, separator: RegExp): string[] => [
   ...new Set(
     text
-      .split(/;|,(?!\d)|(?<!\d),/)
-      .map((time) => time.trim())
+      .split(separator)
+      .map((part) => part.trim())
       .filter(Boolean),
   ),
 ];
 
-export const parseSubgroups = (text: string): string[] => [
-  ...new Set(
-    text
-      .split('\n')
-      .map((name) => name.trim())
-      .filter(Boolean),
-  ),
-];
+/** Commas and semicolons separate, except the decimal comma of "1,5 years". */
+export const parseTimes = (text: string): string[] => distinctParts(text, /;|,(?!\d)|(?<!\d),/);
+
+export const parseSubgroups = (text: string): string[] => distinctParts(text, /\n/);
 
 const MOST_TIMES = 20;
 

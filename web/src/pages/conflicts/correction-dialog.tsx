@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import type { Correction } from '../../rules/corrections';
-import { count } from '../../rules/format';
+import { count, toggled } from '../../rules/format';
 import type { ResultCopy } from '../../rules/result-copies';
 import { Button, Choice, Field, textOf } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
@@ -32,8 +32,6 @@ type Props = {
 
 export function CorrectionDialog({ corrections, copies, suggested, onClose }: Props) {
   const [chosen, setChosen] = useState<ResultCopy[]>([]);
-  const toggle = (copy: ResultCopy) =>
-    setChosen(chosen.includes(copy) ? chosen.filter((other) => other !== copy) : [...chosen, copy]);
   const unquoted = corrections.filter(({ quotes, staleQuotes }) => staleQuotes[0] && !quotes[0]).length;
   return (
     <Dialog title="Give a reason for the correction" onClose={() => onClose()}>
@@ -66,7 +64,7 @@ export function CorrectionDialog({ corrections, copies, suggested, onClose }: Pr
               the same result, and it gets the same correction.
             </Note>
             {copies.map((copy) => (
-              <Choice checked={chosen.includes(copy)} onChange={() => toggle(copy)}>
+              <Choice checked={chosen.includes(copy)} onChange={() => setChosen(toggled(chosen, copy))}>
                 {copy.label}
               </Choice>
             ))}
