@@ -35,7 +35,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: evidenced
-          image: evidenced:0.6.0
+          image: evidenced:0.7.0
           envFrom:
             - configMapRef:
                 name: evidenced

@@ -52,7 +52,7 @@ spec:
               app.kubernetes.io/instance: evidenced
       containers:
         - name: evidenced
-          image: evidenced:0.6.0
+          image: evidenced:0.7.0
           envFrom:
             - configMapRef:
                 name: evidenced
