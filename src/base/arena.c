@@ -1,9 +1,23 @@
 #include "evidenced/base/arena.h"
 
 #include "arena_private.h"
+#include "evidenced/base/sanitizer.h"
 
 #include <assert.h>
 #include <stdalign.h>
+
+/*
+ * ASan sees a block as one object, so the arena poisons all of it that is not allocated. Blocks and offsets are then
+ * SPACING times as large, which leaves a gap after each allocation and keeps every cap the same as in other builds.
+ */
+#if EVD_HAS_ASAN
+#include <sanitizer/asan_interface.h>
+enum { SPACING = 2 };
+#else
+#define ASAN_POISON_MEMORY_REGION(start, size_bytes)   ((void)(start), (void)(size_bytes))
+#define ASAN_UNPOISON_MEMORY_REGION(start, size_bytes) ((void)(start), (void)(size_bytes))
+enum { SPACING = 1 };
+#endif
 
 enum { FIRST_BLOCK_BYTES = 16 * 1024, LARGEST_STEP_BYTES = 64 * 1024, ALIGNMENT = alignof(max_align_t) };
 
@@ -12,6 +26,15 @@ struct evd_arena_block {
     size_t size_bytes, used_bytes;
     alignas(max_align_t) uint8_t bytes[];
 };
+
+static uint8_t *address_in(struct evd_arena_block *block, size_t offset_bytes) {
+    return block->bytes + offset_bytes * SPACING;
+}
+
+static void truncate_block(struct evd_arena_block *block, size_t used_bytes) {
+    ASAN_POISON_MEMORY_REGION(address_in(block, used_bytes), (block->size_bytes - used_bytes) * SPACING);
+    block->used_bytes = used_bytes;
+}
 
 void evd_arena_init(struct evd_arena *arena, size_t cap_bytes) {
     *arena = (struct evd_arena){.cap_bytes = cap_bytes};
@@ -52,7 +75,7 @@ void evd_arena_rewind(struct evd_arena *arena, struct evd_arena_mark mark) {
     assert(arena->cleanups == mark.cleanups);
     free_blocks(arena, &arena->blocks, mark.newest);
     free_blocks(arena, &mark.newest->older, mark.older); /* large blocks are linked behind the newest */
-    mark.newest->used_bytes = mark.used_bytes;
+    truncate_block(mark.newest, mark.used_bytes);
 }
 
 void evd_arena_done(struct evd_arena *arena) {
@@ -67,7 +90,7 @@ void evd_arena_reset(struct evd_arena *arena) {
     while (first->older != NULL)
         first = first->older;
     free_blocks_above(arena, first);
-    first->used_bytes = 0;
+    truncate_block(first, 0);
 }
 
 void evd_arena_exhausted(const struct evd_arena *arena) {
@@ -95,9 +118,10 @@ static struct evd_arena_block *block_new(struct evd_arena *arena, size_t need_by
     size_t left_bytes = arena->cap_bytes - arena->held_bytes - sizeof(struct evd_arena_block);
     if (size_bytes > left_bytes) size_bytes = left_bytes;
     if (size_bytes < need_bytes) evd_arena_exhausted(arena);
-    struct evd_arena_block *block = malloc(sizeof *block + size_bytes);
+    struct evd_arena_block *block = malloc(sizeof *block + size_bytes * SPACING);
     if (block == NULL) evd_arena_exhausted(arena);
     *block = (struct evd_arena_block){.size_bytes = size_bytes};
+    truncate_block(block, 0);
     link_block(arena, block, need_bytes > LARGEST_STEP_BYTES);
     arena->held_bytes += sizeof *block + size_bytes;
     return block;
@@ -114,11 +138,13 @@ static void count_down(struct evd_arena *arena) {
 /* As evd_arena_alloc, but not zeroed. */
 static void *take(struct evd_arena *arena, size_t size_bytes) {
     count_down(arena);
-    if (size_bytes > SIZE_MAX - ALIGNMENT) evd_arena_exhausted(arena);
+    if (size_bytes > PTRDIFF_MAX / SPACING) evd_arena_exhausted(arena);
     size_t need_bytes = aligned(size_bytes);
     struct evd_arena_block *block = arena->blocks;
     if (block == NULL || block->size_bytes - block->used_bytes < need_bytes) block = block_new(arena, need_bytes);
-    void *memory = block->bytes + block->used_bytes;
+    /* An empty allocation must not share its address with the next one, or ASan would allow its use. */
+    void *memory = address_in(block, size_bytes == 0 ? block->size_bytes : block->used_bytes);
+    ASAN_UNPOISON_MEMORY_REGION(memory, size_bytes);
     block->used_bytes += need_bytes;
     return memory;
 }
@@ -144,8 +170,9 @@ bool evd_arena_extend(struct evd_arena *arena, const void *newest, size_t size_b
     assert(size_bytes <= wanted_bytes);
     if (block == NULL || block->used_bytes < held_bytes || wanted_bytes > LARGEST_STEP_BYTES) return false;
     size_t at = block->used_bytes - held_bytes;
-    if (block->bytes + at != newest || block->size_bytes - at < aligned(wanted_bytes)) return false;
+    if (address_in(block, at) != newest || block->size_bytes - at < aligned(wanted_bytes)) return false;
     count_down(arena);
+    ASAN_UNPOISON_MEMORY_REGION(newest, wanted_bytes);
     block->used_bytes = at + aligned(wanted_bytes);
     return true;
 }
