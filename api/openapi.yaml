@@ -31302,6 +31302,9 @@ paths:
         The bytes that were saved, whose SHA-256 is the version's `digest`. For a report that was only frozen, the analyses and the
         summary of findings are computed from the data of its time, and there is no manuscript.
 
+        A version that may reveal votes which are hidden from the caller is `Refused`, with the reason `blinded`. So are its manuscript
+        and its reader's page.
+
         Needs the role `admin` or `reconciler`.
       parameters:
         - $ref: "#/components/parameters/Project"
@@ -62520,12 +62523,12 @@ components:
           type: string
           maxLength: 64
           x-max-bytes: 64
-          description: SHA-256 of its content.
+          description: SHA-256 of its content. Absent while blinding hides the content from the caller.
         bytes:
           type: integer
           format: int64
           minimum: 0
-          description: The size of its content.
+          description: The size of its content. Absent with the digest.
     ReviewVersionOrNull:
       type:
         - object
@@ -62592,12 +62595,12 @@ components:
           type: string
           maxLength: 64
           x-max-bytes: 64
-          description: SHA-256 of its content.
+          description: SHA-256 of its content. Absent while blinding hides the content from the caller.
         bytes:
           type: integer
           format: int64
           minimum: 0
-          description: The size of its content.
+          description: The size of its content. Absent with the digest.
     ReviewVersionPage:
       type: object
       description: A page of versions.

@@ -37,6 +37,12 @@ bool evd_whole_file_write(struct evd_call *call, struct evd_export_stream *strea
 #define EVD_WHOLE_FILE_SOURCE(hook)                                                                                    \
     { .read = (hook), .refuse = evd_whole_file_refuse, .write = evd_whole_file_write, .is_report = true }
 
+#define EVD_BLINDED_FILE_SOURCE(hook)                                                                                  \
+    {                                                                                                                  \
+        .read = (hook), .refuse = evd_whole_file_refuse, .write = evd_whole_file_write, .is_report = true,             \
+        .is_blinded = true                                                                                             \
+    }
+
 /* The file being written. */
 struct evd_export_part {
     const struct evd_export_source *source;

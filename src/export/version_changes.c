@@ -156,12 +156,6 @@ static struct evd_outcome read_amendments(const struct comparison *comparison, s
     return outcome;
 }
 
-static struct evd_review_version *view_of(const struct evd_flow_report *version, struct evd_arena *arena) {
-    if (version == NULL) return NULL;
-    const struct evd_review_version view = evd_version_view(version);
-    return evd_arena_copy(arena, &view, sizeof view);
-}
-
 static struct evd_outcome read_sides(struct comparison *comparison) {
     struct evd_call *call = comparison->call;
     struct side *before = &comparison->before, *after = &comparison->after;
@@ -190,8 +184,8 @@ static struct evd_outcome compare(struct comparison *comparison, struct evd_revi
     read_fates(comparison);
     const struct evd_change_inputs inputs = {
         .pair = {.before = comparison->before.state, .after = comparison->after.state, .fates = comparison->fates},
-        .from = view_of(comparison->before.version, arena),
-        .to = view_of(comparison->after.version, arena),
+        .from = evd_version_view_read(call, comparison->before.version),
+        .to = evd_version_view_read(call, comparison->after.version),
         .before = &comparison->before.summary,
         .after = &comparison->after.summary};
     struct evd_review_changes *changes = EVD_NEW(arena, struct evd_review_changes);
@@ -280,5 +274,5 @@ static void steps_read(struct evd_call *call, const struct evd_export_stream *st
                                              .detail = EVD_TEXT("The review had no such analysis at either time.")};
 }
 
-const struct evd_export_source evd_source_changes = EVD_WHOLE_FILE_SOURCE(changes_read),
+const struct evd_export_source evd_source_changes = EVD_BLINDED_FILE_SOURCE(changes_read),
                                evd_source_change_steps = EVD_WHOLE_FILE_SOURCE(steps_read);

@@ -1,5 +1,6 @@
 /* What a version stores, and the routes that serve it. */
 #include "evidenced/domain/results/as_of.h"
+#include "evidenced/domain/versions/blinding.h"
 #include "evidenced/export/version.h"
 #include "evidenced/formats/manuscript_write.h"
 #include "evidenced/records/bson.h"
@@ -205,6 +206,8 @@ static void read_file(struct evd_call *call, const char *name) {
     else if (file == NULL)
         state->outcome = (struct evd_outcome){
             .code = EVD_NOT_FOUND, .detail = EVD_TEXT("This version is a frozen PRISMA report, without a manuscript.")};
+    else if (evd_version_is_hidden(call, version))
+        state->outcome = evd_version_blinded();
     else if (!evd_version_file_read(call, version, file, &state->content))
         state->outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT);
 }
@@ -219,5 +222,5 @@ static void markdown_read(struct evd_call *call, const struct evd_export_stream 
     read_file(call, EVD_VERSION_MARKDOWN);
 }
 
-const struct evd_export_source evd_source_version_content = EVD_WHOLE_FILE_SOURCE(content_read),
-                               evd_source_version_markdown = EVD_WHOLE_FILE_SOURCE(markdown_read);
+const struct evd_export_source evd_source_version_content = EVD_BLINDED_FILE_SOURCE(content_read),
+                               evd_source_version_markdown = EVD_BLINDED_FILE_SOURCE(markdown_read);

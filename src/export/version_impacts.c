@@ -78,7 +78,6 @@ static struct evd_study_impact impact_of(struct evd_call *call, const struct evd
 /* version: NULL for the present, which has no list. */
 static struct evd_outcome add_impacts(struct search *search, const struct evd_flow_report *version,
                                       const struct evd_uuids *included) {
-    struct evd_arena *arena = evd_call_arena(search->call);
     const struct evd_analysed_request request = {.stamp =
                                                      version == NULL ? EVD_SNAPSHOT_STAMP : evd_version_cut(version)};
     struct evd_report *report = NULL;
@@ -90,10 +89,7 @@ static struct evd_outcome add_impacts(struct search *search, const struct evd_fl
         if (outcome.code != EVD_OK) return outcome;
         struct evd_study_impact impact = impact_of(search->call, report, record);
         impact.study = search->wanted[i].id;
-        if (version != NULL) {
-            impact.version = EVD_NEW(arena, struct evd_review_version);
-            *impact.version = evd_version_view(version);
-        }
+        impact.version = evd_version_view_read(search->call, version);
         search->impacts.items[search->impacts.count++] = impact;
     }
     return evd_ok();

@@ -8,6 +8,7 @@
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/batch.h"
+#include "evidenced/workflow/merge.h"
 #include "workflow/protocol_parts.h"
 
 #include <stdlib.h>
@@ -157,9 +158,11 @@ static void add_saves(struct changes *changes, const struct evd_form_session_ver
     for (size_t i = 0; may_be_blinded && i < count; i++)
         EVD_WANT(call, STUDY, saves[i]->study, &studies[i]);
     evd_reader_fetch(call);
-    for (size_t i = 0; i < count; i++)
-        if (studies[i] == NULL || !evd_any_screening_blinds(call->membership, studies[i]))
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_study *primary = evd_study_primary_read(call, studies[i]);
+        if (primary == NULL || !evd_any_screening_blinds(call->membership, primary))
             note_work(changes, saves[i]->form, saves[i]->base.stamp);
+    }
 }
 
 static void read_first_saves(struct changes *changes) {

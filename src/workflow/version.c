@@ -11,7 +11,7 @@ evd_stamp evd_version_cut(const struct evd_flow_report *version) {
     return version->flow->as_of != 0 ? evd_as_of_time(version->flow->as_of) : version->base.stamp;
 }
 
-struct evd_review_version evd_version_view(const struct evd_flow_report *version) {
+static struct evd_review_version view_of(const struct evd_flow_report *version, bool is_hidden) {
     const struct evd_version_file *content = evd_version_file_find(version, EVD_VERSION_CONTENT);
     struct evd_review_version view = {.id = version->base.id,
                                       .name = version->name,
@@ -20,7 +20,7 @@ struct evd_review_version evd_version_view(const struct evd_flow_report *version
                                       .as_of = version->at,
                                       .is_recomputed = content == NULL,
                                       .software_version = version->software_version};
-    if (content != NULL) {
+    if (content != NULL && !is_hidden) {
         view.digest = content->digest;
         view.size_bytes = content->size_bytes;
     }
@@ -31,6 +31,12 @@ struct evd_review_version evd_version_view(const struct evd_flow_report *version
     view.report_count = evd_flow_n(version->flow, EVD_FLOW_TOTAL_REPORTS);
     view.previous = version->flow->previous;
     return view;
+}
+
+struct evd_review_version *evd_version_view_read(struct evd_call *call, const struct evd_flow_report *version) {
+    if (version == NULL) return NULL;
+    const struct evd_review_version view = view_of(version, evd_version_is_hidden(call, version));
+    return evd_arena_copy(evd_call_arena(call), &view, sizeof view);
 }
 
 struct evd_outcome evd_version_not_found(void) {

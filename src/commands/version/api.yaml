@@ -36,6 +36,9 @@ operations:
     description: |
       The bytes that were saved, whose SHA-256 is the version's `digest`. For a report that was only frozen, the analyses and the
       summary of findings are computed from the data of its time, and there is no manuscript.
+
+      A version that may reveal votes which are hidden from the caller is `Refused`, with the reason `blinded`. So are its manuscript
+      and its reader's page.
     response: {name: First submission, asOf: "2026-03-01T09:30:00.000Z", softwareVersion: 0.6.0, recomputed: true, flow: {complete: true, profiles: [], counts: [], studiesDigest: e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855}, studies: [{id: 8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5, label: Aronson 1948}], analyses: [], findings: []}
   ExportVersionManuscript:
     tag: Versions
@@ -129,8 +132,8 @@ types:
       reportCount: Their reports.
       previousId: The version that it updated.
       softwareVersion: The release that saved it. Absent before 0.6.0.
-      digest: SHA-256 of its content.
-      bytes: The size of its content.
+      digest: SHA-256 of its content. Absent while blinding hides the content from the caller.
+      bytes: The size of its content. Absent with the digest.
   review_version_page:
     description: A page of versions.
   review_update:

@@ -11,6 +11,7 @@
 struct update {
     const struct evd_update_history *history; /* NULL before the first update */
     const struct evd_flow_report *version;
+    struct evd_review_version *view;
     const struct evd_stage *const *stages;
     size_t stage_count;
 };
@@ -112,17 +113,17 @@ static void get_read(struct evd_call *call) {
     struct update *state = history_read(call);
     const struct evd_update_change *update = evd_update_at(state->history, UINT64_MAX);
     if (update != NULL) EVD_WANT(call, FLOW_REPORT, update->report, &state->version);
+    evd_reader_fetch(call);
+    state->view = evd_version_view_read(call, state->version);
 }
 
 static void get_derive(struct evd_call *call) {
     const struct update *state = call->state;
     const struct evd_update_change *update = evd_update_at(state->history, UINT64_MAX);
-    struct evd_review_version version;
     struct evd_review_update view = {0};
     if (update != NULL && state->version != NULL) {
-        version = evd_version_view(state->version);
         view = (struct evd_review_update){
-            .version = &version, .started_at = evd_stamp_ms(update->stamp), .started_by = update->actor};
+            .version = state->view, .started_at = evd_stamp_ms(update->stamp), .started_by = update->actor};
     }
     evd_call_receipt(call, &evd_type_review_update, &view);
 }

@@ -49,10 +49,15 @@ const struct evd_command evd_command_save_version = {
     .derive = save_derive,
 };
 
+struct listing {
+    struct evd_page_scan page;
+    struct evd_review_version *views; /* parallel to its records */
+};
+
 static void show_version(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {
-    (void)call;
-    (void)at;
-    *(struct evd_review_version *)ret_item = evd_version_view((const struct evd_flow_report *)record);
+    const struct listing *state = call->state;
+    (void)record;
+    *(struct evd_review_version *)ret_item = state->views[at];
 }
 
 static const struct evd_list_view versions = {
@@ -63,12 +68,17 @@ static struct evd_outcome list_parse(struct evd_call *call) {
 }
 
 static void list_read(struct evd_call *call) {
+    struct listing *state = EVD_CALL_STATE(call, listing);
     evd_reader_fetch(call);
-    evd_list_read(call, &versions, NULL, 0, EVD_CALL_STATE(call, evd_page_scan));
+    evd_list_read(call, &versions, NULL, 0, &state->page);
+    state->views = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_review_version, state->page.count);
+    for (size_t i = 0; i < state->page.count; i++)
+        state->views[i] = *evd_version_view_read(call, (const struct evd_flow_report *)state->page.records[i]);
 }
 
 static void list_derive(struct evd_call *call) {
-    evd_list_answer(call, &versions, call->state);
+    const struct listing *state = call->state;
+    evd_list_answer(call, &versions, &state->page);
 }
 
 const struct evd_command evd_command_list_versions = {
@@ -81,7 +91,10 @@ const struct evd_command evd_command_list_versions = {
 };
 
 static void get_read(struct evd_call *call) {
-    EVD_WANT(call, FLOW_REPORT, call->ids.version, &call->state);
+    const struct evd_flow_report *version;
+    EVD_WANT(call, FLOW_REPORT, call->ids.version, &version);
+    evd_reader_fetch(call);
+    call->state = evd_version_view_read(call, version);
 }
 
 static struct evd_outcome get_refuse(struct evd_call *call) {
@@ -89,14 +102,12 @@ static struct evd_outcome get_refuse(struct evd_call *call) {
 }
 
 static void get_derive(struct evd_call *call) {
-    const struct evd_review_version view = evd_version_view(call->state);
-    evd_call_receipt(call, &evd_type_review_version, &view);
+    evd_call_receipt(call, &evd_type_review_version, call->state);
 }
 
 const struct evd_command evd_command_get_version = {
     EVD_VIEW("GetVersion", VERSIONS_PATH "/{version}", EVD_CAN_EXPORT),
     .answer = &evd_type_review_version,
-    .immutable = true,
     .read = get_read,
     .refuse = get_refuse,
     .derive = get_derive,

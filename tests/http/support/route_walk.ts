@@ -49,6 +49,11 @@ function unordered(name: string, text: string): string {
   return text.replace(/[^\r\n]+/g, (line) => line.replace(varying, '*').split(',').sort().join());
 }
 
+const unpacked = (archive: Uint8Array): string[] =>
+  Object.entries(unzipSync(archive)).flatMap(([name, file]) =>
+    name.endsWith('.xlsx') ? unpacked(file) : unordered(name, strFromU8(file)),
+  );
+
 async function read(daemon: Daemon, viewer: Caller, url: string): Promise<string> {
   const path = url.slice(0, url.indexOf('?'));
   if (!/\.(zip|xlsx)$/.test(path)) {
@@ -61,8 +66,7 @@ async function read(daemon: Daemon, viewer: Caller, url: string): Promise<string
   }
   const response = await fetch(daemon.api + url, { headers: { Authorization: `Bearer ${viewer.token}` } });
   const bytes = new Uint8Array(await response.arrayBuffer());
-  const files = Object.entries(response.ok ? unzipSync(bytes) : { problem: bytes });
-  const texts = files.map(([name, file]) => unordered(name, strFromU8(file)));
+  const texts = response.ok ? unpacked(bytes) : [strFromU8(bytes)];
   return `${response.status} ${response.headers.get('withheld')}\n${texts.join('\n')}`;
 }
 

@@ -1,0 +1,34 @@
+// A stage that screens and extracts, in which Ben's vote decides whether a change to the plan is an amendment.
+import type { Caller } from './caller.js';
+import type { Daemon } from './daemon.js';
+import { settled } from './publishing.js';
+import { Review } from './review.js';
+import { body, Screening } from './screening.js';
+
+export const AMENDMENT = /The analysis “Falls” was removed/;
+
+/** The lead sees all work, and saves a version before and after the vote. Ada is blinded. */
+export async function hiddenVote(daemon: Daemon, verdict: 'include' | 'exclude') {
+  const review = await Review.create(daemon);
+  const post = (path: string, request: object) => body(review.admin.post(`${review.path}/${path}`, request));
+  await post('blinding', { blinding: 'strict' });
+  await post('disclosures', { wholeProject: true });
+  await review.addForm({ target: 1 });
+  const screening = await Screening.add(review, { agreement: { mode: 'dual' } }, { formId: review.form });
+  await settled(review);
+  await review.addStudies([{ title: 'Aspirin' }]);
+  const study = review.studies[0]!;
+  const ada = await review.member('admin', 'reviewer');
+  const ben = await review.member('reviewer');
+  const definition = { name: 'Falls', formId: review.form, outcomes: ['falls'], times: [''], measure: 'rate' };
+  const analysis = await post('analyses', { definition });
+  const earlier: string = (await post('versions', { name: 'Earlier' })).id;
+
+  await body(screening.decide(ben, study, verdict));
+  const answers = review.body({ randomised: true }, { stage: screening.stage });
+  if (verdict === 'include') await body(ben.post(`${review.session(study)}/save`, answers));
+  await post(`analyses/${analysis.id}/delete`, { baseVersion: 1 });
+  const version: string = (await post('versions', { name: 'Later' })).id;
+  const get = (person: Caller, path: string) => person.get(`${review.path}/${path}`);
+  return { review, screening, study, ada, ben, earlier, version, get, post };
+}
