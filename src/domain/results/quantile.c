@@ -132,8 +132,7 @@ double evd_f_p_value(double f, int64_t numerator_degrees, int64_t denominator_de
     return beta_probability(second / (first * f), second / 2, first / 2);
 }
 
-double evd_beta_quantile(double p, double a, double b) {
-    assert(p > 0 && p < 1 && a > 0 && b > 0);
+static double beta_quantile_logit(double p, double a, double b) {
     double low = -LARGEST_LOGIT, high = LARGEST_LOGIT;
     for (int i = 0; i < BISECTIONS; i++) {
         double logit = (low + high) / 2;
@@ -142,5 +141,20 @@ double evd_beta_quantile(double p, double a, double b) {
         else
             high = logit;
     }
-    return 1 / (1 + exp(-low));
+    return low;
+}
+
+/*
+ * The logarithms of the gamma function cancel for huge shapes. There the logit is normal if both shapes are large.
+ * Otherwise the larger shape only scales the odds.
+ */
+double evd_beta_quantile(double p, double a, double b) {
+    static const double HUGE_SHAPE = 1e9, LARGE_SHAPE = 1e5;
+    assert(p > 0 && p < 1 && a > 0 && b > 0);
+    if (fmax(a, b) > HUGE_SHAPE && fmin(a, b) > LARGE_SHAPE) {
+        const double z = p == 0.5 ? 0 : evd_normal_critical_value(fabs(2 * p - 1));
+        return 1 / (1 + b / a * exp((p < 0.5 ? z : -z) * sqrt(1 / a + 1 / b)));
+    }
+    const double cut_a = fmin(a, HUGE_SHAPE), cut_b = fmin(b, HUGE_SHAPE);
+    return 1 / (1 + exp(-beta_quantile_logit(p, cut_a, cut_b)) * (b / cut_b) / (a / cut_a));
 }
