@@ -48,7 +48,7 @@ static struct axes choose_axes(const struct evd_meta_result *result, int top) {
         high = fmax(high, regression->line[i].interval.upper);
     }
     evd_axis_cover(&axes.moderator, regression->line[0].x, regression->line[POINTS - 1].x);
-    evd_axis_cover(&axes.effect, low, high);
+    evd_axis_cover_all(&axes.effect, low, high);
     return axes;
 }
 
@@ -98,7 +98,8 @@ static int draw_plot(const struct evd_meta_report *report, int top, struct evd_b
                          evd_axis_position(&axes.effect, 0), PLOT_WIDTH);
     draw_bubbles(&axes, result, out);
     draw_line(&axes, regression->line, out);
-    evd_axis_draw_vertical(&axes.effect, LEFT, evd_meta_scale_title(report, out->arena), out);
+    evd_axis_draw_vertical(&axes.effect, LEFT, evd_meta_scale_title(report, axes.effect.is_logarithmic, out->arena),
+                           out);
     evd_axis_draw(&axes.moderator, y, out);
     y += EVD_AXIS_HEIGHT;
     y += evd_plot_paragraph(

@@ -37,7 +37,7 @@ static struct axes choose_axes(const struct evd_meta_result *result, int top) {
     }
     evd_axis_cover(&axes.se, 0, sqrt(largest_variance));
     reach = fmax(reach, EVD_META_Z_95 * axes.se.ticks[axes.se.tick_count - 1]);
-    evd_axis_cover(&axes.effect, centre - reach, centre + reach);
+    evd_axis_cover_all(&axes.effect, centre - reach, centre + reach);
     return axes;
 }
 
@@ -69,7 +69,7 @@ static int draw_plot(const struct evd_meta_report *report, int top, struct evd_b
                        evd_axis_position(&axes.effect, effect->estimate),
                        evd_axis_position(&axes.se, sqrt(effect->variance)), RADIUS);
     }
-    const char *title = evd_meta_scale_title(report, out->arena);
+    const char *title = evd_meta_scale_title(report, axes.effect.is_logarithmic, out->arena);
     int y = top + PLOT_HEIGHT + EVD_AXIS_HEIGHT;
     y += evd_plot_paragraph(out, LEFT + PLOT_WIDTH / 2.0, y, PLOT_WIDTH, EVD_PLOT_MIDDLE EVD_PLOT_BOLD, title) + GAP;
     return y + evd_plot_paragraph(

@@ -2,14 +2,10 @@
 #include "evidenced/domain/grade/certainty.h"
 #include "formats/grade_text.h"
 
-static struct evd_text printed(double number, struct evd_arena *arena) {
-    return evd_text_print(arena, "%.10g", number == 0 ? 0 : number);
-}
-
 static struct evd_grade_estimate *estimate_of(struct evd_meta_shown shown, double factor, struct evd_arena *arena) {
-    const struct evd_grade_estimate view = {.estimate = printed(shown.estimate * factor, arena),
-                                            .lower = printed(shown.lower * factor, arena),
-                                            .upper = printed(shown.upper * factor, arena)};
+    const struct evd_grade_estimate view = {.estimate = evd_meta_decimal(shown.estimate * factor, arena),
+                                            .lower = evd_meta_decimal(shown.lower * factor, arena),
+                                            .upper = evd_meta_decimal(shown.upper * factor, arena)};
     return evd_arena_copy(arena, &view, sizeof view);
 }
 
@@ -18,7 +14,7 @@ static struct evd_grade_effect view_of(const struct evd_assumed_effect *effect, 
     double factor = absolute->per == 0 ? 1 : absolute->per;
     struct evd_grade_effect view = {.per = absolute->per, .is_overall_risk = effect->is_overall_risk};
     if (effect->label.size_bytes > 0) view.label = effect->label;
-    if (absolute->has_comparator) view.comparator = printed(absolute->comparator * factor, arena);
+    if (absolute->has_comparator) view.comparator = evd_meta_decimal(absolute->comparator * factor, arena);
     if (absolute->has_intervention) view.intervention = estimate_of(absolute->intervention, factor, arena);
     if (absolute->has_difference) view.difference = estimate_of(absolute->difference, factor, arena);
     return view;

@@ -27,7 +27,7 @@ static void put_text(struct table *table, const char *column, struct evd_text te
 
 static void put_number(struct table *table, const char *column, bool is_present, double number) {
     char digits[32] = "";
-    if (is_present && isfinite(number)) (void)snprintf(digits, sizeof digits, "%.12g", number);
+    if (is_present && isfinite(number)) (void)snprintf(digits, sizeof digits, "%.12g", evd_meta_bounded(number));
     table->writer.as_shown = false; /* -1e-05 is no formula */
     put_text(table, column, evd_text_from(digits));
     table->writer.as_shown = true;

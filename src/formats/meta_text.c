@@ -1,12 +1,9 @@
 #include "formats/meta_text.h"
 
 #include "evidenced/base/arena.h"
-#include "evidenced/base/rounding.h"
 
 #include <assert.h>
 #include <math.h>
-
-enum { MAX_DECIMALS = 8 };
 
 const char *evd_meta_axis_title(const struct evd_meta_report *report, struct evd_arena *arena) {
     enum evd_meta_measure measure = report->result->settings.measure;
@@ -15,30 +12,13 @@ const char *evd_meta_axis_title(const struct evd_meta_report *report, struct evd
     return EVD_META_PRINT(arena, "%s (%s)", heading, evd_meta_name(report->unit, "", arena));
 }
 
-const char *evd_meta_scale_title(const struct evd_meta_report *report, struct evd_arena *arena) {
+const char *evd_meta_scale_title(const struct evd_meta_report *report, bool is_logarithmic, struct evd_arena *arena) {
+    const struct evd_meta_measure_info *info = evd_meta_measure_info(report->result->settings.measure);
+    if (info->scale == EVD_META_LOG && !is_logarithmic)
+        return EVD_META_PRINT(arena, "%s, natural logarithm", evd_meta_axis_title(report, arena));
     if (report->result->settings.measure == EVD_META_PROPORTION) return "Logit of the proportion";
     if (report->result->settings.measure == EVD_META_CORRELATION) return "Fisher's z of the correlation";
     return evd_meta_axis_title(report, arena);
-}
-
-/* "1.01×10¹⁰", as a journal prints it. */
-static const char *three_digits(double number, struct evd_arena *arena) {
-    static const char *const raised[] = {"⁰", "¹", "²", "³", "⁴", "⁵", "⁶", "⁷", "⁸", "⁹"};
-    const char *text = EVD_META_PRINT(arena, "%.3g", evd_round_significant(number, 3)), *exponent = strchr(text, 'e');
-    if (exponent == NULL) return text;
-    text = EVD_META_PRINT(arena, "%.*s×10%s", (int)(exponent - text), text, exponent[1] == '-' ? "⁻" : "");
-    for (const char *digit = exponent + strspn(exponent, "e+-0"); *digit != '\0'; digit++)
-        text = EVD_META_PRINT(arena, "%s%s", text, raised[*digit - '0']);
-    return text;
-}
-
-const char *evd_meta_fixed(double number, int decimals, struct evd_arena *arena) {
-    assert(decimals >= 0);
-    const char *sign = number < 0 ? "−" : "";
-    if (fabs(number) >= 1e9 || decimals > MAX_DECIMALS)
-        return EVD_META_PRINT(arena, "%s%s", sign, three_digits(fabs(number), arena));
-    const char *digits = EVD_META_PRINT(arena, "%.*f", decimals, evd_round(fabs(number), decimals));
-    return digits[strcspn(digits, "123456789")] == '\0' ? digits : EVD_META_PRINT(arena, "%s%s", sign, digits);
 }
 
 const char *evd_meta_number(double number, struct evd_arena *arena) {
@@ -100,6 +80,8 @@ struct evd_meta_format evd_meta_format_of(const struct evd_meta_result *result, 
 const char *evd_meta_value_text(const struct evd_meta_format *format, double value) {
     enum evd_meta_scale scale = evd_meta_measure_info(format->measure)->scale;
     int decimals = format->decimals;
+    bool can_be_zero = format->measure == EVD_META_RATE; /* the 0 of a ratio is an underflow */
+    if (scale == EVD_META_LOG && value < 1e-100 && (value > 0 || !can_be_zero)) return "<10⁻¹⁰⁰";
     if (scale == EVD_META_LOG && value > 0)
         decimals = (int)fmax(decimals, -floor(log10(value))); /* a ratio is never rounded to 0.00 */
     if (scale == EVD_META_LOGIT && value > 0 && value < 1)    /* nor is a proportion, or to 1.00 */

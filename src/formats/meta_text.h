@@ -3,6 +3,7 @@
 #define EVIDENCED_SRC_FORMATS_META_TEXT_H
 
 #include "evidenced/domain/analysis/shown_name.h"
+#include "evidenced/domain/analysis/shown_number.h"
 #include "evidenced/formats/meta_write.h"
 
 #define EVD_META_PRINT(arena, ...) (evd_text_print((arena), __VA_ARGS__).bytes)
@@ -23,11 +24,9 @@ bool evd_meta_times_differ(const struct evd_meta_report *report, bool is_estimab
 /** "Mean difference (mmHg)" */
 const char *evd_meta_axis_title(const struct evd_meta_report *report, struct evd_arena *arena);
 
-/** The same for an axis that is linear on the analysis scale: "Logit of the proportion". */
-const char *evd_meta_scale_title(const struct evd_meta_report *report, struct evd_arena *arena);
-
-/** With a typographic minus, and an exponent if it would be very long. */
-const char *evd_meta_fixed(double number, int decimals, struct evd_arena *arena);
+/** The same for an axis that is linear on the analysis scale: "Logit of the proportion". A logarithmic one is labelled
+ * with ratios. */
+const char *evd_meta_scale_title(const struct evd_meta_report *report, bool is_logarithmic, struct evd_arena *arena);
 
 /** Exact if it has few digits, as a reported number does. Otherwise rounded to four significant digits. */
 const char *evd_meta_number(double number, struct evd_arena *arena);

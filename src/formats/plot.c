@@ -6,7 +6,8 @@
 #include <assert.h>
 #include <math.h>
 
-enum { INTERVALS = 6, MAX_DECADE = 30, TICK_LENGTH = 5, LABEL_GAP = 6, TITLE_MARGIN = 16 };
+enum { INTERVALS = 6, TICK_LENGTH = 5, LABEL_GAP = 6, TITLE_MARGIN = 16 };
+static const double LOGARITHMIC_END = 30 * M_LN10, LINEAR_END = 1e99;
 
 void evd_plot_text(struct evd_buffer *out, double x, int y, const char *attributes, const char *text) {
     if (text[0] == '\0') return;
@@ -73,14 +74,20 @@ static void cover_logarithmically(struct evd_axis *axis, double low, double high
 }
 
 void evd_axis_cover(struct evd_axis *axis, double low, double high) {
-    assert(isfinite(low) && isfinite(high) && low <= high);
-    double end = MAX_DECADE * M_LN10;
+    const double end = axis->is_logarithmic ? LOGARITHMIC_END : LINEAR_END;
+    low = fmin(fmax(low, -end), end);
+    high = fmax(fmin(high, end), low);
     axis->tick_count = 0;
     if (axis->is_logarithmic)
-        cover_logarithmically(axis, fmin(fmax(low, -end), end), fmin(fmax(high, -end), end));
+        cover_logarithmically(axis, low, high);
     else
         cover_linearly(axis, low, high);
     assert(axis->tick_count >= 2 && isfinite(axis->ticks[0]));
+}
+
+void evd_axis_cover_all(struct evd_axis *axis, double low, double high) {
+    if (low < -LOGARITHMIC_END || high > LOGARITHMIC_END) axis->is_logarithmic = false;
+    evd_axis_cover(axis, low, high);
 }
 
 void evd_axis_trim(struct evd_axis *axis, double low, double high) {

@@ -34,8 +34,14 @@ struct evd_axis {
     size_t tick_count;
 };
 
-/** Choose round ticks that cover the range. A logarithmic axis stays within about 1e-30 and 1e30. */
+/**
+ * Choose round ticks that cover the range, which may be empty or infinite. A logarithmic axis stays within about 1e-30
+ * and 1e30, and a linear one within ±1e99.
+ */
 void evd_axis_cover(struct evd_axis *axis, double low, double high);
+
+/** The same for a plot without arrows. A logarithmic axis that is too short becomes a linear one of the logarithms. */
+void evd_axis_cover_all(struct evd_axis *axis, double low, double high);
 
 /** Move the ends of a covering axis to exactly these values, which lie in its range and are well apart. */
 void evd_axis_trim(struct evd_axis *axis, double low, double high);

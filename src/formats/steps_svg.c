@@ -6,9 +6,19 @@
 #include "formats/svg_text.h"
 
 #include <assert.h>
+#include <float.h>
 #include <math.h>
 
-enum { MARGIN = 12, NAME_WIDTH = 280, PLOT_WIDTH = 260, NUMBER_WIDTH = 356, GAP = 20, ROW_GAP = 10, MARK = 5 };
+enum {
+    MARGIN = 12,
+    NAME_WIDTH = 280,
+    PLOT_WIDTH = 260,
+    NUMBER_WIDTH = 356,
+    GAP = 20,
+    ROW_GAP = 10,
+    MARK = 5,
+    ARROW = 7
+};
 enum { PLOT_LEFT = MARGIN + NAME_WIDTH + GAP, NUMBER_LEFT = PLOT_LEFT + PLOT_WIDTH + GAP };
 enum { WIDTH = NUMBER_LEFT + NUMBER_WIDTH + MARGIN, MOST_NAMED = 4, MOST_PANELS = 12, LABEL_BYTES = 60 };
 enum { BOLD_PERCENT = 90 }; /* of a column, because lines are broken by the widths of regular letters */
@@ -78,7 +88,7 @@ static const struct evd_analysis_fit *drawn_fit(const struct picture *picture, c
 
 static double value_of(const struct picture *picture, struct evd_text number) {
     double value = evd_shown_number(number);
-    return picture->axis.is_logarithmic ? log(fmax(value, 1e-30)) : value;
+    return picture->axis.is_logarithmic ? log(fmax(value, DBL_MIN)) : value;
 }
 
 static void cover(struct picture *picture, const struct panels *panels) {
@@ -107,13 +117,25 @@ static const char *study_names(const struct evd_change_step *step, struct evd_ar
     return terminated(evd_buffer_text(&out), arena);
 }
 
+/* side: -1 for a lower limit, and 1 for an upper one. */
+static void draw_arrow_if_cut(struct picture *picture, struct evd_text limit, int side, int y) {
+    const double value = value_of(picture, limit);
+    if (evd_axis_side(&picture->axis, value) != side) return;
+    evd_buffer_print(&picture->body, "<path d=\"M%.1f %dv-4l%d 4l%d 4z\"/>", evd_axis_position(&picture->axis, value),
+                     y, side * ARROW, -side * ARROW);
+}
+
 static void draw_interval(struct picture *picture, const struct evd_analysis_fit *fit, bool is_step) {
     const struct evd_axis *axis = &picture->axis;
     double lower = evd_axis_position(axis, value_of(picture, fit->interval->lower)),
            upper = evd_axis_position(axis, value_of(picture, fit->interval->upper)),
            x = evd_axis_position(axis, value_of(picture, fit->estimate));
     int y = picture->y + EVD_SVG_LINE_HEIGHT / 2;
-    if (is_step)
+    draw_arrow_if_cut(picture, fit->interval->lower, -1, y);
+    draw_arrow_if_cut(picture, fit->interval->upper, 1, y);
+    if (evd_axis_side(axis, value_of(picture, fit->estimate)) != 0)
+        evd_buffer_print(&picture->body, "<path d=\"M%.1f %dH%.1f\" stroke=\"#000\"/>", lower, y, upper);
+    else if (is_step)
         evd_buffer_print(&picture->body,
                          "<path d=\"M%.1f %dH%.1f\" stroke=\"#000\"/>"
                          "<circle cx=\"%.1f\" cy=\"%d\" r=\"%d\" fill=\"" EVD_PLOT_COLOUR "\"/>",

@@ -109,4 +109,5 @@ test('rounding hides neither a narrow interval nor a limit near zero', () => {
   assert.equal(text('1.2e-3', '-4e-4', '0.0028'), '0.0012 (−0.0004 to 0.0028)');
   assert.equal(text('0.05', '0.003', '0.9'), '0.05 (0.003 to 0.90)');
   assert.equal(text('-1e-17', '-1', '1'), '0.00 (−1.00 to 1.00)');
+  assert.equal(text('2', '0', '1e+308'), '2.00 (0.00 to >10¹⁰⁰)');
 });

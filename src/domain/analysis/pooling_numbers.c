@@ -1,16 +1,15 @@
 /* The numbers of a result, as the API shows them. */
 #include "evidenced/domain/analysis/pooling.h"
 
-#include <assert.h>
+#include "evidenced/domain/analysis/shown_number.h"
 
-static struct evd_text printed(double number, struct evd_arena *arena) {
-    return evd_text_print(arena, "%.10g", number == 0 ? 0 : number);
-}
+#include <assert.h>
 
 static struct evd_analysis_interval *interval_of(enum evd_meta_measure measure, struct evd_meta_interval interval,
                                                  struct evd_arena *arena) {
-    const struct evd_analysis_interval view = {.lower = printed(evd_meta_to_natural(measure, interval.lower), arena),
-                                               .upper = printed(evd_meta_to_natural(measure, interval.upper), arena)};
+    const struct evd_analysis_interval view = {
+        .lower = evd_meta_decimal(evd_meta_to_natural(measure, interval.lower), arena),
+        .upper = evd_meta_decimal(evd_meta_to_natural(measure, interval.upper), arena)};
     return evd_arena_copy(arena, &view, sizeof view);
 }
 
@@ -21,7 +20,7 @@ static struct evd_analysis_interval *limits_of(struct evd_meta_shown shown, stru
 static struct evd_analysis_test *test_of(double statistic, size_t df, double p, struct evd_arena *arena) {
     if (df == 0) return NULL;
     const struct evd_analysis_test view = {
-        .statistic = printed(statistic, arena), .df = (int64_t)df, .p = printed(p, arena)};
+        .statistic = evd_meta_decimal(statistic, arena), .df = (int64_t)df, .p = evd_meta_decimal(p, arena)};
     return evd_arena_copy(arena, &view, sizeof view);
 }
 
@@ -31,20 +30,20 @@ static struct evd_analysis_fit *fit_of(enum evd_meta_measure measure, const stru
     struct evd_analysis_fit view = {
         .row_count = (int64_t)fit->row_count,
         .study_count = (int64_t)fit->study_count,
-        .estimate = printed(fit->shown.estimate, arena),
+        .estimate = evd_meta_decimal(fit->shown.estimate, arena),
         .interval = limits_of(fit->shown, arena),
-        .p = printed(fit->p, arena),
+        .p = evd_meta_decimal(fit->p, arena),
         .heterogeneity = test_of(fit->heterogeneity.q, fit->heterogeneity.df, fit->heterogeneity.p, arena)};
-    if (view.heterogeneity != NULL) view.i2 = printed(fit->i2, arena);
+    if (view.heterogeneity != NULL) view.i2 = evd_meta_decimal(fit->i2, arena);
     if (fit->has_tau2) {
-        view.tau2 = printed(fit->tau2, arena);
+        view.tau2 = evd_meta_decimal(fit->tau2, arena);
         view.prediction = interval_of(measure, fit->prediction, arena);
     }
     /* A variance is not transformed. */
     if (fit->has_tau2_interval) view.tau2_interval = interval_of(EVD_META_MD, fit->tau2_interval, arena);
     if (fit->has_levels) {
-        view.tau2_between = printed(fit->tau2_between_studies, arena);
-        view.tau2_within = printed(fit->tau2_within_studies, arena);
+        view.tau2_between = evd_meta_decimal(fit->tau2_between_studies, arena);
+        view.tau2_within = evd_meta_decimal(fit->tau2_within_studies, arena);
     }
     return evd_arena_copy(arena, &view, sizeof view);
 }
@@ -54,12 +53,12 @@ static struct evd_analysis_arm *arm_of(const struct evd_meta_row *row, const str
     enum evd_meta_kind kind = row->data.kind;
     struct evd_analysis_arm view = {0};
     if (arm->n <= 0 && arm->time <= 0) return NULL;
-    if (arm->n > 0) view.n = printed(arm->n, arena);
-    if (arm->time > 0) view.time = printed(arm->time, arena);
-    if (kind == EVD_META_EVENTS || kind == EVD_META_PERSON_TIME) view.events = printed(arm->events, arena);
+    if (arm->n > 0) view.n = evd_meta_decimal(arm->n, arena);
+    if (arm->time > 0) view.time = evd_meta_decimal(arm->time, arena);
+    if (kind == EVD_META_EVENTS || kind == EVD_META_PERSON_TIME) view.events = evd_meta_decimal(arm->events, arena);
     if (kind == EVD_META_MEANS && row->experiment_count < 2) {
-        view.mean = printed(arm->mean, arena);
-        view.sd = printed(arm->sd, arena);
+        view.mean = evd_meta_decimal(arm->mean, arena);
+        view.sd = evd_meta_decimal(arm->sd, arena);
     }
     return evd_arena_copy(arena, &view, sizeof view);
 }
@@ -75,9 +74,9 @@ static void show_row(const struct evd_meta_result *meta, size_t at, struct evd_a
         view->not_estimable = evd_text_from(evd_meta_estimability_reason(result->effect.estimability));
         return;
     }
-    view->estimate = printed(result->shown.estimate, arena);
+    view->estimate = evd_meta_decimal(result->shown.estimate, arena);
     view->interval = limits_of(result->shown, arena);
-    if (result->has_weight) view->weight = printed(result->weight, arena);
+    if (result->has_weight) view->weight = evd_meta_decimal(result->weight, arena);
     view->without = fit_of(measure, &result->without, arena);
 }
 
@@ -118,10 +117,10 @@ static struct evd_analysis_coefficient coefficient_of(const struct evd_meta_resu
     const struct evd_text contrast = evd_names_join(each->choice, " v ", each->reference, arena);
     return (struct evd_analysis_coefficient){
         .name = evd_names_join(evd_text_cut(question, EVD_LIMIT_NAME_BYTES), ": ", contrast, arena),
-        .estimate = printed(each->estimate, arena),
-        .se = printed(each->se, arena),
+        .estimate = evd_meta_decimal(each->estimate, arena),
+        .se = evd_meta_decimal(each->se, arena),
         .interval = interval_of(EVD_META_MD, each->interval, arena),
-        .p = printed(each->p, arena)};
+        .p = evd_meta_decimal(each->p, arena)};
 }
 
 static struct evd_analysis_regression *regression_of(const struct evd_meta_result *meta, struct evd_arena *arena) {
@@ -140,10 +139,10 @@ static struct evd_analysis_regression *regression_of(const struct evd_meta_resul
         view->coefficients.items[i] = coefficient_of(meta, i, arena);
     view->test = test_of(fit->joint.q, fit->joint.df, fit->joint.p, arena);
     view->heterogeneity = test_of(fit->residual.q, fit->residual.df, fit->residual.p, arena);
-    if (fit->has_tau2) view->tau2 = printed(fit->tau2, arena);
+    if (fit->has_tau2) view->tau2 = evd_meta_decimal(fit->tau2, arena);
     if (fit->has_levels) {
-        view->tau2_between = printed(fit->tau2_between_studies, arena);
-        view->tau2_within = printed(fit->tau2_within_studies, arena);
+        view->tau2_between = evd_meta_decimal(fit->tau2_between_studies, arena);
+        view->tau2_within = evd_meta_decimal(fit->tau2_within_studies, arena);
     }
     if (fit->has_few_studies)
         view->warning =

@@ -2,13 +2,14 @@
 
 #include "evidenced/base/buffer.h"
 #include "evidenced/base/uuid_map.h"
+#include "evidenced/domain/analysis/shown_number.h"
 #include "evidenced/records/bson.h"
 
 #include <assert.h>
 #include <math.h>
 #include <stdlib.h>
 
-enum { NUMBER_BYTES = 40, MOST_DECIMALS = 8 };
+enum { NUMBER_BYTES = 40 };
 
 /* Results have ten digits, of which the last may differ between platforms. */
 #define TOLERANCE  1e-8
@@ -26,7 +27,7 @@ double evd_shown_number(struct evd_text text) {
     char digits[NUMBER_BYTES + 1] = {0};
     if (text.size_bytes == 0 || text.size_bytes > NUMBER_BYTES) return NAN;
     memcpy(digits, text.bytes, text.size_bytes);
-    return strtod(digits, NULL);
+    return evd_meta_bounded(strtod(digits, NULL)); /* versions saved by 0.6.0 hold DBL_MAX rounded up */
 }
 
 bool evd_shown_numbers_agree(struct evd_text a, struct evd_text b) {
@@ -36,20 +37,14 @@ bool evd_shown_numbers_agree(struct evd_text a, struct evd_text b) {
 
 /* Texts. */
 
-static const char *fixed(double number, int decimals, struct evd_arena *arena) {
-    if (fabs(number) >= 1e12) return evd_text_print(arena, "%s%.2e", number < 0 ? "−" : "", fabs(number)).bytes;
-    const char *digits = evd_text_print(arena, "%.*f", decimals, fabs(number)).bytes;
-    return evd_text_print(arena, "%s%s", number < 0 && strpbrk(digits, "123456789") != NULL ? "−" : "", digits).bytes;
-}
-
 struct evd_text evd_fit_text(const struct evd_analysis_fit *fit, struct evd_arena *arena) {
     assert(fit->interval != NULL);
     double lower = evd_shown_number(fit->interval->lower), upper = evd_shown_number(fit->interval->upper);
-    int decimals = upper > lower ? (int)fmin(fmax(2, -floor(log10(upper - lower))), MOST_DECIMALS) : 2;
+    int decimals = upper > lower ? (int)fmax(2, -floor(log10(upper - lower))) : 2;
     return evd_text_print(arena, "%s (95%% CI %s to %s; %lld %s)",
-                          fixed(evd_shown_number(fit->estimate), decimals, arena), fixed(lower, decimals, arena),
-                          fixed(upper, decimals, arena), (long long)fit->study_count,
-                          fit->study_count == 1 ? "study" : "studies");
+                          evd_meta_fixed(evd_shown_number(fit->estimate), decimals, arena),
+                          evd_meta_fixed(lower, decimals, arena), evd_meta_fixed(upper, decimals, arena),
+                          (long long)fit->study_count, fit->study_count == 1 ? "study" : "studies");
 }
 
 static struct evd_text text_of(const struct evd_pooled_totals *totals, struct evd_arena *arena) {

@@ -3,8 +3,10 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/formats/meta_write.h"
 #include "formats/meta_text.h"
+#include "formats/plot.h"
 
 #include <expat.h>
+#include <float.h>
 #include <math.h>
 
 #define HAS(text, part)   ck_assert_msg(strstr(text, part) != NULL, "lacks %s", part)
@@ -473,7 +475,7 @@ START_TEST(any_numbers_give_a_finite_result_and_valid_files) {
             for (size_t at = 0; at < 2; at++)
                 experiments[at] = any_row(evd_meta_measure_info(settings.measure)->kind, rarity);
             rows[i] = evd_meta_rows_combine(experiments, pick(8) == 0 ? 2 : 1, &arena);
-            doses[i] = (struct evd_meta_value){.is_present = pick(9) > 0, .number = (double)pick(5)};
+            doses[i] = (struct evd_meta_value){.is_present = pick(9) > 0, .number = any_number(rarity)};
             rows[i].moderators = &doses[i];
         }
         result = evd_meta_analyse(settings, rows, count, &arena);
@@ -486,6 +488,18 @@ START_TEST(any_numbers_give_a_finite_result_and_valid_files) {
                            METHODS, written(evd_meta_write_funnel), written(evd_meta_write_script))
                 .bytes;
         ck_assert_msg(strstr(files, "nan") == NULL && strstr(files, "inf") == NULL, "run %d", run);
+    }
+}
+END_TEST
+
+START_TEST(an_axis_has_ascending_ticks_for_any_range) {
+    static const double ends[] = {-INFINITY, -DBL_MAX, -70, 0, DBL_MIN, 1, 70, 1e99, DBL_MAX, INFINITY, NAN};
+    const size_t count = sizeof ends / sizeof *ends;
+    for (size_t i = 0; i < 2 * count * count; i++) {
+        struct evd_axis axis = {.is_logarithmic = i >= count * count};
+        evd_axis_cover(&axis, ends[i % count], ends[i / count % count]);
+        for (size_t tick = 1; tick < axis.tick_count; tick++)
+            ck_assert(isfinite(axis.ticks[tick]) && axis.ticks[tick] > axis.ticks[tick - 1]);
     }
 }
 END_TEST
@@ -519,4 +533,4 @@ EVD_TEST_MAIN("formats: meta-analysis", rounding_leaves_no_false_sign_digits_or_
               a_proportion_is_shown_as_observed_and_has_no_p, a_fragile_result_gives_the_other_numbers,
               too_many_rows_name_the_limit, the_axis_suits_the_rows_with_weight_unless_its_ends_are_set,
               rows_are_ordered_within_their_subgroups, a_regression_is_reported_with_a_bubble_for_each_row,
-              any_numbers_give_a_finite_result_and_valid_files)
+              any_numbers_give_a_finite_result_and_valid_files, an_axis_has_ascending_ticks_for_any_range)

@@ -36,6 +36,7 @@ export const rowText = (row: Schemas['AnalysisRow'], { rows }: Schemas['Analysis
 
 /** Two decimals, or more where those would hide the interval's width or show a limit as zero. */
 function valueText(value: string, { lower, upper }: Interval): string {
+  if (Number(value) > 1e100) return '>10¹⁰⁰'; // as in the plot: the limit may have overflowed
   const zeros = (number: number) => (number ? -Math.floor(Math.log10(Math.abs(number))) : 0);
   const nearest = Number(lower) * Number(upper) > 0 ? zeros(Number(value)) : 0;
   const decimals = Math.min(12, Math.max(2, 1 + zeros(Number(upper) - Number(lower)), nearest));

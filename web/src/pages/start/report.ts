@@ -48,6 +48,7 @@ export function agreementOf({ totalsCompared, totalsDiffering }: Report): string
 
 export function estimateText(total: Total['computed'], digits = 3): string {
   if (!total) return 'None';
-  const shown = (decimal: string) => Number(decimal).toLocaleString('en', { maximumSignificantDigits: digits });
+  const shown = (decimal: string) =>
+    Number(decimal) > 1e100 ? '>10¹⁰⁰' : Number(decimal).toLocaleString('en', { maximumSignificantDigits: digits });
   return `${shown(total.estimate)} (${shown(total.lower)} to ${shown(total.upper)})`.replaceAll('-', '−');
 }
