@@ -142,7 +142,7 @@ static void show_evidence(const struct run *run, struct evd_grade_cells *cells, 
     row->unestimated_count = (int64_t)evidence->unestimated_count;
     row->participants = llround(fmin(evidence->participants, 1e15));
     row->has_funnel = evidence->pooling->meta.has_funnel && evidence->row->subgroup.size_bytes == 0;
-    show_size(cells, evidence->unsized_count > 0);
+    show_size(cells, evidence->unsized_count > 0 || evidence->participants > 1e15);
     note_size(cells, evidence);
     evd_grade_show_effects(cells, &format);
     const char *estimate = absolute->has_intervention

@@ -6,8 +6,7 @@
 #include <math.h>
 
 const char *evd_grade_count(double number, struct evd_arena *arena) {
-    assert(number >= 0);
-    if (number >= 1e12) return evd_meta_fixed(number, 0, arena);
+    if (!(number >= 0 && number < 1e12)) return evd_meta_fixed(number, 0, arena);
     long long whole = (long long)(number < 1e9 ? evd_round(number, 0) : round(number));
     const char *groups = "";
     for (; whole >= 1000; whole /= 1000)
@@ -67,7 +66,8 @@ static const char *unit_of(const struct evd_grade_format *format, int per) {
 
 static const char *change(const struct evd_grade_format *format, int per, double difference, const char *unit) {
     const char *size = amount(format, per, fabs(difference));
-    if (fabs(difference) <= 1e-12) return EVD_META_PRINT(format->arena, "0%s", unit);
+    const double rounding_error = per > 0 ? 1e-12 : fmin(1e-12, pow(10, -2 - decimals_of_means(format)));
+    if (fabs(difference) <= rounding_error) return EVD_META_PRINT(format->arena, "0%s", unit);
     if (per > 0) return EVD_META_PRINT(format->arena, "%s %s%s", size, difference < 0 ? "fewer" : "more", unit);
     return EVD_META_PRINT(format->arena, "%s%s %s", size, unit, difference < 0 ? "lower" : "higher");
 }

@@ -2,6 +2,7 @@
 
 #include "evidenced/base/rounding.h"
 
+#include <float.h>
 #include <math.h>
 
 bool evd_measure_is_of_risk(enum evd_meta_measure measure) {
@@ -51,14 +52,22 @@ static struct evd_absolute_effect of_risk(enum evd_meta_measure measure, struct 
     return absolute;
 }
 
+/* A ratio that has overflowed gives a product that has too. */
+static double times_ratio(double assumed, double ratio) {
+    return ratio < DBL_MAX ? fmin(assumed * ratio, DBL_MAX) : DBL_MAX;
+}
+
 static struct evd_absolute_effect of_ratio(struct evd_meta_shown ratio, double assumed) {
-    if (!(assumed > 0) || !isfinite(assumed * ratio.upper * 10000)) return (struct evd_absolute_effect){0};
+    if (!(assumed > 0)) return (struct evd_absolute_effect){0};
+    const struct evd_meta_shown level = {.estimate = times_ratio(assumed, ratio.estimate),
+                                         .lower = times_ratio(assumed, ratio.lower),
+                                         .upper = times_ratio(assumed, ratio.upper)};
     return (struct evd_absolute_effect){.has_comparator = true,
                                         .has_intervention = true,
                                         .has_difference = true,
                                         .comparator = assumed,
-                                        .intervention = linear(ratio, assumed, 0),
-                                        .difference = linear(ratio, assumed, -assumed)};
+                                        .intervention = level,
+                                        .difference = linear(level, 1, -assumed)};
 }
 
 static struct evd_absolute_effect converted(enum evd_meta_measure measure, struct evd_meta_shown effect,

@@ -198,10 +198,10 @@ static struct evd_text of_no_events(const struct evd_evidence *evidence, struct 
     const char *studies = evd_text_print(arena, "%s %s", evd_prose_number(evidence->study_count, arena),
                                          evidence->study_count == 1 ? "study" : "studies")
                               .bytes;
-    if (evidence->has_clusters || evidence->unsized_count > 0)
+    if (evidence->has_clusters || evidence->unsized_count > 0 || evidence->participants > 1e15)
         return evd_text_print(arena, "No events occurred in %s.", studies);
     return evd_text_print(arena, "No events occurred in %s with %s participants.", studies,
-                          evd_prose_number((size_t)llround(fmin(evidence->participants, 1e15)), arena));
+                          evd_prose_number((size_t)llround(evidence->participants), arena));
 }
 
 struct evd_text evd_evidence_statement(const struct evd_evidence *evidence, int certainty, const char *estimate,
