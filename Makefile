@@ -51,7 +51,7 @@ FORTIFY = $(if $(findstring -D_FORTIFY_SOURCE,$(CPPFLAGS) $(CFLAGS)),,-D_FORTIFY
 
 CFLAGS_release  = -O2 $(FORTIFY)
 CFLAGS_test     = -O2 $(FORTIFY) -DEVD_TEST=1
-CFLAGS_asan     = -Og -DEVD_TEST=1 -fsanitize=address,undefined -fno-sanitize-recover=undefined -fno-omit-frame-pointer
+CFLAGS_asan     = -Og -DEVD_TEST=1 -fsanitize=address,undefined,float-cast-overflow -fno-sanitize-recover=all -fno-omit-frame-pointer
 CFLAGS_tsan     = -O1 -DEVD_TEST=1 -fsanitize=thread -fno-omit-frame-pointer
 CFLAGS_coverage = -O0 -DEVD_TEST=1 --coverage
 CFLAGS_fuzz     = -O1 -DEVD_TEST=1 -fsanitize=address,undefined,fuzzer-no-link -fno-omit-frame-pointer
