@@ -13,9 +13,22 @@ void evd_share_done(struct evd_share *share) {
     (void)pthread_mutex_destroy(&share->mutex);
 }
 
+/* An import makes up a project for each call, so those calls count as their caller's one project. */
+static evd_uuid project_of(const struct evd_call *call) {
+    return call->command->makes_project || call->command->outside ? call->account : call->ids.project;
+}
+
+static bool is_same_project(const struct evd_call *a, const struct evd_call *b) {
+    return evd_uuid_equal(project_of(a), project_of(b));
+}
+
+static bool is_same_person(const struct evd_call *a, const struct evd_call *b) {
+    return !evd_uuid_is_nil(a->account) && evd_uuid_equal(a->account, b->account);
+}
+
 static bool may_run(const struct evd_share *share, const struct evd_call *call) {
     for (const struct evd_call *other = share->running; other != NULL; other = other->next_waiting)
-        if (evd_uuid_equal(other->ids.project, call->ids.project)) return false;
+        if (is_same_project(other, call)) return false;
     return share->free_slots > 0;
 }
 
@@ -46,11 +59,12 @@ bool evd_share_enter(struct evd_share *share, struct evd_call *call) {
     return runs;
 }
 
-static void move_to_back(struct evd_call **list, evd_uuid project) {
+static void move_to_back(struct evd_call **list, const struct evd_call *served,
+                         bool (*is_same)(const struct evd_call *, const struct evd_call *)) {
     struct evd_call *moved = NULL, **moved_end = &moved;
     while (*list != NULL) {
         struct evd_call *call = *list;
-        if (evd_uuid_equal(call->ids.project, project)) {
+        if (is_same(call, served)) {
             *list = call->next_waiting;
             *moved_end = call;
             moved_end = &call->next_waiting;
@@ -66,7 +80,8 @@ struct evd_call *evd_share_leave(struct evd_share *share, struct evd_call *call)
     (void)pthread_mutex_lock(&share->mutex);
     *link_to(&share->running, call) = call->next_waiting;
     share->free_slots++;
-    move_to_back(&share->waiting, call->ids.project);
+    move_to_back(&share->waiting, call, is_same_person);
+    move_to_back(&share->waiting, call, is_same_project);
     struct evd_call **at = &share->waiting;
     while (*at != NULL && !may_run(share, *at))
         at = &(*at)->next_waiting;

@@ -1,6 +1,6 @@
 /*
  * A share of the workers: at most so many calls run in it at once, and at most one of each project. The others are
- * parked without a thread, and projects take turns.
+ * parked without a thread, and both projects and people take turns.
  */
 #ifndef EVIDENCED_SRC_RUNTIME_SHARE_H
 #define EVIDENCED_SRC_RUNTIME_SHARE_H
