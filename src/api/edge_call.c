@@ -9,7 +9,10 @@
 #include "evidenced/base/clock.h"
 #include "evidenced/base/limits.h"
 #include "evidenced/domain/people/account.h"
+#include "evidenced/runtime/memory.h"
 #include "evidenced/runtime/runtime.h"
+
+enum { LARGE_RESPONSE_BYTES = EVD_MIB };
 
 /* Tokens that turn out to be wrong are what a stranger can make this daemon work with: each costs a signature. */
 static const struct evd_limits stranger = {.rate = 20, .burst = 200};
@@ -45,10 +48,14 @@ void evd_edge_leave(struct evd_edge_request *request) {
     request->held = NULL;
 }
 
-/* The place is free before the answer: who has that may call again at once. */
+void evd_edge_leave_unless_large(struct evd_edge_request *request) {
+    if (request->call.outcome.code != EVD_OK || request->call.receipt.size_bytes < LARGE_RESPONSE_BYTES)
+        evd_edge_leave(request);
+}
+
 void evd_edge_leave_with(struct evd_edge_request *request,
                          struct evd_edge_reply *(*make)(struct evd_edge_request *request)) {
-    evd_edge_leave(request);
+    evd_edge_leave_unless_large(request);
     evd_edge_answer_with(request, make);
 }
 
@@ -208,6 +215,7 @@ static void on_done(struct evd_call *call) {
     if (call->outcome.code == EVD_OK)
         request->person = call->sign_in.new_cookie.size_bytes > 0 ? evd_secret_investigator(call->sign_in.new_cookie)
                                                                   : call->sign_in.link_for;
+    if (!call->command->uses_sign_in) evd_call_shrink(call); /* sign-in leaves a cookie and a mail beside it */
     if (call->precheck_bytes > 0)
         evd_edge_precheck_done(request);
     else if (call->command->streamed)

@@ -47,7 +47,6 @@ void evd_edge_endless_pause(struct evd_edge_request *request) {
                                                                    options->event_interval_ms,
                                                     .over = on_due};
     evd_arena_done(&request->call.attempt_arena); /* the last piece has been sent */
-    evd_arena_init(&request->call.attempt_arena, EVD_LIMIT_CALL_ARENA_BYTES);
     evd_operations_wait(options->operations, &request->waiter);
 }
 

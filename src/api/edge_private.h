@@ -224,6 +224,9 @@ struct evd_edge_reply *evd_edge_refuse_token(struct evd_edge_request *request);
 /** The caller's place among those in flight is free again. */
 void evd_edge_leave(struct evd_edge_request *request);
 
+/** The same before a response, so that its receiver may call again at once. A large one counts until it is sent. */
+void evd_edge_leave_unless_large(struct evd_edge_request *request);
+
 /** Answer with what `make` makes, or say that memory is out. The request may be gone when this returns. */
 void evd_edge_answer_with(struct evd_edge_request *request,
                           struct evd_edge_reply *(*make)(struct evd_edge_request *request));

@@ -11,6 +11,7 @@
  */
 #include "edge_private.h"
 
+#include "evidenced/base/budget.h"
 #include "evidenced/base/buffer.h"
 #include "evidenced/base/clock.h"
 #include "evidenced/runtime/runtime.h"
@@ -46,7 +47,8 @@ struct evd_edge_reply *evd_edge_mark_end(struct evd_edge_request *request, struc
     evd_buffer_init(&body, &request->exchange->arena, response->body.size_bytes + EVD_END_MARK_BYTES);
     evd_buffer_add_text(&body, response->body);
     evd_buffer_add_text(&body, end_mark_after(request, response->body.size_bytes));
-    response->body = evd_buffer_text(&body);
+    request->call.receipt = response->body = evd_buffer_text(&body);
+    evd_arena_done(&request->call.attempt_arena);
     return reply;
 }
 
@@ -96,6 +98,7 @@ static void begin(struct evd_edge_request *request) {
     response.body = request->call.receipt;
     response.streamed = true;
     request->streams = true;
+    request->exchange->arena.account->is_admitted = true; /* from here on, a refusal can only cut the response off */
     request->body_bytes = response.body.size_bytes;
     if (request->call.command->endless) evd_edge_note(request); /* its lifetime is not a latency */
     evd_http_exchange_answer(request->exchange, &response);
@@ -107,7 +110,7 @@ static void go_on(struct evd_edge_request *request) {
     if (!refused) request->body_bytes += call->receipt.size_bytes;
     request->is_cut = refused;
     if (refused || last) {
-        evd_edge_leave(request);
+        evd_edge_leave_unless_large(request);
         if (!request->is_noted) evd_edge_note(request);
     }
     if (refused)

@@ -1,6 +1,7 @@
 #include "evidenced/base/arena.h"
 
 #include "arena_private.h"
+#include "evidenced/base/budget.h"
 #include "evidenced/base/sanitizer.h"
 
 #include <assert.h>
@@ -51,11 +52,28 @@ void evd_arena_defer(struct evd_arena *arena, void (*release)(void *context), vo
     arena->cleanups = evd_arena_copy(arena, &cleanup, sizeof cleanup);
 }
 
+static void release_child(void *arena) {
+    evd_arena_done(arena);
+}
+
+void evd_arena_init_child(struct evd_arena *arena, struct evd_arena *owner, size_t cap_bytes) {
+    *arena = (struct evd_arena){.cap_bytes = cap_bytes, .account = owner->account, .owner = owner};
+    evd_arena_defer(owner, release_child, arena);
+}
+
+bool evd_arena_contains(const struct evd_arena *arena, const void *memory) {
+    for (const struct evd_arena_block *block = arena->blocks; block != NULL; block = block->older)
+        if ((uintptr_t)memory - (uintptr_t)block->bytes < block->size_bytes * SPACING) return true;
+    return false;
+}
+
 static void free_blocks(struct evd_arena *arena, struct evd_arena_block **list, const struct evd_arena_block *keep) {
     while (*list != keep) {
         struct evd_arena_block *older = (*list)->older;
-        arena->held_bytes -= sizeof(struct evd_arena_block) + (*list)->size_bytes;
+        const size_t size_bytes = sizeof(struct evd_arena_block) + (*list)->size_bytes;
         free(*list);
+        arena->held_bytes -= size_bytes;
+        evd_budget_release(arena->account, size_bytes);
         *list = older;
     }
 }
@@ -93,9 +111,16 @@ void evd_arena_reset(struct evd_arena *arena) {
     truncate_block(first, 0);
 }
 
+static jmp_buf *escape_of(const struct evd_arena *arena) {
+    while (arena->escape == NULL && arena->owner != NULL)
+        arena = arena->owner;
+    return arena->escape;
+}
+
 void evd_arena_exhausted(const struct evd_arena *arena) {
-    if (arena->escape == NULL) abort();
-    longjmp(*arena->escape, 1);
+    jmp_buf *escape = escape_of(arena);
+    if (escape == NULL) abort();
+    longjmp(*escape, 1);
 }
 
 /* A large one goes behind the newest, which may have room left, but never last: a reset keeps that one. */
@@ -110,6 +135,21 @@ static void link_block(struct evd_arena *arena, struct evd_arena_block *block, b
     }
 }
 
+static struct evd_arena_block *allocate_block(struct evd_arena *arena, size_t size_bytes) {
+    const size_t charged_bytes = sizeof(struct evd_arena_block) + size_bytes;
+    if (escape_of(arena) == NULL)
+        evd_budget_overdraw(arena->account, charged_bytes);
+    else if (!evd_budget_take(arena->account, charged_bytes))
+        evd_arena_exhausted(arena);
+    struct evd_arena_block *block = malloc(sizeof *block + size_bytes * SPACING);
+    if (block == NULL) {
+        evd_budget_release(arena->account, charged_bytes);
+        evd_arena_exhausted(arena);
+    }
+    arena->held_bytes += charged_bytes;
+    return block;
+}
+
 static struct evd_arena_block *block_new(struct evd_arena *arena, size_t need_bytes) {
     size_t size_bytes = arena->blocks == NULL ? FIRST_BLOCK_BYTES : arena->blocks->size_bytes * 2;
     if (size_bytes > LARGEST_STEP_BYTES) size_bytes = LARGEST_STEP_BYTES;
@@ -118,12 +158,10 @@ static struct evd_arena_block *block_new(struct evd_arena *arena, size_t need_by
     size_t left_bytes = arena->cap_bytes - arena->held_bytes - sizeof(struct evd_arena_block);
     if (size_bytes > left_bytes) size_bytes = left_bytes;
     if (size_bytes < need_bytes) evd_arena_exhausted(arena);
-    struct evd_arena_block *block = malloc(sizeof *block + size_bytes * SPACING);
-    if (block == NULL) evd_arena_exhausted(arena);
+    struct evd_arena_block *block = allocate_block(arena, size_bytes);
     *block = (struct evd_arena_block){.size_bytes = size_bytes};
     truncate_block(block, 0);
     link_block(arena, block, need_bytes > LARGEST_STEP_BYTES);
-    arena->held_bytes += sizeof *block + size_bytes;
     return block;
 }
 

@@ -74,6 +74,22 @@ static void give_large_blocks_back(void) {
     (void)mallopt(M_TRIM_THRESHOLD, LARGE_BLOCK_BYTES); /* what a call frees at a heap's end, the next one takes */
 }
 
+/* Requests and operations get what the parts with bounds of their own leave. Settings that leave too little still
+ * start: they may be older than memory-mib. */
+static void divide_memory(struct evd_daemon *daemon) {
+    enum { FIXED_MIB = 664 }; /* the program, the store's buffers, the caches, connections and a password's hash */
+    const uint64_t total_mib = number_of(daemon, EVD_CONFIG_MEMORY_MIB), least_mib = total_mib / 4;
+    const uint64_t other_mib = FIXED_MIB + number_of(daemon, EVD_CONFIG_RANKING_MEMORY_MIB);
+    const bool is_enough = other_mib + least_mib <= total_mib;
+    const struct evd_log_field fields[] = {
+        EVD_LOG_FIELD_TEXT("message",
+                           EVD_TEXT("The daemon can exceed memory-mib. Raise it, or lower ranking-memory-mib.")),
+        EVD_LOG_FIELD_U64("possible_mib", other_mib + least_mib)};
+    daemon->budget.limit_bytes = (is_enough ? total_mib - other_mib : least_mib) * EVD_MIB;
+    if (!is_enough)
+        evd_log_event(daemon->log, EVD_LOG_WARN, "memory-too-small", fields, sizeof fields / sizeof *fields);
+}
+
 int evd_daemon_hold_data(const char *path, char ret_error[EVD_DAEMON_ERROR_BYTES]) {
     if (mkdir(path, 0700) != 0 && errno != EEXIST) {
         (void)evd_daemon_fail(ret_error, "The data directory %.300s cannot be created: %s.", path,
@@ -168,7 +184,8 @@ static bool open_door(struct evd_daemon *daemon, enum evd_edge_door door, const 
         .idle_seconds = (unsigned)number_of(daemon, EVD_CONFIG_IDLE_SECONDS),
         .request_ms = (unsigned)number_of(daemon, EVD_CONFIG_REQUEST_SECONDS) * 1000,
         .clock = daemon->clock,
-        .spool = daemon->spool};
+        .spool = daemon->spool,
+        .budget = door == EVD_DOOR_ADMIN ? NULL : &daemon->budget}; /* the metrics must show a full budget */
     evd_edge_application(daemon->edge, door, &options.application);
     daemon->servers[door] = evd_http_server_open(&options, error);
     return daemon->servers[door] != NULL || evd_daemon_fail(ret_error, "%s", error);
@@ -222,6 +239,7 @@ static void open_runtime(struct evd_daemon *daemon) {
                                                        .began = evd_daemon_began,
                                                        .may_have_begun = evd_daemon_may_have_begun}};
     options.has_restore_gate = true;
+    options.budget = &daemon->budget;
     options.data_directory = text_of(daemon, EVD_CONFIG_DATA);
     options.free_bytes_floor = number_of(daemon, EVD_CONFIG_FREE_MIB) * EVD_MIB;
     options.is_lock_node = text_of(daemon, EVD_CONFIG_LOCK_NODE)[0] != '\0';
@@ -268,6 +286,7 @@ static bool open_all(struct evd_daemon *daemon, int log_fd, char *ret_error) {
         evd_log_new(log_fd, (enum evd_log_level)evd_config_choice(daemon->config, EVD_CONFIG_LOG_LEVEL), daemon->clock);
     if (daemon->log == NULL)
         return evd_daemon_fail(ret_error, "The log cannot be started: %s.", strerrordesc_np(errno));
+    divide_memory(daemon);
     if (!make_data(daemon, ret_error) || !open_keyring(daemon, ret_error) || !open_edge(daemon, ret_error) ||
         !open_spool(daemon, ret_error) || !open_doors(daemon, ret_error) || !evd_daemon_open_store(daemon, ret_error))
         return false;

@@ -20,10 +20,13 @@ void evd_daemon_call_init(struct evd_daemon_call *own, const struct evd_command 
                                   .owner = &own->finished};
     evd_arena_init(&own->arena, EVD_LIMIT_CALL_ARENA_BYTES);
     evd_arena_init(&own->call.attempt_arena, EVD_LIMIT_CALL_ARENA_BYTES);
+    own->account = (struct evd_budget_account){0};
+    own->arena.account = &own->account;
     (void)sem_init(&own->finished, 0, 0);
 }
 
 enum evd_outcome_code evd_daemon_call_run(struct evd_daemon_call *own, struct evd_runtime *runtime) {
+    own->account.budget = evd_runtime_budget(runtime);
     own->call.deadline_ms = evd_clock_monotonic_ms(evd_clock_system()) + EVD_LIMIT_DEADLINE_MS;
     (own->call.stream.more ? evd_runtime_run_again : evd_runtime_run)(runtime, &own->call);
     while (sem_wait(&own->finished) != 0) { /* interrupted by a signal */

@@ -2,6 +2,7 @@
 #ifndef EVIDENCED_SRC_DAEMON_CALL_H
 #define EVIDENCED_SRC_DAEMON_CALL_H
 
+#include "evidenced/runtime/memory.h"
 #include "evidenced/runtime/runtime.h"
 
 #include <semaphore.h>
@@ -9,6 +10,7 @@
 struct evd_daemon_call {
     struct evd_call call;
     struct evd_arena arena;
+    struct evd_budget_account account;
     sem_t finished;
 };
 

@@ -4,6 +4,7 @@
 #ifndef EVIDENCED_SRC_HTTP_DAEMON_PRIVATE_H
 #define EVIDENCED_SRC_HTTP_DAEMON_PRIVATE_H
 
+#include "evidenced/base/budget.h"
 #include "evidenced/http/server.h"
 
 #include "daemon_locks.h"
@@ -43,6 +44,7 @@ struct evd_daemon {
     struct evd_edge *edge;
     struct evd_console *console;
     struct evd_spool *spool;
+    struct evd_budget budget;
     struct evd_operations *operations;    /* who waits for one */
     char handed[EVD_SYSTEMD_WHERE_BYTES]; /* the API's socket, when it was handed over; else empty */
     struct evd_http_server *servers[EVD_DOOR_COUNT];

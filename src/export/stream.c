@@ -48,10 +48,6 @@ bool evd_whole_file_write(struct evd_call *call, struct evd_export_stream *strea
     return false;
 }
 
-static void release_arena(void *arena) {
-    evd_arena_done(arena);
-}
-
 static void add_to_key(struct evd_buffer *key, struct evd_text text) {
     evd_buffer_add(key, &text.size_bytes, sizeof text.size_bytes);
     evd_buffer_add_text(key, text);
@@ -98,8 +94,7 @@ static struct evd_export_stream *stream_new(struct evd_call *call, const struct 
                           source == &evd_source_screening || source == &evd_source_archive || source->is_report;
     stream->search.covers_stages = uses_positions && !evd_export_is_format_1(call);
     evd_sheet_init(&stream->sheet, call);
-    evd_arena_init(&stream->part_arena, EVD_LIMIT_CALL_ARENA_BYTES);
-    evd_arena_defer(call->arena, release_arena, &stream->part_arena);
+    evd_arena_init_child(&stream->part_arena, call->arena, EVD_LIMIT_CALL_ARENA_BYTES);
     if (!source->is_report) return stream;
     /* A batch of gold is sized by the one before, and may hold far longer answers. */
     call->attempt_arena.cap_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES;
@@ -140,7 +135,6 @@ void evd_export_stream_read(struct evd_call *call, const struct evd_export_sourc
     if (call->stream.carried == NULL) call->stream.carried = stream_new(call, source);
     evd_reader_fetch(call);
     struct evd_export_stream *stream = call->stream.carried;
-    stream->part_arena.escape = call->arena->escape;
     if (stream->cached.size_bytes > 0) return;
     if (call->cut.stamp != 0 && !stream->is_rehearsed) evd_rehearsal_begin(call, stream);
     if (call->cut.stamp == 0)
@@ -200,6 +194,7 @@ void evd_export_stream_derive(struct evd_call *call) {
     else
         evd_sheet_send(&stream->sheet, call, evd_buffer_text(&out), has_more);
     cache_piece(call, stream);
+    if (!call->stream.more) evd_arena_done(&stream->part_arena); /* the client may take long to read the rest */
 }
 
 void evd_export_study_header(struct evd_sheet_writer *writer, const struct evd_export_part *part) {

@@ -28,7 +28,6 @@ static void release(void *context) {
     if (zip->output != NULL) (void)fclose(zip->output);
     if (zip->utf8 != NULL) freelocale(zip->utf8);
     free(zip->bytes);
-    free(zip->held);
 }
 
 static void require(const struct evd_zip *zip, bool ok) {
@@ -42,9 +41,9 @@ struct evd_zip *evd_zip_new(struct evd_arena *arena, enum evd_zip_size size) {
     zip->utf8 = newlocale(LC_CTYPE_MASK, "C.UTF-8", NULL);
     zip->writer = archive_write_new();
     zip->output = open_memstream(&zip->bytes, &zip->size_bytes);
-    zip->held = malloc(EVD_ZIP_HELD_BYTES);
+    zip->held = evd_arena_alloc(arena, EVD_ZIP_HELD_BYTES);
     evd_buffer_init(&zip->held_name, arena, 0);
-    require(zip, zip->writer != NULL && zip->output != NULL && zip->held != NULL);
+    require(zip, zip->writer != NULL && zip->output != NULL);
     require(zip, archive_write_set_format_zip(zip->writer) == ARCHIVE_OK);
     if (size == EVD_ZIP_BELOW_4_GIB)
         require(zip, archive_write_set_format_option(zip->writer, "zip", "zip64", NULL) == ARCHIVE_OK);

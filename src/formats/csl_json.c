@@ -175,7 +175,8 @@ static bool next_item(struct evd_references *references, struct evd_reference_ro
 void evd_csl_json_open(struct evd_references *references) {
     struct evd_arena *arena = references->source->arena;
     struct csl_parser *parser = references->parser = EVD_NEW(arena, struct csl_parser);
-    parser->item = evd_json_arena_new(arena, ITEM_ARENA_BYTES);
+    parser->item = EVD_NEW(arena, struct evd_arena);
+    evd_arena_init_child(parser->item, arena, ITEM_ARENA_BYTES);
     evd_buffer_init(&parser->value, arena, 0);
     references->format = "csl-json";
     references->next = next_item;

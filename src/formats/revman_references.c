@@ -1,6 +1,5 @@
 /* The references of a RevMan review's studies. The RIS reader cleans them, like those of any search. */
 #include "evidenced/domain/references/study_fields.h"
-#include "evidenced/records/json_load.h"
 #include "formats/fields.h"
 #include "formats/revman.h"
 
@@ -50,8 +49,8 @@ void evd_revman_add_references(struct evd_revman_builder *builder, struct evd_te
                                                   .labels = &study_tag,
                                                   .label_count = 1,
                                                   .limits.rows = EVD_IMPORTED_REFERENCES + EVD_IMPORTED_STUDIES};
-    struct evd_arena *rows = evd_json_arena_new(builder->arena, EVD_LIMIT_IMPORT_ROW_BYTES);
-    rows->escape = builder->arena->escape;
+    struct evd_arena *rows = EVD_NEW(builder->arena, struct evd_arena);
+    evd_arena_init_child(rows, builder->arena, EVD_LIMIT_IMPORT_ROW_BYTES);
     struct evd_references *references;
     struct evd_reference_row row;
     struct evd_table_refusal refusal;

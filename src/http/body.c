@@ -5,8 +5,13 @@
 enum { STEP_BYTES = EVD_HTTP_SPOOL_ABOVE_BYTES };
 
 static struct evd_guard_refusal grow_on_heap(struct evd_http_body *body, size_t capacity_bytes) {
+    const size_t added_bytes = capacity_bytes - body->capacity_bytes;
+    if (!evd_budget_take(body->account, added_bytes)) return (struct evd_guard_refusal){429, EVD_BUDGET_BUSY_DETAIL};
     char *bytes = realloc(body->bytes, capacity_bytes);
-    if (bytes == NULL) return EVD_GUARD_NO_MEMORY;
+    if (bytes == NULL) {
+        evd_budget_release(body->account, added_bytes);
+        return EVD_GUARD_NO_MEMORY;
+    }
     body->bytes = bytes;
     body->bytes[body->size_bytes] = '\0';
     return EVD_GUARD_PASS;
@@ -21,8 +26,10 @@ static struct evd_guard_refusal grow_in_spool(struct evd_http_body *body, size_t
     case EVD_SPOOL_FULL: return (struct evd_guard_refusal){507, "The server has too little disk space for the body."};
     }
     body->bytes = body->spooled.bytes;
-    if (heap != NULL) memcpy(body->bytes, heap, body->size_bytes);
+    if (heap == NULL) return EVD_GUARD_PASS;
+    memcpy(body->bytes, heap, body->size_bytes);
     free(heap);
+    evd_budget_release(body->account, body->capacity_bytes);
     return EVD_GUARD_PASS;
 }
 
@@ -70,7 +77,10 @@ size_t evd_http_body_read(const struct evd_http_body *body, size_t offset, char 
 }
 
 void evd_http_body_done(struct evd_http_body *body) {
-    if (body->spooled.bytes == NULL) free(body->bytes);
+    if (body->spooled.bytes == NULL) {
+        free(body->bytes);
+        evd_budget_release(body->account, body->capacity_bytes);
+    }
     evd_spool_give_back(body->spool, &body->spooled);
-    *body = (struct evd_http_body){.spool = body->spool};
+    *body = (struct evd_http_body){.spool = body->spool, .account = body->account};
 }

@@ -5,17 +5,20 @@
 #ifndef EVIDENCED_HTTP_BODY_H
 #define EVIDENCED_HTTP_BODY_H
 
+#include "evidenced/base/budget.h"
 #include "evidenced/http/spool.h"
 #include "guard.h"
 
 struct evd_http_body {
-    struct evd_spool *spool; /* borrowed; NULL keeps the body on the heap. All other members start as zero */
-    char *bytes;             /* NUL-terminated; may move when the body grows */
+    struct evd_spool *spool;            /* borrowed; NULL keeps the body on the heap */
+    struct evd_budget_account *account; /* borrowed, for the heap; may be NULL. All other members start as zero */
+    char *bytes;                        /* NUL-terminated; may move when the body grows */
     size_t size_bytes, capacity_bytes;
     struct evd_spooled spooled;
 };
 
-/** Allocates for a total of size_bytes. Refuses with 429 (spool busy), 503 (out of memory) or 507 (disk full). */
+/** Allocates for a total of size_bytes. Refuses with 429 (spool or memory busy), 503 (out of memory) or 507 (disk
+ * full). */
 struct evd_guard_refusal evd_http_body_reserve(struct evd_http_body *body, size_t size_bytes);
 
 /** Copies `data` to the end. Refuses as evd_http_body_reserve does. */

@@ -69,6 +69,8 @@ void *evd_http_exchange_begin(void *self, const char *uri, struct MHD_Connection
     exchange->shown.peer_uid = connection->peer_uid;
     atomic_init(&exchange->handover, EVD_HANDED);
     evd_arena_init(&exchange->shown.arena, server->options.arena_cap_bytes);
+    exchange->account.budget = server->options.budget;
+    exchange->shown.arena.account = exchange->body.account = exchange->buffered.account = &exchange->account;
     bool kept =
         exchange->raw_bytes <= EVD_TARGET_BYTES && evd_http_within_arena(&exchange->shown.arena, keep_target, exchange);
     if (!kept) exchange->raw = (struct evd_text){NULL, 0};
@@ -320,6 +322,7 @@ void evd_http_exchange_end(void *self, struct MHD_Connection *mhd, void **contex
     evd_http_body_done(&exchange->body);
     evd_http_body_done(&exchange->buffered);
     evd_arena_done(&exchange->shown.arena);
+    assert(exchange->account.held_bytes == 0); /* the application has ended its arenas too */
     free(exchange);
     if (counted) uncount(server);
 }

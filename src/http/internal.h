@@ -100,6 +100,7 @@ struct evd_http_private {
     struct evd_target target;
     struct evd_http_field *fields; /* names and values are the library's, and live as long */
     size_t field_count;
+    struct evd_budget_account account;
     struct evd_http_body body;
     size_t body_limit_bytes;
     char too_large[96]; /* the message of a 413 */

@@ -1,5 +1,6 @@
 #include "evidenced/metrics/figures.h"
 #include "evidenced/effects/dispatch.h"
+#include "evidenced/runtime/memory.h"
 
 #include "evidenced/auth/token.h"
 #include "evidenced/base/log.h"
@@ -49,11 +50,14 @@
     X(PURGE_PENDING, "evidenced_store_purge_pending", "Erasures whose bytes may still be on disk; NaN on MongoDB.")    \
     X(PURGE_OLDEST, "evidenced_store_purge_oldest_seconds", "Age of the oldest erasure that is not purged yet.")       \
     X(INDEX_BYTES, "evidenced_index_bytes", "Size of the study index's files, measured once a minute.")                \
+    X(BUDGET, "evidenced_memory_budget_bytes", "The part of memory-mib that requests and operations share.")           \
+    X(BUDGET_USED, "evidenced_memory_used_bytes", "How much of that budget they hold.")                                \
     X(MEMORY, "process_resident_memory_bytes", "Resident memory.")                                                     \
     X(START, "process_start_time_seconds", "Process start time in seconds since the Unix epoch.")
 
 #define COUNTED(X)                                                                                                     \
     X(COMPLAINTS, "evidenced_http_complaints_total", "Errors reported by the HTTP library.")                           \
+    X(BUDGET_REFUSALS, "evidenced_memory_refusals_total", "Allocations that the memory budget refused.")               \
     X(COMMITS, "evidenced_store_commits_total", "Successful commits.")                                                 \
     X(CONFLICTS, "evidenced_store_conflicts_total", "Commits rejected by a write conflict.")                           \
     X(UNKNOWN, "evidenced_store_unknown_total", "Commits whose result was unknown at the deadline.")                   \
@@ -192,6 +196,13 @@ static double read_fleet(struct evd_fleet *fleet, enum source source) {
     return source == SOURCE_INSTANCES ? (double)now.instances : now.may_write;
 }
 
+static double read_budget(const struct evd_runtime *runtime, enum source source) {
+    const struct evd_budget *budget = runtime == NULL ? NULL : evd_runtime_budget(runtime);
+    if (budget == NULL) return 0;
+    if (source == SOURCE_BUDGET_REFUSALS) return (double)budget->refusals;
+    return (double)(source == SOURCE_BUDGET ? budget->limit_bytes : budget->held_bytes);
+}
+
 static double read_server(const struct evd_http_server *server, enum source source) {
     if (server == NULL) return 0;
     if (source == SOURCE_EXCHANGES) return (double)evd_http_server_in_flight(server);
@@ -215,6 +226,9 @@ static double read_source(const struct evd_figures *figures, enum source source)
     case SOURCE_CACHE_HITS:
     case SOURCE_INDEX_DAMAGED:
     case SOURCE_ATTEMPTS: return read_runtime(atomic_load(&figures->runtime), source);
+    case SOURCE_BUDGET:
+    case SOURCE_BUDGET_USED:
+    case SOURCE_BUDGET_REFUSALS: return read_budget(atomic_load(&figures->runtime), source);
     case SOURCE_EXCHANGES:
     case SOURCE_CONNECTIONS:
     case SOURCE_COMPLAINTS: return read_server(atomic_load(&figures->server), source);

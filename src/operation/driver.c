@@ -74,6 +74,7 @@ static struct evd_running *add_locked(struct evd_driver *driver, evd_uuid projec
     running->driven.operation = operation;
     running->need = need;
     evd_arena_init(&running->driven.arena, EVD_LIMIT_DRIVEN_ARENA_BYTES);
+    running->driven.arena.account = &running->hand.account;
     append_locked(driver, running);
     tell_locked(driver);
     return running;

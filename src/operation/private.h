@@ -3,6 +3,7 @@
 #define EVIDENCED_SRC_OPERATION_PRIVATE_H
 
 #include "evidenced/operation/driver.h"
+#include "evidenced/runtime/memory.h"
 
 #include <pthread.h>
 
@@ -29,6 +30,7 @@ struct evd_hand {
     struct evd_driver *driver;
     struct evd_call call;
     struct evd_arena arena;
+    struct evd_budget_account account; /* also of what an operation keeps between its steps */
     struct evd_task task;
     bool uses_worker;   /* `task` starts the call */
     bool busy;          /* it is run, or parked, or was not taken up yet */

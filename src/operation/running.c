@@ -33,6 +33,8 @@ void evd_hand_run(struct evd_hand *hand, const struct evd_command *command, stru
                                    .owner = hand};
     evd_arena_init(&hand->arena, EVD_LIMIT_CALL_ARENA_BYTES);
     evd_arena_init(&hand->call.attempt_arena, EVD_LIMIT_CALL_ARENA_BYTES);
+    hand->account.budget = evd_runtime_budget(hand->driver->options.runtime);
+    hand->arena.account = &hand->account;
     hand->task = (struct evd_task){.run = start_call};
     if (hand->uses_worker)
         evd_runtime_go_on(hand->driver->options.runtime, &hand->task);
@@ -171,12 +173,20 @@ static bool is_missing(struct evd_running *running) {
     return false;
 }
 
+/* What it kept may be half built, and operations that all kept theirs would wait for each other. A plan builds it
+ * again, as it does after a takeover. */
+static void release_memory(struct evd_running *running) {
+    running->driven.memory = NULL;
+    evd_arena_done(&running->driven.arena);
+}
+
 bool evd_running_settle(struct evd_running *running) {
     enum evd_outcome_code code = running->hand.call.outcome.code;
     const struct evd_driver_observer *observer = &running->hand.driver->options.observer;
     if (running->need == EVD_RUNNING_NEEDS_STEP && observer->stepped != NULL)
         observer->stepped(observer->self, &running->driven, running->step.command, code);
     if (code == EVD_OK) return go_on(running);
+    if (running->hand.account.refusal != EVD_BUDGET_NOT_REFUSED) release_memory(running);
     if (code == EVD_NOT_FOUND && running->may_be_missing && !running->is_known) return is_missing(running);
     if (code == EVD_NOT_FOUND && running->driven.plan != NULL && running->driven.plan->leaves_no_record) return true;
     if (code == EVD_STALE_BASE && running->need == EVD_RUNNING_NEEDS_STEP)

@@ -1,6 +1,7 @@
 #include "evidenced/records/json_load.h"
 
 #include "evidenced/base/arena.h"
+#include "evidenced/base/budget.h"
 
 #include <jansson.h>
 #include <pthread.h>
@@ -46,17 +47,9 @@ const struct json_t *evd_json_load(struct evd_text text, struct evd_arena *arena
     }
     parse_arena = NULL;
     arena->escape = outer;
+    /* A refusal by the budget says nothing about the text, so the caller must not blame that. */
+    if (ran_out && arena->account != NULL && arena->account->refusal != EVD_BUDGET_NOT_REFUSED)
+        evd_arena_exhausted(arena);
     *ret_no_memory = ran_out;
     return json;
-}
-
-static void release_arena(void *arena) {
-    evd_arena_done(arena);
-}
-
-struct evd_arena *evd_json_arena_new(struct evd_arena *owner, size_t cap_bytes) {
-    struct evd_arena *arena = EVD_NEW(owner, struct evd_arena);
-    evd_arena_init(arena, cap_bytes);
-    evd_arena_defer(owner, release_arena, arena);
-    return arena;
 }

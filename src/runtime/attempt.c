@@ -21,6 +21,7 @@ enum { COMMITS_ASKED_AGAIN = 3 };
 
 _Noreturn void evd_attempt_settle(struct evd_call *call, struct evd_outcome outcome) {
     call->outcome = outcome;
+    evd_memory_own_response(call);
     longjmp(*call->reads->escape, EVD_JUMP_SETTLED);
 }
 
@@ -300,6 +301,7 @@ static void log_losses(const struct evd_call *call, struct evd_text lines) {
 static enum evd_store_status commit_checked(struct evd_call *call) {
     if (call->runtime->options.conformance) evd_conformance_check(call);
     evd_member_confirm(call);
+    evd_memory_own_response(call); /* now, so that nothing is left to fail after the commit */
     EVD_CALL_CRASH_POINT(call, DERIVED);
     if (call->writes->count == 0) return EVD_STORE_OK;
     const struct evd_text losses = evd_access_log_lines(call);
@@ -348,9 +350,8 @@ static bool take_effect(struct evd_call *call) {
 static bool keep(struct evd_call *call) {
     if (!begin_writing(call)) return false;
     call->command->keep(call);
-    struct evd_outcome refusal = call->outcome; /* with the name of what was kept */
     enum evd_store_status status = commit_checked(call);
-    call->outcome = status == EVD_STORE_OK ? refusal : outcome_of_store(status);
+    if (status != EVD_STORE_OK) call->outcome = outcome_of_store(status);
     return came_first(status);
 }
 
@@ -397,23 +398,22 @@ static bool attempt_guarded(struct evd_call *call, uint64_t revision) {
     jmp_buf escape;
     call->parts.more = false;
     call->parts.pause = NULL;
-    for (size_t i = 0; i < EVD_PART_ARENAS; i++)
-        call->parts.arenas[i].escape = &escape;
     call->conflicted = false; /* in the call and not in this frame, which a jump may leave stale */
-    call->arena->escape = call->attempt_arena.escape = &escape;
+    evd_memory_enter(call, &escape);
     switch (setjmp(escape)) {
     case 0:
         evd_reads_begin(call, call->txn, &escape);
         call->reads->revision = revision;
         call->conflicted = attempt(call);
+        evd_memory_own_response(call);
         break;
     case EVD_JUMP_SETTLED: break;
-    default: call->outcome = evd_outcome_of(EVD_OUT_OF_MEMORY); break;
+    default: call->outcome = evd_memory_exhaustion(call); break;
     }
     if (call->outer != NULL) evd_call_exchange(call, call->outer); /* a jump left a nested command */
     evd_revision_end_attempt(call);
     evd_reads_end(call);
-    call->arena->escape = call->attempt_arena.escape = NULL;
+    evd_memory_leave(call);
     return call->conflicted;
 }
 
@@ -439,6 +439,7 @@ bool evd_attempt_run(struct evd_runtime *runtime, struct evd_call *call) {
     const struct evd_runtime_fleet *fleet = runtime->options.fleet;
     jmp_buf escape;
     evd_arena_reset(&call->attempt_arena);
+    call->receipt = (struct evd_text){0};
     call->replayed = call->takes_nothing_away = false;
     if (call->command->commit != EVD_COMMIT_OPERATION) call->made = evd_uuid_nil();
     call->now_ms = evd_clock_wall_ms(runtime->options.clock);
@@ -446,7 +447,7 @@ bool evd_attempt_run(struct evd_runtime *runtime, struct evd_call *call) {
     call->attempt_arena.escape = &escape;
     if (setjmp(escape) != 0) { /* opening allocates; nothing is held yet when that fails */
         call->attempt_arena.escape = NULL;
-        call->outcome = evd_outcome_of(EVD_OUT_OF_MEMORY);
+        call->outcome = evd_memory_exhaustion(call);
         return false;
     }
     call->long_read.watermark = evd_watermark_get(runtime, call->now_ms);

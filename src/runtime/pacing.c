@@ -20,7 +20,7 @@ static bool is_background(const struct evd_call *call) {
 }
 
 /* Background work must not pace itself, so starting it does not count, and neither do the views that watch it. */
-static bool is_interactive(const struct evd_command *command) {
+bool evd_command_is_interactive(const struct evd_command *command) {
     return command->path != NULL && !command->references &&
            (command->commit == EVD_COMMIT_TXN || command->commit == EVD_COMMIT_SWAP);
 }
@@ -34,7 +34,7 @@ bool evd_pacing_enter(struct evd_runtime *runtime, struct evd_call *call) {
     struct evd_pacing *pacing = &runtime->pacing;
     if (!runtime->options.paces_background) return true;
     int64_t now = now_us(runtime);
-    if (is_interactive(call->command)) evd_pacer_note_interactive(&pacing->pacer, now);
+    if (evd_command_is_interactive(call->command)) evd_pacer_note_interactive(&pacing->pacer, now);
     if (!is_background(call) || !evd_pacer_is_active(&pacing->pacer, now)) return true;
     (void)pthread_mutex_lock(&runtime->mutex);
     bool may_begin = pacing->first == NULL && evd_pacer_wait_us(&pacing->pacer, now) == 0;

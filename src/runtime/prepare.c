@@ -151,11 +151,13 @@ static struct evd_outcome parse(struct evd_call *call) {
 
 bool evd_call_prepare(struct evd_call *call) {
     jmp_buf escape;
-    call->arena->escape = call->attempt_arena.escape = &escape;
-    if (setjmp(escape) == 0)
+    evd_memory_enter(call, &escape);
+    if (setjmp(escape) == 0) {
         call->outcome = parse(call);
-    else
-        call->outcome = evd_outcome_of(EVD_OUT_OF_MEMORY);
-    call->arena->escape = call->attempt_arena.escape = NULL;
+        if (call->outcome.code != EVD_OK) evd_memory_own_response(call);
+    } else {
+        call->outcome = evd_memory_exhaustion(call);
+    }
+    evd_memory_leave(call);
     return call->outcome.code == EVD_OK;
 }

@@ -140,6 +140,21 @@ _Noreturn void evd_attempt_settle_store(struct evd_call *call, enum evd_store_st
 /** Run one attempt on this thread. False: the call has its outcome. True: a definite conflict, to be run again. */
 bool evd_attempt_run(struct evd_runtime *runtime, struct evd_call *call);
 
+/** Around the hooks of a command: all the call's arenas jump to `escape`, and are charged to its account. */
+void evd_memory_enter(struct evd_call *call, jmp_buf *escape);
+void evd_memory_leave(struct evd_call *call);
+
+/** The outcome after an arena has jumped. */
+struct evd_outcome evd_memory_exhaustion(const struct evd_call *call);
+
+/** Copies the texts of the outcome and the receipt to the attempt arena, unless the call has them already. May jump. */
+void evd_memory_own_response(struct evd_call *call);
+
+void evd_memory_release_parts(struct evd_call *call);
+
+/** Does a person wait for it to write something? Starting background work does not count. */
+bool evd_command_is_interactive(const struct evd_command *command);
+
 /** Around each attempt. False: the call is parked, until `take` returns it. */
 bool evd_pacing_enter(struct evd_runtime *runtime, struct evd_call *call);
 void evd_pacing_leave(struct evd_runtime *runtime, const struct evd_call *call);

@@ -151,8 +151,7 @@ static void tell_begun(const struct evd_runtime *runtime, const struct evd_call 
 
 static void finish(struct evd_runtime *runtime, struct evd_call *call) {
     bool done = call->outcome.code == EVD_OK;
-    for (size_t i = 0; i < EVD_PART_ARENAS; i++)
-        evd_arena_done(&call->parts.arenas[i]);
+    evd_memory_release_parts(call);
     leave_lanes(runtime, call);
     if (!evd_locking_finish(call)) return;
     if (call->member.must_restart) {
@@ -351,6 +350,7 @@ static void begin(struct evd_runtime *runtime, struct evd_call *call) {
     for (size_t i = 0; i < EVD_PART_ARENAS; i++)
         evd_arena_init(&call->parts.arenas[i], EVD_LIMIT_CALL_ARENA_BYTES);
     if (!evd_call_prepare(call)) {
+        evd_memory_release_parts(call);
         answer(call);
         return;
     }

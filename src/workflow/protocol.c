@@ -56,23 +56,11 @@ static void read_entries(struct evd_protocol_reading *reading, bool only_stateme
     }
 }
 
-static void release(void *arena) {
-    evd_arena_done(arena);
-}
-
-/* It ends with the attempt's arena, and fails as that does. */
-static struct evd_arena *kept_arena_new(struct evd_arena *attempt) {
-    struct evd_arena *kept = EVD_NEW(attempt, struct evd_arena);
-    evd_arena_init(kept, EVD_LIMIT_CALL_ARENA_BYTES);
-    kept->escape = attempt->escape;
-    evd_arena_defer(attempt, release, kept);
-    return kept;
-}
-
 struct evd_outcome evd_protocol_read(struct evd_call *call, evd_stamp cut, unsigned parts,
                                      struct evd_protocol *ret_protocol) {
     struct evd_arena *arena = evd_call_arena(call);
-    struct evd_protocol_reading reading = {.call = call, .cut = cut, .kept = kept_arena_new(arena)};
+    struct evd_protocol_reading reading = {.call = call, .cut = cut, .kept = EVD_NEW(arena, struct evd_arena)};
+    evd_arena_init_child(reading.kept, arena, EVD_LIMIT_CALL_ARENA_BYTES);
     EVD_WANT(call, PROTOCOL_HEAD, call->ids.project, &reading.head);
     evd_reader_fetch(call);
     read_entries(&reading, parts == EVD_PROTOCOL_STATEMENTS);

@@ -32,6 +32,7 @@ struct house {
     bool has_restore_gate;               /* likewise */
     bool paces_background;               /* likewise */
     const char *data_directory;          /* likewise */
+    struct evd_budget *budget;           /* likewise */
     void (*before)(struct asked *asked); /* called with what is asked, before it is; NULL: nobody is */
     atomic_uint answered;                /* calls so far */
     evd_uuid admin, project, form, form_version, stage, other_stage, study, other_study;

@@ -29,6 +29,7 @@
 
 struct evd_clock;
 struct evd_http_server;
+struct evd_budget;
 struct evd_spool;
 
 enum evd_http_method {
@@ -160,6 +161,7 @@ struct evd_http_server_options {
     size_t arena_cap_bytes; /* of an exchange; 0: EVD_LIMIT_CALL_ARENA_BYTES */
     const struct evd_clock *clock; /* borrowed */
     struct evd_spool *spool;       /* borrowed, for bodies above EVD_HTTP_SPOOL_ABOVE_BYTES; NULL: all stay in memory */
+    struct evd_budget *budget;     /* borrowed, for each exchange's arena and bodies; NULL: none */
     struct evd_http_application application;
 };
 

@@ -16,13 +16,10 @@ struct json_error_t;
 /**
  * Parse a text; duplicate members are refused. The result lives in the arena: never change it or pass it to
  * json_decref. NULL when the text is refused, with *ret_error, or when the arena is exhausted, with *ret_no_memory; the
- * arena's escape is not used. Any thread.
+ * arena's escape is used only if its budget refused. Any thread.
  */
 const struct json_t *evd_json_load(struct evd_text text, struct evd_arena *arena, struct json_error_t *ret_error,
                                    bool *ret_no_memory);
-
-/** An arena for parsing one text after another, with a cap of its own. `owner` releases it. */
-struct evd_arena *evd_json_arena_new(struct evd_arena *owner, size_t cap_bytes);
 
 /** For tests: called before each of the parser's allocations, which fails on false. NULL: none. Not during a parse. */
 void evd_json_intercept(bool (*may_allocate)(void));

@@ -3,7 +3,7 @@
  *
  * Owner: whoever submits it; it must stay until `done` was called, which happens exactly once, on a worker or on the
  * timer's thread. Two arenas: `arena` holds what was asked and lives as long as the call; `attempt_arena` is emptied
- * before each attempt and, after the last, holds the answer.
+ * before each attempt and, after the last, holds the answer (runtime/memory.h).
  */
 #ifndef EVIDENCED_RUNTIME_CALL_H
 #define EVIDENCED_RUNTIME_CALL_H

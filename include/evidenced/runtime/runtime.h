@@ -14,6 +14,7 @@
 #include "evidenced/runtime/bulk_lock.h"
 #include "evidenced/runtime/call.h"
 
+struct evd_budget;
 struct evd_clock;
 struct evd_random;
 struct evd_runtime;
@@ -52,6 +53,7 @@ struct evd_runtime_options {
     bool has_restore_gate;                 /* restored projects are read-only until checked */
     bool paces_background;                 /* see runtime/pacing.h */
     struct evd_bulk_limits bulk;
+    struct evd_budget *budget;  /* borrowed; NULL: none. See runtime/memory.h */
     const char *data_directory; /* for the study index and the access log; NULL: they have no files */
     uint64_t free_bytes_floor;  /* which the index leaves on that disk */
 };

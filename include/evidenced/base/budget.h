@@ -1,0 +1,53 @@
+/*
+ * The memory budget of all requests and operations. Each has an account, which its arenas and buffers are charged to.
+ *
+ * Work may fill the budget only up to its own ceiling, so that the less urgent leaves room for the more urgent:
+ *
+ *   1/2   for work that becomes large, which is more than 1/128 of the budget. It is refused early, before it costs
+ * much 3/4   for large work that was admitted 7/8   for small work all   for urgent work, such as a Save
+ *
+ * The budget is thread-safe. An account belongs to one thread at a time. Nothing here waits.
+ */
+#ifndef EVIDENCED_BASE_BUDGET_H
+#define EVIDENCED_BASE_BUDGET_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+/* An account always gets this much, which is enough to read a request's head and to refuse it. */
+enum { EVD_BUDGET_GRANTED_BYTES = 64 * 1024 };
+
+#define EVD_BUDGET_BUSY_DETAIL "The server's memory is taken by other large requests; please try again shortly."
+
+struct evd_budget {
+    size_t limit_bytes;
+    _Atomic size_t held_bytes;
+    _Atomic uint64_t refusals;
+};
+
+enum evd_budget_refusal {
+    EVD_BUDGET_NOT_REFUSED,
+    EVD_BUDGET_BUSY,     /* it would fit if other work ended */
+    EVD_BUDGET_TOO_SMALL /* it would not fit alone */
+};
+
+struct evd_budget_account {
+    struct evd_budget *budget; /* borrowed; NULL: there is no limit. All other members start as zero */
+    size_t held_bytes;
+    bool is_urgent;
+    bool is_admitted;                /* as large work, until it holds nothing */
+    enum evd_budget_refusal refusal; /* the latest; its reader clears it */
+};
+
+/* In these three, `account` may be NULL for memory outside any budget. */
+
+/** Charges size_bytes. False: nothing was charged, and account->refusal says why. */
+bool evd_budget_take(struct evd_budget_account *account, size_t size_bytes) __attribute__((warn_unused_result));
+
+/** Charges size_bytes even past the limit, for a caller that cannot fail. */
+void evd_budget_overdraw(struct evd_budget_account *account, size_t size_bytes);
+
+void evd_budget_release(struct evd_budget_account *account, size_t size_bytes);
+
+#endif

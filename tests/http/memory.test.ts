@@ -1,0 +1,111 @@
+// What unfinished transfers hold, and who is served when the memory budget is full.
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { request, type ClientRequest, type IncomingMessage } from 'node:http';
+import { buffer } from 'node:stream/consumers';
+import { test } from 'node:test';
+import { Caller, newKey } from './support/caller.js';
+import { Daemon } from './support/daemon.js';
+import { Review } from './support/review.js';
+import { body } from './support/screening.js';
+
+const MIB = 1 << 20;
+const PATIENT = { 'request-seconds': '600' };
+
+async function metric(daemon: Daemon, name: string): Promise<number> {
+  const metrics = await (await fetch(`${daemon.admin}/metrics`)).text();
+  return Number(new RegExp(`^evidenced_memory_${name} (.+)$`, 'm').exec(metrics)![1]);
+}
+
+/** Background jobs hold a little now and then. */
+async function untilUsedBelow(daemon: Daemon, bytes: number): Promise<void> {
+  while ((await metric(daemon, 'used_bytes')) >= bytes);
+}
+
+/** The control socket buffers far less than TCP, so a small response stays unfinished too. */
+async function beginDownload(daemon: Daemon, caller: Caller, path: string): Promise<IncomingMessage> {
+  const headers = { Authorization: `Bearer ${caller.token}`, Prefer: 'end-mark' };
+  const [response] = await once(request({ socketPath: daemon.control, path, headers, agent: false }).end(), 'response');
+  return response;
+}
+
+/** Announces a body, and never sends it. Resolves to the refusal, if there is one. */
+function beginUpload(review: Review, open: ClientRequest[]): Promise<IncomingMessage | undefined> {
+  const headers = {
+    Authorization: `Bearer ${review.admin.token}`,
+    'Idempotency-Key': newKey(),
+    'Content-Type': 'application/json',
+    'Content-Length': MIB / 8,
+    Expect: '100-continue',
+  };
+  const upload = request(`${review.daemon.api}${review.session()}/save`, { method: 'POST', headers, agent: false });
+  open.push(upload);
+  return new Promise((resolve, reject) =>
+    upload
+      .on('continue', () => resolve(undefined))
+      .on('response', resolve)
+      .on('error', reject),
+  );
+}
+
+test(
+  "an unfinished download holds only its page, and counts against its caller's limit",
+  { timeout: 120_000 },
+  async (t) => {
+    const daemon = await Daemon.start({ ...PATIENT, 'subject-in-flight': '2' });
+    t.after(() => daemon.done());
+    const ada = new Caller(daemon, 'evidenced:create-project');
+    const rows = Array.from({ length: 150 }, (_, i) => `Lund${i} 2020,0.${i + 1},0.3,${`Ward ${i}. `.repeat(700)}`);
+    const sheet = { text: ['Study,logOR,SE,Setting', ...rows].join('\n'), headers: { 'Content-Type': 'text/csv' } };
+    const answers = encodeURIComponent('[{"id":"direction","value":"lower"}]');
+    const { id } = await body(ada.ask('POST', `/v1/project-imports?answers=${answers}`, sheet));
+    const path = `/v1/projects/${id}/exports/review.html`;
+
+    const first = await beginDownload(daemon, ada, path);
+    const second = await beginDownload(daemon, ada, `${path}?authors=Ada`);
+    const size = Number(first.headers['content-length']);
+    assert.ok(size > MIB, `${size}`);
+    assert.match((await ada.refused('Busy', 'GET', path)).detail, /too many concurrent requests/);
+    await untilUsedBelow(daemon, 2 * (2 * size + MIB)); // a page this small is also copied for the cache
+
+    assert.equal((await buffer(first)).length, size);
+    second.destroy();
+    await untilUsedBelow(daemon, 1);
+    assert.equal((await ada.get(path)).status, 200);
+  },
+);
+
+test('a full budget refuses large work until there is room, and takes Saves', { timeout: 120_000 }, async (t) => {
+  const daemon = await Daemon.start({ ...PATIENT, 'memory-mib': '128' });
+  t.after(() => daemon.done());
+  const review = await Review.ready(daemon);
+  const reviewer = await review.member('reviewer');
+  const zip = `${review.path}/exports/review.zip`;
+  const open: ClientRequest[] = [];
+  let refusal: IncomingMessage | undefined;
+  assert.equal(await metric(daemon, 'budget_bytes'), 32 * MIB);
+
+  while (refusal === undefined && open.length < 256) refusal = await beginUpload(review, open);
+  assert.equal(refusal?.statusCode, 429);
+  const { status, headers, problem } = await review.admin.get(zip);
+  assert.deepEqual([status, headers.get('retry-after'), problem.retryable], [429, '1', true]);
+  assert.match(problem.detail, /memory is taken by other large requests/);
+  assert.equal((await reviewer.post(`${review.session()}/save`, review.body({ participants: 44 }))).status, 200);
+  assert.ok((await metric(daemon, 'refusals_total')) >= 2);
+
+  for (const upload of open) upload.destroy();
+  await untilUsedBelow(daemon, 1);
+  assert.equal((await review.admin.get(zip)).status, 200);
+});
+
+test('work that would not fit alone names the option', async (t) => {
+  const daemon = await Daemon.start({ 'memory-mib': '128' });
+  t.after(() => daemon.done());
+  const review = await Review.create(daemon);
+  const studies = Array.from({ length: 400 }, (_, i) => ({ title: `Study ${i}`, abstract: 'word '.repeat(3900) }));
+  let reply;
+  do reply = await review.admin.post(`${review.path}/studies/batch`, { studies });
+  while (reply.status === 429); // a job held the last few bytes
+  assert.equal(reply.problem.outcome, 'OutOfMemory');
+  assert.match(reply.problem.detail, /raise memory-mib/);
+});

@@ -1,0 +1,82 @@
+/* Who gets memory from the budget, and how arenas are charged to it. */
+#include "../../support/test.h"
+
+#include "evidenced/base/arena.h"
+#include "evidenced/base/budget.h"
+#include "evidenced/base/limits.h"
+
+START_TEST(each_kind_of_work_has_its_ceiling) {
+    static const struct {
+        size_t other_mib, wanted_mib;
+        bool is_urgent, is_admitted;
+        enum evd_budget_refusal refusal;
+    } rows[] = {
+        {.other_mib = 511, .wanted_mib = 9},
+        {.other_mib = 512, .wanted_mib = 9, .refusal = EVD_BUDGET_BUSY},
+        {.other_mib = 759, .wanted_mib = 9, .is_admitted = true},
+        {.other_mib = 760, .wanted_mib = 9, .is_admitted = true, .refusal = EVD_BUDGET_BUSY},
+        {.other_mib = 0, .wanted_mib = 768},
+        {.other_mib = 1, .wanted_mib = 769, .refusal = EVD_BUDGET_TOO_SMALL},
+        {.other_mib = 888, .wanted_mib = 8},
+        {.other_mib = 889, .wanted_mib = 8, .refusal = EVD_BUDGET_BUSY},
+        {.other_mib = 928, .wanted_mib = 96, .is_urgent = true},
+        {.other_mib = 929, .wanted_mib = 96, .is_urgent = true, .refusal = EVD_BUDGET_BUSY},
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct evd_budget budget = {.limit_bytes = 1024 * EVD_MIB, .held_bytes = rows[i].other_mib * EVD_MIB};
+        struct evd_budget_account account = {
+            .budget = &budget, .is_urgent = rows[i].is_urgent, .is_admitted = rows[i].is_admitted};
+        const bool fits = rows[i].refusal == EVD_BUDGET_NOT_REFUSED;
+        ck_assert_msg(evd_budget_take(&account, rows[i].wanted_mib * EVD_MIB) == fits, "row %zu", i);
+        ck_assert_int_eq(account.refusal, rows[i].refusal);
+        ck_assert_uint_eq(budget.held_bytes, (rows[i].other_mib + (fits ? rows[i].wanted_mib : 0)) * EVD_MIB);
+        ck_assert_uint_eq(budget.refusals, !fits);
+    }
+}
+END_TEST
+
+START_TEST(large_work_stays_admitted_until_it_holds_nothing) {
+    struct evd_budget budget = {.limit_bytes = 1024 * EVD_MIB};
+    struct evd_budget_account first = {.budget = &budget}, second = {.budget = &budget};
+    ck_assert(evd_budget_take(&first, 10 * EVD_MIB));
+    ck_assert(evd_budget_take(&second, 600 * EVD_MIB));
+    evd_budget_release(&first, 9 * EVD_MIB);
+    ck_assert(evd_budget_take(&first, 9 * EVD_MIB));
+    evd_budget_release(&first, 10 * EVD_MIB);
+    ck_assert(!evd_budget_take(&first, 10 * EVD_MIB));
+}
+END_TEST
+
+START_TEST(a_full_budget_leaves_enough_to_refuse_a_request) {
+    struct evd_budget budget = {.limit_bytes = EVD_MIB, .held_bytes = EVD_MIB};
+    struct evd_budget_account account = {.budget = &budget};
+    ck_assert(evd_budget_take(&account, EVD_BUDGET_GRANTED_BYTES));
+    ck_assert(!evd_budget_take(&account, 1));
+}
+END_TEST
+
+START_TEST(a_child_arena_uses_the_account_and_the_escape_of_its_owner) {
+    static struct evd_budget budget = {.limit_bytes = 4 * EVD_MIB};
+    static struct evd_budget_account account = {.budget = &budget};
+    static struct evd_arena owner, child;
+    static jmp_buf escape;
+    evd_arena_init(&owner, SIZE_MAX);
+    owner.account = &account;
+    evd_arena_init_child(&child, &owner, SIZE_MAX);
+    const void *overdrawn = evd_arena_alloc(&child, 5 * EVD_MIB);
+    ck_assert(evd_arena_contains(&child, overdrawn));
+    ck_assert(!evd_arena_contains(&owner, overdrawn));
+    owner.escape = &escape;
+    if (setjmp(escape) == 0) {
+        (void)evd_arena_alloc(&child, EVD_MIB);
+        ck_abort_msg("the budget gave more than it has");
+    }
+    ck_assert_uint_eq(budget.held_bytes, owner.held_bytes + child.held_bytes);
+    evd_arena_done(&owner);
+    ck_assert_uint_eq(budget.held_bytes, 0);
+}
+END_TEST
+
+EVD_TEST_MAIN("base: budget", each_kind_of_work_has_its_ceiling, large_work_stays_admitted_until_it_holds_nothing,
+              a_full_budget_leaves_enough_to_refuse_a_request,
+              a_child_arena_uses_the_account_and_the_escape_of_its_owner)
