@@ -192,6 +192,14 @@ groups:
           summary: "{{ $labels.job }} rejects over 5% of requests as Busy"
           description: Too few workers, a slow store, or one caller sending too many requests.
 
+      - alert: EvidencedMemoryShort
+        expr: rate(evidenced_memory_refusals_total[5m]) > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} keeps refusing large work for lack of memory"
+          description: Saves go on. Raise the memory limit and memory-mib.
+
       - alert: EvidencedTokensRejected
         expr: sum by (namespace, job, reason) (rate(evidenced_tokens_rejected_total{reason=~"key_.*|algorithm|signature|issuer|audience|too_large|not_yet_valid|issued_later"}[10m])) > 0.01
         for: 15m

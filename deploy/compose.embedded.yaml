@@ -16,7 +16,7 @@ services:
     read_only: true
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]
-    mem_limit: 2g
+    mem_limit: 2g # the default of EVIDENCED_MEMORY_MIB; change both together
     environment:
       EVIDENCED_TOKEN_JWKS: /etc/evidenced/jwks/jwks.json
       EVIDENCED_TOKEN_ISSUER: https://login.example.org

@@ -20,7 +20,7 @@ services:
       context: ..
       dockerfile: deploy/Dockerfile
     stop_grace_period: 45s # the daemon ends itself after 30
-    mem_limit: 2g
+    mem_limit: 2g # the default of EVIDENCED_MEMORY_MIB; change both together
     environment:
       EVIDENCED_SIGN_IN_URL: https://${SITE:?set SITE to the host name, in .env}
       EVIDENCED_TRUSTED_PROXIES: 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16 # no port is published, so only Caddy connects

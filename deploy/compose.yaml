@@ -37,7 +37,7 @@ x-daemon: &daemon
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
-  mem_limit: 2g
+  mem_limit: 2g # the default of EVIDENCED_MEMORY_MIB; change both together
   environment: &environment
     EVIDENCED_LOCK_HOMES: evidenced-1=evidenced-1:8082,evidenced-2=evidenced-2:8082
     EVIDENCED_LOCK_LISTEN: 0.0.0.0:8082

@@ -102,6 +102,7 @@ const stories: { when: string; series: Record<string, string>; fire: string[] }[
   { when: 'an older version is still at work', series: { 'evidenced_may_write': '1x90 0x30' }, fire: ['EvidencedHeldBack'] },
   { when: 'the store is away for every twentieth call', series: { 'evidenced_requests_total{command="Save",outcome="StoreUnavailable"}': '0+30x120' }, fire: ['EvidencedFails'] },
   { when: 'a tenth is turned away', series: { 'evidenced_requests_total{command="Save",outcome="RetryableConflict"}': '0+80x120' }, fire: ['EvidencedBusy'] },
+  { when: 'memory stays short', series: { 'evidenced_memory_refusals_total': '0+5x120' }, fire: ['EvidencedMemoryShort'] },
   { when: 'saves take seconds', series: { 'evidenced_request_duration_seconds_bucket{command="Save",le="0.1"}': '0+500x120' }, fire: ['EvidencedSlow'] },
   { when: 'tokens expire', series: { 'evidenced_tokens_rejected_total{reason="expired"}': '0+5x120' }, fire: [] },
   { when: 'tokens name an unknown key', series: { 'evidenced_tokens_rejected_total{reason="key_unknown"}': '0+5x120' }, fire: ['EvidencedTokensRejected'] },

@@ -67,7 +67,7 @@ networkPolicy:
   enabled: true
   monitoringNamespace: monitoring
 
-# docs/operating/operating.md, "Sizing", explains these values.
+# docs/operating/operating.md, "Sizing", explains these values. The daemon takes its memory-mib from the limit.
 resources:
   requests:
     cpu: 250m

@@ -36,6 +36,12 @@ spec:
       containers:
         - name: evidenced
           image: evidenced:0.7.0
+          env:
+            - name: EVIDENCED_MEMORY_MIB
+              valueFrom:
+                resourceFieldRef:
+                  resource: limits.memory
+                  divisor: 1Mi
           envFrom:
             - configMapRef:
                 name: evidenced

@@ -56,8 +56,13 @@ spec:
       {{- with .Values.image.pullPolicy }}
       imagePullPolicy: {{ . }}
       {{- end }}
-      {{- if .Values.locks.enabled }}
       env:
+        - name: EVIDENCED_MEMORY_MIB
+          valueFrom:
+            resourceFieldRef:
+              resource: limits.memory
+              divisor: 1Mi
+      {{- if .Values.locks.enabled }}
         {{- include "evidenced.lockEnvironment" . | nindent 8 }}
       {{- end }}
       envFrom:

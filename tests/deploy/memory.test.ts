@@ -1,0 +1,27 @@
+// Every way to deploy limits the daemon's memory to its memory-mib.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { chart, manifests } from './support/kubernetes.js';
+import { text, tool, without } from './support/tools.js';
+
+const numberIn = (file: string, pattern: RegExp) => Number(pattern.exec(text(file))![1]);
+
+test('the unit and the Compose files have the default of the option', () => {
+  const defaultMib = numberIn('docs/operating/options.md', /^\| `memory-mib` \| `(\d+)`/m);
+  assert.equal(numberIn('systemd/evidenced.service', /^MemoryMax=(\d+)M$/m), defaultMib);
+  for (const name of ['compose', 'compose.embedded', 'compose.https'])
+    assert.equal(numberIn(`deploy/${name}.yaml`, /mem_limit: (\d+)g/) * 1024, defaultMib, name);
+});
+
+test(
+  "a pod takes the option from its container's limit",
+  { skip: without(tool('kubectl')) || without(tool('helm')) },
+  () => {
+    for (const things of [manifests('embedded'), manifests('mongodb'), chart()]) {
+      const [{ env }] = things.find(({ kind }) => kind === 'StatefulSet' || kind === 'Deployment')!.spec.template.spec
+        .containers;
+      const resourceFieldRef = { resource: 'limits.memory', divisor: '1Mi' };
+      assert.deepEqual(env, [{ name: 'EVIDENCED_MEMORY_MIB', valueFrom: { resourceFieldRef } }]);
+    }
+  },
+);
