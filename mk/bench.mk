@@ -23,7 +23,7 @@ BESIDE_0.5.0 = complete-mongodb save-mongodb complete-embedded save-embedded
 BENCH_QUESTIONS ?= 200
 
 BENCH_SUITES = bench-commands \
-    $(if $(call bench-selects,checks-scale-memory paper-scale-memory manuscript-scale-memory changes-scale-memory dump-scale-memory project-import analysis),bench-reports) \
+    $(if $(call bench-selects,checks-scale-memory paper-scale-memory manuscript-scale-memory changes-scale-memory dump-scale-memory crowd-memory project-import analysis),bench-reports) \
     $(if $(call bench-selects,report-again $(addprefix trips-,idle save vote next checks paper)),bench-trips) \
     $(if $(call bench-selects,searchable-shared query verify),bench-search) \
     $(if $(call bench-selects,peer-save-many peer-save-one peer-save-mongodb release-complete $(BESIDE_0.5.0)),bench-peers)

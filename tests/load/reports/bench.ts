@@ -10,6 +10,7 @@ import { Daemon } from '../../http/support/daemon.js';
 import { dataOf } from '../../http/support/integrity.js';
 import { timeAnalysis } from './analysis.js';
 import { publishAndChange } from './changes.js';
+import { crowd } from './crowd.js';
 import { timeProjectImport } from './project_import.js';
 import { addRecords, answersOf, dump, generate, load, screen, sessionPath, USUAL, type Review } from './review.js';
 
@@ -45,6 +46,9 @@ function cpuMs({ pid }: Daemon): number {
   const threadNs = (thread: string) => parseInt(readFileSync(`/proc/${pid}/task/${thread}/schedstat`, 'utf8'));
   return readdirSync(`/proc/${pid}/task`).reduce((sum, thread) => sum + threadNs(thread), 0) / 1e6;
 }
+
+const peakMib = ({ pid }: Daemon) =>
+  Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))![1]) / 1024;
 
 async function roundTrips(daemon: Daemon): Promise<number> {
   const metrics = await (await fetch(`${daemon.admin}/metrics`)).text();
@@ -100,8 +104,7 @@ async function costOf(review: Review, read: Work): Promise<Cost> {
   const { daemon } = review.admin;
   writeFileSync(`/proc/${daemon.pid}/clear_refs`, '5'); // resets VmHWM
   const samples = await uncached(review, () => increase(() => cpuMs(daemon), read));
-  const peakKib = Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${daemon.pid}/status`, 'utf8'))![1]);
-  return { cpuMs: samples.reduce((sum, sample) => sum + sample) / ROUNDS, peakMib: peakKib / 1024 };
+  return { cpuMs: samples.reduce((sum, sample) => sum + sample) / ROUNDS, peakMib: peakMib(daemon) };
 }
 
 async function costsAt(size: number, wanted: Read[]): Promise<Map<Read, Cost>> {
@@ -172,7 +175,16 @@ async function measureProjectImport(): Promise<void> {
   await daemon.done();
 }
 
+async function measureCrowd(): Promise<void> {
+  const daemon = await Daemon.start({ 'request-seconds': '600' }); // so that no download is cut off
+  const savesMs = await crowd(await generate(daemon, 10 * scale), 10 * scale * USUAL.included);
+  report('crowd-memory', peakMib(daemon), 'MiB', 2048);
+  report('crowd-slowest-save', Math.max(...savesMs), 'ms', null);
+  await daemon.done();
+}
+
 async function measureEmbedded(): Promise<void> {
+  if (wants('crowd-memory')) await measureCrowd();
   if (wants('project-import')) await measureProjectImport();
   await measureScale();
   if (wants('changes-scale-memory')) await measureChanges();

@@ -5,12 +5,17 @@ import type { Review } from './review.js';
 type Proposals = { proposals: { definition: object }[]; sorting: object };
 type Changes = { analyses: { steps: unknown[] }[] };
 
-/** Returns a function that reads the changes. Fails unless an analysis has a step. */
-export async function publishAndChange({ admin, path }: Review): Promise<() => Promise<Buffer>> {
-  const read = async <T>(part: string) => JSON.parse((await admin.get(`${path}/${part}`)).toString()) as T;
-  const { proposals, sorting } = await read<Proposals>('analysis-proposals');
+export async function createAnalyses({ admin, path }: Review): Promise<void> {
+  const { proposals, sorting } = JSON.parse((await admin.get(`${path}/analysis-proposals`)).toString()) as Proposals;
   for (const [at, { definition }] of proposals.entries())
     await admin.post(`${path}/analyses`, { definition, ...(at === 0 && { sorting }) });
+}
+
+/** Returns a function that reads the changes. Fails unless an analysis has a step. */
+export async function publishAndChange(review: Review): Promise<() => Promise<Buffer>> {
+  const { admin, path } = review;
+  const read = async <T>(part: string) => JSON.parse((await admin.get(`${path}/${part}`)).toString()) as T;
+  await createAnalyses(review);
   const { id } = await admin.post(`${path}/versions`, { name: 'Published' });
   const { items } = await read<{ items: { studyId: string }[] }>('prisma/studies?count=total_studies_ma&limit=1');
   await admin.post(`${path}/studies/${items[0]!.studyId}/remove`, { reason: 'Retracted' });

@@ -7,10 +7,11 @@ import { setTimeout } from 'node:timers/promises';
 import type { Daemon } from '../../http/support/daemon.js';
 
 const agent = new Agent({ keepAlive: true, timeout: 5000 });
-const TRIES = 100;
+const TRIES = 3000;
 
 export class Client {
   readonly token: string;
+  retries = 0;
 
   constructor(
     readonly daemon: Daemon,
@@ -46,6 +47,7 @@ export class Client {
       if (response.statusCode === 200) return bytes;
       const mayRetry = response.statusCode === 202 || response.headers['retry-after'] !== undefined;
       assert.ok(mayRetry && tries < TRIES, `${method} ${path}: ${bytes.toString()}`);
+      this.retries++;
       await setTimeout(100);
     }
   }

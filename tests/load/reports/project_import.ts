@@ -29,7 +29,7 @@ const analysis = (number: number, studies: number) =>
   `<DICH_OUTCOME NO="${number + 1}" EFFECT_MEASURE="RR" METHOD="MH" RANDOM="YES" TOTALS="YES"><NAME>Outcome ${number + 1}</NAME>
   ${times(STUDIES_PER_ANALYSIS, (i) => row((number * STUDIES_PER_ANALYSIS + i) % studies))}</DICH_OUTCOME>`;
 
-const reviewFile = (studies: number, analyses: number) => `<COCHRANE_REVIEW>
+export const reviewFile = (studies: number, analyses: number) => `<COCHRANE_REVIEW>
   <STUDIES_AND_REFERENCES><STUDIES><INCLUDED_STUDIES>${times(studies, study)}</INCLUDED_STUDIES></STUDIES></STUDIES_AND_REFERENCES>
   <CHARACTERISTICS_OF_STUDIES><CHARACTERISTICS_OF_INCLUDED_STUDIES>${times(studies, characteristics)}
   </CHARACTERISTICS_OF_INCLUDED_STUDIES></CHARACTERISTICS_OF_STUDIES>
