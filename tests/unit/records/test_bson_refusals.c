@@ -5,6 +5,7 @@
 #include "elements.h"
 #include "evidenced/records/bson.h"
 #include "fixture.h"
+#include "records/bson_private.h"
 #include "specimen.h"
 
 enum { NAME_BYTES = 200 }; /* of a newer version's name */
@@ -368,15 +369,17 @@ static struct evd_text specimen_bson(const struct evd_type *type, uint64_t seed)
 static bool is_corrupt_copy(const struct evd_type *type, struct evd_text bson) {
     static struct evd_arena scratch;
     uint8_t *copy = malloc(bson.size_bytes + (bson.size_bytes == 0));
-    ck_assert_ptr_nonnull(copy);
+    if (copy == NULL) ck_abort_msg("out of memory"); /* ck_assert makes a system call even when it holds */
     memcpy(copy, bson.bytes, bson.size_bytes);
     evd_arena_init(&scratch, SPECIMEN_ARENA_BYTES);
     void *first = evd_arena_alloc(&scratch, type->size_bytes), *second = evd_arena_alloc(&scratch, type->size_bytes);
     enum evd_decoded got = evd_bson_decode(type, copy, bson.size_bytes, &scratch, first);
     if (got != EVD_DECODED_CORRUPT) {
         struct evd_image image = evd_bson_encode(type, first, &scratch);
-        ck_assert_int_eq(evd_bson_decode(type, image.bson, image.size_bytes, &scratch, second), got);
-        ck_assert_ptr_null(specimen_difference(type, first, second));
+        if (evd_bson_decode(type, image.bson, image.size_bytes, &scratch, second) != got)
+            ck_abort_msg("%s decodes differently after encoding", type->name);
+        const char *key = specimen_difference(type, first, second);
+        if (key != NULL) ck_abort_msg("%s.%s differs after encoding", type->name, key);
     }
     evd_arena_done(&scratch);
     free(copy);
@@ -417,19 +420,59 @@ START_TEST(a_document_cut_within_does_no_harm) {
 }
 END_TEST
 
-START_TEST(a_changed_byte_does_no_harm) {
+static void change_bytes(const struct evd_type *type, struct evd_text bson);
+
+/* Changes the document at the iterator by itself, and marks its elements in `is_nested`, which is parallel to `outer`.
+ */
+static void change_nested(const struct evd_type *type, const bson_iter_t *iter, struct evd_text outer,
+                          bool *is_nested) {
+    const uint8_t *bytes = NULL;
+    uint32_t size_bytes = 0;
+    bson_iter_document(iter, &size_bytes, &bytes);
+    change_bytes(type, (struct evd_text){(const char *)bytes, size_bytes});
+    for (size_t at = sizeof size_bytes; at + 1 < size_bytes; at++)
+        is_nested[(size_t)((const char *)bytes - outer.bytes) + at] = true;
+}
+
+static const bool *change_all_nested(const struct evd_type *type, struct evd_text bson) {
+    bool *is_nested = EVD_NEW_ARRAY(&arena, bool, bson.size_bytes);
+    for (const struct evd_field *field = type->fields; field < type->fields + type->field_count; field++) {
+        bson_iter_t iter, item;
+        ck_assert(bson_iter_init_from_data(&iter, (const uint8_t *)bson.bytes, bson.size_bytes));
+        if (!bson_iter_find(&iter, field->key)) continue;
+        if (field->kind == EVD_KIND_NEST) change_nested(field->of, &iter, bson, is_nested);
+        if (field->kind != EVD_KIND_LIST) continue;
+        ck_assert(bson_iter_recurse(&iter, &item));
+        while (bson_iter_next(&item))
+            change_nested(field->of, &item, bson, is_nested);
+    }
+    return is_nested;
+}
+
+/*
+ * Each change is decoded in the innermost document that holds its byte: in the whole record, the time would grow with
+ * the square of its size. A nested document's frame, and a sample of its other changes, are decoded in its parent too.
+ */
+static void change_bytes(const struct evd_type *type, struct evd_text bson) {
+    enum { NESTED_STRIDE = 101 };
     static const uint8_t masks[] = {0x01, 0x80, 0x02, 0xFF, 0x10};
+    ck_assert(!is_corrupt_copy(type, bson));
+    const bool *is_nested = change_all_nested(type, bson);
+    char *bytes = evd_arena_copy(&arena, bson.bytes, bson.size_bytes);
+    for (size_t at = 0; at < bson.size_bytes; at++)
+        for (size_t m = at % EVD_TEST_STRIDE; m < sizeof masks; m += EVD_TEST_STRIDE) {
+            if (is_nested[at] && (at * sizeof masks + m) % NESTED_STRIDE != 0) continue;
+            bytes[at] = (char)((uint8_t)bytes[at] ^ masks[m]);
+            (void)is_corrupt_copy(type, (struct evd_text){bytes, bson.size_bytes});
+            bytes[at] = bson.bytes[at];
+        }
+}
+
+START_TEST(a_changed_byte_does_no_harm) {
     struct specimen_types records = specimen_records();
     for (size_t i = 0; i < records.count; i++) {
         arena_renew();
-        struct evd_text bson = specimen_bson(records.items[i], i);
-        char *bytes = evd_arena_copy(&arena, bson.bytes, bson.size_bytes);
-        for (size_t at = 0; at < bson.size_bytes; at++)
-            for (size_t m = at % EVD_TEST_STRIDE; m < sizeof masks; m += EVD_TEST_STRIDE) {
-                bytes[at] = (char)((uint8_t)bytes[at] ^ masks[m]);
-                (void)is_corrupt_copy(records.items[i], (struct evd_text){bytes, bson.size_bytes});
-                bytes[at] = bson.bytes[at];
-            }
+        change_bytes(records.items[i], specimen_bson(records.items[i], i));
     }
 }
 END_TEST
