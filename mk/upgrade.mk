@@ -2,13 +2,14 @@
 # RELEASES_DIR=DIRECTORY uses existing builds, as DIRECTORY/VERSION/evidenced. UPGRADE_FROM=VERSION chooses releases.
 
 # tests/http/support/upgrade.ts lists the same versions.
-OLDER        = 0.1.0 0.2.0 0.3.0 0.4.0
-NEWEST       = 0.5.0
+OLDER        = 0.1.0 0.2.0 0.3.0 0.4.0 0.5.0
+NEWEST       = 0.6.0
 COMMIT_0.1.0 = cc44b13
 COMMIT_0.2.0 = dd30511
 COMMIT_0.3.0 = e72987c2
 COMMIT_0.4.0 = 88abc5f5
 COMMIT_0.5.0 = 010cd52c
+COMMIT_0.6.0 = fd0354a0
 
 RELEASES_DIR ?= $(BUILD)/released
 UPGRADE_FROM ?= $(NEWEST)

@@ -11,9 +11,13 @@ import type { Review } from './review.js';
 export const onMongoDB = process.env['EVIDENCED_TEST_STORE'] === 'mongodb';
 
 /** mk/upgrade.mk builds these. */
-export const releases = ['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0'] as const;
+export const releases = ['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0'] as const;
 export type Release = (typeof releases)[number];
 export const since = (first: Release) => releases.slice(releases.indexOf(first));
+
+/** These have the embedded format and the level of this build, so one can go back to them. */
+export const sameLevel = since('0.6.0');
+export const lowerLevel = releases.filter((release) => !sameLevel.includes(release));
 
 /** `daemon` runs `release` on an empty store; on MongoDB that is `database`. */
 type Start = { daemon: Daemon; release: Release; database: string; context: TestContext };

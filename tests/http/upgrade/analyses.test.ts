@@ -49,7 +49,7 @@ const numbersOf = ({ rows, pooled, subgroups, studies }: Schemas['AnalysisResult
 testUpgrade(
   'stored analyses keep their numbers, unless those were wrong',
   { from: since('0.5.0'), timeout: 180_000 },
-  async ({ daemon }) => {
+  async ({ daemon, release }) => {
     const stay = (scale: string, means: number[], children: boolean) =>
       trialWith({ '8 weeks': means }, { outcome: { scale }, study: { children } });
     const stays = [stay('days', [14, 21], true), stay('days', [15, 18], false), stay('weeks', [2, 4], true)];
@@ -63,7 +63,7 @@ testUpgrade(
     const kept = [await stored(stays, inDays)];
     for (const { studies } of CASES) kept.push(await stored(studies));
     const mixed = await stored([scores('final', [30, 38]), scores('change', [20, 12])], { better: 'lower' });
-    assert.equal(Number(mixed.before.pooled!.estimate), 0);
+    if (release === '0.5.0') assert.equal(Number(mixed.before.pooled!.estimate), 0);
 
     await upgrade(daemon);
     for (const { review, id, before } of kept) assert.deepEqual(numbersOf(await pooled(review, id)), numbersOf(before));

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import type { Caller, Schemas } from '../support/caller.js';
 import { Daemon } from '../support/daemon.js';
 import { dump, load } from '../support/dump.js';
+import { AMENDMENT, hiddenVote } from '../support/hidden_vote.js';
 import { Review } from '../support/review.js';
 import { Screening, body } from '../support/screening.js';
 import { since, testUpgrade, upgrade, verified } from '../support/upgrade.js';
@@ -9,7 +10,7 @@ import { join } from 'node:path';
 
 testUpgrade(
   'old work is not called independent where a role could have shown a colleague’s',
-  { from: since('0.5.0') },
+  { from: ['0.5.0'] },
   async ({ daemon }) => {
     const review = await Review.ready(daemon, 2);
     const { admin: ada, path } = review;
@@ -52,7 +53,7 @@ testUpgrade(
 
 testUpgrade(
   'a release without strict blinding refuses a strict project’s dump',
-  { from: since('0.5.0') },
+  { from: ['0.5.0'] },
   async ({ daemon, release, context }) => {
     await upgrade(daemon);
     const review = await Review.ready(daemon);
@@ -64,5 +65,21 @@ testUpgrade(
     );
     context.after(() => old.done());
     assert.match(JSON.stringify(load(old, dump(review), 3)), /newer/);
+  },
+);
+
+testUpgrade(
+  'a version of a release reveals no hidden vote, and keeps its bytes',
+  { from: since('0.6.0') },
+  async ({ daemon }) => {
+    const { review, screening, study, ada, version, get } = await hiddenVote(daemon, 'include');
+    const content = `versions/${version}/content`;
+    const saved = (await get(review.admin, content)).text;
+    assert.match(saved, AMENDMENT);
+    await upgrade(daemon);
+    assert.equal((await get(ada, content)).json.reason, 'blinded');
+    await body(screening.decide(ada, study, 'include'));
+    assert.equal((await get(ada, content)).text, saved);
+    await verified(review);
   },
 );

@@ -5,7 +5,8 @@ import { rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { asOperator, newKey } from '../support/caller.js';
 import { Review } from '../support/review.js';
-import { onMongoDB, stop, testUpgrade, upgrade, verified } from '../support/upgrade.js';
+import { body } from '../support/screening.js';
+import { lowerLevel, onMongoDB, sameLevel, stop, testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
 /** Objects may have gained members. Everything else must be equal. */
 function assertContains(actual: any, expected: any, where: string): void {
@@ -75,10 +76,34 @@ testUpgrade('reads, exports, receipts and unfinished work survive the upgrade', 
   assertContains(await verified(review), { studies: 202, sessions: 2, versions: 3 }, 'verification');
 });
 
+testUpgrade(
+  'the release and this build continue each other’s work after a kill',
+  { from: sameLevel },
+  async ({ daemon }) => {
+    const review = await Review.ready(daemon, 200);
+    const ada = await review.member('reviewer');
+    let baseVersion = null;
+    let baseRevision = null;
+    for (const [value, next] of [null, daemon.released, null].entries()) {
+      const request = review.body(
+        {},
+        { baseVersion, answers: [{ question: 'participants', value: value + 1, baseRevision }] },
+      );
+      const saved = await body(ada.post(`${review.session()}/save`, request));
+      [baseVersion, baseRevision] = [saved.versionId, saved.answers[0].revision];
+      await daemon.kill();
+      daemon.released = next;
+      await daemon.restart();
+      assert.equal((await body(ada.get(review.session()))).versionId, baseVersion);
+      assertContains(await verified(review), { studies: 200, versions: value + 1 }, 'verification');
+    }
+  },
+);
+
 if (!onMongoDB) {
   testUpgrade(
     'the store of a killed release is upgraded, and the release then refuses to open it',
-    {},
+    { from: lowerLevel },
     async ({ daemon, release }) => {
       const review = await Review.ready(daemon, 200);
       const { released } = daemon;

@@ -4,9 +4,10 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Review } from '../../support/review.js';
-import { buildIndexes, stop, testUpgrade, verified } from '../../support/upgrade.js';
+import { body as accepted } from '../../support/screening.js';
+import { buildIndexes, lowerLevel, sameLevel, stop, testUpgrade, verified } from '../../support/upgrade.js';
 
-const levels = { '0.1.0': 1, '0.2.0': 2, '0.3.0': 3, '0.4.0': 4, '0.5.0': 5 };
+const levels = { '0.1.0': 1, '0.2.0': 2, '0.3.0': 3, '0.4.0': 4, '0.5.0': 5, '0.6.0': 6 };
 const writerFloor = Number(
   /EVD_RECORDS_FLOOR = (\d+)/.exec(readFileSync('include/evidenced/records/level.h', 'utf8'))![1],
 );
@@ -15,6 +16,12 @@ function mongodb(database: string, command: object): any {
   const tool = join(process.env['EVIDENCED_BIN']!, 'tests/support/mongodb');
   return JSON.parse(execFileSync(tool, ['run', database, JSON.stringify(command)], { encoding: 'utf8' }));
 }
+
+const change = (review: Review, value: number, { versionId, answers }: any) =>
+  review.body(
+    {},
+    { baseVersion: versionId, answers: [{ question: 'participants', value, baseRevision: answers[0].revision }] },
+  );
 
 testUpgrade('a Study that the release replaces keeps the fields it does not know', {}, async ({ daemon, database }) => {
   const review = await Review.ready(daemon);
@@ -30,7 +37,7 @@ testUpgrade('a Study that the release replaces keeps the fields it does not know
 
 testUpgrade(
   'a rolling upgrade keeps every Save and respects the writer floor',
-  {},
+  { from: lowerLevel },
   async ({ daemon: released, release, context }) => {
     const review = await Review.ready(released);
     const ada = await review.member('reviewer'),
@@ -56,16 +63,11 @@ testUpgrade(
     assert.equal((await verified(review))['versions'], 2);
 
     // The release, no longer ready, still serves the requests that reach it. It must not show a head that has moved on.
-    const change = (value: number, { versionId, answers }: any) =>
-      review.body(
-        {},
-        { baseVersion: versionId, answers: [{ question: 'participants', value, baseRevision: answers[0].revision }] },
-      );
-    const changed = await ada.post(path, change(2, saved.json));
+    const changed = await ada.post(path, change(review, 2, saved.json));
     assert.equal(changed.status, 200, changed.text);
     ada.moveTo(released);
     await ada.refused('StoreCorrupt', 'GET', review.session());
-    assert.ok((await ada.post(path, change(3, changed.json))).status >= 400);
+    assert.ok((await ada.post(path, change(review, 3, changed.json))).status >= 400);
     assert.equal((await verified(review))['versions'], 3);
 
     if (levels[release] >= 3) return;
@@ -82,5 +84,40 @@ testUpgrade(
       .get(`${review.path}/forms/${review.form}/exports/answers.csv`)
       .catch(() => null);
     assert.notEqual(exported?.status, 200); // null: the download was broken off
+  },
+);
+
+testUpgrade(
+  'a release of the same level writes beside this build, and alone afterwards',
+  { from: sameLevel },
+  async ({ daemon: released, release, context }) => {
+    assert.ok(levels[release] >= writerFloor);
+    const review = await Review.ready(released);
+    const ada = await review.member('reviewer');
+    const path = `${review.session()}/save`;
+    let saved = await accepted(ada.post(path, review.body({ participants: 1 })));
+    buildIndexes(released);
+    const current = await released.beside();
+    context.after(() => current.done());
+
+    for (const [writer, other] of [
+      [current, released],
+      [released, current],
+      [current, released],
+    ] as const) {
+      const request = change(review, saved.versionSeq + 1, saved);
+      ada.moveTo(writer);
+      saved = await accepted(ada.post(path, request));
+      ada.moveTo(other);
+      assert.equal((await ada.get(review.session())).json.versionId, saved.versionId);
+      await ada.refused('StaleBase', 'POST', path, { body: request });
+      assert.equal((await fetch(`${other.admin}/readyz`)).status, 200);
+    }
+
+    await stop(current);
+    await stop(released);
+    await released.restart();
+    await accepted(ada.post(path, change(review, 5, saved)));
+    assert.equal((await verified(review))['versions'], 5);
   },
 );
