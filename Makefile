@@ -54,7 +54,7 @@ CFLAGS_test     = -O2 $(FORTIFY) -DEVD_TEST=1
 CFLAGS_asan     = -Og -DEVD_TEST=1 -fsanitize=address,undefined,float-cast-overflow -fno-sanitize-recover=all -fno-omit-frame-pointer
 CFLAGS_tsan     = -O1 -DEVD_TEST=1 -fsanitize=thread -fno-omit-frame-pointer
 CFLAGS_coverage = -O0 -DEVD_TEST=1 --coverage
-CFLAGS_fuzz     = -O1 -DEVD_TEST=1 -fsanitize=address,undefined,fuzzer-no-link -fno-omit-frame-pointer
+CFLAGS_fuzz     = -O1 -DEVD_TEST=1 -fsanitize=address,undefined,fuzzer-no-link -fno-sanitize-recover=undefined -fno-omit-frame-pointer
 LDFLAGS_BASE    = -pie -Wl,-z,relro,-z,now -rdynamic
 LDFLAGS_test    := $(if $(shell command -v mold),-fuse-ld=mold)
 LDFLAGS_asan     = $(LDFLAGS_test) -fsanitize=address,undefined
