@@ -36,7 +36,8 @@ static struct evd_pooled_studies pooled_of(struct evd_call *call, const struct e
     evd_buffer_init(&ids, report->totals, EVD_KIB);
     for (size_t i = 0; i < analyses->count; i++) {
         struct evd_arena_mark mark = evd_arena_mark(scratch);
-        add_rows(&evd_analysis_pool(&analyses->items[i], analyses->plan, &analyses->data, scratch)->meta, &seen, &ids);
+        add_rows(&evd_analysis_pool_totals(&analyses->items[i], analyses->plan, &analyses->data, scratch)->meta, &seen,
+                 &ids);
         evd_arena_rewind(scratch, mark);
     }
     return (struct evd_pooled_studies){.is_known = true,

@@ -18,7 +18,7 @@ static const struct evd_pooling *pooling_of(struct run *run, const struct evd_an
     size_t at = (size_t)(analysis - run->sources.plan->analyses.items);
     assert(at < EVD_LIMIT_ANALYSES);
     if (run->poolings[at] == NULL)
-        run->poolings[at] = evd_analysis_pool(analysis, run->sources.plan, run->sources.data, run->arena);
+        run->poolings[at] = evd_analysis_pool_totals(analysis, run->sources.plan, run->sources.data, run->arena);
     return run->poolings[at];
 }
 

@@ -435,6 +435,7 @@ void evd_meta_table_weigh(struct evd_meta_table *table, size_t subgroup, const s
     if (total->status == EVD_META_NOT_POOLED) return;
     select_rows(table, subgroup, SIZE_MAX);
     if (total->status == EVD_META_FITTED) assign_weights(table, total);
+    if (table->settings->omits_leave_one_out) return;
     for (size_t i = 0; i < table->count; i++) {
         struct evd_meta_row_result *row = &table->results[i];
         if (row->effect.estimability == EVD_META_ESTIMABLE && (subgroup == EVD_META_ALL || row->subgroup == subgroup))

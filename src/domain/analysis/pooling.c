@@ -324,8 +324,8 @@ static struct evd_text name_of(const struct evd_arm_sorting *sorting, struct evd
     return intervention == NULL ? ((struct evd_text){0}) : intervention->name;
 }
 
-struct evd_pooling *evd_analysis_pool(const struct evd_analysis *analysis, const struct evd_analysis_plan *plan,
-                                      const struct evd_review_data *data, struct evd_arena *arena) {
+static struct evd_pooling *pool(const struct evd_analysis *analysis, const struct evd_analysis_plan *plan,
+                                const struct evd_review_data *data, bool omits_leave_one_out, struct evd_arena *arena) {
     static const struct evd_form_data no_studies;
     const struct evd_analysis_definition *definition = analysis->definition;
     const struct evd_form_data *form = evd_review_data_form(data, definition->form);
@@ -349,7 +349,19 @@ struct evd_pooling *evd_analysis_pool(const struct evd_analysis *analysis, const
     if (run.rows.count > EVD_LIMIT_ANALYSIS_ROWS) drop_rows(&run);
     evd_analysis_rows_mark_unstated_doses(&run.rows);
     take_rows(&run);
-    pooling->meta = evd_meta_analyse(settings_of(&run), run.rows.items, run.rows.count, arena);
+    struct evd_meta_settings settings = settings_of(&run);
+    settings.omits_leave_one_out = omits_leave_one_out;
+    pooling->meta = evd_meta_analyse(settings, run.rows.items, run.rows.count, arena);
     pooling->view.warning = warning_of(&run);
     return pooling;
+}
+
+struct evd_pooling *evd_analysis_pool(const struct evd_analysis *analysis, const struct evd_analysis_plan *plan,
+                                      const struct evd_review_data *data, struct evd_arena *arena) {
+    return pool(analysis, plan, data, false, arena);
+}
+
+struct evd_pooling *evd_analysis_pool_totals(const struct evd_analysis *analysis, const struct evd_analysis_plan *plan,
+                                             const struct evd_review_data *data, struct evd_arena *arena) {
+    return pool(analysis, plan, data, true, arena);
 }

@@ -30,7 +30,7 @@ void evd_check_analyses(struct evd_checks *checks, const struct evd_analysis_pla
         const struct evd_analysis *analysis = &plan->analyses.items[i];
         struct evd_arena_mark mark = evd_arena_mark(checks->scratch);
         if (refusal.code == EVD_OK)
-            check_result(checks, &evd_analysis_pool(analysis, plan, data, checks->scratch)->view);
+            check_result(checks, &evd_analysis_pool_totals(analysis, plan, data, checks->scratch)->view);
         else
             note(checks, analysis, evd_uuid_nil(), refusal.detail);
         evd_arena_rewind(checks->scratch, mark);

@@ -160,7 +160,7 @@ static const struct evd_pooling *add_analysis(struct evd_imported_project *proje
     *planned = (struct evd_planned_analysis){
         .number = given->number, .totals = EVD_NEW_ARRAY(arena, struct evd_compared_total, 1 + given->subgroup_count)};
     evd_arena_reset(scratch);
-    const struct evd_pooling *pooling = evd_analysis_pool(analysis, &project->plan, data, scratch);
+    const struct evd_pooling *pooling = evd_analysis_pool_totals(analysis, &project->plan, data, scratch);
     for (size_t i = 0; i < pooling->view.studies.count; i++)
         planned->study_count += pooling->view.studies.items[i].reason.size_bytes == 0;
     add_total(planned,

@@ -47,6 +47,7 @@ struct evd_meta_settings {
     bool has_subgroups;    /* rows with an empty subgroup then form one too */
     enum evd_meta_totals totals;
     bool omits_subgroup_test; /* set it if subgroups share participants */
+    bool omits_leave_one_out; /* no row's `without` is then fitted */
     /* Optional: other rows for the overall total, as when doses are shown apart but their shared control counts once.
      */
     const struct evd_meta_row *total_rows;

@@ -41,6 +41,10 @@ struct evd_pooling {
 struct evd_pooling *evd_analysis_pool(const struct evd_analysis *analysis, const struct evd_analysis_plan *plan,
                                       const struct evd_review_data *data, struct evd_arena *arena);
 
+/** The same without leave-one-out, whose time grows with the square of the rows. */
+struct evd_pooling *evd_analysis_pool_totals(const struct evd_analysis *analysis, const struct evd_analysis_plan *plan,
+                                             const struct evd_review_data *data, struct evd_arena *arena);
+
 /** Adds the numbers of `meta` to the view. */
 void evd_pooling_show_numbers(struct evd_pooling *pooling, struct evd_arena *arena);
 
