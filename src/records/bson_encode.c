@@ -34,10 +34,14 @@ static void add_text(struct evd_buffer *out, const char *key, struct evd_text te
     evd_buffer_add_byte(out, 0);
 }
 
+enum { TRAILING_BYTES = 256 };
+
 static void add_binary(struct evd_buffer *out, const char *key, bson_subtype_t subtype, struct evd_text bytes) {
     add_head(out, BSON_TYPE_BINARY, key);
     add_i32(out, (int32_t)bytes.size_bytes);
     evd_buffer_add_byte(out, (uint8_t)subtype);
+    /* Grown to fit a large value exactly, the buffer would double for the few bytes that follow it. */
+    if (bytes.size_bytes > out->capacity_bytes) evd_buffer_grow(out, bytes.size_bytes + TRAILING_BYTES);
     evd_buffer_add_text(out, bytes);
 }
 
