@@ -3,6 +3,7 @@
  * allocates: a megabyte of `{}` would otherwise cost fifty.
  */
 #include "evidenced/base/arena.h"
+#include "evidenced/base/buffer.h"
 #include "evidenced/base/limits.h"
 #include "evidenced/records/dictionary.h"
 #include "evidenced/records/json.h"
@@ -258,15 +259,102 @@ bool evd_json_read(const struct evd_type *type, const struct json_t *from, struc
     return read_object(&reading, NULL, type, from, ret_struct);
 }
 
-bool evd_json_read_stored(const struct evd_type *type, struct evd_text text, struct evd_arena *arena,
-                          void *ret_struct) {
+/*
+ * Stored text. jansson's tree is about eight times as large as its text, so the elements of the outermost object's
+ * lists are parsed one at a time. The splitting relies on evd_json_write's output having no white space; any list that
+ * it does not find is parsed with the rest.
+ */
+
+/* Where the member or element that starts at `at` ends: at a comma, its container's bracket, or the end of the text. */
+static size_t end_of_item(struct evd_text text, size_t at) {
+    bool in_string = false;
+    for (size_t depth = 0; at < text.size_bytes; at++) {
+        const char c = text.bytes[at];
+        if (c == '"') in_string = !in_string;
+        if (c == '\\') at++;
+        if (in_string) continue;
+        const bool closes = c == '}' || c == ']';
+        if (depth == 0 && (closes || c == ',')) return at;
+        depth += c == '{' || c == '[';
+        depth -= closes;
+    }
+    return text.size_bytes;
+}
+
+/* The field of a member `"key":[{…}]`, and what is between its brackets. NULL for any other member. */
+static const struct evd_field *list_field_of(const struct evd_type *type, struct evd_text member,
+                                             struct evd_text *ret_elements) {
+    for (const struct evd_field *field = type->fields; field < type->fields + type->field_count; field++) {
+        const size_t key_bytes = strlen(field->key), head_bytes = key_bytes + strlen("\"\":[");
+        if (field->kind != EVD_KIND_LIST || member.size_bytes <= head_bytes + 1 || member.bytes[0] != '"' ||
+            memcmp(member.bytes + 1, field->key, key_bytes) != 0 ||
+            memcmp(member.bytes + 1 + key_bytes, "\":[{", 4) != 0 || member.bytes[member.size_bytes - 1] != ']')
+            continue;
+        *ret_elements = (struct evd_text){member.bytes + head_bytes, member.size_bytes - head_bytes - 1};
+        return field;
+    }
+    return NULL;
+}
+
+/* The object with its lists emptied. Their elements go to `lists`, by field. */
+static struct evd_text without_lists(const struct evd_type *type, struct evd_text text, struct evd_text *lists,
+                                     struct evd_arena *arena) {
+    struct evd_buffer rest;
+    size_t copied = 0;
+    evd_buffer_init(&rest, arena, EVD_KIB);
+    for (size_t at = 1, end; at < text.size_bytes; at = end + 1) {
+        struct evd_text elements;
+        end = end_of_item(text, at);
+        const struct evd_field *field = list_field_of(type, (struct evd_text){text.bytes + at, end - at}, &elements);
+        if (field == NULL) continue;
+        lists[field - type->fields] = elements;
+        evd_buffer_add(&rest, text.bytes + copied, (size_t)(elements.bytes - text.bytes) - copied);
+        copied = end - 1;
+    }
+    if (copied == 0) return text;
+    evd_buffer_add(&rest, text.bytes + copied, text.size_bytes - copied);
+    return evd_buffer_text(&rest);
+}
+
+static bool read_stored_object(const struct evd_type *type, struct evd_text text, struct evd_arena *arena,
+                               struct evd_arena *scratch, void *to) {
     struct evd_json_fault fault;
     const struct reading reading = {.arena = arena, .fault = &fault, .is_stored = true};
     json_error_t error;
     bool no_memory = false;
-    const json_t *json = evd_json_load(text, arena, &error, &no_memory);
-    if (json == NULL && no_memory) evd_arena_exhausted(arena);
-    return json != NULL && read_object(&reading, NULL, type, json, ret_struct);
+    const json_t *json = evd_json_load(text, scratch, &error, &no_memory);
+    if (json == NULL && no_memory) evd_arena_exhausted(scratch);
+    const bool is_read = json != NULL && read_object(&reading, NULL, type, json, to);
+    evd_arena_reset(scratch);
+    return is_read;
+}
+
+static bool read_stored_list(const struct evd_type *of, struct evd_text elements, struct evd_arena *arena,
+                             struct evd_arena *scratch, struct evd_list *ret_list) {
+    size_t count = 0;
+    for (size_t at = 0; at <= elements.size_bytes; at = end_of_item(elements, at) + 1)
+        count++;
+    uint8_t *items = evd_arena_alloc_array(arena, count, of->size_bytes);
+    for (size_t i = 0, at = 0; i < count; i++) {
+        const struct evd_text element = {elements.bytes + at, end_of_item(elements, at) - at};
+        if (!read_stored_object(of, element, arena, scratch, items + i * of->size_bytes)) return false;
+        at += element.size_bytes + 1;
+    }
+    *ret_list = (struct evd_list){items, count};
+    return true;
+}
+
+bool evd_json_read_stored(const struct evd_type *type, struct evd_text text, struct evd_arena *arena,
+                          void *ret_struct) {
+    struct evd_arena *scratch = EVD_NEW(arena, struct evd_arena);
+    struct evd_text *lists = EVD_NEW_ARRAY(arena, struct evd_text, type->field_count);
+    evd_arena_init_child(scratch, arena, arena->cap_bytes);
+    bool is_read = read_stored_object(type, without_lists(type, text, lists, scratch), arena, scratch, ret_struct);
+    for (size_t i = 0; i < type->field_count && is_read; i++) {
+        void *list = (uint8_t *)ret_struct + type->fields[i].offset;
+        if (lists[i].size_bytes > 0) is_read = read_stored_list(type->fields[i].of, lists[i], arena, scratch, list);
+    }
+    return is_read;
 }
 
 static bool is_between_values(char c) {
