@@ -42164,7 +42164,7 @@ paths:
         with its quote, and the data as CSV. It names no member, and holds no abstract, private note or query.
         `docs/api/reader-page.md` lists its contents.
 
-        It has the limits of the manuscript, and at most 64 MiB.
+        It has the limits of the manuscript, and at most 96 MiB.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -42293,7 +42293,7 @@ paths:
       summary: Export a version's reader's page
       description: |-
         The page of ExportReaderPage, from what the version stored. It also marks the reports that were retracted since.
-        A recomputed version's page has no manuscript. The limit is 64 MiB.
+        A recomputed version's page has no manuscript. The limit is 96 MiB.
 
         Needs the role `admin` or `reconciler`.
       parameters:

@@ -292,15 +292,21 @@ struct evd_outcome evd_manuscript_finish(struct evd_manuscript_reading *reading,
     return evd_ok();
 }
 
+struct evd_outcome evd_manuscript_visit_forms(struct evd_manuscript_reading *reading) {
+    const struct evd_report *report = reading->report;
+    const struct evd_study_visitor visitor = {.visit = evd_manuscript_add_study, .self = reading};
+    for (size_t i = 0; i < report->form_count && reading->outcome.code == EVD_OK; i++) {
+        struct evd_outcome outcome = evd_report_visit(reading->call, report, &report->forms[i], visitor);
+        if (outcome.code != EVD_OK) return outcome;
+    }
+    return reading->outcome;
+}
+
 struct evd_outcome evd_manuscript_read(struct evd_call *call, struct evd_report *report,
                                        struct evd_manuscript **ret_manuscript) {
     struct evd_manuscript_reading *reading = evd_manuscript_begin(call, report);
-    const struct evd_study_visitor visitor = {.visit = evd_manuscript_add_study, .self = reading};
-    for (size_t i = 0; i < report->form_count && reading->outcome.code == EVD_OK; i++) {
-        struct evd_outcome outcome = evd_report_visit(call, report, &report->forms[i], visitor);
-        if (outcome.code != EVD_OK) return outcome;
-    }
-    if (reading->outcome.code != EVD_OK) return reading->outcome;
+    const struct evd_outcome outcome = evd_manuscript_visit_forms(reading);
+    if (outcome.code != EVD_OK) return outcome;
     if (report->checks == NULL) return evd_manuscript_finish(reading, NULL, ret_manuscript);
     const struct evd_review_checks checks = evd_report_findings(call, report);
     return evd_manuscript_finish(reading, &checks, ret_manuscript);

@@ -2,6 +2,7 @@
 #ifndef EVIDENCED_SRC_EXPORT_MANUSCRIPT_READING_H
 #define EVIDENCED_SRC_EXPORT_MANUSCRIPT_READING_H
 
+#include "evidenced/domain/versions/size.h"
 #include "evidenced/records/manuscript.h"
 #include "export/report.h"
 
@@ -9,9 +10,6 @@
 #define EVD_MANUSCRIPT_PARTS                                                                                           \
     (EVD_REPORT_RESULTS | EVD_REPORT_ANALYSES | EVD_REPORT_LISTS | EVD_REPORT_METHODS | EVD_REPORT_AMENDMENTS |        \
      EVD_REPORT_CHANGES)
-
-/* More included reports are refused. More excluded ones are counted, but not listed. */
-enum { EVD_MANUSCRIPT_REPORTS = 5000 };
 
 /**
  * Visit every form and build the manuscript, in report->totals. Fetches. Its cut is sealed if call->cut is.
@@ -26,6 +24,9 @@ struct evd_manuscript_reading *evd_manuscript_begin(struct evd_call *call, struc
 
 /** A visitor of studies, whose `self` is the reading. */
 void evd_manuscript_add_study(void *reading, const struct evd_result_form *form, const struct evd_result_study *study);
+
+/** Visit every form with that visitor. Fetches. SizeLimitExceeded; StoreCorrupt. */
+struct evd_outcome evd_manuscript_visit_forms(struct evd_manuscript_reading *reading);
 
 /** After every form was visited. `checks` may be NULL. */
 struct evd_outcome evd_manuscript_finish(struct evd_manuscript_reading *reading, const struct evd_review_checks *checks,

@@ -6,17 +6,30 @@
 #include "evidenced/workflow/batch.h"
 #include "evidenced/workflow/merge.h"
 #include "export/manuscript.h"
-#include "export/version_parts.h"
+#include "export/version_analyses.h"
 #include "export/versions.h"
 
 const struct evd_parameter evd_parameter_authors = {
     .name = "authors", .kind = EVD_PARAMETER_TEXT, .max = EVD_READER_AUTHORS_BYTES};
 
+_Static_assert(EVD_MANUSCRIPT_BYTES / EVD_TYPICAL_MANUSCRIPT_ROW_BYTES <=
+                   EVD_READER_PAGE_BYTES / EVD_TYPICAL_PAGE_ROW_BYTES,
+               "a page holds as many rows as a manuscript");
+_Static_assert(EVD_VERSION_BYTES < EVD_READER_PAGE_BYTES, "a page holds what a version stores");
+
+/* A buffer that grows by doubling takes up to four times the size of the page. A large one must never double. */
+static size_t expected_bytes(const struct evd_version_content *content) {
+    size_t size_bytes = EVD_MIB + content->studies.count * EVD_TYPICAL_REPORT_BYTES;
+    for (size_t i = 0; i < content->analyses.count; i++)
+        size_bytes += content->analyses.items[i].rows.count * EVD_TYPICAL_PAGE_ROW_BYTES;
+    return size_bytes > EVD_READER_PAGE_BYTES / 2 ? EVD_READER_PAGE_BYTES + EVD_MIB : size_bytes;
+}
+
 static struct evd_outcome write_page(struct evd_call *call, struct evd_reader_page page, struct evd_text *ret_html) {
     const struct evd_argument authors = evd_call_argument(call, &evd_parameter_authors);
     struct evd_buffer out;
     if (authors.count > 0) page.authors = evd_text_trim(authors.texts[0]);
-    evd_buffer_init(&out, evd_call_arena(call), EVD_MIB);
+    evd_buffer_init(&out, evd_call_arena(call), expected_bytes(page.content));
     if (!evd_reader_page_write(&page, &out))
         return evd_size_exceeded(evd_call_arena(call), EVD_READER_PAGE_BYTES, "bytes in a reader's page");
     *ret_html = evd_buffer_text(&out);
@@ -36,6 +49,7 @@ static struct evd_outcome read_present(struct evd_call *call, struct evd_text *r
         outcome = evd_version_content_read(call, report, &report->counted, INT64_MAX, &content,
                                            &(struct evd_version_summary){0});
     if (outcome.code != EVD_OK) return outcome;
+    evd_page_analyses_add(call, report->analyses, &content);
     return write_page(call, (struct evd_reader_page){.content = &content}, ret_html);
 }
 

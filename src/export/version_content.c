@@ -6,11 +6,10 @@
 #include "evidenced/records/bson.h"
 #include "evidenced/records/json.h"
 #include "evidenced/runtime/seal.h"
-#include "export/analysis_report.h"
 #include "export/grade.h"
 #include "export/manuscript_reading.h"
 #include "export/printed_labels.h"
-#include "export/version_parts.h"
+#include "export/version_analyses.h"
 #include "export/versions.h"
 
 struct evd_version_draft {
@@ -18,26 +17,7 @@ struct evd_version_draft {
     struct evd_flow_reads counted;
 };
 
-static struct evd_outcome too_large(struct evd_call *call) {
-    return evd_size_exceeded(evd_call_arena(call), EVD_VERSION_BYTES, "bytes in a version");
-}
-
 /* The content. */
-
-static struct evd_outcome add_analyses(struct evd_call *call, const struct evd_report_analyses *analyses,
-                                       struct evd_version_content *content) {
-    struct evd_arena *arena = evd_call_arena(call);
-    size_t plot_bytes = 0;
-    content->analyses.items = EVD_NEW_ARRAY(arena, struct evd_analysis_result, analyses->count);
-    for (size_t i = 0; i < analyses->count; i++) {
-        const struct evd_analysis_result *result = evd_analysis_result_of(
-            evd_analysis_pool(&analyses->items[i], analyses->plan, &analyses->data, arena), arena);
-        content->analyses.items[content->analyses.count++] = *result;
-        plot_bytes += result->forest.size_bytes + result->funnel.size_bytes + result->bubble.size_bytes;
-        if (plot_bytes > EVD_VERSION_BYTES) return too_large(call);
-    }
-    return evd_ok();
-}
 
 static void add_findings(struct evd_grade_summary *findings, struct evd_version_content *content) {
     content->findings.items = findings->tables.items;
@@ -62,25 +42,16 @@ struct evd_outcome evd_version_content_read(struct evd_call *call, const struct 
     content->flow = counted->flow;
     content->studies.items = summary->studies.items;
     content->studies.count = summary->studies.count;
-    return add_analyses(call, report->analyses, content);
-}
-
-static size_t json_bytes(const struct evd_type *type, const void *view, struct evd_arena *arena) {
-    const struct evd_arena_mark mark = evd_arena_mark(arena);
-    struct evd_buffer out;
-    evd_buffer_init(&out, arena, 64 * EVD_KIB);
-    evd_json_write(type, view, &out);
-    evd_arena_rewind(arena, mark);
-    return out.size_bytes;
+    return evd_ok();
 }
 
 /* The large parts are measured first: a buffer that grows by doubling takes up to four times their size. */
 static struct evd_text json_of(const struct evd_version_content *content, struct evd_arena *arena) {
     struct evd_version_content rest = *content;
     rest.analyses.count = 0;
-    size_t size_bytes = json_bytes(&evd_type_version_content, &rest, arena);
+    size_t size_bytes = evd_view_json_bytes(&evd_type_version_content, &rest, arena);
     for (size_t i = 0; i < content->analyses.count; i++)
-        size_bytes += json_bytes(&evd_type_analysis_result, &content->analyses.items[i], arena) + strlen(",");
+        size_bytes += evd_view_json_bytes(&evd_type_analysis_result, &content->analyses.items[i], arena) + strlen(",");
     struct evd_buffer out;
     evd_buffer_init(&out, arena, size_bytes + EVD_KIB);
     evd_json_write(&evd_type_version_content, content, &out);
@@ -132,9 +103,13 @@ static struct evd_outcome read_manuscript(struct evd_call *call, struct evd_repo
                                                .flow_time = {.studies = call->cut.stamp, .searches = call->cut.stamp},
                                                .arena = &call->parts.arenas[EVD_ARENA_OF_REPORT]};
     struct evd_outcome outcome = evd_report_read(call, request, ret_report);
+    if (outcome.code == EVD_OK) outcome = evd_version_refuse_listings(call, *ret_report);
     if (outcome.code != EVD_OK) return outcome;
     (*ret_report)->analyses->data.keeps_sources = true;
-    return evd_manuscript_read(call, *ret_report, ret_manuscript);
+    struct evd_manuscript_reading *reading = evd_manuscript_begin(call, *ret_report);
+    outcome = evd_manuscript_visit_forms(reading);
+    if (outcome.code == EVD_OK) outcome = evd_version_refuse_analyses(call, (*ret_report)->analyses);
+    return outcome.code == EVD_OK ? evd_manuscript_finish(reading, NULL, ret_manuscript) : outcome;
 }
 
 struct evd_outcome evd_version_draft_read(struct evd_call *call, struct evd_text name, int64_t as_of_ms,
@@ -150,6 +125,7 @@ struct evd_outcome evd_version_draft_read(struct evd_call *call, struct evd_text
     struct evd_version_draft draft = {.name = name, .counted = report->counted};
     draft.counted.flow->as_of = evd_stamp_ms(call->cut.stamp);
     outcome = evd_version_content_read(call, report, &draft.counted, evd_stamp_ms(call->cut.stamp), &content, &summary);
+    if (outcome.code == EVD_OK) outcome = evd_version_analyses_add(call, report->analyses, &content);
     if (outcome.code == EVD_OK) outcome = evd_printed_labels_file(call, report, &draft.labels);
     if (outcome.code != EVD_OK) return outcome;
     struct evd_buffer markdown;
@@ -160,7 +136,7 @@ struct evd_outcome evd_version_draft_read(struct evd_call *call, struct evd_text
     draft.summary = summary_of(summary, &content, arena);
     if (draft.content.size_bytes + draft.summary.size_bytes + draft.markdown.size_bytes + draft.labels.size_bytes >
         EVD_VERSION_BYTES)
-        return too_large(call);
+        return evd_version_too_large(call);
     *ret_draft = evd_arena_copy(arena, &draft, sizeof draft);
     return evd_ok();
 }
@@ -191,6 +167,7 @@ static struct evd_outcome recompute(struct evd_call *call, const struct evd_flow
     if (outcome.code == EVD_OK)
         outcome = evd_version_content_read(call, report, &frozen, evd_stamp_ms(request.stamp), &content,
                                            &(struct evd_version_summary){0});
+    if (outcome.code == EVD_OK) outcome = evd_version_analyses_add(call, report->analyses, &content);
     if (outcome.code == EVD_OK) *ret_json = json_of(&content, evd_call_arena(call));
     return outcome;
 }

@@ -36,8 +36,8 @@ void evd_version_ratings_add(const struct evd_grade_summary *findings, struct ev
                              struct evd_version_summary *summary);
 
 /**
- * The content but for its name and manuscript, and the studies and ratings of `summary`. Of a report whose analysed
- * forms were visited. SizeLimitExceeded; StoreCorrupt.
+ * The content but for its name, manuscript and analyses, and the studies and ratings of `summary`. Of a report whose
+ * analysed forms were visited. SizeLimitExceeded; StoreCorrupt.
  */
 struct evd_outcome evd_version_content_read(struct evd_call *call, const struct evd_report *report,
                                             const struct evd_flow_reads *counted, int64_t marks_ms,

@@ -5,7 +5,7 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/versions/views.h"
 
-#define EVD_READER_PAGE_BYTES (64 * EVD_MIB)
+#define EVD_READER_PAGE_BYTES (96 * EVD_MIB)
 
 enum { EVD_READER_AUTHORS_BYTES = 1000 };
 

@@ -2,11 +2,9 @@
 #ifndef EVIDENCED_WORKFLOW_VERSION_H
 #define EVIDENCED_WORKFLOW_VERSION_H
 
+#include "evidenced/domain/versions/size.h"
 #include "evidenced/domain/versions/views.h"
 #include "evidenced/workflow/flow_report.h"
-
-/* The most that the files of one version hold together. */
-#define EVD_VERSION_BYTES (64 * EVD_MIB)
 
 #define EVD_VERSION_CONTENT  "content.json"
 #define EVD_VERSION_SUMMARY  "summary.bson"

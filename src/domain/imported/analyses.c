@@ -163,6 +163,7 @@ static const struct evd_pooling *add_analysis(struct evd_imported_project *proje
     const struct evd_pooling *pooling = evd_analysis_pool_totals(analysis, &project->plan, data, scratch);
     for (size_t i = 0; i < pooling->view.studies.count; i++)
         planned->study_count += pooling->view.studies.items[i].reason.size_bytes == 0;
+    planned->row_count = pooling->view.rows.count;
     add_total(planned,
               (struct evd_compared_total){.computed = total_of(&pooling->meta.overall), .published = given->published});
     for (size_t i = 0; i < given->subgroup_count; i++)

@@ -1,7 +1,9 @@
 #include "domain/imported/parts.h"
 #include "evidenced/domain/references/study_fields.h"
+#include "evidenced/domain/versions/size.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/records/manuscript.h"
 
 #include <assert.h>
 
@@ -168,22 +170,68 @@ static void check_plan(struct planning *planning) {
         obstruct(planning, EVD_TEXT(""), EVD_TEXT("The analyses of a project can take at most 1 MiB."));
 }
 
-/* A version is built in memory. It holds every result, and each of its analyses names every included study. */
+_Static_assert(EVD_IMPORTED_STUDIES <= EVD_MANUSCRIPT_REPORTS, "a manuscript cites every study of a sheet");
+_Static_assert(EVD_IMPORTED_STUDIES *EVD_TYPICAL_REPORT_BYTES +
+                       EVD_IMPORTED_RESULTS / 2 * EVD_TYPICAL_MANUSCRIPT_ROW_BYTES <=
+                   EVD_MANUSCRIPT_BYTES,
+               "a manuscript plots the largest import of two-arm results");
+_Static_assert(EVD_VERSION_BYTES / EVD_MIB == 64 && EVD_MANUSCRIPT_BYTES / EVD_MIB == 32 &&
+                   EVD_MANUSCRIPT_REPORTS == 5000,
+               "the warnings name these limits");
+
+static const char *const size_warnings[] = {
+    [EVD_REVIEW_EXCEEDS_VERSION] = "This review is probably too large to be saved as a version, which holds 64 MiB. "
+                                   "Remove the analyses that you do not report before you save one.",
+    [EVD_REVIEW_EXCEEDS_MANUSCRIPT] =
+        "This review is probably too large for a manuscript, which holds 32 MiB. Without one, it can "
+        "have no version and no reader's page. Import fewer outcomes or characteristics if you need these.",
+    [EVD_REVIEW_EXCEEDS_REPORTS] =
+        "This review includes more than 5,000 reports, so it can have no manuscript, version or reader's page."};
+
+static struct evd_review_size size_of(const struct evd_imported_project *project) {
+    struct evd_review_size size = {0};
+    for (size_t i = 0; i < project->plan.analyses.count; i++)
+        size.rows += project->analyses[i].row_count;
+    for (size_t at = 0; at < project->review->study_count; at++) {
+        const struct evd_imported_study *study = &project->review->studies[at];
+        if (study->status != EVD_IMPORTED_INCLUDED) continue;
+        size.reports += evd_imported_report_count(study);
+        size.listings += project->plan.analyses.count;
+        size.cells += study->value_count + study->judgement_count;
+        for (size_t i = 0; i < study->value_count; i++)
+            size.cell_bytes += study->values[i].text.size_bytes;
+        for (size_t i = 0; i < study->judgement_count; i++)
+            size.cell_bytes += study->judgements[i].support.size_bytes;
+    }
+    return size;
+}
+
+/* The warning goes first, because a long list is cut off. */
+static void warn_of_size(struct evd_imported_project *project, enum evd_review_fit fit) {
+    assert(fit != EVD_REVIEW_FITS);
+    memmove(project->omissions + 1, project->omissions, sizeof project->omissions - sizeof *project->omissions);
+    project->omissions[0] = (struct evd_imported_omission){.where = EVD_TEXT("Saved versions"),
+                                                           .reason = evd_text_from(size_warnings[fit])};
+    project->omission_count++;
+}
+
+/* The import builds its version in memory, beside the file and its model. */
 static void plan_version(struct planning *planning) {
-    enum { MOST_RESULTS = 4000, MOST_NAMED_STUDIES = 20000 };
+    enum { MOST_RESULTS = 4000, MOST_LISTINGS = 20000 };
     struct evd_imported_project *project = planning->project;
     const struct evd_imported_review *review = project->review;
+    const struct evd_review_size size = size_of(project);
+    const enum evd_review_fit fit = evd_review_fit_estimate(size);
     const struct evd_imported_omission omission = {
         .where = EVD_TEXT("The published version"),
         .reason =
             EVD_TEXT("The import saves no version of so large a review. Save one before you change the project.")};
-    size_t results = 0, included = 0;
+    size_t results = 0;
+    if (fit != EVD_REVIEW_FITS) warn_of_size(project, fit);
     if (review->kind == EVD_IMPORTED_SHEET) return;
-    for (size_t i = 0; i < review->study_count; i++) {
+    for (size_t i = 0; i < review->study_count; i++)
         results += review->studies[i].result_count;
-        included += review->studies[i].status == EVD_IMPORTED_INCLUDED;
-    }
-    project->has_version = results <= MOST_RESULTS && included * project->plan.analyses.count <= MOST_NAMED_STUDIES;
+    project->has_version = results <= MOST_RESULTS && size.listings <= MOST_LISTINGS;
     if (!project->has_version) evd_imported_project_omit(project, omission, planning->arena);
 }
 

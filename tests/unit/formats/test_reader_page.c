@@ -152,6 +152,17 @@ START_TEST(a_plots_rows_become_links) {
 }
 END_TEST
 
+/* 5,000 studies with 40,000 results make a page of 70.5 MB. */
+START_TEST(a_page_as_large_as_that_of_the_largest_import_is_written) {
+    struct review *review = review_new();
+    const size_t size_bytes = 72000000 / (strlen("&quot;") + strlen("%22%22")); /* in its table and in the CSV */
+    struct evd_buffer out;
+    review->quote.text = (struct evd_text){memset(evd_arena_alloc(&arena, size_bytes), '"', size_bytes), size_bytes};
+    ck_assert(write_page(review, &out));
+    ck_assert_uint_gt(out.size_bytes, 70500000);
+}
+END_TEST
+
 START_TEST(a_page_past_the_limit_is_refused) {
     struct review *review = review_new();
     const size_t size_bytes = EVD_READER_PAGE_BYTES / strlen("&quot;") + 1;
@@ -163,4 +174,5 @@ END_TEST
 
 EVD_TEST_MAIN("formats: the reader's page", hostile_text_stays_text, a_number_says_where_it_comes_from,
               the_top_names_an_expression_of_concern_unless_the_report_is_retracted, a_gap_is_marked_without_its_text,
-              a_plots_rows_become_links, a_page_past_the_limit_is_refused)
+              a_plots_rows_become_links, a_page_as_large_as_that_of_the_largest_import_is_written,
+              a_page_past_the_limit_is_refused)

@@ -20,7 +20,7 @@ bool evd_compared_total_differs(const struct evd_compared_total *total);
 
 struct evd_planned_analysis {
     struct evd_text number; /* the file's */
-    size_t study_count;
+    size_t study_count, row_count;
     struct evd_compared_total *totals;
     size_t total_count;
 };
@@ -33,7 +33,7 @@ struct evd_imported_project {
     size_t *answer_counts;                 /* by study */
     struct evd_analysis_plan plan;         /* without its key, and its analyses without actor and time */
     struct evd_planned_analysis *analyses; /* parallel to the plan's */
-    struct evd_imported_omission omissions[EVD_IMPORTED_LISTED_OMISSIONS]; /* the reader's first */
+    struct evd_imported_omission omissions[EVD_IMPORTED_LISTED_OMISSIONS]; /* its size, then the reader's */
     size_t omission_count;                                                 /* also those that are not listed */
     bool has_version;         /* the published review is to be saved as a version */
     struct evd_text obstacle; /* why it cannot be imported, apart from open questions; empty: nothing */
