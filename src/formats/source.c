@@ -101,12 +101,21 @@ static void close_converter(void *context) {
     if (source->converter != (iconv_t)-1) (void)iconv_close(source->converter);
 }
 
+/* A name from the file itself can hold any bytes, and messages must be UTF-8. */
+static const char *shown_encoding(const char *name, struct evd_arena *arena) {
+    char *shown = evd_arena_copy(arena, name, strlen(name) + 1);
+    for (char *c = shown; *c != '\0'; c++)
+        if ((uint8_t)*c < ' ' || (uint8_t)*c > '~') *c = '?';
+    return shown;
+}
+
 static void open_converter(struct evd_source *source) {
     source->window_bytes = limit_or(4 * source->content.size_bytes + CHARACTER_BYTES, 2 * EVD_TABLE_RECORD_BYTES);
     source->window = evd_arena_alloc(source->arena, source->window_bytes + CHARACTER_BYTES); /* for the flush */
     source->converter = (iconv_t)-1;
     evd_arena_defer(source->arena, close_converter, source);
     if (strchr(source->encoding, '/') == NULL) source->converter = iconv_open("UTF-8", source->encoding);
+    source->encoding = shown_encoding(source->encoding, source->arena);
     if (source->converter == (iconv_t)-1)
         evd_source_failf(source, EVD_ERROR_UNREADABLE_FILE, "The encoding \"%s\" is not known.", source->encoding);
     if (source->is_mixed) source->encoding = "UTF-8 and Windows-1252";
