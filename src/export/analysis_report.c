@@ -1,5 +1,9 @@
 #include "export/analysis_report.h"
 
+#include "evidenced/formats/meta_methods.h"
+#include "evidenced/formats/meta_plots.h"
+#include "evidenced/formats/meta_sentences.h"
+
 static void add_studies(struct evd_meta_report *report, const struct evd_analysis_result *view,
                         struct evd_arena *arena) {
     struct evd_meta_omission *omissions = EVD_NEW_ARRAY(arena, struct evd_meta_omission, view->studies.count),

@@ -10,6 +10,9 @@
 #include "evidenced/domain/manuscript/retractions.h"
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/versions/changes.h"
+#include "evidenced/domain/versions/section.h"
+#include "evidenced/formats/citation.h"
+#include "evidenced/formats/figure_pages.h"
 #include "evidenced/formats/manuscript_sections.h"
 #include "evidenced/records/list.h"
 #include "export/analyses.h"
@@ -170,7 +173,7 @@ static void pool_analyses(struct evd_manuscript_reading *reading) {
         const struct evd_pooling *pooling = evd_analysis_pool(&stored->items[i], stored->plan, &stored->data, scratch);
         const struct evd_meta_report meta = evd_analysis_report(pooling, scratch);
         struct evd_written_analysis *written = &reading->analyses.items[reading->analyses.count++];
-        *written = evd_written_analysis_of(&meta, &pooling->view, arena, scratch);
+        *written = evd_written_analysis_of(&meta, &pooling->view, &evd_journal_renderer, arena, scratch);
         written->open_findings = count_open_findings(reading->checks, written->id);
         size_bytes += written->size_bytes;
         if (size_bytes > EVD_MANUSCRIPT_BYTES) reading->outcome = too_long(reading->call);
@@ -234,12 +237,12 @@ static void write_results(const struct evd_manuscript_reading *reading) {
     struct evd_builder *builder = reading->builder;
     struct evd_arena *scratch = evd_call_arena(reading->call);
     evd_prose_section(builder, 1, "results", "Results");
-    evd_flow_write_section(&report->methods, builder, scratch);
+    evd_flow_write_section(&report->methods, &evd_journal_renderer, builder, scratch);
     evd_builder_paragraph(builder);
     evd_studies_write_unretrieved(&reading->unretrieved, builder);
     evd_retractions_write_results(&reading->retractions, builder);
     evd_studies_write_characteristics(&reading->included, reading->forms, report->form_count, builder);
-    evd_bias_write_section(reading->forms, report->form_count, builder, scratch);
+    evd_bias_write_section(reading->forms, report->form_count, &evd_journal_renderer, builder, scratch);
     evd_analyses_write_results(reading->analyses, builder);
     if (has_certainty(reading)) {
         evd_prose_section(builder, 2, "certainty", "Certainty of the evidence");

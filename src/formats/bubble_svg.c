@@ -1,5 +1,6 @@
 /* The bubble plot of a meta-regression: each row's effect against a numeric moderator, and the fitted line. */
-#include "formats/meta_sentences.h"
+#include "evidenced/formats/meta_plots.h"
+#include "evidenced/formats/meta_sentences.h"
 #include "formats/meta_text.h"
 #include "formats/plot.h"
 #include "formats/strip.h"

@@ -1,8 +1,8 @@
 #include "formats/forest.h"
 
 #include "evidenced/base/arena.h"
+#include "evidenced/formats/meta_sentences.h"
 #include "formats/bias_svg.h"
-#include "formats/meta_sentences.h"
 
 /* Keeps what follows a right-to-left name on its right. */
 #define LEFT_TO_RIGHT_MARK "\xE2\x80\x8E"

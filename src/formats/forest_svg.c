@@ -1,7 +1,8 @@
 #include "formats/forest.h"
 
+#include "evidenced/formats/meta_plots.h"
+#include "evidenced/formats/meta_sentences.h"
 #include "formats/bias_svg.h"
-#include "formats/meta_sentences.h"
 
 #include <assert.h>
 #include <math.h>

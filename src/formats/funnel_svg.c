@@ -1,3 +1,4 @@
+#include "evidenced/formats/meta_plots.h"
 #include "formats/meta_text.h"
 #include "formats/plot.h"
 #include "formats/strip.h"

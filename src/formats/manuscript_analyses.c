@@ -3,7 +3,6 @@
 #include "evidenced/domain/imported/origin.h"
 #include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/formats/manuscript_sections.h"
-#include "formats/manuscript_figure.h"
 
 #include <string.h>
 

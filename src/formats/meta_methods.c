@@ -1,6 +1,7 @@
 /* The methods paragraph names only what the analysis did. */
+#include "evidenced/formats/meta_methods.h"
 #include "evidenced/base/ascii.h"
-#include "formats/meta_sentences.h"
+#include "evidenced/formats/meta_sentences.h"
 #include "formats/meta_text.h"
 
 static void write_question(const struct evd_meta_report *report, struct evd_buffer *out) {

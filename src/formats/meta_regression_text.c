@@ -1,5 +1,5 @@
 /* A meta-regression in words. */
-#include "formats/meta_sentences.h"
+#include "evidenced/formats/meta_sentences.h"
 
 #include "evidenced/base/arena.h"
 #include "formats/meta_text.h"

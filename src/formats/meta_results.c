@@ -2,7 +2,8 @@
 #include "evidenced/domain/grade/statement.h"
 #include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/formats/manuscript_sections.h"
-#include "formats/meta_sentences.h"
+#include "evidenced/formats/meta_methods.h"
+#include "evidenced/formats/meta_sentences.h"
 #include "formats/meta_text.h"
 #include "formats/name_list.h"
 
@@ -307,6 +308,7 @@ static struct evd_text keep(struct keeping keeping, struct evd_text text) {
 }
 
 static struct evd_figure_pages keep_pages(struct keeping keeping, struct evd_figure_pages pages) {
+    if (pages.count == 0) return pages;
     struct evd_text *items = EVD_NEW_ARRAY(keeping.arena, struct evd_text, pages.count);
     for (size_t i = 0; i < pages.count; i++)
         items[i] = keep(keeping, pages.items[i]);
@@ -352,17 +354,17 @@ static void keep_subject(struct keeping keeping, const struct evd_meta_report *r
                                                            side_of(report, true, scratch)));
 }
 
-static void keep_plots(struct keeping keeping, const struct evd_meta_report *report) {
+static void keep_plots(struct keeping keeping, const struct evd_meta_report *report, struct evd_analysis_plots plots) {
     struct evd_written_analysis *written = keeping.written;
     struct evd_arena *scratch = keeping.scratch;
     const struct evd_meta_result *result = report->result;
     const struct evd_meta_egger *egger = &result->egger;
     written->row_studies = studies_of(result->rows, result->row_count, keeping.arena);
     written->total_row_studies = studies_of(result->total_rows, result->total_row_count, keeping.arena);
-    if (result->row_count > 0) written->forest = keep_pages(keeping, evd_meta_forest_pages(report, scratch));
-    if (evd_meta_has_bubble(report)) written->bubble = keep_pages(keeping, evd_meta_bubble_pages(report, scratch));
+    written->forest = keep_pages(keeping, plots.forest);
+    written->bubble = keep_pages(keeping, plots.bubble);
+    written->funnel = keep_pages(keeping, plots.funnel);
     if (!result->has_funnel) return;
-    written->funnel = keep_pages(keeping, evd_meta_funnel_pages(report, scratch));
     written->is_tested = egger->df > 0;
     written->is_asymmetric = egger->df > 0 && egger->p < 0.05;
     written->small_studies =
@@ -385,7 +387,8 @@ static void count_studies(struct evd_written_analysis *written, const struct evd
 }
 
 struct evd_written_analysis evd_written_analysis_of(const struct evd_meta_report *report,
-                                                    const struct evd_analysis_result *view, struct evd_arena *arena,
+                                                    const struct evd_analysis_result *view,
+                                                    const struct evd_figure_renderer *renderer, struct evd_arena *arena,
                                                     struct evd_arena *scratch) {
     struct evd_written_analysis written = {.id = view->analysis->id};
     const struct keeping keeping = {.written = &written, .arena = arena, .scratch = scratch};
@@ -399,7 +402,7 @@ struct evd_written_analysis evd_written_analysis_of(const struct evd_meta_report
         written.topics[topic] = keep(keeping, evd_text_trim(evd_buffer_text(&out)));
     }
     keep_subject(keeping, report);
-    keep_plots(keeping, report);
+    keep_plots(keeping, report, renderer->analysis(report, scratch));
     count_studies(&written, view);
     return written;
 }

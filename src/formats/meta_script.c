@@ -1,6 +1,8 @@
 /* The script holds raw numbers and no result, and has only the steps that its analysis needs. It is ASCII. */
 #include "formats/meta_script.h"
 
+#include "evidenced/formats/meta_script.h"
+
 /* rma.mv takes too long to repeat for more. */
 enum { MOST_THREE_LEVEL_REFITS = 30 };
 

@@ -1,4 +1,4 @@
-#include "formats/meta_sentences.h"
+#include "evidenced/formats/meta_sentences.h"
 
 #include "evidenced/base/limits.h"
 #include "evidenced/domain/manuscript/prose.h"

@@ -3,14 +3,7 @@
 #define EVIDENCED_FORMATS_BIAS_WRITE_H
 
 #include "evidenced/base/buffer.h"
-#include "evidenced/domain/results/bias_table.h"
-
-/* Complete rows only, each under the name to print. */
-struct evd_bias_figure {
-    const struct evd_bias_form *form;
-    const struct evd_bias_row *rows;
-    size_t count;
-};
+#include "evidenced/domain/manuscript/figures.h"
 
 /** A row for each study or result, and a column for each domain. */
 void evd_bias_write_traffic_light(const struct evd_bias_figure *figure, struct evd_buffer *out);

@@ -1,27 +1,13 @@
-/* The sections of a manuscript that have figures or statistics, and its references. Pure. */
+/* The analyses in a manuscript: their methods, results and plots. Pure. */
 #ifndef EVIDENCED_FORMATS_MANUSCRIPT_SECTIONS_H
 #define EVIDENCED_FORMATS_MANUSCRIPT_SECTIONS_H
 
 #include "evidenced/domain/analysis/views.h"
 #include "evidenced/domain/grade/views.h"
+#include "evidenced/domain/manuscript/figures.h"
 #include "evidenced/domain/manuscript/retractions.h"
 #include "evidenced/domain/manuscript/studies.h"
-#include "evidenced/formats/figure_pages.h"
-#include "evidenced/formats/meta_write.h"
-
-/** In the Vancouver style, as far as the authors' names allow. `label` stands in for a study without details. */
-struct evd_manuscript_reference evd_reference_of_study(const struct evd_study *study, struct evd_text label,
-                                                       struct evd_arena *arena);
-
-/** The section on the selection of the studies, with the PRISMA diagram. */
-void evd_flow_write_section(const struct evd_methods *methods, struct evd_builder *builder, struct evd_arena *scratch);
-
-/** The results on the risk of bias, with their figures. Nothing unless a form judges it. */
-void evd_bias_write_section(const struct evd_described_form *forms, size_t form_count, struct evd_builder *builder,
-                            struct evd_arena *scratch);
-
-/** The appendix with each judgement. Nothing if there is none. */
-void evd_bias_write_tables(const struct evd_described_form *forms, size_t form_count, struct evd_builder *builder);
+#include "evidenced/formats/meta_methods.h"
 
 /* All that a manuscript says about one analysis, so that its rows need not be kept. */
 struct evd_written_analysis {
@@ -42,7 +28,8 @@ struct evd_written_analysis {
 
 /** Copies all that it keeps to the arena. */
 struct evd_written_analysis evd_written_analysis_of(const struct evd_meta_report *report,
-                                                    const struct evd_analysis_result *view, struct evd_arena *arena,
+                                                    const struct evd_analysis_result *view,
+                                                    const struct evd_figure_renderer *renderer, struct evd_arena *arena,
                                                     struct evd_arena *scratch);
 
 struct evd_written_analyses {

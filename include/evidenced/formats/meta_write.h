@@ -1,4 +1,4 @@
-/* The files of a meta-analysis. Pure. Each writer accepts any result, and escapes all text. */
+/* A meta-analysis with all that its sentences, plots and files say about it. Pure. */
 #ifndef EVIDENCED_FORMATS_META_WRITE_H
 #define EVIDENCED_FORMATS_META_WRITE_H
 
@@ -71,49 +71,5 @@ const char *evd_meta_title(const struct evd_meta_report *report, struct evd_aren
 /** Indexes of the result's subgroups, and of its rows, from the top of the forest plot to its bottom. */
 const size_t *evd_meta_subgroup_order(const struct evd_meta_report *report, struct evd_arena *arena);
 const size_t *evd_meta_row_order(const struct evd_meta_report *report, struct evd_arena *arena);
-
-/** Sentences on why the result is fragile, with the other model's numbers. Nothing if it is not. */
-void evd_meta_write_cautions(const struct evd_meta_report *report, struct evd_buffer *out);
-
-/**
- * The forest plot as standalone SVG, without styles, scripts or ids.
- *
- * Each row is a <g data-row="INDEX">, by its index in the result. Inside it, each
- * <g data-part="intervention|comparator|effect"> starts with a transparent rectangle that covers its numbers.
- */
-void evd_meta_write_forest(const struct evd_meta_report *report, struct evd_buffer *out);
-
-/** The funnel plot, whose points have data-row too. Unless the result has_funnel, it only says why there is none. */
-void evd_meta_write_funnel(const struct evd_meta_report *report, struct evd_buffer *out);
-
-/** Whether a meta-regression was fitted with a numeric moderator, which the bubble plot needs. */
-bool evd_meta_has_bubble(const struct evd_meta_report *report);
-
-/** The effects against the first numeric moderator, with the fitted line. Its points have data-row too. */
-void evd_meta_write_bubble(const struct evd_meta_report *report, struct evd_buffer *out);
-
-/** CSV with a line for each row, each experiment of a combined row, each omitted study and each note. */
-void evd_meta_write_csv(const struct evd_meta_report *report, struct evd_buffer *out);
-
-/** A paragraph of plain text for the methods section, without a final newline. */
-void evd_meta_write_methods(const struct evd_meta_report *report, struct evd_buffer *out);
-
-/* The sentences of that paragraph by subject, without counts, for methods that describe several analyses at once. */
-enum evd_meta_topic {
-    EVD_META_RESTRICTION,
-    EVD_META_PREPARATION,
-    EVD_META_MODEL,
-    EVD_META_ZERO_CELLS,
-    EVD_META_HETEROGENEITY,
-    EVD_META_SENSITIVITY,
-    EVD_META_SMALL_STUDIES,
-    EVD_META_GROUPING, /* subgroups and meta-regression; only this one has users' text */
-    EVD_META_TOPICS
-};
-
-void evd_meta_write_topic(const struct evd_meta_report *report, enum evd_meta_topic topic, struct evd_buffer *out);
-
-/** An R script that holds the raw numbers and repeats the analysis with metafor. */
-void evd_meta_write_script(const struct evd_meta_report *report, struct evd_buffer *out);
 
 #endif

@@ -157,3 +157,11 @@ void evd_studies_write_flow(const struct evd_methods *methods, struct evd_builde
     evd_prose_counted_gap(builder, EVD_PLACE_OVERVIEW, "Records still await a decision", evd_methods_awaiting(methods),
                           "These numbers will change.");
 }
+
+void evd_flow_write_section(const struct evd_methods *methods, const struct evd_figure_renderer *renderer,
+                            struct evd_builder *builder, struct evd_arena *scratch) {
+    evd_prose_section(builder, 2, "flow", "Study selection");
+    evd_studies_write_flow(methods, builder);
+    evd_builder_paged_figure(builder, "flow-diagram", EVD_FIGURE_FLOW, renderer->flow(methods->flow, scratch));
+    evd_builder_print(builder, "PRISMA 2020 flow diagram of the selection of studies");
+}

@@ -1,4 +1,5 @@
 /* The manuscript's section on the changes since the previous version. */
+#include "evidenced/domain/versions/section.h"
 #include "evidenced/base/ascii.h"
 #include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/domain/versions/changes.h"

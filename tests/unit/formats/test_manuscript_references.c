@@ -1,5 +1,6 @@
 #include "../../support/test.h"
-#include "evidenced/formats/manuscript_sections.h"
+#include "evidenced/domain/references/study_identity.h"
+#include "evidenced/formats/citation.h"
 
 START_TEST(authors_are_cited_with_their_initials_where_those_are_known) {
     static const struct {

@@ -1,6 +1,11 @@
 #include "../../support/test.h"
 
 #include "evidenced/base/arena.h"
+#include "evidenced/formats/meta_csv.h"
+#include "evidenced/formats/meta_methods.h"
+#include "evidenced/formats/meta_plots.h"
+#include "evidenced/formats/meta_script.h"
+#include "evidenced/formats/meta_sentences.h"
 #include "evidenced/formats/meta_write.h"
 #include "formats/meta_text.h"
 #include "formats/plot.h"

@@ -3,6 +3,7 @@
 #define EVIDENCED_DOMAIN_MANUSCRIPT_STUDIES_H
 
 #include "evidenced/domain/manuscript/builder.h"
+#include "evidenced/domain/manuscript/figures.h"
 #include "evidenced/domain/results/methods.h"
 #include "evidenced/domain/results/result_table.h"
 
@@ -82,5 +83,17 @@ struct evd_exclusions {
 
 /** The appendix of the reports that were excluded at full text. An update lists only its own. */
 void evd_studies_write_excluded(const struct evd_exclusions *exclusions, struct evd_builder *builder);
+
+/** The section on the selection of the studies, with the PRISMA diagram. */
+void evd_flow_write_section(const struct evd_methods *methods, const struct evd_figure_renderer *renderer,
+                            struct evd_builder *builder, struct evd_arena *scratch);
+
+/** The results on the risk of bias, with their figures. Nothing unless a form judges it. */
+void evd_bias_write_section(const struct evd_described_form *forms, size_t form_count,
+                            const struct evd_figure_renderer *renderer, struct evd_builder *builder,
+                            struct evd_arena *scratch);
+
+/** The appendix with each judgement. Nothing if there is none. */
+void evd_bias_write_tables(const struct evd_described_form *forms, size_t form_count, struct evd_builder *builder);
 
 #endif

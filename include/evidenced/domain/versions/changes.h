@@ -2,7 +2,7 @@
 #ifndef EVIDENCED_DOMAIN_VERSIONS_CHANGES_H
 #define EVIDENCED_DOMAIN_VERSIONS_CHANGES_H
 
-#include "evidenced/domain/manuscript/builder.h"
+#include "evidenced/base/arena.h"
 #include "evidenced/domain/versions/pairing.h"
 
 struct evd_change_inputs {
@@ -22,9 +22,6 @@ struct evd_review_changes evd_review_changes_of(const struct evd_change_inputs *
 /** The numbers that differ between the studies that both times have, into `changes`. Borrows them. */
 void evd_corrections_find(const struct evd_review_pair *pair, struct evd_review_changes *changes,
                           struct evd_arena *arena, struct evd_arena *scratch);
-
-/** The manuscript's section on them. */
-void evd_changes_write_section(const struct evd_review_changes *changes, struct evd_builder *builder);
 
 /**
  * The latest search of each source, in the order of their first. That of an imported review comes first; `origin` may

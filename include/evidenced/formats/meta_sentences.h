@@ -2,6 +2,7 @@
 #ifndef EVIDENCED_SRC_FORMATS_META_SENTENCES_H
 #define EVIDENCED_SRC_FORMATS_META_SENTENCES_H
 
+#include "evidenced/base/buffer.h"
 #include "evidenced/formats/meta_write.h"
 
 /** With a space before it, unless the buffer is empty. */
@@ -19,6 +20,9 @@ void evd_meta_add_subgroup_rules(const struct evd_meta_report *report, struct ev
 
 /** Which rows hold only a subgroup of their study's participants. */
 void evd_meta_add_participant_subgroups(const struct evd_meta_report *report, struct evd_buffer *out);
+
+/** Sentences on why the result is fragile, with the other model's numbers. Nothing if it is not. */
+void evd_meta_write_cautions(const struct evd_meta_report *report, struct evd_buffer *out);
 
 /* The next two need a result with a regression, fitted or not. */
 
