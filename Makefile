@@ -85,7 +85,7 @@ ALL_LIBS = $(PKG_LIBS) -llinear -lm -pthread -ldl
 # evidencectl loads no more than it uses.
 CTL_LIBS = -Wl,--as-needed $(PKG_LIBS) -lm -pthread
 
-LIB_SRCS  := $(filter-out src/ctl/%,$(sort $(wildcard src/*/*.c src/*/*/*.c)))
+LIB_SRCS  := $(filter-out src/ctl/%,$(sort $(wildcard src/*/*.c src/*/*/*.c src/*/*/*/*.c)))
 LIB_OBJS  := $(LIB_SRCS:%.c=$(O)/%.o)
 LIB       := $(O)/libevidenced.a
 # What only evidencectl is made of.
@@ -93,7 +93,7 @@ CTL_SRCS  := $(sort $(wildcard src/ctl/*.c))
 CTL_OBJS  := $(CTL_SRCS:%.c=$(O)/%.o)
 CTL       := $(O)/libevidencectl.a
 PROGRAMS  := $(O)/evidenced $(O)/evidencectl
-TEST_SRCS := $(sort $(wildcard tests/unit/*/test_*.c tests/unit/*/*/test_*.c tests/store/test_*.c tests/command/test_*.c))
+TEST_SRCS := $(sort $(wildcard tests/unit/*/test_*.c tests/unit/*/*/test_*.c tests/unit/*/*/*/test_*.c tests/store/test_*.c tests/command/test_*.c))
 TESTS     := $(TEST_SRCS:%.c=$(O)/%)
 # Tests that start the programs themselves.
 PROGRAM_TEST_SRCS := $(sort $(wildcard tests/http/test_*.c tests/crash/test_*.c))
@@ -102,7 +102,7 @@ PLANTED_RACE  := $(O)/tests/support/planted_race
 SUPPORT_SRCS := $(filter-out tests/support/faultfs.c tests/support/mongodb.c tests/support/planted_race.c,$(wildcard tests/support/*.c))
 SUPPORT_OBJS := $(SUPPORT_SRCS:%.c=$(O)/%.o)
 FAULTFS   := $(O)/tests/support/faultfs.so
-HEADERS   := $(sort $(wildcard include/evidenced/*/*.h include/evidenced/*/*/*.h))
+HEADERS   := $(sort $(wildcard include/evidenced/*/*.h include/evidenced/*/*/*.h include/evidenced/*/*/*/*.h))
 
 .DELETE_ON_ERROR:
 .SUFFIXES:

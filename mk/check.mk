@@ -103,7 +103,8 @@ check-planted-race: $(PLANTED_RACE)
 	@tools/expect-race $(PLANTED_RACE)
 
 # Sources the formatter owns. The tables (*.def) are aligned by hand.
-FORMATTED = $(sort $(wildcard $(foreach d,src src/* src/*/* include/evidenced/* include/evidenced/*/* tests/* tests/*/* tests/unit/*/*,$(d)/*.c $(d)/*.h)))
+SOURCE_FOLDERS = src tests/* tests/*/* $(foreach d,src include/evidenced tests/unit,$(d)/* $(d)/*/* $(d)/*/*/*)
+FORMATTED = $(sort $(wildcard $(SOURCE_FOLDERS:%=%/*.[ch])))
 
 # Other versions lay out braced macros differently.
 CLANG_FORMAT    ?= $(or $(shell command -v clang-format-14),clang-format)
@@ -142,5 +143,5 @@ tools-check:
 
 # headers-check: does every header compile alone, and twice?
 headers-check:
-	@printf '%s\n' $(sort $(HEADERS) $(wildcard src/*/*.h src/*/*/*.h)) | xargs -P $(JOBS) -n 1 \
+	@printf '%s\n' $(sort $(HEADERS) $(wildcard src/*/*.h src/*/*/*.h src/*/*/*/*.h)) | xargs -P $(JOBS) -n 1 \
 	    tools/header-check $(CC) $(filter-out evidenced/base/banned.h,$(CPPFLAGS:-include=)) $(LIBRARY_CFLAGS)

@@ -11,7 +11,7 @@ analyze: lint-clang-analyzer lint-analyzer
 # The linters see the test build: it is the shipped code plus the crash points.
 LINT          = $(BUILD)/lint
 LINT_EXEMPT  := $(file <tools/lint/exempt)
-LINT_TESTS   := $(filter-out $(strip $(LINT_EXEMPT)),$(wildcard tools/*.c tests/*/*.[ch] tests/*/*/*.[ch] tests/unit/*/*/*.[ch]))
+LINT_TESTS   := $(filter-out $(strip $(LINT_EXEMPT)),$(wildcard tools/*.c tests/*/*.[ch] tests/*/*/*.[ch] tests/unit/*/*/*.[ch] tests/unit/*/*/*/*.[ch]))
 PRODUCT_SRCS  = $(LIB_SRCS) $(CTL_SRCS) src/main.c src/ctl.c
 LINT_SRCS     = $(PRODUCT_SRCS) $(filter %.c,$(LINT_TESTS))
 LINT_FLAGS    = $(CPPFLAGS) -DEVD_TEST=1 -std=gnu17 $(LIBRARY_CFLAGS)

@@ -3,9 +3,9 @@
 
 #include "evidenced/domain/analysis/proposals.h"
 #include "evidenced/domain/analysis/sorted_names.h"
+#include "evidenced/domain/manuscript/methods/synthesis.h"
 #include "evidenced/formats/figure_pages.h"
 #include "evidenced/formats/meta_csv.h"
-#include "evidenced/formats/meta_methods.h"
 #include "evidenced/formats/meta_plots.h"
 #include "evidenced/formats/meta_script.h"
 #include "evidenced/records/json.h"

@@ -1,8 +1,8 @@
 #include "export/analysis_report.h"
 
-#include "evidenced/formats/meta_methods.h"
+#include "evidenced/domain/manuscript/meta_sentences.h"
+#include "evidenced/domain/manuscript/methods/synthesis.h"
 #include "evidenced/formats/meta_plots.h"
-#include "evidenced/formats/meta_sentences.h"
 
 static void add_studies(struct evd_meta_report *report, const struct evd_analysis_result *view,
                         struct evd_arena *arena) {

@@ -1,7 +1,7 @@
 #include "export/grade.h"
 
+#include "evidenced/domain/manuscript/grade/summary.h"
 #include "evidenced/export/grade_result.h"
-#include "evidenced/formats/grade_summary.h"
 #include "evidenced/records/json.h"
 #include "evidenced/workflow/flow_profiles.h"
 #include "evidenced/workflow/grade_set.h"

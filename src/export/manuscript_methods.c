@@ -1,5 +1,5 @@
 /* methods.txt. */
-#include "evidenced/domain/manuscript/methods.h"
+#include "evidenced/domain/manuscript/methods/methods.h"
 #include "export/manuscript.h"
 
 struct drafting {

@@ -1,7 +1,7 @@
 /* paper.zip: every format of one report. One long read builds the archive, and later runs only send it. */
 #include "export/paper.h"
 
-#include "evidenced/domain/manuscript/methods.h"
+#include "evidenced/domain/manuscript/methods/methods.h"
 #include "evidenced/formats/flow_write.h"
 #include "export/analyses.h"
 #include "export/manuscript.h"

@@ -1,7 +1,7 @@
 /* The bubble plot of a meta-regression: each row's effect against a numeric moderator, and the fitted line. */
+#include "evidenced/domain/manuscript/meta_sentences.h"
+#include "evidenced/domain/manuscript/meta_text.h"
 #include "evidenced/formats/meta_plots.h"
-#include "evidenced/formats/meta_sentences.h"
-#include "formats/meta_text.h"
 #include "formats/plot.h"
 #include "formats/strip.h"
 #include "formats/svg_text.h"

@@ -2,7 +2,7 @@
 #ifndef EVIDENCED_SRC_FORMATS_FOREST_H
 #define EVIDENCED_SRC_FORMATS_FOREST_H
 
-#include "formats/meta_text.h"
+#include "evidenced/domain/manuscript/meta_text.h"
 #include "formats/plot.h"
 #include "formats/strip.h"
 #include "formats/svg_text.h"

@@ -1,7 +1,7 @@
 #include "formats/forest.h"
 
 #include "evidenced/base/arena.h"
-#include "evidenced/formats/meta_sentences.h"
+#include "evidenced/domain/manuscript/meta_sentences.h"
 #include "formats/bias_svg.h"
 
 /* Keeps what follows a right-to-left name on its right. */

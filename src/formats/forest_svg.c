@@ -1,7 +1,7 @@
 #include "formats/forest.h"
 
+#include "evidenced/domain/manuscript/meta_sentences.h"
 #include "evidenced/formats/meta_plots.h"
-#include "evidenced/formats/meta_sentences.h"
 #include "formats/bias_svg.h"
 
 #include <assert.h>

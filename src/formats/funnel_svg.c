@@ -1,5 +1,5 @@
+#include "evidenced/domain/manuscript/meta_text.h"
 #include "evidenced/formats/meta_plots.h"
-#include "formats/meta_text.h"
 #include "formats/plot.h"
 #include "formats/strip.h"
 #include "formats/svg_text.h"

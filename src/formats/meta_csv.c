@@ -1,7 +1,7 @@
 /* Only rows have yi and vi. Where they may share participants, in_total marks those that can be pooled. */
 #include "evidenced/formats/meta_csv.h"
+#include "evidenced/domain/manuscript/meta_text.h"
 #include "evidenced/formats/csv_write.h"
-#include "formats/meta_text.h"
 
 #include <math.h>
 

@@ -2,7 +2,7 @@
 #ifndef EVIDENCED_SRC_FORMATS_META_SCRIPT_H
 #define EVIDENCED_SRC_FORMATS_META_SCRIPT_H
 
-#include "formats/meta_text.h"
+#include "evidenced/domain/manuscript/meta_text.h"
 
 struct evd_meta_script {
     const struct evd_meta_result *result;

@@ -1,6 +1,6 @@
 #include "formats/strip.h"
 
-#include "formats/meta_text.h"
+#include "evidenced/domain/manuscript/meta_text.h"
 #include "formats/plot.h"
 #include "formats/svg_text.h"
 

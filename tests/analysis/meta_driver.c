@@ -5,11 +5,11 @@
  * The numbers are an R expression.
  */
 #include "evidenced/base/arena.h"
+#include "evidenced/domain/manuscript/meta_report.h"
+#include "evidenced/domain/manuscript/methods/synthesis.h"
 #include "evidenced/formats/meta_csv.h"
-#include "evidenced/formats/meta_methods.h"
 #include "evidenced/formats/meta_plots.h"
 #include "evidenced/formats/meta_script.h"
-#include "evidenced/formats/meta_write.h"
 
 #include <assert.h>
 #include <jansson.h>

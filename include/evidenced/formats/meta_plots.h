@@ -3,7 +3,7 @@
 #define EVIDENCED_FORMATS_META_PLOTS_H
 
 #include "evidenced/base/buffer.h"
-#include "evidenced/formats/meta_write.h"
+#include "evidenced/domain/manuscript/meta_report.h"
 
 /**
  * The forest plot as standalone SVG, without styles, scripts or ids.

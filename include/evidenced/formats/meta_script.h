@@ -3,7 +3,7 @@
 #define EVIDENCED_FORMATS_META_SCRIPT_H
 
 #include "evidenced/base/buffer.h"
-#include "evidenced/formats/meta_write.h"
+#include "evidenced/domain/manuscript/meta_report.h"
 
 /** An R script that holds the raw numbers and repeats the analysis with metafor. */
 void evd_meta_write_script(const struct evd_meta_report *report, struct evd_buffer *out);

@@ -1,7 +1,7 @@
 /* The numbers of a result, as the API shows them. */
 #include "evidenced/domain/analysis/pooling.h"
 
-#include "evidenced/domain/analysis/shown_number.h"
+#include "evidenced/domain/wording/numbers.h"
 
 #include <assert.h>
 

@@ -2,7 +2,7 @@
 
 #include "evidenced/domain/analysis/follow_up.h"
 #include "evidenced/domain/analysis/pooling.h"
-#include "evidenced/domain/analysis/shown_name.h"
+#include "evidenced/domain/wording/names.h"
 
 #include <math.h>
 

@@ -2,7 +2,7 @@
 
 #include "evidenced/base/buffer.h"
 #include "evidenced/base/uuid_map.h"
-#include "evidenced/domain/analysis/shown_number.h"
+#include "evidenced/domain/wording/numbers.h"
 #include "evidenced/records/bson.h"
 
 #include <assert.h>

@@ -1,6 +1,6 @@
 #include "formats/reader/writer.h"
 
-#include "evidenced/domain/grade/manuscript.h"
+#include "evidenced/domain/manuscript/grade/section.h"
 #include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/formats/flow_write.h"
 #include "evidenced/records/list.h"

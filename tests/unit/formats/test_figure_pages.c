@@ -1,9 +1,9 @@
 #include "../../support/test.h"
 
+#include "evidenced/domain/manuscript/meta_report.h"
 #include "evidenced/formats/bias_write.h"
 #include "evidenced/formats/figure_pages.h"
 #include "evidenced/formats/flow_write.h"
-#include "evidenced/formats/meta_write.h"
 #include "formats/svg_text.h"
 
 #include <expat.h>

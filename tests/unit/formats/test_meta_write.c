@@ -1,13 +1,13 @@
 #include "../../support/test.h"
 
 #include "evidenced/base/arena.h"
+#include "evidenced/domain/manuscript/meta_report.h"
+#include "evidenced/domain/manuscript/meta_sentences.h"
+#include "evidenced/domain/manuscript/meta_text.h"
+#include "evidenced/domain/manuscript/methods/synthesis.h"
 #include "evidenced/formats/meta_csv.h"
-#include "evidenced/formats/meta_methods.h"
 #include "evidenced/formats/meta_plots.h"
 #include "evidenced/formats/meta_script.h"
-#include "evidenced/formats/meta_sentences.h"
-#include "evidenced/formats/meta_write.h"
-#include "formats/meta_text.h"
 #include "formats/plot.h"
 
 #include <expat.h>

@@ -1,6 +1,6 @@
 #include "evidence.h"
 #include "evidenced/domain/grade/proposals.h"
-#include "evidenced/domain/grade/statement.h"
+#include "evidenced/domain/manuscript/grade/statement.h"
 
 static const struct evd_grade_row plain = {.outcome = TEXT("Pain")};
 

@@ -1,5 +1,5 @@
 #include "../forms.h"
-#include "evidenced/domain/manuscript/methods.h"
+#include "evidenced/domain/manuscript/methods/methods.h"
 #include "evidenced/records/keys.h"
 
 static evd_uuid id_of(uint64_t number) {

@@ -1,0 +1,52 @@
+/* The analyses in a manuscript: their methods, results and plots. Pure. */
+#ifndef EVIDENCED_DOMAIN_MANUSCRIPT_ANALYSES_H
+#define EVIDENCED_DOMAIN_MANUSCRIPT_ANALYSES_H
+
+#include "evidenced/domain/analysis/views.h"
+#include "evidenced/domain/grade/views.h"
+#include "evidenced/domain/manuscript/figures.h"
+#include "evidenced/domain/manuscript/methods/synthesis.h"
+#include "evidenced/domain/manuscript/results/studies.h"
+#include "evidenced/domain/manuscript/retractions.h"
+
+/* All that a manuscript says about one analysis, so that its rows need not be kept. */
+struct evd_written_analysis {
+    evd_uuid id;
+    struct evd_text title, comparison, outcome, measure;
+    struct evd_text topics[EVD_META_TOPICS];        /* of the methods */
+    struct evd_text results;                        /* a line for each paragraph */
+    struct evd_text small_studies;                  /* Egger's test; empty without a funnel plot */
+    struct evd_figure_pages forest, funnel, bubble; /* without pages if there is no such plot */
+    struct evd_uuids row_studies, total_row_studies;
+    int64_t with_rows, without_outcome, left_out; /* included studies, apart from those of other comparisons */
+    bool is_tested, is_asymmetric;                /* by Egger's test, at p < 0.05 */
+    size_t size_bytes;
+    /* The caller's: */
+    int64_t open_findings;
+    struct evd_text number; /* see evd_analyses_number */
+};
+
+/** Copies all that it keeps to the arena. */
+struct evd_written_analysis evd_written_analysis_of(const struct evd_meta_report *report,
+                                                    const struct evd_analysis_result *view,
+                                                    const struct evd_figure_renderer *renderer, struct evd_arena *arena,
+                                                    struct evd_arena *scratch);
+
+struct evd_written_analyses {
+    struct evd_written_analysis *items;
+    size_t count;
+    struct evd_grade_summary certainty;
+    const struct evd_retraction_facts *retractions; /* may be NULL */
+    bool are_imported; /* the review came from RevMan, whose analyses hold only what their authors entered */
+};
+
+/** Number them from 1. If each title begins with a number of its own, as in "1.2 Pain", that moves from the title. */
+void evd_analyses_number(struct evd_written_analyses analyses, struct evd_arena *arena);
+
+/** The methods of synthesis. With analyses, also the sections on effect measures and on reporting bias. */
+void evd_analyses_write_methods(struct evd_written_analyses analyses, struct evd_builder *builder);
+
+/** A section for each analysis, and one on reporting bias. Nothing without analyses. */
+void evd_analyses_write_results(struct evd_written_analyses analyses, struct evd_builder *builder);
+
+#endif

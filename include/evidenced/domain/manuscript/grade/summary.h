@@ -1,0 +1,25 @@
+/* The summary of findings as people read it: each cell, footnote and sentence. Pure. */
+#ifndef EVIDENCED_DOMAIN_MANUSCRIPT_GRADE_SUMMARY_H
+#define EVIDENCED_DOMAIN_MANUSCRIPT_GRADE_SUMMARY_H
+
+#include "evidenced/domain/analysis/form_data.h"
+#include "evidenced/domain/grade/tables.h"
+
+/* Borrows everything. */
+struct evd_grade_sources {
+    const struct evd_grade_set *set;
+    const struct evd_analysis_plan *plan;
+    const struct evd_review_data *data; /* of all the plan's analyses */
+    const int64_t *included_count;      /* of studies; NULL: not known */
+    /* Only for the people who rate. It adds proposals, suggested sentences and the facts of each domain. */
+    const struct evd_protocol_statements *protocol;
+};
+
+/** In the arena. */
+struct evd_grade_summary evd_grade_summary_of(struct evd_grade_sources sources, struct evd_arena *arena);
+
+/** One row's result, in the arena. NULL if it has none to rate. A narrative needs no plan and no data. */
+struct evd_grade_result *evd_grade_result_of(struct evd_grade_sources sources, const struct evd_grade_table *table,
+                                             const struct evd_grade_row *row, struct evd_arena *arena);
+
+#endif

@@ -1,0 +1,39 @@
+/* Sentences that stand both under a plot and in the methods. Each `add` appends them to a paragraph. */
+#ifndef EVIDENCED_DOMAIN_MANUSCRIPT_META_SENTENCES_H
+#define EVIDENCED_DOMAIN_MANUSCRIPT_META_SENTENCES_H
+
+#include "evidenced/base/buffer.h"
+#include "evidenced/domain/manuscript/meta_report.h"
+
+/** With a space before it, unless the buffer is empty. */
+void evd_meta_add(const char *sentence, struct evd_buffer *out);
+void evd_meta_add_if(bool condition, const char *sentence, struct evd_buffer *out);
+
+/** That the analysis has too many rows, and what the limit is. */
+const char *evd_meta_excess(const struct evd_meta_report *report, struct evd_arena *arena);
+
+/** Where the calculation departs from what the model's name says: conventions, exact intervals and fallbacks. */
+void evd_meta_add_exceptions(const struct evd_meta_report *report, struct evd_buffer *out);
+
+/** How the total and the test avoid counting anybody twice, and which subgroup the test leaves out. */
+void evd_meta_add_subgroup_rules(const struct evd_meta_report *report, struct evd_buffer *out);
+
+/** Which rows hold only a subgroup of their study's participants. */
+void evd_meta_add_participant_subgroups(const struct evd_meta_report *report, struct evd_buffer *out);
+
+/** Sentences on why the result is fragile, with the other model's numbers. Nothing if it is not. */
+void evd_meta_write_cautions(const struct evd_meta_report *report, struct evd_buffer *out);
+
+/* The next two need a result with a regression, fitted or not. */
+
+void evd_meta_add_regression_method(const struct evd_meta_report *report, struct evd_buffer *out);
+
+struct evd_meta_lines {
+    const char **items;
+    size_t count;
+};
+
+/** A heading, then the coefficients and tests or why there are none, and the rows that lack a value. */
+struct evd_meta_lines evd_meta_regression_lines(const struct evd_meta_report *report, struct evd_arena *arena);
+
+#endif

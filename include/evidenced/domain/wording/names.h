@@ -1,0 +1,11 @@
+/* A name as plots and sentences show it. Pure. */
+#ifndef EVIDENCED_DOMAIN_WORDING_NAMES_H
+#define EVIDENCED_DOMAIN_WORDING_NAMES_H
+
+#include "evidenced/base/arena.h"
+#include "evidenced/base/text.h"
+
+/** A user's text on one line, shortened if it is very long. `fallback` if it is empty. */
+const char *evd_meta_name(struct evd_text text, const char *fallback, struct evd_arena *arena);
+
+#endif

@@ -1,0 +1,334 @@
+/* The analyses in a manuscript. What several have in common is said once. */
+#include "evidenced/domain/manuscript/analyses.h"
+#include "evidenced/domain/imported/origin.h"
+#include "evidenced/domain/manuscript/grade/section.h"
+#include "evidenced/domain/manuscript/prose.h"
+
+#include <string.h>
+
+static const struct evd_manuscript_reference egger_paper = {
+    .text = EVD_TEXT_INIT("Egger M, Davey Smith G, Schneider M, Minder C. Bias in meta-analysis detected by a simple, "
+                          "graphical test. BMJ. 1997;315(7109):629-34."),
+    .doi = EVD_TEXT_INIT("10.1136/bmj.315.7109.629")};
+
+/* The "1.2" of "1.2 Pain". Empty for another title. */
+static struct evd_text number_in(struct evd_text title) {
+    size_t digits = strspn(title.bytes, "0123456789"), size_bytes = strspn(title.bytes, "0123456789.");
+    bool is_number = digits > 0 && size_bytes > digits + 1 && title.bytes[size_bytes] == ' ';
+    return (struct evd_text){title.bytes, is_number ? size_bytes : 0};
+}
+
+void evd_analyses_number(struct evd_written_analyses analyses, struct evd_arena *arena) {
+    bool are_numbered = true; /* only from 1.1 on, because a title may also begin with a dose */
+    for (size_t i = 0; i < analyses.count; i++) {
+        const struct evd_text number = analyses.items[i].number = number_in(analyses.items[i].title);
+        are_numbered &= number.size_bytes > 0 && (i > 0 || evd_text_equal(number, EVD_TEXT("1.1")));
+        for (size_t at = 0; at < i; at++)
+            are_numbered &= !evd_text_equal(analyses.items[at].number, number);
+    }
+    for (struct evd_written_analysis *each = analyses.items; each < analyses.items + analyses.count; each++) {
+        size_t skipped = are_numbered ? each->number.size_bytes + 1 : 0;
+        each->title = (struct evd_text){each->title.bytes + skipped, each->title.size_bytes - skipped};
+        each->number =
+            are_numbered ? evd_text_copy(arena, each->number) : evd_text_print(arena, "%td", each - analyses.items + 1);
+    }
+}
+
+/* Which analyses have the same text. */
+struct scope {
+    const struct evd_written_analysis *items;
+    bool *has;
+    size_t count, total;
+};
+
+static struct scope scope_new(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    return (struct scope){.items = analyses.items,
+                          .has = EVD_NEW_ARRAY(evd_builder_arena(builder), bool, analyses.count),
+                          .total = analyses.count};
+}
+
+static void scope_set(struct scope *scope, size_t at, bool has) {
+    scope->has[at] = has;
+    scope->count += has;
+}
+
+static bool starts_at(struct scope scope, size_t first) {
+    for (size_t i = 0; i < first; i++)
+        if (scope.has[i]) return false;
+    return true;
+}
+
+/* "1–3, 5 and 6" */
+static const char *numbers_of(struct scope scope, struct evd_builder *builder) {
+    struct evd_buffer out;
+    evd_buffer_init(&out, evd_builder_arena(builder), 64);
+    for (size_t i = 0, named = 0; i < scope.total; i++) {
+        size_t length = 0;
+        while (i + length < scope.total && scope.has[i + length])
+            length++;
+        if (length == 0) continue;
+        if (length == 2) length = 1;
+        evd_buffer_print(&out, "%s%s",
+                         named == 0                      ? ""
+                         : named + length == scope.count ? " and "
+                                                         : ", ",
+                         scope.items[i].number.bytes);
+        if (length > 1) evd_buffer_print(&out, "–%s", scope.items[i + length - 1].number.bytes);
+        named += length;
+        i += length - 1;
+    }
+    return evd_text_copy(out.arena, evd_buffer_text(&out)).bytes;
+}
+
+/* " (analyses 1 and 3)", or nothing for all. */
+static void add_scope(struct scope scope, struct evd_builder *builder) {
+    if (scope.count < scope.total)
+        evd_builder_print(builder, " (%s %s)", scope.count == 1 ? "analysis" : "analyses", numbers_of(scope, builder));
+}
+
+/* The next sentence, without its full stop. Only for topics that hold no user's text. */
+static struct evd_text take_sentence(struct evd_text *rest) {
+    size_t end = 0;
+    while (end + 1 < rest->size_bytes && !(rest->bytes[end] == '.' && rest->bytes[end + 1] == ' '))
+        end++;
+    const struct evd_text sentence = {rest->bytes, end};
+    *rest = evd_text_trim((struct evd_text){rest->bytes + end + 1, rest->size_bytes - end - 1});
+    return sentence;
+}
+
+static bool has_sentence(struct evd_text text, struct evd_text sentence) {
+    while (text.size_bytes > 0)
+        if (evd_text_equal(take_sentence(&text), sentence)) return true;
+    return false;
+}
+
+static void add_topic(struct evd_written_analyses analyses, enum evd_meta_topic topic, struct evd_builder *builder) {
+    struct scope scope = scope_new(analyses, builder);
+    for (size_t i = 0; i < analyses.count; i++)
+        for (struct evd_text rest = analyses.items[i].topics[topic]; rest.size_bytes > 0;) {
+            const struct evd_text sentence = take_sentence(&rest);
+            scope.count = 0;
+            for (size_t at = 0; at < analyses.count; at++)
+                scope_set(&scope, at, has_sentence(analyses.items[at].topics[topic], sentence));
+            if (!starts_at(scope, i)) continue;
+            evd_builder_text(builder, sentence);
+            if (topic == EVD_META_SMALL_STUDIES) evd_builder_cite(builder, egger_paper);
+            add_scope(scope, builder);
+            evd_builder_print(builder, ". ");
+        }
+}
+
+/* A paragraph for each different text. */
+static void add_groupings(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    struct scope scope = scope_new(analyses, builder);
+    for (size_t i = 0; i < analyses.count; i++) {
+        const struct evd_text text = analyses.items[i].topics[EVD_META_GROUPING];
+        scope.count = 0;
+        for (size_t at = 0; at < analyses.count; at++)
+            scope_set(&scope, at, evd_text_equal(analyses.items[at].topics[EVD_META_GROUPING], text));
+        if (text.size_bytes == 0 || !starts_at(scope, i)) continue;
+        evd_builder_paragraph(builder);
+        if (scope.count < scope.total)
+            evd_builder_emphasis(builder, "%s %s. ", scope.count == 1 ? "Analysis" : "Analyses",
+                                 numbers_of(scope, builder));
+        evd_builder_text(builder, text);
+    }
+}
+
+static void begin_row(const struct evd_written_analysis *analysis, struct evd_builder *builder) {
+    evd_builder_row(builder)->analysis = analysis->id;
+    evd_builder_cell(builder);
+    evd_builder_print(builder, "%s: " EVD_TEXT_FMT, analysis->number.bytes, EVD_TEXT_ARG(analysis->title));
+}
+
+static void set_measure(struct scope *scope, size_t first) {
+    scope->count = 0;
+    for (size_t at = 0; at < scope->total; at++)
+        scope_set(scope, at, evd_text_equal(scope->items[at].measure, scope->items[first].measure));
+}
+
+static void ask_for_outcome_names(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    struct scope scope = scope_new(analyses, builder);
+    for (size_t i = 0; i < analyses.count; i++)
+        scope_set(&scope, i, evd_text_starts_with(analyses.items[i].outcome, EVD_TEXT(EVD_UNNAMED_OUTCOME)));
+    if (scope.count > 0)
+        evd_builder_gap(builder, EVD_PLACE_ANALYSES, "Name the outcome of %s %s.",
+                        scope.count == 1 ? "analysis" : "analyses", numbers_of(scope, builder));
+}
+
+static void add_measures(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    struct scope scope = scope_new(analyses, builder);
+    size_t measure_count = 0;
+    for (size_t i = 0; i < analyses.count; i++) {
+        set_measure(&scope, i);
+        measure_count += starts_at(scope, i);
+    }
+    evd_prose_section(builder, 2, "measures", "Effect measures");
+    evd_builder_print(builder, "Results were expressed as ");
+    for (size_t i = 0, named = 0; i < analyses.count; i++) {
+        set_measure(&scope, i);
+        if (!starts_at(scope, i)) continue;
+        evd_builder_print(builder, "%sthe " EVD_TEXT_FMT, evd_prose_separator(named++, measure_count),
+                          EVD_TEXT_ARG(analyses.items[i].measure));
+        add_scope(scope, builder);
+    }
+    evd_builder_print(builder, ", with 95%% confidence intervals (CI). ");
+    evd_builder_refer(builder, "analyses-table");
+    evd_builder_print(builder, " gives the comparison and the outcome of each analysis. ");
+    ask_for_outcome_names(analyses, builder);
+    evd_builder_table(builder, "analyses-table");
+    evd_builder_print(builder, "The analyses");
+    evd_builder_headings(builder, (const char *const[]){"Analysis", "Comparison", "Outcome", "Measure", NULL});
+    for (size_t i = 0; i < analyses.count; i++) {
+        const struct evd_written_analysis *analysis = &analyses.items[i];
+        const struct evd_text cells[] = {analysis->comparison, analysis->outcome, analysis->measure};
+        begin_row(analysis, builder);
+        for (size_t at = 0; at < sizeof cells / sizeof *cells; at++) {
+            evd_builder_cell(builder);
+            evd_builder_text(builder, cells[at].size_bytes > 0 ? cells[at] : EVD_TEXT("None"));
+        }
+    }
+}
+
+static void add_reporting_bias_methods(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    size_t funnels = 0;
+    for (size_t i = 0; i < analyses.count; i++)
+        funnels += analyses.items[i].funnel.count > 0;
+    evd_prose_section(builder, 2, "reporting-bias-methods", "Assessment of reporting bias");
+    evd_builder_print(builder, "For each analysis, we counted the included studies that had no result %s. ",
+                      analyses.are_imported ? "in it" : "for its outcome");
+    add_topic(analyses, EVD_META_SMALL_STUDIES, builder);
+    if (funnels < analyses.count)
+        evd_builder_print(builder, "%s, because we required at least %d studies pooled in one model. ",
+                          funnels == 0                    ? "No funnel plot was drawn"
+                          : funnels + 1 == analyses.count ? "The other analysis has no funnel plot"
+                                                          : "The other analyses have no funnel plot",
+                          EVD_META_FUNNEL_MIN_STUDIES);
+}
+
+void evd_analyses_write_methods(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    if (analyses.count > 0) add_measures(analyses, builder);
+    evd_prose_section(builder, 2, "synthesis", "Synthesis methods");
+    if (analyses.count == 0) {
+        evd_builder_gap(builder, EVD_PLACE_AUTHORS, "No analysis is stored. Say how the findings were summarised.");
+        return;
+    }
+    evd_builder_print(builder, "A study entered an analysis if it had a usable result for its comparison, outcome and "
+                               "times. Each forest plot shows these results, and lists the other included studies with "
+                               "the reason. ");
+    add_topic(analyses, EVD_META_RESTRICTION, builder);
+    add_topic(analyses, EVD_META_PREPARATION, builder);
+    evd_builder_paragraph(builder);
+    add_topic(analyses, EVD_META_MODEL, builder);
+    add_topic(analyses, EVD_META_ZERO_CELLS, builder);
+    add_topic(analyses, EVD_META_HETEROGENEITY, builder);
+    add_topic(analyses, EVD_META_SENSITIVITY, builder);
+    add_groupings(analyses, builder);
+    add_reporting_bias_methods(analyses, builder);
+}
+
+/* Results. */
+
+static void add_plot(const struct evd_written_analysis *analysis, enum evd_figure_kind kind,
+                     struct evd_builder *builder) {
+    const struct {
+        const char *prefix, *name;
+        struct evd_figure_pages pages;
+    } plots[EVD_END_OF_figure_kind] = {[EVD_FIGURE_FOREST] = {"forest", "Forest plot", analysis->forest},
+                                       [EVD_FIGURE_FUNNEL] = {"funnel", "Funnel plot", analysis->funnel},
+                                       [EVD_FIGURE_BUBBLE] = {"bubble", "Meta-regression", analysis->bubble}};
+    if (plots[kind].pages.count == 0) return;
+    struct evd_manuscript_figure *figure = evd_builder_paged_figure(
+        builder, evd_builder_id(builder, plots[kind].prefix, analysis->id), kind, plots[kind].pages);
+    figure->analysis = analysis->id;
+    figure->row_studies = kind == EVD_FIGURE_FOREST ? analysis->row_studies : analysis->total_row_studies;
+    evd_builder_print(builder, "%s of analysis %s: " EVD_TEXT_FMT, plots[kind].name, analysis->number.bytes,
+                      EVD_TEXT_ARG(analysis->title));
+}
+
+static void add_analysis(const struct evd_written_analyses *analyses, size_t at, struct evd_builder *builder) {
+    const struct evd_written_analysis *analysis = &analyses->items[at];
+    const struct evd_text title = evd_text_print(evd_builder_arena(builder), "Analysis %s: " EVD_TEXT_FMT,
+                                                 analysis->number.bytes, EVD_TEXT_ARG(analysis->title));
+    const char *end = memchr(analysis->results.bytes, '\n', analysis->results.size_bytes);
+    size_t first_bytes = end == NULL ? analysis->results.size_bytes : (size_t)(end - analysis->results.bytes);
+    evd_builder_section(builder, 3, evd_builder_id(builder, "analysis", analysis->id), title)->analysis = analysis->id;
+    evd_builder_print(builder, "%.*s ", (int)first_bytes, analysis->results.bytes);
+    if (analyses->retractions != NULL)
+        evd_retractions_write_analysed(analyses->retractions, analysis->row_studies, builder);
+    evd_grade_write_certainty(&analyses->certainty, analysis->id, builder);
+    if (analysis->forest.count > 0) {
+        evd_builder_refer(builder, evd_builder_id(builder, "forest", analysis->id));
+        evd_builder_print(builder, " gives each study's result. ");
+    }
+    if (analysis->open_findings > 0)
+        evd_builder_gap_at(builder, EVD_PLACE_ANALYSES, analysis->id,
+                           "The checks have %s on this analysis, so its result may change.",
+                           evd_prose_count(builder, analysis->open_findings, "open finding", "open findings"));
+    evd_prose_lines(
+        builder, (struct evd_text){analysis->results.bytes + first_bytes, analysis->results.size_bytes - first_bytes});
+    add_plot(analysis, EVD_FIGURE_FOREST, builder);
+    add_plot(analysis, EVD_FIGURE_BUBBLE, builder);
+}
+
+static void add_asymmetry(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    struct scope scope = scope_new(analyses, builder);
+    bool is_tested = false;
+    for (size_t i = 0; i < analyses.count; i++) {
+        scope_set(&scope, i, analyses.items[i].is_asymmetric);
+        is_tested |= analyses.items[i].is_tested;
+    }
+    if (scope.count > 0)
+        evd_builder_print(builder, "The test indicated asymmetry at the 5%% level in %s %s. ",
+                          scope.count == 1 ? "analysis" : "analyses", numbers_of(scope, builder));
+    else if (is_tested)
+        evd_builder_print(builder, "No test indicated asymmetry at the 5%% level. ");
+}
+
+static void add_reporting_bias(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    evd_prose_section(builder, 2, "reporting-bias", "Reporting bias");
+    evd_builder_refer(builder, "reporting-bias-table");
+    evd_builder_print(builder, " shows how many of the included studies each analysis lacks, and the test for funnel "
+                               "plot asymmetry where there was one. ");
+    add_asymmetry(analyses, builder);
+    evd_builder_table(builder, "reporting-bias-table");
+    evd_builder_print(builder, "Missing results and small-study effects");
+    evd_builder_headings(builder, (const char *const[]){"Analysis", "Studies with a result",
+                                                        analyses.are_imported ? "Studies without a result"
+                                                                              : "Studies without this outcome",
+                                                        "Studies left out for other reasons", "Egger's test", NULL});
+    for (size_t i = 0; i < analyses.count; i++) {
+        const struct evd_written_analysis *analysis = &analyses.items[i];
+        const int64_t counts[] = {analysis->with_rows, analysis->without_outcome, analysis->left_out};
+        begin_row(analysis, builder);
+        for (size_t at = 0; at < sizeof counts / sizeof *counts; at++) {
+            evd_builder_cell(builder);
+            evd_builder_print(builder, "%lld", (long long)counts[at]);
+        }
+        evd_builder_cell(builder);
+        evd_builder_text(builder, analysis->funnel.count > 0 ? analysis->small_studies : EVD_TEXT("Not done"));
+        if (analysis->funnel.count == 0) continue;
+        evd_builder_print(builder, " (");
+        evd_builder_refer(builder, evd_builder_id(builder, "funnel", analysis->id));
+        evd_builder_print(builder, ")");
+    }
+    evd_builder_table_note(builder);
+    evd_builder_print(builder, "Studies that are known to make only other comparisons are not counted.");
+    if (analyses.are_imported)
+        evd_builder_print(builder, " An imported analysis holds the results that its authors entered, so a study "
+                                   "without a result in it may have reported the outcome.");
+    for (size_t i = 0; i < analyses.count; i++)
+        add_plot(&analyses.items[i], EVD_FIGURE_FUNNEL, builder);
+}
+
+void evd_analyses_write_results(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    bool has_rows = false;
+    if (analyses.count == 0) return;
+    for (size_t i = 0; i < analyses.count; i++)
+        has_rows |= analyses.items[i].forest.count > 0;
+    evd_prose_section(builder, 2, "analyses", "Results of the studies and syntheses");
+    if (!has_rows) evd_builder_gap(builder, EVD_PLACE_ANALYSES, "No analysis has a result yet.");
+    for (size_t i = 0; i < analyses.count; i++)
+        add_analysis(&analyses, i, builder);
+    add_reporting_bias(analyses, builder);
+}

@@ -1,0 +1,148 @@
+/* The cells of a row's pooled and absolute effects. */
+#include "domain/manuscript/grade/text.h"
+#include "evidenced/domain/grade/certainty.h"
+
+static struct evd_grade_estimate *estimate_of(struct evd_meta_shown shown, double factor, struct evd_arena *arena) {
+    const struct evd_grade_estimate view = {.estimate = evd_meta_decimal(shown.estimate * factor, arena),
+                                            .lower = evd_meta_decimal(shown.lower * factor, arena),
+                                            .upper = evd_meta_decimal(shown.upper * factor, arena)};
+    return evd_arena_copy(arena, &view, sizeof view);
+}
+
+static struct evd_grade_effect view_of(const struct evd_assumed_effect *effect, struct evd_arena *arena) {
+    const struct evd_absolute_effect *absolute = &effect->absolute;
+    double factor = absolute->per == 0 ? 1 : absolute->per;
+    struct evd_grade_effect view = {.per = absolute->per, .is_overall_risk = effect->is_overall_risk};
+    if (effect->label.size_bytes > 0) view.label = effect->label;
+    if (absolute->has_comparator) view.comparator = evd_meta_decimal(absolute->comparator * factor, arena);
+    if (absolute->has_intervention) view.intervention = estimate_of(absolute->intervention, factor, arena);
+    if (absolute->has_difference) view.difference = estimate_of(absolute->difference, factor, arena);
+    return view;
+}
+
+static void add_phrase(struct evd_grade_cells *cells, enum evd_grade_column column, const char *label,
+                       struct evd_grade_phrase phrase) {
+    evd_grade_line(cells, column, EVD_META_PRINT(cells->arena, "%s%s", label, phrase.estimate));
+    evd_grade_line(cells, column, EVD_META_PRINT(cells->arena, "(%s)", phrase.interval));
+}
+
+static void add_pooled(struct evd_grade_cells *cells, const struct evd_grade_format *format) {
+    const struct evd_evidence *evidence = format->evidence;
+    struct evd_arena *arena = cells->arena;
+    int better = evidence->pooling->better;
+    struct evd_grade_phrase pooled = evd_grade_pooled(format, evidence->fit->shown);
+    if (evidence->measure == EVD_META_MD && evidence->unit.size_bytes > 0)
+        pooled.estimate = EVD_META_PRINT(arena, "%s %s", pooled.estimate, evd_meta_name(evidence->unit, "", arena));
+    add_phrase(cells, EVD_GRADE_COLUMN_RELATIVE, "", pooled);
+    if (evidence->measure == EVD_META_RATE && evidence->pooling->unit.size_bytes > 0)
+        evd_grade_line(cells, EVD_GRADE_COLUMN_RELATIVE, evd_meta_name(evidence->pooling->unit, "", arena));
+    if (evidence->is_event_free)
+        evd_grade_footnote(cells, EVD_GRADE_COLUMN_RELATIVE,
+                           EVD_META_PRINT(arena,
+                                          "The pooled effect is for the event (%s). The absolute numbers count the "
+                                          "people without it.",
+                                          evd_meta_name(evidence->pooling->outcome, "the analysed outcome", arena)));
+    if (evd_meta_measure_info(evidence->measure)->kind == EVD_META_MEANS && better != 0)
+        evd_grade_footnote(cells, EVD_GRADE_COLUMN_RELATIVE,
+                           better == EVD_BENEFIT_LOWER ? "Lower is better." : "Higher is better.");
+}
+
+static void add_comparator(struct evd_grade_cells *cells, const struct evd_grade_format *format,
+                           const struct evd_assumed_effect *effect) {
+    const struct evd_absolute_effect *absolute = &effect->absolute;
+    struct evd_arena *arena = cells->arena;
+    const struct evd_meta_shown level = {.estimate = absolute->comparator};
+    const struct evd_text source = evd_grade_sentence(effect->source, arena);
+    const char *computed =
+        format->evidence->row_count == 1 ? "As in the study's control arm." : "The median of the control arms.";
+    if (effect->is_overall_risk) computed = "The risk in all control arms together, because their median is 0 or 100%.";
+    evd_grade_line(cells, EVD_GRADE_COLUMN_COMPARATOR,
+                   EVD_META_PRINT(arena, "%s%s", evd_grade_label(effect, arena),
+                                  evd_grade_level(format, absolute->per, level).estimate));
+    evd_grade_footnote(cells, EVD_GRADE_COLUMN_COMPARATOR,
+                       source.size_bytes == 0
+                           ? EVD_META_PRINT(arena, "%s%s", evd_grade_label(effect, arena), computed)
+                           : EVD_META_PRINT(arena, "%sSource: %s", evd_grade_label(effect, arena), source.bytes));
+}
+
+static void note_conversion(struct evd_grade_cells *cells, const struct evd_evidence *evidence) {
+    const struct evd_familiar_scale *scale = evidence->row->scale;
+    int better = scale->better.value;
+    const char *direction = better == EVD_BENEFIT_LOWER ? ", where lower is better" : ", where higher is better";
+    evd_grade_footnote(cells, EVD_GRADE_COLUMN_DIFFERENCE,
+                       EVD_META_PRINT(cells->arena, "The SMD times an SD of " EVD_TEXT_FMT " %s%s. Source: %s",
+                                      EVD_TEXT_ARG(scale->sd), evd_meta_name(scale->unit, "", cells->arena),
+                                      better == 0 ? "" : direction,
+                                      evd_grade_sentence(scale->source, cells->arena).bytes));
+}
+
+static void add_effect(struct evd_grade_cells *cells, const struct evd_grade_format *format, size_t at) {
+    const struct evd_evidence *evidence = format->evidence;
+    const struct evd_assumed_effect *effect = &evidence->effects[at];
+    const struct evd_absolute_effect *absolute = &effect->absolute;
+    const struct evd_meta_shown *difference = evd_evidence_difference(evidence, at);
+    const char *label = evd_grade_label(effect, cells->arena);
+    if (absolute->has_comparator) add_comparator(cells, format, effect);
+    if (absolute->has_intervention)
+        add_phrase(cells, EVD_GRADE_COLUMN_INTERVENTION, label,
+                   evd_grade_level(format, absolute->per, absolute->intervention));
+    if (difference != NULL)
+        add_phrase(cells, EVD_GRADE_COLUMN_DIFFERENCE, label, evd_grade_difference(format, absolute->per, *difference));
+    if (effect->obstacle == EVD_ABSOLUTE_GIVEN)
+        cells->row->effects.items[cells->row->effects.count++] = view_of(effect, cells->arena);
+}
+
+static void note_difference(struct evd_grade_cells *cells, const struct evd_evidence *evidence,
+                            const struct evd_assumed_effect *effect) {
+    if (effect->absolute.is_capped)
+        evd_grade_footnote(cells, EVD_GRADE_COLUMN_DIFFERENCE,
+                           "The confidence interval is truncated where the risk would be below 0 or above 100%.");
+    if (effect->obstacle != EVD_ABSOLUTE_GIVEN)
+        evd_grade_footnote(cells, EVD_GRADE_COLUMN_DIFFERENCE,
+                           EVD_META_PRINT(cells->arena, "%s%s", evd_grade_label(effect, cells->arena),
+                                          evd_grade_obstacle(effect->obstacle)));
+    else if (evidence->measure == EVD_META_SMD)
+        note_conversion(cells, evidence);
+}
+
+static void note_important(struct evd_grade_cells *cells, const struct evd_grade_format *format) {
+    const struct evd_evidence *evidence = format->evidence;
+    bool has_difference = false;
+    for (size_t i = 0; i < evidence->effect_count; i++)
+        has_difference |= evd_evidence_difference(evidence, i) != NULL;
+    if (!has_difference || evidence->important == 0) return;
+    cells->row->important = evd_text_from(evd_grade_important(format));
+    evd_grade_footnote(
+        cells, EVD_GRADE_COLUMN_DIFFERENCE,
+        EVD_META_PRINT(cells->arena, "The smallest important effect was taken to be %s.", cells->row->important.bytes));
+}
+
+/* Only where the authors would expect the control arms to give an absolute effect, or stated a risk in vain. */
+static struct evd_text request_of(const struct evd_evidence *evidence) {
+    for (size_t i = 0; i < evidence->effect_count; i++) {
+        enum evd_absolute_obstacle obstacle = evidence->effects[i].obstacle;
+        if (obstacle == EVD_ABSOLUTE_UNSUITABLE_RISK)
+            return EVD_TEXT("State another assumed risk, because the pooled effect does not suit this one.");
+        if (obstacle == EVD_ABSOLUTE_NO_RISK || obstacle == EVD_ABSOLUTE_EXTREME_RISK)
+            return EVD_TEXT("State an assumed risk, which the absolute effect needs.");
+    }
+    return (struct evd_text){0};
+}
+
+void evd_grade_show_effects(struct evd_grade_cells *cells, const struct evd_grade_format *format) {
+    const struct evd_evidence *evidence = format->evidence;
+    cells->row->measure = evd_text_from(evd_meta_measure_info(evidence->measure)->name);
+    if (evidence->fit->status != EVD_META_FITTED) {
+        evd_grade_line(cells, EVD_GRADE_COLUMN_RELATIVE, "Not estimable");
+        return;
+    }
+    cells->row->pooled = estimate_of(evidence->fit->shown, 1, cells->arena);
+    cells->row->effects.items = EVD_NEW_ARRAY(cells->arena, struct evd_grade_effect, evidence->effect_count);
+    add_pooled(cells, format);
+    for (size_t i = 0; i < evidence->effect_count; i++)
+        add_effect(cells, format, i);
+    for (size_t i = 0; i < evidence->effect_count; i++)
+        note_difference(cells, evidence, &evidence->effects[i]);
+    note_important(cells, format);
+    cells->row->request = request_of(evidence);
+}

@@ -1,0 +1,109 @@
+/* The methods of the summary of findings. Each sentence needs a row that makes it true. */
+#include "domain/manuscript/grade/text.h"
+#include "evidenced/domain/manuscript/grade/statement.h"
+
+#include <string.h>
+
+enum { MOST_THRESHOLD_BYTES = 600 };
+
+struct survey {
+    size_t row_count, rated_count, confirmed_count;
+    bool has_design[EVD_END_OF_grade_design];
+    bool has_median_risk, has_stated_risk, has_overall_risk, has_converted_smd;
+    const char *thresholds; /* "; 5 mm for pain; 30 per 1,000 for death" */
+};
+
+static void add_threshold(struct survey *survey, const struct evd_grade_row_view *row, struct evd_arena *arena) {
+    if (row->important.size_bytes == 0 || strlen(survey->thresholds) > MOST_THRESHOLD_BYTES) return;
+    const struct evd_text outcome = evd_name_in_sentence(row->outcome, arena);
+    survey->thresholds = EVD_META_PRINT(arena, "%s; " EVD_TEXT_FMT " for " EVD_TEXT_FMT, survey->thresholds,
+                                        EVD_TEXT_ARG(row->important), EVD_TEXT_ARG(outcome));
+}
+
+static const char *thresholds(const char *listed, size_t table_count, struct evd_arena *arena) {
+    if (listed[0] == '\0') return "";
+    if (table_count > 1 || strlen(listed) > MOST_THRESHOLD_BYTES)
+        return "The smallest effects that we took to be important are given with the table.";
+    return EVD_META_PRINT(arena, "We took the smallest important effect to be %s.", listed + 2);
+}
+
+static void add_row(struct survey *survey, const struct evd_grade_row *stored, const struct evd_grade_row_view *row) {
+    survey->row_count++;
+    for (size_t i = 0; i < row->effects.count; i++) {
+        const struct evd_grade_effect *effect = &row->effects.items[i];
+        bool is_stated = false;
+        survey->has_converted_smd |=
+            effect->per == 0 && effect->comparator.size_bytes == 0 &&
+            evd_text_equal(row->measure, evd_text_from(evd_meta_measure_info(EVD_META_SMD)->name));
+        if (effect->per == 0 || effect->comparator.size_bytes == 0) continue;
+        for (size_t at = 0; at < stored->risks.count; at++)
+            is_stated |= stored->risks.items[at].per_1000.size_bytes > 0 &&
+                         evd_text_equal(evd_text_trim(stored->risks.items[at].label), effect->label);
+        survey->has_stated_risk |= is_stated;
+        survey->has_median_risk |= !is_stated;
+        survey->has_overall_risk |= effect->is_overall_risk;
+    }
+    if (row->rating == NULL) return; /* an outdated one was made in the same way */
+    survey->rated_count++;
+    survey->has_design[row->rating->judgement->design.value] = true;
+    survey->confirmed_count += !evd_uuid_is_nil(row->rating->confirmer);
+}
+
+static const char *confirmation(size_t confirmed_count, size_t rated_count, struct evd_arena *arena) {
+    if (confirmed_count == 0) return "One author made each rating, and no second author confirmed it.";
+    if (confirmed_count == rated_count) return "One author made each rating, and a second author confirmed it.";
+    return EVD_META_PRINT(arena, "One author made each rating, and a second author confirmed %zu of the %zu.",
+                          confirmed_count, rated_count);
+}
+
+void evd_grade_show_methods(struct evd_grade_summary *summary, struct evd_arena *arena) {
+    struct survey survey = {.thresholds = ""};
+    for (size_t i = 0; i < summary->tables.count; i++) {
+        const struct evd_grade_table_view *table = &summary->tables.items[i];
+        for (size_t at = 0; at < table->rows.count; at++) {
+            add_row(&survey, &table->definition->rows.items[at], &table->rows.items[at]);
+            add_threshold(&survey, &table->rows.items[at], arena);
+        }
+    }
+    size_t rated_count = survey.rated_count;
+    const char *rated = rated_count == survey.row_count
+                            ? "each outcome"
+                            : EVD_META_PRINT(arena, "%zu of the %zu outcomes", rated_count, survey.row_count);
+    bool may_raise = survey.has_design[EVD_GRADE_DESIGN_NON_RANDOMISED] || survey.has_design[EVD_GRADE_DESIGN_ROBINS_I];
+    const struct {
+        bool is_true;
+        const char *text;
+    } sentences[] = {
+        {rated_count > 0,
+         EVD_META_PRINT(
+             arena,
+             "We used GRADE to rate the certainty of the evidence for %s in the summary of findings as high, "
+             "moderate, low or very low. We considered risk of bias, inconsistency, indirectness, "
+             "imprecision and publication bias.",
+             rated)},
+        {survey.has_design[EVD_GRADE_DESIGN_RANDOMISED], "Evidence from randomised trials started at high certainty."},
+        {survey.has_design[EVD_GRADE_DESIGN_ROBINS_I],
+         "Evidence from non-randomised studies that were judged with ROBINS-I started at high certainty."},
+        {survey.has_design[EVD_GRADE_DESIGN_NON_RANDOMISED],
+         survey.has_design[EVD_GRADE_DESIGN_ROBINS_I]
+             ? "Evidence from other non-randomised studies started at low certainty."
+             : "Evidence from non-randomised studies started at low certainty."},
+        {may_raise,
+         "Non-randomised evidence could be rated up for a large effect, a dose response or opposing confounding."},
+        {rated_count > 0, confirmation(survey.confirmed_count, rated_count, arena)},
+        {survey.has_median_risk && !survey.has_stated_risk,
+         "For absolute effects, we applied the pooled effect to the median risk of the control arms."},
+        {survey.has_stated_risk && !survey.has_median_risk, "For absolute effects, we applied the pooled effect to "
+                                                            "assumed risks, whose sources are given with the table."},
+        {survey.has_stated_risk && survey.has_median_risk,
+         "For absolute effects, we applied the pooled effect to the median risk of the control arms, or to an assumed "
+         "risk whose source is given with the table."},
+        {survey.has_overall_risk, "Where that median was 0 or 100%, we used the risk in all control arms together."},
+        {survey.thresholds[0] != '\0', thresholds(survey.thresholds, summary->tables.count, arena)},
+        {survey.has_converted_smd, "To express a standardised mean difference on a familiar scale, we multiplied it by "
+                                   "that scale's standard deviation."},
+    };
+    summary->methods.items = EVD_NEW_ARRAY(arena, struct evd_text, sizeof sentences / sizeof *sentences);
+    for (size_t i = 0; i < sizeof sentences / sizeof *sentences; i++)
+        if (sentences[i].is_true) summary->methods.items[summary->methods.count++] = evd_text_from(sentences[i].text);
+}

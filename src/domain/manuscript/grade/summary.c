@@ -1,0 +1,367 @@
+#include "evidenced/domain/manuscript/grade/summary.h"
+
+#include "domain/manuscript/grade/text.h"
+#include "evidenced/domain/grade/certainty.h"
+#include "evidenced/domain/grade/proposals.h"
+#include "evidenced/domain/manuscript/grade/statement.h"
+
+#include <assert.h>
+#include <math.h>
+
+struct run {
+    struct evd_grade_sources sources;
+    struct evd_arena *arena;
+    struct evd_pooling *poolings[EVD_LIMIT_ANALYSES]; /* by the plan's order, once they are needed */
+};
+
+static const struct evd_pooling *pooling_of(struct run *run, const struct evd_analysis *analysis) {
+    size_t at = (size_t)(analysis - run->sources.plan->analyses.items);
+    assert(at < EVD_LIMIT_ANALYSES);
+    if (run->poolings[at] == NULL)
+        run->poolings[at] = evd_analysis_pool_totals(analysis, run->sources.plan, run->sources.data, run->arena);
+    return run->poolings[at];
+}
+
+static struct evd_evidence evidence_of(struct run *run, const struct evd_grade_definition *table,
+                                       const struct evd_grade_row *row) {
+    const struct evd_analysis *analysis = evd_analysis_find(run->sources.plan, row->analysis);
+    if (analysis == NULL) return (struct evd_evidence){.problem = "The analysis of this outcome was deleted."};
+    if (!evd_grade_compares(table, analysis->definition))
+        return (struct evd_evidence){.problem = "The analysis of this outcome now makes another comparison."};
+    if (evd_review_data_refuse(run->sources.data, run->arena).code != EVD_OK)
+        return (struct evd_evidence){.problem = "The review has more data than its analyses can read."};
+    const struct evd_pooling *pooling = pooling_of(run, analysis);
+    struct evd_grade_row *named = evd_arena_copy(run->arena, row, sizeof *row);
+    named->outcome = evd_finding_name(row->outcome, pooling, row->subgroup, run->arena);
+    return evd_evidence_of(named, pooling, run->arena);
+}
+
+/* Results. */
+
+static const char *size_of(double participants, bool is_partial, size_t study_count, struct evd_arena *arena) {
+    if (participants <= 0) return evd_grade_studies(study_count, arena);
+    return EVD_META_PRINT(arena, "%s with %s%s participants", evd_grade_studies(study_count, arena),
+                          is_partial ? "at least " : "", evd_grade_count(participants, arena));
+}
+
+static struct evd_grade_result *result_of_evidence(const struct evd_grade_format *format) {
+    const struct evd_evidence *evidence = format->evidence;
+    struct evd_arena *arena = format->arena;
+    const char *effect = "No estimate";
+    if (evidence->fit->status == EVD_META_FITTED) {
+        const struct evd_grade_phrase pooled = evd_grade_pooled(format, evidence->fit->shown);
+        effect = EVD_META_PRINT(arena, "%s (%s)", pooled.estimate, pooled.interval);
+    }
+    const char *size = size_of(evidence->participants, evidence->unsized_count > 0, evidence->study_count, arena);
+    const struct evd_grade_result result = {.id = evd_evidence_digest(evidence, arena),
+                                            .text = evd_text_print(arena, "%s, from %s", effect, size)};
+    return evd_arena_copy(arena, &result, sizeof result);
+}
+
+/* Without studies there is no evidence to rate. */
+static struct evd_grade_result *result_of_narrative(const struct evd_grade_row *row, struct evd_arena *arena) {
+    if (row->study_count == 0) return NULL;
+    const struct evd_text narrative = evd_text_trim(row->narrative);
+    const struct evd_grade_result result = {
+        .id = evd_narrative_digest(row, arena),
+        .text = evd_text_print(arena, "“" EVD_TEXT_FMT "”, from %s", EVD_TEXT_ARG(narrative),
+                               size_of((double)row->participants, false, (size_t)row->study_count, arena))};
+    return evd_arena_copy(arena, &result, sizeof result);
+}
+
+struct evd_grade_result *evd_grade_result_of(struct evd_grade_sources sources, const struct evd_grade_table *table,
+                                             const struct evd_grade_row *row, struct evd_arena *arena) {
+    if (evd_uuid_is_nil(row->analysis)) return result_of_narrative(row, arena);
+    struct run run = {.sources = sources, .arena = arena};
+    const struct evd_evidence evidence = evidence_of(&run, table->definition, row);
+    if (evidence.problem != NULL) return NULL;
+    const struct evd_grade_format format = evd_grade_format_of(&evidence, arena);
+    return result_of_evidence(&format);
+}
+
+/* Cells. */
+
+static void show_size(struct evd_grade_cells *cells, bool is_partial) {
+    const struct evd_grade_row_view *row = cells->row;
+    const char *studies = evd_grade_studies((size_t)row->study_count, cells->arena);
+    if (row->state.value == EVD_GRADE_STATE_CURRENT) {
+        bool is_randomised = row->rating->judgement->design.value == EVD_GRADE_DESIGN_RANDOMISED;
+        const char *one = is_randomised ? "randomised trial" : "non-randomised study";
+        const char *many = is_randomised ? "randomised trials" : "non-randomised studies";
+        studies = EVD_META_PRINT(cells->arena, "%s %s", evd_grade_count((double)row->study_count, cells->arena),
+                                 row->study_count == 1 ? one : many);
+    }
+    const char *participants = evd_grade_count((double)row->participants, cells->arena);
+    if (is_partial) participants = EVD_META_PRINT(cells->arena, "At least %s", participants);
+    evd_grade_line(cells, EVD_GRADE_COLUMN_PARTICIPANTS, row->participants > 0 ? participants : "Not stated");
+    evd_grade_line(cells, EVD_GRADE_COLUMN_PARTICIPANTS, EVD_META_PRINT(cells->arena, "(%s)", studies));
+}
+
+/* The reason, if all rows without an estimate have the same. */
+static const char *unestimated_reason(const struct evd_evidence *evidence, struct evd_arena *arena) {
+    enum evd_meta_estimability shared = EVD_META_ESTIMABLE;
+    for (size_t i = 0; i < evidence->row_count; i++) {
+        enum evd_meta_estimability own = evidence->rows[i].result->effect.estimability;
+        if (own == EVD_META_ESTIMABLE) continue;
+        if (shared != EVD_META_ESTIMABLE && own != shared) return "";
+        shared = own;
+    }
+    return EVD_META_PRINT(arena, " (%s)", evd_meta_estimability_reason(shared));
+}
+
+static void note_size(struct evd_grade_cells *cells, const struct evd_evidence *evidence) {
+    struct evd_arena *arena = cells->arena;
+    if (evidence->unestimated_count > 0)
+        evd_grade_footnote(cells, EVD_GRADE_COLUMN_PARTICIPANTS,
+                           EVD_META_PRINT(arena, "This includes %s that gave no estimate%s.",
+                                          evd_grade_studies(evidence->unestimated_count, arena),
+                                          unestimated_reason(evidence, arena)));
+    if (evidence->unsized_count > 0)
+        evd_grade_footnote(cells, EVD_GRADE_COLUMN_PARTICIPANTS,
+                           EVD_META_PRINT(arena, "The number of participants is not known for %s.",
+                                          evd_grade_studies(evidence->unsized_count, arena)));
+    if (evidence->has_clusters)
+        evd_grade_footnote(cells, EVD_GRADE_COLUMN_PARTICIPANTS,
+                           "Cluster trials count with their effective sample size.");
+}
+
+static void suggest(struct evd_grade_row_view *row, int certainty, struct evd_text statement) {
+    if (statement.size_bytes > 0)
+        row->suggestions.items[row->suggestions.count++] =
+            (struct evd_grade_suggestion){.certainty = evd_name_of(certainty), .statement = statement};
+}
+
+static void show_evidence(const struct run *run, struct evd_grade_cells *cells, const struct evd_evidence *evidence) {
+    assert(evidence->pooling != NULL && evidence->row != NULL); /* it has no problem */
+    struct evd_grade_row_view *row = cells->row;
+    const struct evd_grade_format format = evd_grade_format_of(evidence, run->arena);
+    const struct evd_absolute_effect *absolute = &evidence->effects[0].absolute;
+    row->result = result_of_evidence(&format);
+    row->state = evd_name_of(evd_grade_state_of(row->rating, row->result));
+    row->study_count = (int64_t)evidence->study_count;
+    row->unestimated_count = (int64_t)evidence->unestimated_count;
+    row->participants = llround(fmin(evidence->participants, 1e15));
+    row->has_funnel = evidence->pooling->meta.has_funnel && evidence->row->subgroup.size_bytes == 0;
+    show_size(cells, evidence->unsized_count > 0 || evidence->participants > 1e15);
+    note_size(cells, evidence);
+    evd_grade_show_effects(cells, &format);
+    const char *estimate = absolute->has_intervention
+                               ? evd_grade_level(&format, absolute->per, absolute->intervention).estimate
+                               : evd_meta_value_text(&format.meta, evidence->fit->shown.estimate);
+    for (int certainty = EVD_CERTAINTY_HIGH; certainty >= EVD_CERTAINTY_VERY_LOW; certainty--)
+        suggest(row, certainty, evd_evidence_statement(evidence, certainty, estimate, run->arena));
+    if (run->sources.protocol != NULL) evd_grade_show_facts(row, &format, run->sources.protocol);
+}
+
+static void show_narrative(struct evd_grade_cells *cells, const struct evd_grade_row *stored) {
+    struct evd_grade_row_view *row = cells->row;
+    row->result = result_of_narrative(stored, cells->arena);
+    row->state = evd_name_of(evd_grade_state_of(row->rating, row->result));
+    row->study_count = stored->study_count;
+    row->participants = stored->participants;
+    evd_grade_line(cells, EVD_GRADE_COLUMN_STATEMENT, evd_grade_sentence(stored->narrative, cells->arena).bytes);
+    if (row->result == NULL) {
+        evd_grade_line(cells, EVD_GRADE_COLUMN_PARTICIPANTS, "No studies");
+        return;
+    }
+    show_size(cells, false);
+    evd_grade_line(cells, EVD_GRADE_COLUMN_RELATIVE, "Not pooled");
+    suggest(row, EVD_CERTAINTY_VERY_LOW, EVD_TEXT("The evidence is very uncertain."));
+}
+
+static struct evd_text change_of(const struct evd_grade_row_view *row, struct evd_arena *arena) {
+    assert(row->rating != NULL); /* only a rating can be outdated */
+    const struct evd_text rated = row->rating->result->text;
+    if (row->result == NULL)
+        return evd_text_print(arena, "It was made for " EVD_TEXT_FMT ". The outcome now has no result.",
+                              EVD_TEXT_ARG(rated));
+    if (evd_text_equal(rated, row->result->text))
+        return EVD_TEXT("The pooled effect reads the same, but a study's numbers or risk of bias, the direction, an "
+                        "assumed value or the smallest important effect has changed.");
+    return evd_text_print(arena, "It was made for " EVD_TEXT_FMT ". The result is now " EVD_TEXT_FMT ".",
+                          EVD_TEXT_ARG(rated), EVD_TEXT_ARG(row->result->text));
+}
+
+static void show_current_rating(struct evd_grade_cells *cells) {
+    struct evd_grade_row_view *row = cells->row;
+    const struct evd_grade_judgement *judgement = row->rating->judgement;
+    if (judgement->design.value == EVD_GRADE_DESIGN_NON_RANDOMISED)
+        evd_grade_footnote(cells, EVD_GRADE_COLUMN_CERTAINTY, "Non-randomised studies start at low certainty.");
+    for (int domain = EVD_GRADE_RISK_OF_BIAS; domain < EVD_END_OF_grade_domain; domain++)
+        for (size_t i = 0; i < judgement->steps.count; i++) {
+            const struct evd_grade_step *step = &judgement->steps.items[i];
+            if (step->domain.value == domain && evd_text_trim(step->reason).size_bytes > 0)
+                evd_grade_footnote(cells, EVD_GRADE_COLUMN_CERTAINTY, evd_grade_step_note(step, cells->arena).bytes);
+        }
+    struct evd_text statement = judgement->statement;
+    for (size_t i = 0; evd_text_trim(statement).size_bytes == 0 && i < row->suggestions.count; i++)
+        if (row->suggestions.items[i].certainty.value == row->certainty.value)
+            statement = row->suggestions.items[i].statement;
+    if (evd_text_trim(statement).size_bytes == 0) return;
+    row->statement = evd_grade_sentence(statement, cells->arena);
+    evd_grade_line(cells, EVD_GRADE_COLUMN_STATEMENT, row->statement.bytes);
+}
+
+/* An outdated rating keeps its level, but not its reasons or its sentence, which are about another result. */
+static void show_rating(struct evd_grade_cells *cells) {
+    struct evd_grade_row_view *row = cells->row;
+    bool is_outdated = row->state.value == EVD_GRADE_STATE_OUTDATED;
+    row->certainty_text =
+        row->result == NULL && row->problem.size_bytes == 0 ? EVD_TEXT("No evidence") : EVD_TEXT("Not rated");
+    if (row->rating != NULL) {
+        row->certainty = evd_name_of(evd_certainty_of(row->rating->judgement));
+        row->certainty_text = evd_text_print(cells->arena, "%s%s", evd_certainty_name(row->certainty.value),
+                                             is_outdated ? " (outdated)" : "");
+    }
+    evd_grade_line(cells, EVD_GRADE_COLUMN_CERTAINTY, row->certainty_text.bytes);
+    if (row->state.value == EVD_GRADE_STATE_CURRENT) show_current_rating(cells);
+    if (!is_outdated) return;
+    row->change = change_of(row, cells->arena);
+    evd_grade_footnote(
+        cells, EVD_GRADE_COLUMN_CERTAINTY,
+        EVD_META_PRINT(cells->arena, "This rating is outdated. " EVD_TEXT_FMT, EVD_TEXT_ARG(row->change)));
+}
+
+static void show_row(struct run *run, const struct evd_grade_table *table, struct evd_grade_table_view *view,
+                     size_t at) {
+    struct evd_arena *arena = run->arena;
+    const struct evd_grade_row *stored = &table->definition->rows.items[at];
+    const struct evd_grade_rating *rating = evd_grade_rating_find(table, stored->id);
+    struct evd_grade_row_view *row = &view->rows.items[at];
+    struct evd_grade_cells cells = {.table = view, .row = row, .arena = arena};
+    const struct evd_evidence evidence =
+        evd_uuid_is_nil(stored->analysis) ? ((struct evd_evidence){0}) : evidence_of(run, table->definition, stored);
+    *row = (struct evd_grade_row_view){
+        .id = stored->id,
+        .outcome = evidence.row == NULL ? stored->outcome : evd_text_cut(evidence.row->outcome, EVD_LIMIT_NAME_BYTES),
+        .analysis = stored->analysis,
+        .state = evd_name_of(evd_grade_state_of(rating, NULL)),
+        .rating = rating == NULL ? NULL : evd_arena_copy(arena, rating, sizeof *rating),
+        .cells = {EVD_NEW_ARRAY(arena, struct evd_grade_cell, EVD_GRADE_COLUMNS), EVD_GRADE_COLUMNS},
+        .suggestions.items = EVD_NEW_ARRAY(arena, struct evd_grade_suggestion, EVD_CERTAINTY_HIGH)};
+    evd_grade_line(&cells, EVD_GRADE_COLUMN_OUTCOME, evd_text_copy(arena, evd_text_trim(row->outcome)).bytes);
+    if (evd_text_trim(stored->follow_up).size_bytes > 0)
+        evd_grade_line(&cells, EVD_GRADE_COLUMN_OUTCOME,
+                       EVD_META_PRINT(arena, "Follow-up: %s", evd_meta_name(stored->follow_up, "", arena)));
+    if (evd_uuid_is_nil(stored->analysis)) {
+        show_narrative(&cells, stored);
+        if (run->sources.included_count != NULL && stored->study_count > *run->sources.included_count)
+            row->request = evd_text_print(arena, "Correct the number of studies: the review includes only %lld.",
+                                          (long long)*run->sources.included_count);
+    } else if (evidence.problem == NULL) {
+        show_evidence(run, &cells, &evidence);
+    } else {
+        row->problem = evd_text_from(evidence.problem);
+        evd_grade_line(&cells, EVD_GRADE_COLUMN_STATEMENT, evidence.problem);
+    }
+    show_rating(&cells);
+    for (int column = 0; column < EVD_GRADE_COLUMNS; column++)
+        if (row->cells.items[column].lines.count == 0) evd_grade_line(&cells, (enum evd_grade_column)column, "–");
+    if (run->sources.protocol == NULL) row->suggestions.count = 0;
+}
+
+/* Tables. */
+
+static struct evd_text name_of(const struct run *run, struct evd_text id) {
+    const struct evd_intervention *found = evd_intervention_find(run->sources.plan->sorting, id);
+    return found == NULL ? ((struct evd_text){0}) : evd_text_from(evd_meta_name(found->name, "", run->arena));
+}
+
+static struct evd_text title_of(const struct run *run, const struct evd_grade_definition *table) {
+    if (evd_text_trim(table->title).size_bytes > 0) return evd_text_trim(table->title);
+    const struct evd_text comparator = evd_name_in_sentence(name_of(run, table->comparator), run->arena);
+    const struct evd_text intervention = name_of(run, table->intervention);
+    if (intervention.size_bytes == 0) return EVD_TEXT("Main outcomes");
+    return evd_names_join(intervention, " compared with ", comparator, run->arena);
+}
+
+static struct evd_text heading_of(const struct run *run, struct evd_text id, const char *fallback, const char *suffix) {
+    const struct evd_text name = evd_name_in_sentence(name_of(run, id), run->arena);
+    return evd_text_print(run->arena, "%s%s%s", name.size_bytes > 0 ? "With " : "",
+                          evd_meta_name(name, fallback, run->arena), suffix);
+}
+
+static struct evd_text legend_of(const struct evd_grade_table_view *table, struct evd_arena *arena) {
+    static const struct {
+        enum evd_meta_measure measure;
+        const char *entry;
+    } entries[] = {{EVD_META_HR, "HR: hazard ratio"},
+                   {EVD_META_MD, "MD: mean difference"},
+                   {EVD_META_OR, "OR: odds ratio"},
+                   {EVD_META_PETO_OR, "Peto OR: Peto odds ratio"},
+                   {EVD_META_RD, "RD: risk difference"},
+                   {EVD_META_RR, "RR: risk ratio"},
+                   {EVD_META_SMD, "SMD: standardised mean difference"}};
+    const char *legend = "CI: confidence interval";
+    for (size_t i = 0; i < sizeof entries / sizeof *entries; i++) {
+        bool is_used = false;
+        for (size_t at = 0; at < table->rows.count; at++)
+            is_used |= table->rows.items[at].pooled != NULL &&
+                       evd_text_equal(table->rows.items[at].measure,
+                                      evd_text_from(evd_meta_measure_info(entries[i].measure)->name));
+        if (is_used) legend = EVD_META_PRINT(arena, "%s; %s", legend, entries[i].entry);
+    }
+    return evd_text_print(arena, "%s.", legend);
+}
+
+static struct evd_grade_table_view show_table(struct run *run, const struct evd_grade_table *table) {
+    struct evd_arena *arena = run->arena;
+    size_t count = table->definition->rows.count;
+    const struct evd_text columns[EVD_GRADE_COLUMNS] = {
+        [EVD_GRADE_COLUMN_OUTCOME] = EVD_TEXT("Outcome"),
+        [EVD_GRADE_COLUMN_PARTICIPANTS] = EVD_TEXT("Participants (studies)"),
+        [EVD_GRADE_COLUMN_RELATIVE] = EVD_TEXT("Effect (95% CI)"),
+        [EVD_GRADE_COLUMN_COMPARATOR] = heading_of(run, table->definition->comparator, "With the comparator", ""),
+        [EVD_GRADE_COLUMN_INTERVENTION] =
+            heading_of(run, table->definition->intervention, "In the studied group", " (95% CI)"),
+        [EVD_GRADE_COLUMN_DIFFERENCE] = EVD_TEXT("Difference (95% CI)"),
+        [EVD_GRADE_COLUMN_CERTAINTY] = EVD_TEXT("Certainty (GRADE)"),
+        [EVD_GRADE_COLUMN_STATEMENT] = EVD_TEXT("What this means")};
+    struct evd_grade_table_view view = {
+        .id = table->id,
+        .version = table->version,
+        .definition = table->definition,
+        .title = title_of(run, table->definition),
+        .columns = {evd_arena_copy(arena, columns, sizeof columns), EVD_GRADE_COLUMNS},
+        .rows = {EVD_NEW_ARRAY(arena, struct evd_grade_row_view, count), count},
+        .footnotes.items = EVD_NEW_ARRAY(arena, struct evd_grade_footnote, count * EVD_GRADE_ROW_FOOTNOTES)};
+    for (size_t i = 0; i < count; i++)
+        show_row(run, table, &view, i);
+    view.legend = legend_of(&view, arena);
+    return view;
+}
+
+static void count_ratings(struct evd_grade_summary *summary, const struct evd_grade_table_view *table) {
+    for (size_t i = 0; i < table->rows.count; i++) {
+        const struct evd_grade_row_view *row = &table->rows.items[i];
+        summary->current_count += row->state.value == EVD_GRADE_STATE_CURRENT;
+        summary->outdated_count += row->state.value == EVD_GRADE_STATE_OUTDATED;
+        summary->unrated_count += row->rating == NULL && (row->result != NULL || row->problem.size_bytes > 0);
+    }
+}
+
+static void add_proposals(struct run *run, struct evd_grade_summary *summary) {
+    const struct evd_analysis_plan *plan = run->sources.plan;
+    if (evd_review_data_refuse(run->sources.data, run->arena).code != EVD_OK) return;
+    struct evd_uuid_map totals;
+    evd_uuid_map_init(&totals, run->arena, plan->analyses.count + 1);
+    summary->proposals.items = EVD_NEW_ARRAY(run->arena, struct evd_grade_proposal, plan->analyses.count);
+    for (size_t i = 0; i < plan->analyses.count; i++)
+        if (evd_grade_lacks_table(run->sources.set, plan->analyses.items[i].definition))
+            evd_grade_propose(summary, pooling_of(run, &plan->analyses.items[i]), &totals, run->arena);
+    for (size_t i = 0; i < summary->proposals.count; i++)
+        summary->proposals.items[i].title = title_of(run, summary->proposals.items[i].definition);
+}
+
+struct evd_grade_summary evd_grade_summary_of(struct evd_grade_sources sources, struct evd_arena *arena) {
+    struct run run = {.sources = sources, .arena = arena};
+    size_t count = sources.set->tables.count;
+    struct evd_grade_summary summary = {.tables = {EVD_NEW_ARRAY(arena, struct evd_grade_table_view, count), count}};
+    for (size_t i = 0; i < count; i++) {
+        summary.tables.items[i] = show_table(&run, &sources.set->tables.items[i]);
+        count_ratings(&summary, &summary.tables.items[i]);
+    }
+    evd_grade_show_methods(&summary, arena);
+    if (sources.protocol != NULL) add_proposals(&run, &summary);
+    return summary;
+}

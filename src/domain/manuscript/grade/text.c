@@ -1,0 +1,156 @@
+#include "domain/manuscript/grade/text.h"
+
+#include "evidenced/base/rounding.h"
+
+#include <assert.h>
+#include <math.h>
+
+const char *evd_grade_count(double number, struct evd_arena *arena) {
+    if (!(number >= 0 && number < 1e12)) return evd_meta_fixed(number, 0, arena);
+    long long whole = (long long)(number < 1e9 ? evd_round(number, 0) : round(number));
+    const char *groups = "";
+    for (; whole >= 1000; whole /= 1000)
+        groups = EVD_META_PRINT(arena, ",%03lld%s", whole % 1000, groups);
+    return EVD_META_PRINT(arena, "%lld%s", whole, groups);
+}
+
+const char *evd_grade_studies(size_t count, struct evd_arena *arena) {
+    return EVD_META_PRINT(arena, "%s %s", evd_grade_count((double)count, arena), count == 1 ? "study" : "studies");
+}
+
+struct evd_grade_format evd_grade_format_of(const struct evd_evidence *evidence, struct evd_arena *arena) {
+    return (struct evd_grade_format){
+        .evidence = evidence, .meta = evd_meta_format_of(&evidence->pooling->meta, arena), .arena = arena};
+}
+
+static const char *range(const char *lower, const char *upper, struct evd_arena *arena) {
+    return EVD_META_PRINT(arena, "%s to %s", lower, upper);
+}
+
+struct evd_grade_phrase evd_grade_pooled(const struct evd_grade_format *format, struct evd_meta_shown shown) {
+    static const char *const names[] = {[EVD_META_RR] = "RR",           [EVD_META_OR] = "OR",
+                                        [EVD_META_RD] = "RD",           [EVD_META_MD] = "MD",
+                                        [EVD_META_SMD] = "SMD",         [EVD_META_HR] = "HR",
+                                        [EVD_META_IRR] = "Rate ratio",  [EVD_META_PROPORTION] = "Proportion",
+                                        [EVD_META_RATE] = "Rate",       [EVD_META_CORRELATION] = "Correlation",
+                                        [EVD_META_PETO_OR] = "Peto OR", [EVD_META_ROM] = "Ratio of means"};
+    const struct evd_meta_format *meta = &format->meta;
+    return (struct evd_grade_phrase){
+        EVD_META_PRINT(format->arena, "%s %s", names[meta->measure], evd_meta_value_text(meta, shown.estimate)),
+        range(evd_meta_value_text(meta, shown.lower), evd_meta_value_text(meta, shown.upper), format->arena)};
+}
+
+/* Those of the analysis. On a stated scale two, or as many as its interval needs. */
+static int decimals_of_means(const struct evd_grade_format *format) {
+    const struct evd_meta_shown *difference = &format->evidence->effects[0].absolute.difference;
+    double width = difference->upper - difference->lower;
+    if (format->meta.measure == EVD_META_MD || !(width > 0)) return format->meta.decimals;
+    return (int)fmax(2, 1 - floor(log10(width)));
+}
+
+static const char *amount(const struct evd_grade_format *format, int per, double number) {
+    if (per == 0) return evd_meta_fixed(number, decimals_of_means(format), format->arena);
+    double scaled = number * per;
+    if (number <= 1e-12 || evd_round(scaled, 0) > 0) return evd_grade_count(scaled, format->arena);
+    return evd_meta_fixed(scaled, (int)-floor(log10(scaled)), format->arena); /* one significant digit */
+}
+
+static const char *unit_of(const struct evd_grade_format *format, int per) {
+    const struct evd_evidence *evidence = format->evidence;
+    if (per > 0)
+        return EVD_META_PRINT(format->arena, " per %s%s", evd_grade_count(per, format->arena),
+                              evidence->measure == EVD_META_IRR ? " person-years" : "");
+    if (evidence->unit.size_bytes == 0) return evidence->measure == EVD_META_SMD ? " standard deviations" : "";
+    return EVD_META_PRINT(format->arena, " %s", evd_meta_name(evidence->unit, "", format->arena));
+}
+
+static const char *change(const struct evd_grade_format *format, int per, double difference, const char *unit) {
+    const char *size = amount(format, per, fabs(difference));
+    const double rounding_error = per > 0 ? 1e-12 : fmin(1e-12, pow(10, -2 - decimals_of_means(format)));
+    if (fabs(difference) <= rounding_error) return EVD_META_PRINT(format->arena, "0%s", unit);
+    if (per > 0) return EVD_META_PRINT(format->arena, "%s %s%s", size, difference < 0 ? "fewer" : "more", unit);
+    return EVD_META_PRINT(format->arena, "%s%s %s", size, unit, difference < 0 ? "lower" : "higher");
+}
+
+struct evd_grade_phrase evd_grade_difference(const struct evd_grade_format *format, int per,
+                                             struct evd_meta_shown difference) {
+    return (struct evd_grade_phrase){
+        change(format, per, difference.estimate, unit_of(format, per)),
+        range(change(format, per, difference.lower, ""), change(format, per, difference.upper, ""), format->arena)};
+}
+
+struct evd_grade_phrase evd_grade_level(const struct evd_grade_format *format, int per, struct evd_meta_shown level) {
+    return (struct evd_grade_phrase){
+        EVD_META_PRINT(format->arena, "%s%s", amount(format, per, level.estimate), unit_of(format, per)),
+        range(amount(format, per, level.lower), amount(format, per, level.upper), format->arena)};
+}
+
+const char *evd_grade_important(const struct evd_grade_format *format) {
+    const struct evd_evidence *evidence = format->evidence;
+    bool is_of_means = evd_meta_measure_info(evidence->measure)->kind == EVD_META_MEANS;
+    const struct evd_text stated =
+        is_of_means ? evidence->row->important_difference : evidence->row->important_per_1000;
+    assert(evidence->important > 0);
+    return EVD_META_PRINT(format->arena, EVD_TEXT_FMT "%s", EVD_TEXT_ARG(stated),
+                          unit_of(format, is_of_means ? 0 : 1000));
+}
+
+const char *evd_grade_label(const struct evd_assumed_effect *effect, struct evd_arena *arena) {
+    return effect->label.size_bytes == 0 ? "" : EVD_META_PRINT(arena, "%s: ", evd_meta_name(effect->label, "", arena));
+}
+
+const char *evd_grade_obstacle(enum evd_absolute_obstacle obstacle) {
+    switch (obstacle) {
+    case EVD_ABSOLUTE_GIVEN: break;
+    case EVD_ABSOLUTE_ONE_GROUP: return "There is no absolute effect, because this measure compares no groups.";
+    case EVD_ABSOLUTE_NO_RISK:
+        return "There is no absolute effect, because no control arm has counts and no risk is stated.";
+    case EVD_ABSOLUTE_EXTREME_RISK: return "There is no absolute effect, because the assumed risk is 0 or 100%.";
+    case EVD_ABSOLUTE_UNSUITABLE_RISK:
+        return "The risk with the intervention is not given, because the pooled effect would take the assumed risk "
+               "below 0 or above 100%.";
+    case EVD_ABSOLUTE_NO_TIME:
+        return "There is no absolute effect, because a hazard ratio needs a stated risk and its follow-up time.";
+    case EVD_ABSOLUTE_NO_RATE: return "There is no absolute effect, because no rate with the comparator is stated.";
+    case EVD_ABSOLUTE_NO_SD: return "The difference is in standard deviations, because no scale's SD is stated.";
+    case EVD_ABSOLUTE_NO_MEAN: return "There is no absolute effect, because no mean with the comparator is stated.";
+    case EVD_ABSOLUTE_NO_DIRECTION:
+        return "There is no absolute effect, because the stated scale's direction cannot be matched with that of the "
+               "analysis.";
+    }
+    return "";
+}
+
+void evd_grade_line(struct evd_grade_cells *cells, enum evd_grade_column column, const char *line) {
+    struct evd_grade_cell *cell = &cells->row->cells.items[column];
+    if (cell->lines.items == NULL)
+        cell->lines.items = EVD_NEW_ARRAY(cells->arena, struct evd_text, EVD_GRADE_CELL_LINES);
+    assert(cell->lines.count < EVD_GRADE_CELL_LINES);
+    cell->lines.items[cell->lines.count++] = evd_text_from(line);
+}
+
+/* a to z, then aa, ab and so on. */
+static struct evd_text mark_of(size_t index, struct evd_arena *arena) {
+    struct evd_text mark = EVD_TEXT("");
+    for (size_t rest = index + 1; rest > 0; rest = (rest - 1) / 26)
+        mark = evd_text_print(arena, "%c" EVD_TEXT_FMT, 'a' + (int)((rest - 1) % 26), EVD_TEXT_ARG(mark));
+    return mark;
+}
+
+void evd_grade_footnote(struct evd_grade_cells *cells, enum evd_grade_column column, const char *text) {
+    struct evd_grade_table_view *table = cells->table;
+    struct evd_grade_cell *cell = &cells->row->cells.items[column];
+    size_t at = 0;
+    while (at < table->footnotes.count && !evd_text_equal(table->footnotes.items[at].text, evd_text_from(text)))
+        at++;
+    assert(at < table->rows.count * EVD_GRADE_ROW_FOOTNOTES);
+    if (at == table->footnotes.count)
+        table->footnotes.items[table->footnotes.count++] =
+            (struct evd_grade_footnote){.mark = mark_of(at, cells->arena), .text = evd_text_from(text)};
+    for (size_t i = 0; i < cell->marks.count; i++)
+        if (evd_text_equal(cell->marks.items[i], table->footnotes.items[at].mark)) return;
+    if (cell->marks.items == NULL)
+        cell->marks.items = EVD_NEW_ARRAY(cells->arena, struct evd_text, EVD_GRADE_ROW_FOOTNOTES);
+    assert(cell->marks.count < EVD_GRADE_ROW_FOOTNOTES);
+    cell->marks.items[cell->marks.count++] = table->footnotes.items[at].mark;
+}

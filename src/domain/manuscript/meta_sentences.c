@@ -1,0 +1,143 @@
+#include "evidenced/domain/manuscript/meta_sentences.h"
+
+#include "evidenced/base/limits.h"
+#include "evidenced/domain/manuscript/meta_text.h"
+#include "evidenced/domain/manuscript/prose.h"
+
+#include <assert.h>
+
+void evd_meta_add(const char *sentence, struct evd_buffer *out) {
+    evd_buffer_print(out, "%s%s", out->size_bytes > 0 ? " " : "", sentence);
+}
+
+void evd_meta_add_if(bool condition, const char *sentence, struct evd_buffer *out) {
+    if (condition) evd_meta_add(sentence, out);
+}
+
+const char *evd_meta_excess(const struct evd_meta_report *report, struct evd_arena *arena) {
+    assert(report->excess_row_count > 0);
+    return EVD_META_PRINT(arena, "The analysis has %s rows, more than the limit of %s, so nothing was pooled.",
+                          evd_prose_number(report->excess_row_count, arena),
+                          evd_prose_number(EVD_LIMIT_ANALYSIS_ROWS, arena));
+}
+
+static void add_exact_intervals(const struct evd_meta_result *result, const struct evd_meta_survey *survey,
+                                struct evd_buffer *out) {
+    bool is_proportion = result->settings.measure == EVD_META_PROPORTION, has_exact_row = false;
+    for (size_t i = 0; i < result->row_count; i++)
+        has_exact_row |= result->row_results[i].shown.is_exact;
+    evd_meta_add_if(has_exact_row,
+                    is_proportion ? "A study's counts are shown as the observed proportion, with its exact "
+                                    "(Clopper-Pearson) interval."
+                                  : "A study without events is shown with its exact Poisson interval.",
+                    out);
+    evd_meta_add_if(survey->has_exact,
+                    is_proportion ? "A total in which nobody or everybody had the event is that of the summed counts, "
+                                    "with its exact interval."
+                                  : "A total without events has the exact interval of the summed time.",
+                    out);
+}
+
+static bool has_subtotal_without_levels(const struct evd_meta_result *result) {
+    for (size_t i = 0; i < result->subgroup_count; i++)
+        if (evd_meta_fit_pools(&result->subgroups[i].fit) && !result->subgroups[i].fit.has_levels) return true;
+    return false;
+}
+
+void evd_meta_add_exceptions(const struct evd_meta_report *report, struct evd_buffer *out) {
+    const struct evd_meta_result *result = report->result;
+    const struct evd_meta_survey survey = evd_meta_survey_of(result);
+    bool is_pooled = survey.has_total || survey.has_subtotal;
+    bool is_revman = result->settings.conventions == EVD_META_REVMAN_5;
+    evd_meta_add_if(is_revman && result->row_count > 0, "Calculations follow the conventions of RevMan 5.", out);
+    evd_meta_add_if(is_pooled && result->is_model_replaced,
+                    "Mantel-Haenszel was not used, because it needs both arms' counts from every study.", out);
+    evd_meta_add_if(is_pooled && result->is_level_dropped,
+                    "Three levels were not used, because they need two studies, one of them with several comparisons.",
+                    out);
+    evd_meta_add_if(result->settings.model == EVD_META_THREE_LEVEL && has_subtotal_without_levels(result),
+                    "A subtotal has two levels if it has only one study, or only one comparison from each.", out);
+    evd_meta_add_if(survey.has_wald && result->settings.is_hartung_knapp,
+                    "Where all effects are equal, Hartung-Knapp's interval has no width, and Wald's is given.", out);
+    evd_meta_add_if(survey.has_corrected_sums,
+                    is_revman ? "The Mantel-Haenszel sums include 0.5 in each cell of a study with a zero cell."
+                              : "Where zero cells left the Mantel-Haenszel estimate undefined, its sums include 0.5 in "
+                                "each cell of those studies.",
+                    out);
+    add_exact_intervals(result, &survey, out);
+}
+
+/* Empty unless the settings rule out a test that the subtotals would allow. */
+static const char *untested_sentence(const struct evd_meta_report *report) {
+    const struct evd_meta_settings *settings = &report->result->settings;
+    if (settings->totals == EVD_META_NO_TOTALS || !settings->omits_subgroup_test) return "";
+    if (report->has_overlap)
+        return "The subgroups may share participants, so they are neither added up nor tested for differences.";
+    if (evd_meta_has_mark(report, EVD_META_MARK_SHARED))
+        return "The subgroups share control groups, so they are not tested for differences.";
+    return "The subgroups are not tested for differences.";
+}
+
+void evd_meta_add_subgroup_rules(const struct evd_meta_report *report, struct evd_buffer *out) {
+    const struct evd_meta_result *result = report->result;
+    const char *untested = untested_sentence(report);
+    evd_meta_add_if(evd_meta_fit_pools(&result->overall) && result->total_rows != result->rows,
+                    "For the total, a study's arms with the same control group are combined, so that nobody counts "
+                    "twice.",
+                    out);
+    evd_meta_add_if(report->has_overlap && result->subgroup_count < 2,
+                    "Several rows may share participants, so there is no total.", out);
+    evd_meta_add_if(result->subgroup_count > 1 && untested[0] != '\0', untested, out);
+    for (size_t i = 0; result->subgroup_test.df > 0 && i < result->subgroup_count; i++)
+        evd_meta_add_if(result->subgroups[i].is_unstated,
+                        EVD_META_PRINT(out->arena, "The test for differences leaves out “%s”.",
+                                       evd_meta_name(result->subgroups[i].name, "Not stated", out->arena)),
+                        out);
+}
+
+void evd_meta_add_participant_subgroups(const struct evd_meta_report *report, struct evd_buffer *out) {
+    const struct evd_meta_result *result = report->result;
+    size_t count = 0;
+    for (size_t i = 0; report->details != NULL && i < result->row_count; i++)
+        count += report->details[i].is_of_some_participants;
+    if (count == 0) return;
+    evd_meta_add(count == 1 ? "One result is for only a subgroup of its study's participants:"
+                            : "Some results are for only a subgroup of their study's participants:",
+                 out);
+    for (size_t i = 0, named = 0; i < result->row_count; i++)
+        if (report->details[i].is_of_some_participants)
+            evd_buffer_print(out, " %s%s", evd_meta_name(result->rows[i].label, "", out->arena),
+                             ++named < count ? ";" : ".");
+}
+
+static const char *effect_text(const struct evd_meta_format *format, struct evd_meta_shown shown) {
+    return EVD_META_PRINT(format->arena, "%s (%s to %s)", evd_meta_value_text(format, shown.estimate),
+                          evd_meta_value_text(format, shown.lower), evd_meta_value_text(format, shown.upper));
+}
+
+static void add_fragility(const struct evd_meta_format *format, const struct evd_meta_fit *fit, const char *subject,
+                          struct evd_buffer *out) {
+    const struct evd_meta_fragility *fragility = &fit->fragility;
+    if (!evd_meta_fit_pools(fit)) return;
+    if (fragility->models_disagree)
+        evd_meta_add(EVD_META_PRINT(out->arena, "The conclusion for %s depends on the model: a %s gives %s.", subject,
+                                    evd_meta_model_name(fragility->other_model, format->measure),
+                                    effect_text(format, fragility->other)),
+                     out);
+    if (fragility->is_narrower_than_wald)
+        evd_meta_add(EVD_META_PRINT(out->arena, "Hartung-Knapp's interval for %s may be too narrow: Wald's gives %s.",
+                                    subject, effect_text(format, fragility->wald)),
+                     out);
+}
+
+void evd_meta_write_cautions(const struct evd_meta_report *report, struct evd_buffer *out) {
+    const struct evd_meta_result *result = report->result;
+    const struct evd_meta_format format = evd_meta_format_of(result, out->arena);
+    const size_t *order = evd_meta_subgroup_order(report, out->arena);
+    add_fragility(&format, &result->overall, "the total", out);
+    for (size_t i = 0; i < result->subgroup_count; i++) {
+        const struct evd_meta_subgroup *subgroup = &result->subgroups[order[i]];
+        const char *name = evd_meta_name(subgroup->name, "Not stated", out->arena);
+        add_fragility(&format, &subgroup->fit, EVD_META_PRINT(out->arena, "the subgroup “%s”", name), out);
+    }
+}

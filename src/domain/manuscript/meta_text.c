@@ -1,0 +1,191 @@
+#include "evidenced/domain/manuscript/meta_text.h"
+
+#include "evidenced/base/arena.h"
+
+#include <assert.h>
+#include <math.h>
+
+const char *evd_meta_axis_title(const struct evd_meta_report *report, struct evd_arena *arena) {
+    enum evd_meta_measure measure = report->result->settings.measure;
+    const char *heading = evd_meta_measure_info(measure)->heading;
+    if (report->unit.size_bytes == 0 || (measure != EVD_META_MD && measure != EVD_META_RATE)) return heading;
+    return EVD_META_PRINT(arena, "%s (%s)", heading, evd_meta_name(report->unit, "", arena));
+}
+
+const char *evd_meta_scale_title(const struct evd_meta_report *report, bool is_logarithmic, struct evd_arena *arena) {
+    const struct evd_meta_measure_info *info = evd_meta_measure_info(report->result->settings.measure);
+    if (info->scale == EVD_META_LOG && !is_logarithmic)
+        return EVD_META_PRINT(arena, "%s, natural logarithm", evd_meta_axis_title(report, arena));
+    if (report->result->settings.measure == EVD_META_PROPORTION) return "Logit of the proportion";
+    if (report->result->settings.measure == EVD_META_CORRELATION) return "Fisher's z of the correlation";
+    return evd_meta_axis_title(report, arena);
+}
+
+const char *evd_meta_number(double number, struct evd_arena *arena) {
+    if (!isfinite(number)) return "";
+    if (number == 0) return "0";
+    int magnitude = (int)floor(log10(fabs(number)));
+    for (int decimals = 0; decimals <= 6 - magnitude && (decimals <= 3 || decimals <= 3 - magnitude); decimals++) {
+        double scaled = fabs(number) * pow(10, decimals);
+        if (fabs(scaled - round(scaled)) < scaled * 1e-13) return evd_meta_fixed(number, decimals, arena);
+    }
+    if (round(fabs(number) * pow(10, 3 - magnitude)) >= 1e4) magnitude++; /* 99.99996 is 100.0 */
+    return evd_meta_fixed(number, magnitude < 3 ? 3 - magnitude : 0, arena);
+}
+
+const char *evd_meta_p(double p, struct evd_arena *arena) {
+    return p < 0.001 ? "p < 0.001" : EVD_META_PRINT(arena, "p = %s", evd_meta_fixed(p, p < 0.1 ? 3 : 2, arena));
+}
+
+const char *evd_meta_significant(double number, struct evd_arena *arena) {
+    if (number == 0) return "0";
+    double magnitude = floor(log10(fabs(number) * 1.0005)); /* 0.9996 is 1.00 */
+    return evd_meta_fixed(number, (int)fmax(0, 2 - magnitude), arena);
+}
+
+const char *evd_meta_test(const char *name, struct evd_meta_q_test test, struct evd_arena *arena) {
+    return EVD_META_PRINT(arena, "%s = %s, df = %zu, %s", name, evd_meta_fixed(test.q, 2, arena), test.df,
+                          evd_meta_p(test.p, arena));
+}
+
+const char *evd_meta_levels(double between, double within, struct evd_arena *arena) {
+    return EVD_META_PRINT(arena, "τ² = %s between studies and %s within them", evd_meta_significant(between, arena),
+                          evd_meta_significant(within, arena));
+}
+
+static int compare_numbers(const void *a, const void *b) {
+    return (*(const double *)a > *(const double *)b) - (*(const double *)a < *(const double *)b);
+}
+
+double evd_meta_median(double *numbers, size_t count) {
+    assert(count > 0);
+    qsort(numbers, count, sizeof *numbers, compare_numbers);
+    return numbers[(count - 1) / 2];
+}
+
+/* Two decimals, or as many as give a typical interval's width two digits. */
+struct evd_meta_format evd_meta_format_of(const struct evd_meta_result *result, struct evd_arena *arena) {
+    double *widths = EVD_NEW_ARRAY(arena, double, result->row_count);
+    size_t count = 0;
+    for (size_t i = 0; i < result->row_count; i++)
+        if (result->row_results[i].effect.estimability == EVD_META_ESTIMABLE)
+            widths[count++] = result->row_results[i].shown.upper - result->row_results[i].shown.lower;
+    double magnitude = count > 0 ? floor(log10(fmax(evd_meta_median(widths, count), 1e-30))) : 0;
+    bool is_large = result->settings.measure == EVD_META_MD && magnitude >= 2;
+    return (struct evd_meta_format){.measure = result->settings.measure,
+                                    .decimals = is_large ? magnitude < 3 : (int)fmax(2, 1 - magnitude),
+                                    .arena = arena};
+}
+
+const char *evd_meta_value_text(const struct evd_meta_format *format, double value) {
+    enum evd_meta_scale scale = evd_meta_measure_info(format->measure)->scale;
+    int decimals = format->decimals;
+    bool can_be_zero = format->measure == EVD_META_RATE; /* the 0 of a ratio is an underflow */
+    if (scale == EVD_META_LOG && value < 1e-100 && (value > 0 || !can_be_zero)) return "<10⁻¹⁰⁰";
+    if (scale == EVD_META_LOG && value > 0)
+        decimals = (int)fmax(decimals, -floor(log10(value))); /* a ratio is never rounded to 0.00 */
+    if (scale == EVD_META_LOGIT && value > 0 && value < 1)    /* nor is a proportion, or to 1.00 */
+        decimals = (int)fmax(decimals, -floor(log10(fmin(value, 1 - value))));
+    return evd_meta_fixed(value, decimals, format->arena);
+}
+
+const char *evd_meta_count(size_t row_count, size_t study_count, struct evd_arena *arena) {
+    const char *studies = EVD_META_PRINT(arena, "%zu %s", study_count, study_count == 1 ? "study" : "studies");
+    return row_count == study_count ? studies : EVD_META_PRINT(arena, "%zu comparisons from %s", row_count, studies);
+}
+
+const char *evd_meta_model_name(enum evd_meta_model model, enum evd_meta_measure measure) {
+    switch (model) {
+    case EVD_META_REML: return "random-effects model (REML)";
+    case EVD_META_DERSIMONIAN_LAIRD: return "random-effects model (DerSimonian-Laird)";
+    case EVD_META_MANTEL_HAENSZEL: return "common-effect model (Mantel-Haenszel)";
+    case EVD_META_MANTEL_HAENSZEL_RANDOM: return "random-effects model (Mantel-Haenszel, DerSimonian-Laird)";
+    case EVD_META_THREE_LEVEL: return "three-level random-effects model (REML)";
+    case EVD_META_INVERSE_VARIANCE: break;
+    }
+    return measure == EVD_META_PETO_OR ? "common-effect model (Peto)" : "common-effect model (inverse variance)";
+}
+
+const struct evd_meta_fit *evd_meta_fit_at(const struct evd_meta_result *result, size_t index) {
+    assert(index <= result->subgroup_count);
+    return index < result->subgroup_count ? &result->subgroups[index].fit : &result->overall;
+}
+
+struct evd_meta_survey evd_meta_survey_of(const struct evd_meta_result *result) {
+    struct evd_meta_survey survey = {.has_total = evd_meta_fit_pools(&result->overall)};
+    for (size_t i = 0; i <= result->subgroup_count; i++) {
+        const struct evd_meta_fit *fit = evd_meta_fit_at(result, i);
+        if (!evd_meta_fit_pools(fit)) continue;
+        survey.has_subtotal |= fit != &result->overall;
+        survey.has_exact |= fit->shown.is_exact;
+        survey.has_hartung_knapp |= !fit->shown.is_exact && fit->is_hartung_knapp;
+        survey.has_wald |= !fit->shown.is_exact && !fit->is_hartung_knapp;
+        survey.has_corrected_sums |= fit->is_corrected;
+        survey.has_heterogeneity |= fit->heterogeneity.df > 0;
+        survey.has_tau2_interval |= fit->has_tau2_interval;
+        survey.has_levels |= fit->has_levels;
+        survey.has_unnested_rows |= fit->row_count > fit->study_count && !fit->has_levels;
+    }
+    return survey;
+}
+
+/* Whether a model, and not an exact interval, gives a total that the row is in. */
+static bool is_modelled(const struct evd_meta_result *result, size_t row) {
+    const struct evd_meta_fit *own = evd_meta_fit_at(result, result->row_results[row].subgroup);
+    return (evd_meta_fit_pools(own) && !own->shown.is_exact) ||
+           (evd_meta_fit_pools(&result->overall) && !result->overall.shown.is_exact);
+}
+
+bool evd_meta_row_has_mark(const struct evd_meta_report *report, size_t row, enum evd_meta_mark mark) {
+    const struct evd_meta_result *result = report->result;
+    assert(row < result->row_count);
+    const struct evd_meta_data *data = &result->rows[row].data;
+    const struct evd_meta_row_result *computed = &result->row_results[row];
+    const struct evd_meta_row_detail detail = report->details ? report->details[row] : (struct evd_meta_row_detail){0};
+    switch (mark) {
+    case EVD_META_MARK_ARMS: return data->has_combined_arms;
+    case EVD_META_MARK_EXPERIMENTS: return result->rows[row].experiment_count > 1;
+    case EVD_META_MARK_REVERSED: return data->is_reversed && !detail.is_change_negated;
+    case EVD_META_MARK_CLUSTER: return data->design_effect > 1;
+    case EVD_META_MARK_CORRECTED: /* an exact row is corrected only on its way into a total */
+        return computed->effect.is_corrected && (!computed->shown.is_exact || is_modelled(result, row));
+    case EVD_META_MARK_REPORTED: return data->kind == EVD_META_ESTIMATE && result->settings.measure != EVD_META_HR;
+    case EVD_META_MARK_FIGURE: return result->rows[row].is_from_figure;
+    case EVD_META_MARK_CHANGE: return data->is_change;
+    case EVD_META_MARK_NEGATED: return data->is_reversed && detail.is_change_negated;
+    case EVD_META_MARK_DIVIDED: return data->has_divided_arm;
+    case EVD_META_MARK_SHARED: return detail.shares_control;
+    case EVD_META_MARKS: break;
+    }
+    return false;
+}
+
+bool evd_meta_has_mark(const struct evd_meta_report *report, enum evd_meta_mark mark) {
+    for (size_t i = 0; i < report->result->row_count; i++)
+        if (evd_meta_row_has_mark(report, i, mark)) return true;
+    return false;
+}
+
+size_t evd_meta_inputs(enum evd_meta_measure measure, const struct evd_meta_data *data,
+                       struct evd_meta_input ret_inputs[EVD_META_MAX_INPUTS]) {
+    const struct evd_meta_measure_info *info = evd_meta_measure_info(measure);
+    const struct evd_meta_arm *a = &data->intervention, *b = &data->comparator;
+    const struct evd_meta_input two_arms[EVD_META_ESTIMATE + 1][EVD_META_MAX_INPUTS] = {
+        [EVD_META_EVENTS] = {{"ai", a->events}, {"n1i", a->n}, {"ci", b->events}, {"n2i", b->n}},
+        [EVD_META_MEANS] =
+            {{"m1i", a->mean}, {"sd1i", a->sd}, {"n1i", a->n}, {"m2i", b->mean}, {"sd2i", b->sd}, {"n2i", b->n}},
+        [EVD_META_PERSON_TIME] = {{"x1i", a->events}, {"t1i", a->time}, {"x2i", b->events}, {"t2i", b->time}},
+    };
+    const struct evd_meta_input one_arm[EVD_META_ESTIMATE + 1][EVD_META_MAX_INPUTS] = {
+        [EVD_META_EVENTS] = {{"xi", a->events}, {"ni", a->n}},
+        [EVD_META_PERSON_TIME] = {{"xi", a->events}, {"ti", a->time}},
+        [EVD_META_R] = {{"ri", data->r}, {"ni", a->n}},
+    };
+    const struct evd_meta_input *inputs = info->has_comparator ? two_arms[info->kind] : one_arm[info->kind];
+    size_t count = 0;
+    for (; count < EVD_META_MAX_INPUTS && inputs[count].name != NULL; count++) {
+        ret_inputs[count] = inputs[count];
+        if (data->kind != info->kind) ret_inputs[count].value = NAN;
+    }
+    return count;
+}

@@ -1,0 +1,142 @@
+/* The question, the criteria and the software, and the arrangement of methods.txt. */
+#include "domain/manuscript/methods/parts.h"
+
+static bool repeats_criteria(const struct evd_methods *methods, size_t at) {
+    for (size_t i = 0; i < at; i++)
+        if (evd_text_equal(evd_text_trim(methods->screenings[i].criteria),
+                           evd_text_trim(methods->screenings[at].criteria)))
+            return true;
+    return false;
+}
+
+static size_t count_criteria(const struct evd_methods *methods) {
+    size_t count = 0;
+    for (size_t i = 0; i < methods->screening_count; i++)
+        count += !evd_prose_is_blank(methods->screenings[i].criteria) && !repeats_criteria(methods, i);
+    return count;
+}
+
+bool evd_methods_have_criteria(const struct evd_methods *methods) {
+    return count_criteria(methods) > 0;
+}
+
+void evd_methods_add_criteria(const struct evd_methods *methods, struct evd_builder *builder) {
+    bool differ = count_criteria(methods) > 1;
+    for (size_t i = 0; i < methods->screening_count; i++) {
+        const struct evd_methods_screening *screening = &methods->screenings[i];
+        if (evd_prose_is_blank(screening->criteria) || repeats_criteria(methods, i)) continue;
+        evd_builder_paragraph(builder);
+        evd_builder_print(builder, "The eligibility criteria");
+        if (differ)
+            evd_builder_print(builder, " for %s", screening->is_full_text ? "full texts" : "titles and abstracts");
+        if (differ && screening->name.size_bytes > 0)
+            evd_builder_print(builder, " (“" EVD_TEXT_FMT "”)", EVD_TEXT_ARG(screening->name));
+        evd_builder_print(builder, " were as follows.");
+        evd_prose_lines(builder, screening->criteria);
+    }
+}
+
+/* A list that nobody here has screened with may be only the default. */
+static bool states_reasons(const struct evd_methods_screening *screening) {
+    return screening->reasons.size_bytes > 0 && screening->team.reviewers.count > 0;
+}
+
+static void add_reasons(const struct evd_methods *methods, struct evd_builder *builder) {
+    const struct evd_methods_screening *steps = methods->screenings;
+    bool are_shared = true;
+    for (size_t i = 0; i < methods->screening_count; i++)
+        are_shared &= states_reasons(&steps[i]) && evd_text_equal(steps[i].reasons, steps[0].reasons);
+    for (size_t i = 0; i < methods->screening_count && (i == 0 || !are_shared); i++) {
+        if (!states_reasons(&steps[i])) continue;
+        evd_builder_paragraph(builder);
+        evd_builder_print(builder, "The listed reasons for exclusion");
+        if (!are_shared)
+            evd_builder_print(builder, " of %s", steps[i].is_full_text ? "full texts" : "titles and abstracts");
+        if (!are_shared && steps[i].name.size_bytes > 0)
+            evd_builder_print(builder, " (“" EVD_TEXT_FMT "”)", EVD_TEXT_ARG(steps[i].name));
+        evd_builder_print(builder, " were: ");
+        evd_prose_sentence(builder, steps[i].reasons);
+    }
+}
+
+static void add_element(const char *name, struct evd_text text, struct evd_builder *builder) {
+    if (evd_prose_is_blank(text)) return;
+    evd_builder_list_item(builder);
+    evd_builder_strong(builder, "%s: ", name);
+    evd_builder_text(builder, evd_text_trim(text));
+}
+
+void evd_methods_write_question(const struct evd_methods *methods, struct evd_builder *builder) {
+    const struct evd_protocol_statements *statements = methods->protocol->statements;
+    evd_prose_section(builder, 2, "question", "Review question");
+    if (evd_prose_is_blank(statements->question))
+        evd_builder_gap(builder, EVD_PLACE_PROTOCOL, "State the question of the review.");
+    evd_prose_lines(builder, statements->question);
+    add_element("Population", statements->population, builder);
+    add_element("Intervention", statements->intervention, builder);
+    add_element("Comparator", statements->comparator, builder);
+    evd_prose_section(builder, 2, "criteria", "Eligibility criteria");
+    if (!evd_methods_have_criteria(methods))
+        evd_builder_gap(builder, EVD_PLACE_PROTOCOL, "Add the eligibility criteria.");
+    evd_methods_add_criteria(methods, builder);
+    add_reasons(methods, builder);
+}
+
+static void add_software(const char *version, struct evd_builder *builder) {
+    evd_builder_print(builder, "The review was managed in evidenced%s%s. ", version == NULL ? "" : ", version ",
+                      version == NULL ? "" : version);
+}
+
+void evd_methods_write_software(const char *version, bool has_analyses, struct evd_builder *builder) {
+    evd_prose_section(builder, 2, "software", "Software");
+    add_software(version, builder);
+    if (has_analyses) evd_builder_print(builder, "It also calculated the analyses and drew their plots. ");
+}
+
+/* methods.txt. */
+
+static void add_ending(const struct evd_methods *methods, struct evd_builder *builder) {
+    const struct evd_text contact = methods->protocol->statements->author_contact;
+    bool lacks_criteria = !evd_methods_have_criteria(methods), lacks_contact = evd_prose_is_blank(contact);
+    evd_builder_paragraph(builder);
+    evd_methods_add_selection_gaps(methods, builder);
+    evd_prose_sentence(builder, contact);
+    evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Add %s%s%s%sthe methods of synthesis. ",
+                    lacks_criteria ? "the eligibility criteria" : "", lacks_criteria && lacks_contact ? ", " : "",
+                    lacks_contact ? "any contact with study authors" : "",
+                    lacks_criteria || lacks_contact ? ", and " : "");
+    add_software(NULL, builder);
+}
+
+/* Without citations, because the file has no list of references. */
+static void write_block(const struct evd_manuscript_block *block, struct evd_buffer *out) {
+    if (block->kind.value == EVD_BLOCK_LIST_ITEM) evd_buffer_print(out, "- ");
+    for (size_t i = 0; i < block->runs.count; i++) {
+        const struct evd_manuscript_run *run = &block->runs.items[i];
+        if (run->kind.value != EVD_RUN_CITATION)
+            evd_buffer_add_text(out, run->text);
+        else
+            out->size_bytes--; /* the space before it */
+    }
+    evd_buffer_add_byte(out, '\n');
+}
+
+void evd_methods_write_text(const struct evd_methods *methods, struct evd_buffer *out) {
+    struct evd_builder *builder = evd_builder_new(out->arena);
+    evd_prose_section(builder, 1, "methods", "Methods");
+    evd_methods_add_sources(methods, true, builder);
+    evd_methods_add_screenings(methods, builder);
+    for (size_t i = 0; i < methods->form_count; i++) {
+        evd_builder_paragraph(builder);
+        evd_methods_add_extraction(&methods->forms[i], builder);
+        evd_methods_add_items(&methods->forms[i], builder);
+    }
+    evd_methods_add_criteria(methods, builder);
+    add_ending(methods, builder);
+    const struct evd_manuscript_section *section = evd_builder_document(builder)->sections.items;
+    for (size_t i = 0; i < section->blocks.count; i++) {
+        const struct evd_manuscript_block *block = &section->blocks.items[i];
+        if (i > 0 && block->kind.value != EVD_BLOCK_LIST_ITEM) evd_buffer_add_byte(out, '\n');
+        write_block(block, out);
+    }
+}

@@ -1,0 +1,28 @@
+/* The parts of the methods that both of their arrangements use. */
+#ifndef DOMAIN_MANUSCRIPT_METHODS_PARTS_H
+#define DOMAIN_MANUSCRIPT_METHODS_PARTS_H
+
+#include "evidenced/domain/manuscript/methods/methods.h"
+#include "evidenced/domain/manuscript/prose.h"
+
+#define COUNT(array) (sizeof(array) / sizeof *(array))
+
+/** Where the records came from. With `asks_for_strategies` it has the gap that the manuscript has in an appendix. */
+void evd_methods_add_sources(const struct evd_methods *methods, bool asks_for_strategies, struct evd_builder *builder);
+
+bool evd_methods_have_criteria(const struct evd_methods *methods);
+void evd_methods_add_criteria(const struct evd_methods *methods, struct evd_builder *builder);
+
+/** A paragraph for each step of screening. */
+void evd_methods_add_screenings(const struct evd_methods *methods, struct evd_builder *builder);
+
+/** What the flow counts, but the steps do not describe. */
+void evd_methods_add_selection_gaps(const struct evd_methods *methods, struct evd_builder *builder);
+
+/** Who filled in the form, and what it asked. */
+void evd_methods_add_extraction(const struct evd_methods_form *form, struct evd_builder *builder);
+void evd_methods_add_items(const struct evd_methods_form *form, struct evd_builder *builder);
+
+void evd_methods_add_team(const char *start, const struct evd_methods_team *team, struct evd_builder *builder);
+
+#endif

@@ -1,0 +1,286 @@
+/* The methods paragraph names only what the analysis did. */
+#include "evidenced/domain/manuscript/methods/synthesis.h"
+#include "evidenced/base/ascii.h"
+#include "evidenced/domain/manuscript/meta_sentences.h"
+#include "evidenced/domain/manuscript/meta_text.h"
+
+static void write_question(const struct evd_meta_report *report, struct evd_buffer *out) {
+    enum evd_meta_measure measure = report->result->settings.measure;
+    const struct evd_meta_measure_info *info = evd_meta_measure_info(measure);
+    const char *times = evd_meta_pooled_times(report, out->arena);
+    evd_buffer_print(out, "For %s%s%s", evd_meta_name(report->outcome, "this outcome", out->arena),
+                     times[0] != '\0' ? " at " : "", times);
+    if (info->has_comparator)
+        evd_buffer_print(out, " (%s versus %s)", evd_meta_name(report->intervention, "intervention", out->arena),
+                         evd_meta_name(report->comparator, "comparator", out->arena));
+    evd_buffer_print(out, ", the effect measure was the %s%s.", info->name,
+                     measure == EVD_META_SMD ? " (Hedges' g)" : "");
+    evd_meta_add_if(evd_meta_times_differ(report, true), "The forest plot gives the time of each result.", out);
+}
+
+/* A sentence that is shared between analyses has no count, and the interval and the scale have their own. */
+static void write_model(const struct evd_meta_result *result, bool is_shared, struct evd_buffer *out) {
+    static const char *const scales[] = {
+        [EVD_META_LINEAR] = "",
+        [EVD_META_LOG] = " on the log scale",
+        [EVD_META_LOGIT] = " on the logit scale",
+        [EVD_META_FISHER_Z] = " as Fisher's z",
+    };
+    const struct evd_meta_settings *settings = &result->settings;
+    const struct evd_meta_fit *fit = &result->overall;
+    const struct evd_meta_survey survey = evd_meta_survey_of(result);
+    const char *model = evd_meta_model_name(settings->model, settings->measure),
+               *count = is_shared ? "the results" : evd_meta_count(fit->row_count, fit->study_count, out->arena),
+               *interval = survey.has_hartung_knapp ? "Hartung-Knapp" : "Wald",
+               *used_scale = settings->model == EVD_META_MANTEL_HAENSZEL
+                                 ? ""
+                                 : scales[evd_meta_measure_info(settings->measure)->scale];
+    const char *scale = is_shared ? "" : used_scale;
+    if (fit->row_count < 2)
+        evd_buffer_print(out, " %s study gave an estimate, so nothing was pooled.",
+                         fit->row_count == 0 ? "No" : "Only one");
+    else if (survey.has_total && fit->shown.is_exact)
+        evd_buffer_print(out, " We pooled %s.", count);
+    else if (survey.has_total && is_shared)
+        evd_buffer_print(out, " We pooled %s in a %s. Pooled estimates have 95%% %s confidence intervals.", count,
+                         model, fit->is_hartung_knapp ? "Hartung-Knapp" : "Wald");
+    else if (survey.has_total)
+        evd_buffer_print(out, " We pooled %s%s in a %s, with a 95%% %s confidence interval.", count, scale, model,
+                         fit->is_hartung_knapp ? "Hartung-Knapp" : "Wald");
+    else if (fit->status != EVD_META_NOT_POOLED)
+        evd_buffer_print(out, " A %s of %s %s.", model, count,
+                         fit->status == EVD_META_NOT_CONVERGED ? "did not converge" : "was not estimable");
+    else if (survey.has_subtotal)
+        evd_buffer_print(out, " We arranged %s in subgroups, and calculated no overall total.", count);
+    else
+        evd_buffer_print(out, " We showed %s without pooling them.", count);
+    bool has_only_subtotals =
+        !(survey.has_total && !fit->shown.is_exact) && (survey.has_wald || survey.has_hartung_knapp);
+    if (has_only_subtotals && is_shared)
+        evd_buffer_print(out,
+                         " Within subgroups, we pooled in a %s. Pooled estimates have 95%% %s confidence intervals.",
+                         model, interval);
+    else if (has_only_subtotals)
+        evd_buffer_print(out, " Within subgroups, we pooled%s in a %s, with 95%% %s confidence intervals.", scale,
+                         model, interval);
+    if (is_shared && used_scale[0] != '\0' && (survey.has_wald || survey.has_hartung_knapp))
+        evd_buffer_print(out, " Estimates were pooled%s.", used_scale);
+}
+
+static const char *experiments_sentence(enum evd_meta_measure measure) {
+    const struct evd_meta_measure_info *info = evd_meta_measure_info(measure);
+    if (!evd_meta_kind_has_counts(info->kind))
+        return "Independent experiments or subgroups of one study were first combined by inverse variance.";
+    if (measure == EVD_META_PETO_OR)
+        return "Independent experiments or subgroups of one study were combined by Peto's method.";
+    return info->has_comparator ? "Counts from independent experiments or subgroups of one study were combined as "
+                                  "Mantel-Haenszel strata."
+                                : "Counts from independent experiments or subgroups of one study were added.";
+}
+
+static void write_conversions(const struct evd_meta_result *result, struct evd_buffer *out) {
+    static const struct {
+        unsigned conversion;
+        const char *sentence;
+    } sentences[] = {
+        {EVD_META_SD_FROM_SE, "Some standard deviations were calculated from standard errors."},
+        {EVD_META_SD_FROM_INTERVAL,
+         "Some standard deviations were calculated from confidence intervals, using the t distribution."},
+        {EVD_META_SE_FROM_INTERVAL,
+         "Some standard errors were calculated from confidence intervals, using the normal distribution."},
+        {EVD_META_FROM_PERCENT, "Risk differences in percent were converted to proportions."},
+        {EVD_META_INVERTED, "Estimates that compared the arms the other way round were inverted."},
+        {EVD_META_FROM_OTHER_UNIT, "Results in other units were converted by the factors given under the forest plot."},
+    };
+    unsigned used = 0;
+    for (size_t i = 0; i < result->row_count; i++)
+        used |= result->rows[i].conversions;
+    for (size_t i = 0; i < sizeof sentences / sizeof *sentences; i++)
+        evd_meta_add_if((used & sentences[i].conversion) != 0, sentences[i].sentence, out);
+}
+
+static void write_preparation(const struct evd_meta_report *report, struct evd_buffer *out) {
+    static const struct {
+        enum evd_meta_mark mark;
+        const char *sentence;
+    } sentences[] = {
+        {EVD_META_MARK_ARMS, "Arms of the same intervention were combined."},
+        {EVD_META_MARK_DIVIDED, "A control group that several comparisons shared was divided equally between them."},
+        {EVD_META_MARK_REVERSED, "Effects on scales that run the other way were reversed."},
+        {EVD_META_MARK_NEGATED, "Effects of changes that were given in the opposite direction were reversed."},
+        {EVD_META_MARK_CLUSTER, "Cluster trials were adjusted by their design effects."},
+        {EVD_META_MARK_REPORTED, "Reported estimates were included by the generic inverse-variance method."},
+    };
+    const struct evd_meta_result *result = report->result;
+    size_t changes = 0;
+    for (size_t i = 0; i < result->row_count; i++)
+        changes += evd_meta_row_has_mark(report, i, EVD_META_MARK_CHANGE);
+    evd_meta_add_if(evd_meta_has_mark(report, EVD_META_MARK_FIGURE),
+                    "Some numbers were read from figures, after calibrating the axis at two ticks.", out);
+    write_conversions(result, out);
+    evd_meta_add_if(changes > 0,
+                    changes == result->row_count ? "We used changes from baseline."
+                                                 : "We used both final scores and changes from baseline.",
+                    out);
+    evd_meta_add_if(evd_meta_has_mark(report, EVD_META_MARK_EXPERIMENTS),
+                    experiments_sentence(result->settings.measure), out);
+    for (size_t i = 0; i < sizeof sentences / sizeof *sentences; i++)
+        evd_meta_add_if(evd_meta_has_mark(report, sentences[i].mark), sentences[i].sentence, out);
+}
+
+static const char *correction_sentence(enum evd_meta_measure measure) {
+    if (measure == EVD_META_RD)
+        return "Where a study had a zero cell, 0.5 was added to each of its cells for its variance.";
+    if (measure == EVD_META_PROPORTION)
+        return "Where nobody or everybody had the event, 0.5 was added to both counts for pooling.";
+    if (measure == EVD_META_RATE) return "Where a study had no events, 0.5 was added to their count for pooling.";
+    return "Where a study had a zero cell, 0.5 was added to each of its cells.";
+}
+
+static void write_not_estimable(const struct evd_meta_result *result, enum evd_meta_estimability reason, bool is_shared,
+                                struct evd_buffer *out) {
+    static const char *const clauses[] = {
+        [EVD_META_NO_EVENTS] = "with no events in either arm",
+        [EVD_META_ALL_EVENTS] = "in which everybody had the event",
+        [EVD_META_MEAN_NOT_POSITIVE] = "with a mean of zero or less",
+        [EVD_META_UNUSABLE] = "whose numbers gave no effect or no variance",
+    };
+    size_t count = 0;
+    bool has_one_row_each = true;
+    for (size_t i = 0; i < result->row_count; i++) {
+        if (result->row_results[i].effect.estimability != reason) continue;
+        count++;
+        for (size_t other = 0; has_one_row_each && other < result->row_count; other++)
+            has_one_row_each = other == i || !evd_uuid_equal(result->rows[other].study_id, result->rows[i].study_id);
+    }
+    if (count > 0 && is_shared) evd_buffer_print(out, " We did not pool results %s.", clauses[reason]);
+    if (count == 0 || is_shared) return;
+    const char *noun = count == 1 ? "comparison" : "comparisons";
+    if (has_one_row_each) noun = count == 1 ? "study" : "studies";
+    evd_buffer_print(out, " We did not pool %zu %s %s.", count, noun, clauses[reason]);
+}
+
+static void write_zero_cells(const struct evd_meta_report *report, const struct evd_meta_survey *survey, bool is_shared,
+                             struct evd_buffer *out) {
+    const struct evd_meta_result *result = report->result;
+    bool is_corrected = evd_meta_has_mark(report, EVD_META_MARK_CORRECTED);
+    for (enum evd_meta_estimability reason = EVD_META_NO_EVENTS; reason <= EVD_META_UNUSABLE; reason++)
+        write_not_estimable(result, reason, is_shared, out);
+    evd_meta_add_if(is_corrected, correction_sentence(result->settings.measure), out);
+    evd_meta_add_if(is_corrected && result->settings.model == EVD_META_MANTEL_HAENSZEL &&
+                        (survey->has_total || survey->has_subtotal) && !survey->has_corrected_sums,
+                    "The pooled estimate used the uncorrected counts.", out);
+}
+
+static void write_heterogeneity(const struct evd_meta_result *result, const struct evd_meta_survey *survey,
+                                struct evd_buffer *out) {
+    evd_meta_add_if(survey->has_levels,
+                    "Comparisons were nested within their studies, and we estimated the variance at both levels.", out);
+    evd_meta_add_if(survey->has_unnested_rows && !survey->has_levels,
+                    "Comparisons from one study were treated as independent.", out);
+    evd_meta_add_if(survey->has_heterogeneity,
+                    survey->has_tau2_interval && !survey->has_levels
+                        ? "We assessed heterogeneity with Cochran's Q, I², and τ² with its Q-profile interval."
+                        : "We assessed heterogeneity with Cochran's Q and I².",
+                    out);
+    evd_meta_add_if(survey->has_total && result->overall.has_tau2 && result->overall.row_count > 2,
+                    "We calculated a 95% prediction interval.", out);
+}
+
+/* " by dose or arm". A question is quoted, and an abbreviation keeps its capitals. */
+static const char *grouping_of(const struct evd_meta_report *report, struct evd_arena *arena) {
+    const char *name = evd_meta_name(report->subgroup_by, "", arena);
+    if (name[0] == '\0') return "";
+    if (strchr(name, '?') != NULL) return EVD_META_PRINT(arena, " by the question “%s”", name);
+    bool is_word = name[1] >= 'a' && name[1] <= 'z';
+    return EVD_META_PRINT(arena, " by %c%s", is_word ? evd_ascii_lower(name[0]) : name[0], name + 1);
+}
+
+static void write_subgroups(const struct evd_meta_report *report, const struct evd_meta_survey *survey,
+                            struct evd_buffer *out) {
+    const struct evd_meta_result *result = report->result;
+    const char *by = grouping_of(report, out->arena);
+    const char *test = result->settings.model == EVD_META_THREE_LEVEL
+                           ? "the joint test of a three-level meta-regression"
+                           : "a χ² test";
+    if (result->subgroup_test.df > 0)
+        evd_buffer_print(out, " Subgroups%s were %scompared with %s.", by,
+                         survey->has_subtotal ? "pooled separately and " : "", test);
+    else if (result->subgroup_count > 1)
+        evd_buffer_print(out, " Subgroups%s were %s separately.", by, survey->has_subtotal ? "pooled" : "shown");
+    evd_meta_add_subgroup_rules(report, out);
+}
+
+static void write_sensitivity(const struct evd_meta_result *result, const struct evd_meta_survey *survey,
+                              struct evd_buffer *out) {
+    if (result->is_within_subgroups ? survey->has_subtotal : survey->has_total)
+        evd_buffer_print(out, " We repeated %s without each %s in turn.",
+                         result->is_within_subgroups ? "each subtotal" : "the analysis",
+                         survey->has_levels || survey->has_unnested_rows ? "comparison" : "study");
+}
+
+static void write_restriction(const struct evd_meta_report *report, struct evd_buffer *out) {
+    evd_meta_add_if(report->omits_high_risk, "Studies at high risk of bias were left out.", out);
+    evd_meta_add_if(report->omits_by_choice, "Some studies were left out for the reasons given under the forest plot.",
+                    out);
+}
+
+static bool has_crossover(const struct evd_meta_report *report) {
+    if (!evd_meta_measure_info(report->result->settings.measure)->has_comparator) return false;
+    for (size_t i = 0; report->details != NULL && i < report->result->row_count; i++)
+        if (report->details[i].is_crossover) return true;
+    return false;
+}
+
+void evd_meta_write_topic(const struct evd_meta_report *report, enum evd_meta_topic topic, struct evd_buffer *out) {
+    const struct evd_meta_result *result = report->result;
+    const struct evd_meta_survey survey = evd_meta_survey_of(result);
+    if (report->excess_row_count > 0) return;
+    switch (topic) {
+    case EVD_META_RESTRICTION: write_restriction(report, out); break;
+    case EVD_META_PREPARATION:
+        write_preparation(report, out);
+        evd_meta_add_if(
+            has_crossover(report),
+            "For a crossover trial, we used the effect that it reported, because its arms are not independent.", out);
+        break;
+    case EVD_META_MODEL:
+        write_model(result, true, out);
+        evd_meta_add_exceptions(report, out);
+        break;
+    case EVD_META_ZERO_CELLS: write_zero_cells(report, &survey, true, out); break;
+    case EVD_META_HETEROGENEITY: write_heterogeneity(result, &survey, out); break;
+    case EVD_META_SENSITIVITY: write_sensitivity(result, &survey, out); break;
+    case EVD_META_SMALL_STUDIES:
+        evd_meta_add_if(result->egger.df > 0,
+                        "We examined small-study effects with a funnel plot and Egger's regression test.", out);
+        evd_meta_add_if(result->has_funnel && result->egger.df == 0,
+                        "We drew a funnel plot, whose points left the test for asymmetry undefined.", out);
+        break;
+    case EVD_META_GROUPING:
+        write_subgroups(report, &survey, out);
+        if (result->regression != NULL) evd_meta_add_regression_method(report, out);
+        break;
+    case EVD_META_TOPICS: break;
+    }
+}
+
+void evd_meta_write_methods(const struct evd_meta_report *report, struct evd_buffer *out) {
+    const struct evd_meta_survey survey = evd_meta_survey_of(report->result);
+    write_question(report, out);
+    if (report->excess_row_count > 0) {
+        evd_meta_add(evd_meta_excess(report, out->arena), out);
+        return;
+    }
+    write_model(report->result, false, out);
+    evd_meta_add_exceptions(report, out);
+    evd_meta_add_participant_subgroups(report, out);
+    write_restriction(report, out);
+    write_preparation(report, out);
+    write_zero_cells(report, &survey, false, out);
+    write_heterogeneity(report->result, &survey, out);
+    evd_meta_write_topic(report, EVD_META_GROUPING, out);
+    write_sensitivity(report->result, &survey, out);
+    evd_meta_write_topic(report, EVD_META_SMALL_STUDIES, out);
+    evd_meta_write_cautions(report, out);
+}

@@ -1,0 +1,408 @@
+/* The result of an analysis in words. Its numbers are rounded as in the plots. */
+#include "evidenced/domain/manuscript/analyses.h"
+#include "evidenced/domain/manuscript/grade/statement.h"
+#include "evidenced/domain/manuscript/meta_sentences.h"
+#include "evidenced/domain/manuscript/meta_text.h"
+#include "evidenced/domain/manuscript/methods/synthesis.h"
+#include "evidenced/domain/manuscript/prose.h"
+#include "evidenced/domain/wording/name_list.h"
+
+#include <assert.h>
+#include <math.h>
+
+struct writing {
+    const struct evd_meta_report *report;
+    struct evd_meta_format format;
+    struct evd_buffer *out;
+};
+
+static const char *value_of(const struct writing *writing, double natural) {
+    return evd_meta_value_text(&writing->format, natural);
+}
+
+/* "0.49 (95% CI 0.34 to 0.70; p < 0.001)" */
+static const char *effect_of(const struct writing *writing, const struct evd_meta_fit *fit) {
+    struct evd_arena *arena = writing->out->arena;
+    enum evd_meta_measure measure = writing->format.measure;
+    const char *unit =
+        measure == EVD_META_MD || measure == EVD_META_RATE ? evd_meta_name(writing->report->unit, "", arena) : "";
+    return EVD_META_PRINT(arena, "%s%s%s (95%% CI %s to %s%s%s)", value_of(writing, fit->shown.estimate),
+                          unit[0] != '\0' ? " " : "", unit, value_of(writing, fit->shown.lower),
+                          value_of(writing, fit->shown.upper), fit->has_p ? "; " : "",
+                          fit->has_p ? evd_meta_p(fit->p, arena) : "");
+}
+
+/* " with 357,347 participants". Nothing where the number may not be that of people. */
+static const char *with_participants(const struct writing *writing, double people, bool has_repeated_study) {
+    const struct evd_meta_report *report = writing->report;
+    bool may_count_twice = has_repeated_study && evd_meta_has_mark(report, EVD_META_MARK_SHARED);
+    if (people <= 0 || people > 1e15 || fabs(people - round(people)) > 1e-6 || may_count_twice ||
+        evd_meta_has_mark(report, EVD_META_MARK_CLUSTER))
+        return "";
+    return EVD_META_PRINT(writing->out->arena, " with %s participants",
+                          evd_prose_number((size_t)llround(people), writing->out->arena));
+}
+
+/* "13 studies with 357,347 participants", of the rows that have an estimate. */
+static const char *evidence_of(const struct writing *writing, const struct evd_meta_fit *fit) {
+    const struct evd_meta_settings *settings = &writing->report->result->settings;
+    bool has_two_arms = evd_meta_measure_info(settings->measure)->has_comparator;
+    bool is_known = fit->sums.intervention.n > 0 && (!has_two_arms || fit->sums.comparator.n > 0);
+    double people = fit->sums.intervention.n + (has_two_arms ? fit->sums.comparator.n : 0);
+    if (settings->conventions == EVD_META_REVMAN_5 && fit->left_out.row_count > 0) { /* its sums have all rows */
+        is_known &= fit->left_out.participants > 0;
+        people -= fit->left_out.participants;
+    }
+    return EVD_META_PRINT(writing->out->arena, "%s%s",
+                          evd_meta_count(fit->row_count, fit->study_count, writing->out->arena),
+                          with_participants(writing, is_known ? people : 0, fit->row_count > fit->study_count));
+}
+
+/* The rows of a total or a subtotal that give no estimate. */
+struct unestimated {
+    bool are_eventless;
+    bool are_whole_studies; /* each is the only row of its study */
+};
+
+/* The index after the last subgroup gives the total. */
+static struct unestimated unestimated_of(const struct evd_meta_result *result, size_t index) {
+    bool is_total = index == result->subgroup_count;
+    const struct evd_meta_row *rows = is_total ? result->total_rows : result->rows;
+    const struct evd_meta_row_result *results = is_total ? result->total_row_results : result->row_results;
+    size_t count = is_total ? result->total_row_count : result->row_count;
+    struct unestimated found = {.are_eventless = true, .are_whole_studies = true};
+    for (size_t i = 0; i < count; i++) {
+        if (results[i].effect.estimability == EVD_META_ESTIMABLE || (!is_total && results[i].subgroup != index))
+            continue;
+        found.are_eventless &= results[i].effect.estimability == EVD_META_NO_EVENTS;
+        for (size_t at = 0; found.are_whole_studies && at < count; at++)
+            found.are_whole_studies = at == i || !evd_uuid_equal(rows[at].study_id, rows[i].study_id);
+    }
+    return found;
+}
+
+/* For a total or a subtotal in which no row has an estimate. */
+static void add_no_estimate(const struct writing *writing, size_t index, const char *subject) {
+    const struct evd_meta_result *result = writing->report->result;
+    const struct evd_meta_left_out *rows = &evd_meta_fit_at(result, index)->left_out;
+    if (rows->row_count == 0 || !unestimated_of(result, index).are_eventless)
+        evd_buffer_print(writing->out, "No study gave an estimate%s.", subject);
+    else
+        evd_buffer_print(writing->out, "There is no estimate%s, because no events occurred in %s%s.", subject,
+                         evd_meta_count(rows->row_count, rows->study_count, writing->out->arena),
+                         with_participants(writing, rows->participants, rows->row_count > rows->study_count));
+}
+
+/* A study that also has a row with an estimate is no further study. */
+static void add_left_out(const struct writing *writing) {
+    const struct evd_meta_result *result = writing->report->result;
+    const struct evd_meta_left_out *rows = &result->overall.left_out;
+    const struct unestimated found = unestimated_of(result, result->subgroup_count);
+    if (rows->row_count == 1)
+        evd_buffer_print(writing->out, " One other %s", found.are_whole_studies ? "study" : "comparison");
+    else
+        evd_buffer_print(writing->out, " Another %zu %s", rows->row_count,
+                         found.are_whole_studies ? "studies" : "comparisons");
+    evd_buffer_print(writing->out, "%s %s.", with_participants(writing, rows->participants, !found.are_whole_studies),
+                     found.are_eventless ? "had no events, and gave no estimate" : "gave no estimate");
+}
+
+static const char *no_effect_of(const struct writing *writing) {
+    return evd_meta_to_natural(writing->format.measure, 0) == 0 ? "0" : "1";
+}
+
+static bool includes_no_difference(const struct writing *writing, const struct evd_meta_fit *fit) {
+    double none = evd_meta_to_natural(writing->format.measure, 0);
+    return fit->shown.lower <= none && none <= fit->shown.upper;
+}
+
+static void add_direction(const struct writing *writing, const struct evd_meta_fit *fit) {
+    const struct evd_meta_report *report = writing->report;
+    const struct evd_meta_measure_info *info = evd_meta_measure_info(writing->format.measure);
+    double none = evd_meta_to_natural(writing->format.measure, 0);
+    if (!info->has_comparator) return;
+    if (includes_no_difference(writing, fit)) {
+        evd_buffer_print(writing->out, " The interval includes %s, the value of no effect.", no_effect_of(writing));
+        return;
+    }
+    if (report->direction == EVD_META_DIRECTION_UNKNOWN) return;
+    bool is_better = (fit->shown.upper < none) == (report->direction == EVD_META_LOWER_IS_BETTER);
+    const char *name = is_better ? evd_meta_name(report->intervention, "the intervention", writing->out->arena)
+                                 : evd_meta_name(report->comparator, "the comparator", writing->out->arena);
+    const struct evd_text favoured = evd_name_in_sentence(evd_text_from(name), writing->out->arena);
+    evd_buffer_print(writing->out, " This favours " EVD_TEXT_FMT ".", EVD_TEXT_ARG(favoured));
+}
+
+static void add_heterogeneity(const struct writing *writing, const struct evd_meta_fit *fit) {
+    struct evd_arena *arena = writing->out->arena;
+    enum evd_meta_measure measure = writing->format.measure;
+    if (fit->heterogeneity.df == 0) return;
+    evd_buffer_print(writing->out, " For heterogeneity, I² was %s%% (%s", evd_meta_fixed(fit->i2, 0, arena),
+                     evd_meta_test("Q", fit->heterogeneity, arena));
+    if (fit->has_levels)
+        evd_buffer_print(writing->out, "; %s",
+                         evd_meta_levels(fit->tau2_between_studies, fit->tau2_within_studies, arena));
+    else if (fit->has_tau2)
+        evd_buffer_print(writing->out, "; τ² = %s", evd_meta_significant(fit->tau2, arena));
+    evd_buffer_print(writing->out, ").");
+    if (fit->has_tau2 && fit->row_count > 2)
+        evd_buffer_print(writing->out, " The 95%% prediction interval was %s to %s.",
+                         value_of(writing, evd_meta_to_natural(measure, fit->prediction.lower)),
+                         value_of(writing, evd_meta_to_natural(measure, fit->prediction.upper)));
+}
+
+static void add_total(const struct writing *writing) {
+    const struct evd_meta_result *result = writing->report->result;
+    const struct evd_meta_fit *fit = &result->overall;
+    const char *name = evd_meta_measure_info(writing->format.measure)->name,
+               *count = evd_meta_count(fit->row_count, fit->study_count, writing->out->arena);
+    if (fit->status == EVD_META_FITTED) {
+        evd_buffer_print(writing->out, "In %s, the %s%s was %s.", evidence_of(writing, fit),
+                         fit->row_count > 1 ? "pooled " : "", name, effect_of(writing, fit));
+        add_direction(writing, fit);
+        add_heterogeneity(writing, fit);
+    } else if (fit->row_count == 0)
+        add_no_estimate(writing, result->subgroup_count, "");
+    else
+        evd_buffer_print(writing->out, "The %s was estimated in %s, %s.", name, count,
+                         fit->status == EVD_META_NOT_POOLED ? "and no overall total was calculated"
+                                                            : "but the model gave no total");
+    if (fit->left_out.row_count > 0 && fit->row_count > 0) add_left_out(writing);
+}
+
+/* Of the results with an estimate, so that the counts add up to those of the total. */
+static void add_risks(const struct writing *writing, const struct evd_analysis_result *view) {
+    const struct evd_meta_result *result = writing->report->result;
+    size_t counts[EVD_JUDGEMENTS] = {0}, kinds = 0, total = 0;
+    assert(view->rows.count == result->row_count);
+    for (size_t i = 0; i < result->row_count; i++) {
+        if (result->row_results[i].effect.estimability != EVD_META_ESTIMABLE) continue;
+        enum evd_judgement risk = EVD_JUDGEMENT_NONE;
+        for (enum evd_judgement each = EVD_JUDGEMENT_LOW; (int)each < EVD_JUDGEMENTS; each++)
+            if (evd_text_equal(view->rows.items[i].risk, evd_text_from(evd_judgement_name(each)))) risk = each;
+        kinds += counts[risk]++ == 0 && risk != EVD_JUDGEMENT_NONE;
+        total++;
+    }
+    if (kinds == 0) return;
+    if (total != result->overall.row_count)
+        evd_buffer_print(writing->out, " Among the %zu estimates in the plot, the risk of bias was ", total);
+    else if (result->overall.left_out.row_count > 0)
+        evd_buffer_print(writing->out, " Among the results with an estimate, the risk of bias was ");
+    else
+        evd_buffer_print(writing->out, " The risk of bias was ");
+    for (size_t each = EVD_JUDGEMENT_LOW, at = 0; each < EVD_JUDGEMENTS; each++) {
+        if (counts[each] == 0) continue;
+        evd_buffer_print(writing->out, "%s“%s” for %zu", evd_prose_separator(at, kinds),
+                         evd_judgement_name((enum evd_judgement)each), counts[each]);
+        if (at++ == 0) evd_buffer_print(writing->out, " result%s", counts[each] == 1 ? "" : "s");
+    }
+    if (counts[EVD_JUDGEMENT_NONE] > 0)
+        evd_buffer_print(writing->out, ", and was not fully judged for %zu", counts[EVD_JUDGEMENT_NONE]);
+    evd_buffer_print(writing->out, ".");
+}
+
+static void add_subgroups(const struct writing *writing) {
+    const struct evd_meta_result *result = writing->report->result;
+    struct evd_arena *arena = writing->out->arena;
+    const size_t *order = evd_meta_subgroup_order(writing->report, arena);
+    size_t shown = 0;
+    if (result->subgroup_count == 1 && result->subgroups[0].name.size_bytes > 0 && !result->subgroups[0].is_unstated)
+        evd_buffer_print(writing->out, " All results are in the subgroup “%s”.",
+                         evd_meta_name(result->subgroups[0].name, "", arena));
+    if (result->subgroup_count == 1 && result->overall.status == EVD_META_FITTED) return;
+    for (size_t i = 0; i < result->subgroup_count; i++) {
+        const struct evd_meta_subgroup *subgroup = &result->subgroups[order[i]];
+        if (subgroup->fit.status != EVD_META_FITTED) continue;
+        if (shown++ == 0)
+            evd_buffer_print(writing->out, "\nBy subgroup, the %s was ",
+                             evd_meta_measure_info(writing->format.measure)->name);
+        evd_buffer_print(writing->out, "%s%s for “%s”, in %s", shown > 1 ? "; " : "",
+                         effect_of(writing, &subgroup->fit), evd_meta_name(subgroup->name, "Not stated", arena),
+                         evidence_of(writing, &subgroup->fit));
+        /* Without a total, no other sentence has it. */
+        if (result->overall.status != EVD_META_FITTED && subgroup->fit.heterogeneity.df > 0)
+            evd_buffer_print(writing->out, " (I² = %s%%)", evd_meta_fixed(subgroup->fit.i2, 0, arena));
+    }
+    if (shown > 0) evd_buffer_print(writing->out, ".");
+    for (size_t i = 0; shown > 0 && i < result->subgroup_count; i++) {
+        const struct evd_meta_subgroup *subgroup = &result->subgroups[order[i]];
+        if (subgroup->fit.row_count > 0) continue;
+        evd_buffer_print(writing->out, " ");
+        add_no_estimate(writing, order[i],
+                        EVD_META_PRINT(arena, " for “%s”", evd_meta_name(subgroup->name, "Not stated", arena)));
+    }
+    if (result->subgroup_test.df > 0)
+        evd_buffer_print(writing->out, " The test for differences between the subgroups gave %s.",
+                         evd_meta_test("Q", result->subgroup_test, arena));
+}
+
+/* Of a subgroup. The index after the last one gives the total. */
+static void add_range(const struct writing *writing, size_t index, const char *unit) {
+    const struct evd_meta_result *result = writing->report->result;
+    const struct evd_meta_fit *whole = evd_meta_fit_at(result, index);
+    struct evd_arena *arena = writing->out->arena;
+    bool is_total = index == result->subgroup_count;
+    double least = INFINITY, most = -INFINITY;
+    size_t changes = 0;
+    for (size_t i = 0; evd_meta_fit_pools(whole) && i < result->row_count; i++) {
+        const struct evd_meta_row_result *row = &result->row_results[i];
+        if (!row->has_weight || row->without.status != EVD_META_FITTED || (!is_total && row->subgroup != index))
+            continue;
+        least = fmin(least, row->without.shown.estimate);
+        most = fmax(most, row->without.shown.estimate);
+        changes += includes_no_difference(writing, &row->without) != includes_no_difference(writing, whole);
+    }
+    if (least > most) return;
+    const char *of = is_total ? ""
+                              : EVD_META_PRINT(arena, " for “%s”",
+                                               evd_meta_name(result->subgroups[index].name, "Not stated", arena));
+    evd_buffer_print(writing->out, " With one %s left out at a time, the estimate%s ranged from %s to %s.", unit, of,
+                     value_of(writing, least), value_of(writing, most));
+    if (changes > 0 && evd_meta_measure_info(writing->format.measure)->has_comparator)
+        evd_buffer_print(writing->out, " In %zu of these analyses, the interval %s %s.", changes,
+                         includes_no_difference(writing, whole) ? "no longer included" : "then included",
+                         no_effect_of(writing));
+}
+
+static void add_leave_one_out(const struct writing *writing) {
+    const struct evd_meta_result *result = writing->report->result;
+    const struct evd_meta_survey survey = evd_meta_survey_of(result);
+    const char *unit = survey.has_levels || survey.has_unnested_rows ? "comparison" : "study";
+    const size_t *order = evd_meta_subgroup_order(writing->report, writing->out->arena);
+    if (!result->is_within_subgroups) add_range(writing, result->subgroup_count, unit);
+    for (size_t i = 0; result->is_within_subgroups && i < result->subgroup_count; i++)
+        add_range(writing, order[i], unit);
+}
+
+static void write_results(const struct evd_meta_report *report, const struct evd_analysis_result *view,
+                          struct evd_buffer *out) {
+    const struct evd_meta_result *result = report->result;
+    const struct writing writing = {.report = report, .format = evd_meta_format_of(result, out->arena), .out = out};
+    if (report->excess_row_count > 0) {
+        evd_meta_add(evd_meta_excess(report, out->arena), out);
+        return;
+    }
+    add_total(&writing);
+    evd_meta_add_participant_subgroups(report, out);
+    add_risks(&writing, view);
+    add_subgroups(&writing);
+    evd_buffer_print(out, "\n");
+    add_leave_one_out(&writing);
+    evd_meta_write_cautions(report, out);
+    const struct evd_meta_lines lines =
+        result->regression == NULL ? ((struct evd_meta_lines){0}) : evd_meta_regression_lines(report, out->arena);
+    for (size_t i = 0; i < lines.count; i++)
+        evd_buffer_print(out, "\n%s%s%s", i == 0 ? "" : "- ", lines.items[i], i == 0 ? ":" : "");
+}
+
+/* Keeping it. */
+
+struct keeping {
+    struct evd_written_analysis *written;
+    struct evd_arena *arena, *scratch;
+};
+
+static struct evd_text keep(struct keeping keeping, struct evd_text text) {
+    keeping.written->size_bytes += text.size_bytes;
+    return evd_text_copy(keeping.arena, text);
+}
+
+static struct evd_figure_pages keep_pages(struct keeping keeping, struct evd_figure_pages pages) {
+    if (pages.count == 0) return pages;
+    struct evd_text *items = EVD_NEW_ARRAY(keeping.arena, struct evd_text, pages.count);
+    for (size_t i = 0; i < pages.count; i++)
+        items[i] = keep(keeping, pages.items[i]);
+    return (struct evd_figure_pages){
+        .items = items, .count = pages.count, .description = keep(keeping, pages.description)};
+}
+
+static struct evd_uuids studies_of(const struct evd_meta_row *rows, size_t count, struct evd_arena *arena) {
+    const struct evd_uuids studies = {EVD_NEW_ARRAY(arena, evd_uuid, count), count};
+    for (size_t i = 0; i < count; i++)
+        studies.items[i] = rows[i].study_id;
+    return studies;
+}
+
+/* "Control (Placebo; Warfarin)", or only the name if every study calls its arm that. */
+static const char *side_of(const struct evd_meta_report *report, bool is_control, struct evd_arena *arena) {
+    const char *name = is_control ? evd_meta_name(report->comparator, "comparator", arena)
+                                  : evd_meta_name(report->intervention, "Intervention", arena);
+    struct evd_name_list arms = {0};
+    for (size_t i = 0; report->details != NULL && i < report->result->row_count; i++) {
+        const struct evd_meta_arm_names own = is_control ? report->details[i].controls : report->details[i].treated;
+        for (size_t at = 0; at < own.count; at++)
+            evd_name_list_add_arm(&arms, own.items[at], arena);
+    }
+    const char *listed = evd_name_list_text(&arms, arena);
+    if (arms.count == 0 || evd_text_equal_ignoring_case(evd_text_from(listed), evd_text_from(name))) return name;
+    return EVD_META_PRINT(arena, "%s (%s)", name, listed);
+}
+
+static void keep_subject(struct keeping keeping, const struct evd_meta_report *report) {
+    struct evd_written_analysis *written = keeping.written;
+    struct evd_arena *scratch = keeping.scratch;
+    enum evd_meta_measure measure = report->result->settings.measure;
+    const char *times = report->result->overall.row_count > 0 ? evd_meta_pooled_times(report, scratch)
+                                                              : evd_meta_shown_times(report, scratch);
+    written->title = keep(keeping, evd_text_from(evd_meta_title(report, scratch)));
+    written->outcome = keep(keeping, evd_text_print(scratch, "%s%s%s", evd_meta_name(report->outcome, "", scratch),
+                                                    times[0] != '\0' ? " at " : "", times));
+    written->measure = keep(keeping, evd_text_print(scratch, "%s%s", evd_meta_measure_info(measure)->name,
+                                                    measure == EVD_META_SMD ? " as Hedges' g" : ""));
+    if (evd_meta_measure_info(measure)->has_comparator)
+        written->comparison = keep(keeping, evd_text_print(scratch, "%s versus %s", side_of(report, false, scratch),
+                                                           side_of(report, true, scratch)));
+}
+
+static void keep_plots(struct keeping keeping, const struct evd_meta_report *report, struct evd_analysis_plots plots) {
+    struct evd_written_analysis *written = keeping.written;
+    struct evd_arena *scratch = keeping.scratch;
+    const struct evd_meta_result *result = report->result;
+    const struct evd_meta_egger *egger = &result->egger;
+    written->row_studies = studies_of(result->rows, result->row_count, keeping.arena);
+    written->total_row_studies = studies_of(result->total_rows, result->total_row_count, keeping.arena);
+    written->forest = keep_pages(keeping, plots.forest);
+    written->bubble = keep_pages(keeping, plots.bubble);
+    written->funnel = keep_pages(keeping, plots.funnel);
+    if (!result->has_funnel) return;
+    written->is_tested = egger->df > 0;
+    written->is_asymmetric = egger->df > 0 && egger->p < 0.05;
+    written->small_studies =
+        egger->df == 0
+            ? EVD_TEXT("Undefined")
+            : keep(keeping, evd_text_print(scratch, "t(%zu) = %s, %s", egger->df, evd_meta_fixed(egger->t, 2, scratch),
+                                           evd_meta_p(egger->p, scratch)));
+}
+
+static void count_studies(struct evd_written_analysis *written, const struct evd_analysis_result *view) {
+    for (size_t i = 0; i < view->studies.count; i++) {
+        const struct evd_text reason = view->studies.items[i].reason;
+        if (reason.size_bytes == 0)
+            written->with_rows++;
+        else if (evd_text_equal(reason, EVD_TEXT("notReported")))
+            written->without_outcome++;
+        else if (!evd_text_equal(reason, EVD_TEXT("otherComparison")))
+            written->left_out++;
+    }
+}
+
+struct evd_written_analysis evd_written_analysis_of(const struct evd_meta_report *report,
+                                                    const struct evd_analysis_result *view,
+                                                    const struct evd_figure_renderer *renderer, struct evd_arena *arena,
+                                                    struct evd_arena *scratch) {
+    struct evd_written_analysis written = {.id = view->analysis->id};
+    const struct keeping keeping = {.written = &written, .arena = arena, .scratch = scratch};
+    struct evd_buffer out;
+    evd_buffer_init(&out, scratch, 4 * EVD_KIB);
+    write_results(report, view, &out);
+    written.results = keep(keeping, evd_buffer_text(&out));
+    for (enum evd_meta_topic topic = 0; topic < EVD_META_TOPICS; topic++) {
+        out.size_bytes = 0;
+        evd_meta_write_topic(report, topic, &out);
+        written.topics[topic] = keep(keeping, evd_text_trim(evd_buffer_text(&out)));
+    }
+    keep_subject(keeping, report);
+    keep_plots(keeping, report, renderer->analysis(report, scratch));
+    count_studies(&written, view);
+    return written;
+}
