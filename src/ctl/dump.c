@@ -1,6 +1,6 @@
 /* Dumping a project to a file, loading one, and searching one. */
-#include "evidenced/formats/dump_members.h"
-#include "evidenced/formats/dump_search.h"
+#include "evidenced/formats/dump/members.h"
+#include "evidenced/formats/dump/search.h"
 
 #include "ask.h"
 #include "file.h"

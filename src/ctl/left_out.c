@@ -1,6 +1,6 @@
 #include "left_out.h"
 
-#include "evidenced/formats/csv_read.h"
+#include "evidenced/formats/tables/csv_read.h"
 #include "say.h"
 
 enum { STUDY, OUTCOME, TIME, SUBGROUP, ARM, REASON, EXPLANATION, OTHER, COLUMNS };

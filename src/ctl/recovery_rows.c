@@ -6,8 +6,8 @@
  */
 #include "recovery.h"
 
-#include "evidenced/formats/csv_read.h"
 #include "evidenced/formats/csv_write.h"
+#include "evidenced/formats/tables/csv_read.h"
 
 struct converter {
     struct evd_recovery *run;

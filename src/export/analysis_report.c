@@ -2,7 +2,7 @@
 
 #include "evidenced/domain/manuscript/meta_sentences.h"
 #include "evidenced/domain/manuscript/methods/synthesis.h"
-#include "evidenced/formats/meta_plots.h"
+#include "evidenced/formats/figures/meta_plots.h"
 
 static void add_studies(struct evd_meta_report *report, const struct evd_analysis_result *view,
                         struct evd_arena *arena) {

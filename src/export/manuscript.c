@@ -1,7 +1,7 @@
 /* The manuscript as JSON and as Markdown, alone and in paper.zip. */
 #include "export/manuscript.h"
 
-#include "evidenced/formats/manuscript_write.h"
+#include "evidenced/formats/markdown/manuscript.h"
 #include "evidenced/records/json.h"
 
 struct file {

@@ -1,5 +1,5 @@
 /* The included studies and the full-text exclusions. The first run reads the report, and each run sends one batch. */
-#include "evidenced/formats/reference_write.h"
+#include "evidenced/formats/references/reference_write.h"
 #include "export/manuscript.h"
 
 #include <assert.h>

@@ -2,7 +2,7 @@
 #include "export/paper.h"
 
 #include "evidenced/domain/manuscript/methods/methods.h"
-#include "evidenced/formats/flow_write.h"
+#include "evidenced/formats/figures/flow_write.h"
 #include "export/analyses.h"
 #include "export/manuscript.h"
 #include "export/results.h"

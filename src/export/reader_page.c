@@ -1,7 +1,7 @@
 #include "export/reader_page.h"
 
 #include "evidenced/domain/references/retraction.h"
-#include "evidenced/formats/reader_page.h"
+#include "evidenced/formats/reader/page.h"
 #include "evidenced/records/json.h"
 #include "evidenced/workflow/batch.h"
 #include "evidenced/workflow/merge.h"

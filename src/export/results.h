@@ -6,7 +6,7 @@
 #include "export/report.h"
 #include "export/stream.h"
 
-/* Asks for a figure in the layout of evidenced/formats/figure_pages.h. */
+/* Asks for a figure in the layout of evidenced/formats/figures/figure_pages.h. */
 extern const struct evd_parameter evd_parameter_journal;
 
 /* One file. */

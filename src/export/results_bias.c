@@ -1,6 +1,6 @@
 /* Risk of bias: the table that robvis reads, and two figures. */
-#include "evidenced/formats/bias_write.h"
-#include "evidenced/formats/figure_pages.h"
+#include "evidenced/formats/figures/bias_write.h"
+#include "evidenced/formats/figures/figure_pages.h"
 #include "export/results.h"
 
 const struct evd_parameter evd_parameter_journal = {.name = "journal", .kind = EVD_PARAMETER_FLAG};

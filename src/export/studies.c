@@ -4,7 +4,7 @@
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/studies/link.h"
 #include "evidenced/domain/studies/study.h"
-#include "evidenced/formats/reference_write.h"
+#include "evidenced/formats/references/reference_write.h"
 #include "evidenced/formats/spreadsheet.h"
 
 #include <assert.h>

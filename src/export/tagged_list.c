@@ -1,7 +1,7 @@
 #include "evidenced/export/tagged_list.h"
 
 #include "evidenced/domain/results/dataset.h"
-#include "evidenced/formats/reference_write.h"
+#include "evidenced/formats/references/reference_write.h"
 #include "export/studies.h"
 
 #include <assert.h>

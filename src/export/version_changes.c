@@ -5,7 +5,7 @@
  */
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/studies/study.h"
-#include "evidenced/formats/steps_svg.h"
+#include "evidenced/formats/figures/steps_svg.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/json.h"
 #include "evidenced/workflow/analysis_plan.h"

@@ -2,7 +2,7 @@
 #include "evidenced/domain/results/as_of.h"
 #include "evidenced/domain/versions/blinding.h"
 #include "evidenced/export/version.h"
-#include "evidenced/formats/manuscript_write.h"
+#include "evidenced/formats/markdown/manuscript.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/json.h"
 #include "evidenced/runtime/seal.h"

@@ -7,9 +7,9 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/domain/manuscript/meta_report.h"
 #include "evidenced/domain/manuscript/methods/synthesis.h"
-#include "evidenced/formats/meta_csv.h"
-#include "evidenced/formats/meta_plots.h"
-#include "evidenced/formats/meta_script.h"
+#include "evidenced/formats/figures/meta_plots.h"
+#include "evidenced/formats/script/meta_script.h"
+#include "evidenced/formats/tables/meta_csv.h"
 
 #include <assert.h>
 #include <jansson.h>

@@ -7,7 +7,7 @@
 #include "../support/screening.h"
 
 #include "evidenced/commands/plans.h"
-#include "evidenced/formats/dump.h"
+#include "evidenced/formats/dump/dump.h"
 
 static struct house house;
 

@@ -2,7 +2,7 @@
 #include "expect.h"
 
 #include "evidenced/base/arena.h"
-#include "evidenced/formats/dump.h"
+#include "evidenced/formats/dump/dump.h"
 
 enum { AT_SIZE = 12 };
 

@@ -1,6 +1,6 @@
 /* Any bytes as the list of retractions: refused with a sentence, or read so that loading it twice changes nothing. */
 #include "evidenced/base/arena.h"
-#include "evidenced/formats/retraction_watch.h"
+#include "evidenced/formats/references/retraction_watch.h"
 
 #include "expect.h"
 

@@ -1,6 +1,6 @@
 #include "dumping.h"
 
-#include "evidenced/formats/dump.h"
+#include "evidenced/formats/dump/dump.h"
 
 static struct asked *operator_asks(struct house *house, const struct evd_command *command, evd_uuid project,
                                    evd_uuid key) {

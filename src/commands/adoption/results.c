@@ -5,7 +5,7 @@
 #include "evidenced/domain/forms/cell.h"
 #include "evidenced/domain/references/study_fields.h"
 #include "evidenced/domain/results/measure.h"
-#include "evidenced/formats/imported_review.h"
+#include "evidenced/formats/input/imported_review.h"
 #include "evidenced/records/json.h"
 
 #include <assert.h>

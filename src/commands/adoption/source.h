@@ -9,7 +9,7 @@
 #include "commands/bulk/file.h"
 #include "commands/import/import_file.h"
 #include "evidenced/domain/studies/finder.h"
-#include "evidenced/formats/decimal_mark.h"
+#include "evidenced/formats/tables/decimal_mark.h"
 
 enum { EVD_LOAD_FINDER_ARENA = EVD_BULK_ROW_ARENA + 1 }; /* of call->parts */
 

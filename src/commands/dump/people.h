@@ -3,7 +3,7 @@
 #define EVIDENCED_SRC_COMMANDS_DUMP_PEOPLE_H
 
 #include "commands/project/members.h"
-#include "evidenced/formats/dump_members.h"
+#include "evidenced/formats/dump/members.h"
 
 struct evd_loaded_people {
     struct evd_membership **members;

@@ -6,7 +6,7 @@
 #define EVIDENCED_SRC_COMMANDS_DUMP_SNAPSHOT_H
 
 #include "commands/support.h"
-#include "evidenced/formats/dump.h"
+#include "evidenced/formats/dump/dump.h"
 
 #include <stdio.h>
 

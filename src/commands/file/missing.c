@@ -3,7 +3,7 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/studies/file.h"
-#include "evidenced/formats/reference_write.h"
+#include "evidenced/formats/references/reference_write.h"
 #include "evidenced/workflow/study_update.h"
 
 static const struct evd_parameter stage_parameter = {.name = "stage", .kind = EVD_PARAMETER_UUID};

@@ -3,7 +3,7 @@
 #include "commands/project/setup.h"
 #include "commands/project/templates.h"
 #include "evidenced/base/buffer.h"
-#include "evidenced/formats/imported_review.h"
+#include "evidenced/formats/input/imported_review.h"
 #include "evidenced/records/json.h"
 #include "evidenced/records/keys.h"
 

@@ -3,8 +3,8 @@
 #include "commands/support.h"
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/results/study_label.h"
-#include "evidenced/formats/figure_pages.h"
-#include "evidenced/formats/flow_write.h"
+#include "evidenced/formats/figures/figure_pages.h"
+#include "evidenced/formats/figures/flow_write.h"
 #include "evidenced/runtime/result_cache.h"
 
 static const struct evd_parameter report_parameter = {.name = "report", .kind = EVD_PARAMETER_UUID};

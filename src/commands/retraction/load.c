@@ -5,7 +5,7 @@
 #include "commands/import/import_file.h"
 #include "commands/person/account.h"
 #include "evidenced/base/clock.h"
-#include "evidenced/formats/retraction_watch.h"
+#include "evidenced/formats/references/retraction_watch.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/job.h"
 #include "evidenced/runtime/pacing.h"

@@ -2,7 +2,7 @@
 
 #include "evidenced/domain/manuscript/grade/section.h"
 #include "evidenced/domain/manuscript/prose.h"
-#include "evidenced/formats/flow_write.h"
+#include "evidenced/formats/figures/flow_write.h"
 #include "evidenced/records/list.h"
 
 static void add_figure(struct evd_builder *builder, const char *id, enum evd_figure_kind kind, struct evd_text caption,

@@ -4,7 +4,7 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/base/uuid_map.h"
-#include "evidenced/formats/reader_page.h"
+#include "evidenced/formats/reader/page.h"
 #include "formats/reader/html.h"
 
 struct evd_page_report {

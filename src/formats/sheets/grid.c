@@ -1,7 +1,7 @@
 /* Loads every visible sheet into memory, because a column's meaning depends on all its cells. */
-#include "formats/normal_text.h"
+#include "formats/input/normal_text.h"
 #include "formats/sheets/sheets.h"
-#include "formats/table_private.h"
+#include "formats/tables/table_private.h"
 
 enum { SAMPLED_ROWS = 40, CELL_BYTES = 60000 };
 

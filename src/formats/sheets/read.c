@@ -1,7 +1,7 @@
 /* Reads a file's sheets in turn, and asks what is still missing at the end. */
 #include "formats/sheets/sheets.h"
 
-#include "formats/normal_text.h"
+#include "formats/input/normal_text.h"
 
 enum { EXPECTED_NAMES = 16384 };
 

@@ -8,10 +8,10 @@
 #define FORMATS_SHEETS_SHEETS_H
 
 #include "evidenced/base/uuid_map.h"
-#include "evidenced/formats/decimal_mark.h"
-#include "evidenced/formats/imported_review.h"
+#include "evidenced/formats/input/imported_review.h"
+#include "evidenced/formats/tables/decimal_mark.h"
+#include "formats/input/source.h"
 #include "formats/sheets/heading.h"
-#include "formats/source.h"
 
 enum {
     EVD_SHEET_CELLS = 1000000, /* of a file, up to the last one with text in each row */

@@ -5,7 +5,7 @@
 #include "evidenced/domain/results/measure.h"
 #include "evidenced/domain/search/words.h"
 #include "evidenced/domain/studies/quoted_number.h"
-#include "formats/markup.h"
+#include "formats/input/markup.h"
 
 static const char *text_in(const json_t *object, const char *name) {
     return json_string_value(json_object_get(object, name));

@@ -1,0 +1,13 @@
+/* The picture of an analysis's steps from one version to another. Pure. */
+#ifndef EVIDENCED_FORMATS_FIGURES_STEPS_SVG_H
+#define EVIDENCED_FORMATS_FIGURES_STEPS_SVG_H
+
+#include "evidenced/base/buffer.h"
+#include "evidenced/domain/versions/views.h"
+
+/** Standalone SVG, without styles, scripts or ids. Each step is a <g data-step="KIND">. `change` is one of `changes`.
+ */
+void evd_steps_write_svg(const struct evd_review_changes *changes, const struct evd_analysis_change *change,
+                         struct evd_buffer *out);
+
+#endif

@@ -1,0 +1,105 @@
+#include "formats/references/authors.h"
+
+#include "formats/scan.h"
+
+#include <utf8proc.h>
+
+enum { MAX_INITIALS = 4 };
+
+static bool names_organisation(struct evd_text text) {
+    while (text.size_bytes > 0) {
+        struct evd_text word = until(text, " ,.");
+        if (is_listed(word, "for|of|on|the|Academy|Administration|Agency|Association|Board|Center|Centers|Centre|"
+                            "College|Collaboration|Collaborators|Commission|Committee|Consortium|Council|Department|"
+                            "Foundation|Group|Health|Inc|Institute|Institutes|Investigators|Ministry|National|Network|"
+                            "Organisation|Organization|Society|Study|Team|University"))
+            return true;
+        text = tail(text, word.size_bytes + 1);
+    }
+    return false;
+}
+
+/* `Z.`, `ME`, `J.-P.`, `É. M.` */
+static bool is_initials(struct evd_text text) {
+    size_t letters = 0;
+    while ((text = tail(text, span(text, ".- "))).size_bytes > 0) {
+        utf8proc_int32_t point;
+        utf8proc_ssize_t size =
+            utf8proc_iterate((const uint8_t *)text.bytes, (utf8proc_ssize_t)text.size_bytes, &point);
+        if (size <= 0) return false;
+        text = tail(text, (size_t)size);
+        bool is_capital = utf8proc_category(point) == UTF8PROC_CATEGORY_LU;
+        if ((!is_capital && (letters == 0 || !begins(text, "."))) || ++letters > MAX_INITIALS) return false;
+    }
+    return letters > 0;
+}
+
+static bool is_suffix(struct evd_text word) {
+    return is_listed(word, "Jr|Jr.|Sr|Sr.|2nd|3rd|4th");
+}
+
+static bool ends_with_initials(struct evd_text name) {
+    size_t at = name.size_bytes;
+    while (at > 0 && name.bytes[at - 1] != ' ')
+        at--;
+    return at > 0 && (is_initials(tail(name, at)) || is_suffix(tail(name, at)));
+}
+
+static bool starts_with_initials(struct evd_text name) {
+    return contains(name, " ") && is_initials(until(name, " "));
+}
+
+/* `Ada Lund, Ben Moe, Cy Berg`. Two such parts may be one person: `van der Berg, Jan Willem`. */
+static bool has_full_names(struct evd_text list) {
+    if (count_char(list, ',') + contains(list, " and ") < 2 || names_organisation(list)) return false;
+    bool has_inner_and = false;
+    while (list.size_bytes > 0) {
+        struct evd_text part = until(list, ",");
+        list = tail(list, part.size_bytes + 1);
+        if (!contains(strip(part), " ")) return false;
+        has_inner_and |= list.size_bytes > 0 && contains(part, " and ");
+    }
+    return !has_inner_and;
+}
+
+void evd_authors_init(struct evd_authors *authors, struct evd_text list) {
+    static const char *const separators[] = {";", "；", "|"}, *const conjunctions[] = {" and ", " & "};
+    *authors = (struct evd_authors){.rest = list};
+    for (size_t i = 0; i < sizeof separators / sizeof *separators && authors->separator == NULL; i++)
+        if (contains(list, separators[i])) authors->separator = separators[i];
+    if (authors->separator != NULL) return;
+    authors->has_commas = true;
+    authors->has_full_names = has_full_names(list);
+    for (size_t i = 0; i < sizeof conjunctions / sizeof *conjunctions && authors->separator == NULL; i++) {
+        struct evd_text first = head(list, find(list, conjunctions[i]));
+        bool is_person = (contains(first, ",") || ends_with_initials(first)) && !names_organisation(first);
+        if (first.size_bytes < list.size_bytes && (is_person || !names_organisation(list)))
+            authors->separator = conjunctions[i];
+    }
+}
+
+/* Up to the comma that ends a name: `Yang Z., Xu J.`, `Yang, Z., Xu, J.` or `Z Yang, J Xu`. */
+static struct evd_text first_name(const struct evd_authors *authors, struct evd_text list) {
+    for (size_t at = find_any(list, ","); at < list.size_bytes; at += 1 + find_any(tail(list, at + 1), ",")) {
+        struct evd_text name = strip(head(list, at)), next = strip(until(tail(list, at + 1), ","));
+        if (is_suffix(next) || is_initials(next)) continue;
+        if (authors->has_full_names || next.size_bytes == 0 || ends_with_initials(name) ||
+            (starts_with_initials(name) && starts_with_initials(next)))
+            return head(list, at);
+    }
+    return list;
+}
+
+struct evd_text evd_authors_next(struct evd_authors *authors) {
+    struct evd_text name = EVD_TEXT("");
+    while (name.size_bytes == 0 && authors->rest.size_bytes > 0) {
+        name = authors->rest;
+        if (authors->separator != NULL) name = head(name, find(name, authors->separator));
+        if (authors->has_commas) name = first_name(authors, name);
+        authors->rest = tail(authors->rest, name.size_bytes);
+        if (!consume(&authors->rest, ",") && authors->separator != NULL)
+            (void)consume(&authors->rest, authors->separator);
+        name = strip(name);
+    }
+    return name;
+}

@@ -1,0 +1,55 @@
+/* Tells the two RevMan formats from other files, and from each other. */
+#include "formats/revman/revman.h"
+
+#include "evidenced/formats/input/imported_review.h"
+
+enum { SEARCHED_BYTES = 64 * 1024, DECLARATION_BYTES = 200 };
+
+static bool is_zip(struct evd_text content) {
+    return evd_text_starts_with(content, EVD_TEXT("PK\x03\x04"));
+}
+
+bool evd_revman_detect(struct evd_text content, struct evd_arena *scratch) {
+    if (is_zip(content)) return evd_revman_is_package(content, scratch);
+    /* Without its zero bytes, the ASCII of UTF-16 reads like that of any other encoding. */
+    const struct evd_text start = head(content, SEARCHED_BYTES);
+    char *bytes = evd_arena_alloc(scratch, start.size_bytes + 1);
+    struct evd_text text = {bytes, 0};
+    for (size_t i = 0; i < start.size_bytes; i++)
+        if (start.bytes[i] > 0 && start.bytes[i] < 0x7F) bytes[text.size_bytes++] = start.bytes[i];
+    return begins(strip(text), "<") && contains(text, "<COCHRANE_REVIEW");
+}
+
+/* Editors save a file as UTF-8 and leave its declaration, so that counts only for a file that is not UTF-8. */
+static struct evd_text declared_encoding(struct evd_text content) {
+    struct evd_text declaration = until(head(content, DECLARATION_BYTES), ">");
+    if (!begins(declaration, "<?xml") || evd_text_is_utf8(content)) return EVD_TEXT("");
+    const struct evd_text name = until(tail(declaration, find(declaration, "encoding=") + strlen("encoding='")), "\"'");
+    /* Windows writes its quotation marks and dashes under the name of Latin-1. */
+    bool has_windows_marks = find_any(content, "\x91\x92\x93\x94\x96\x97") < content.size_bytes;
+    return begins(name, "UTF") || (equals(name, "ISO-8859-1") && has_windows_marks) ? EVD_TEXT("") : name;
+}
+
+bool evd_revman_read(const struct evd_review_file *file, struct evd_arena *arena,
+                     struct evd_imported_review *ret_review, struct evd_table_refusal *ret_refusal) {
+    if (file->content.size_bytes > EVD_IMPORTED_FILE_BYTES) {
+        *ret_refusal =
+            evd_table_refuse(EVD_ERROR_TOO_MANY_BYTES, (struct evd_table_place){0}, EVD_IMPORTED_FILE_BYTES, arena);
+        return false;
+    }
+    struct evd_source *source =
+        evd_source_open(file->content, declared_encoding(file->content), (struct evd_page_eviction){0}, arena);
+    struct evd_revman_builder builder;
+    evd_revman_builder_init(&builder, source, source->is_zip ? EVD_IMPORTED_REVMAN_PACKAGE : EVD_IMPORTED_REVMAN_5);
+    if (source->is_zip)
+        evd_revman_read_package(&builder);
+    else
+        evd_revman_read_xml(&builder);
+    if (builder.studies.size_bytes == 0)
+        evd_source_failf(source, EVD_ERROR_UNREADABLE_FILE, "The review has no studies. It may be a protocol.");
+    if (source->failed)
+        *ret_refusal = source->error;
+    else
+        *ret_review = evd_revman_builder_finish(&builder);
+    return !source->failed;
+}

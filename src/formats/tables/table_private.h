@@ -1,0 +1,76 @@
+/*
+ * The table reader's state. table.c finds the header and classifies rows; delimited.c and xlsx.c supply the cells.
+ */
+#ifndef FORMATS_TABLES_TABLE_PRIVATE_H
+#define FORMATS_TABLES_TABLE_PRIVATE_H
+
+#include "formats/input/source.h"
+
+enum { EVD_TABLE_PREAMBLE_ROWS = 8 };
+
+struct evd_table {
+    struct evd_source *source;
+    struct evd_table_options options;
+    struct evd_table_header header;
+    struct evd_workbook *workbook;                     /* NULL for text */
+    struct evd_merged_cells *merged;                   /* NULL: the sheet has none */
+    struct evd_text preamble[EVD_TABLE_PREAMBLE_ROWS]; /* first cells of the rows above the header */
+    size_t preamble_count;
+    bool has_trailing_delimiter; /* data rows end in one, and the header does not */
+    /* The current row. Cells past options.max_columns are counted but not stored. */
+    int64_t row;
+    struct evd_table_cell *cells;
+    size_t count, width, filled; /* all cells; up to the last that has text; those that have text */
+    struct evd_buffer storage;   /* for cells that cannot point into the source */
+    bool is_held;                /* not yet returned to the caller */
+};
+
+/** As evd_table_open, on an open source. NULL when the source has failed. */
+struct evd_table *evd_table_from_source(struct evd_source *source, const struct evd_table_options *options);
+
+/** A table without a header, for readers that look for their own. Check source->failed afterwards. */
+struct evd_table *evd_table_new(struct evd_source *source, const struct evd_table_options *options);
+
+#define EVD_TABLE_DELIMITERS ",;\t|"
+
+/** Go to the first row of a layout: the index of a sheet, or of a delimiter in EVD_TABLE_DELIMITERS. */
+void evd_table_start_layout(struct evd_table *table, size_t layout);
+
+/** Read the next row that has text. False at the end and on errors. */
+bool evd_table_read_row(struct evd_table *table);
+
+/** Append a cell to the current row. False when the file is refused. */
+bool evd_table_add_cell(struct evd_table *table, struct evd_table_cell cell);
+
+/** Refuse the file at the cell being read. Returns false. */
+bool evd_table_fail(struct evd_table *table, enum evd_error_code code, size_t limit);
+
+/* Read one row. False at the end and on errors. */
+bool evd_delimited_read_row(struct evd_table *table);
+bool evd_workbook_read_row(struct evd_table *table);
+
+struct evd_sheet {
+    struct evd_text name, id, path; /* no path: not a worksheet */
+    bool is_hidden;
+};
+
+/** Check source->failed afterwards. */
+struct evd_workbook *evd_workbook_open(struct evd_source *source, size_t max_inflated_bytes);
+
+/** NULL past the last sheet. */
+const struct evd_sheet *evd_workbook_sheet(const struct evd_workbook *workbook, size_t index);
+
+/** Continue from the first row of this sheet. */
+void evd_workbook_select(struct evd_workbook *workbook, size_t index);
+size_t evd_workbook_offset(const struct evd_workbook *workbook);
+
+/** Read the merged ranges of a sheet into the table. Select the sheet afterwards. */
+void evd_workbook_read_merged(struct evd_table *table, size_t index);
+
+/** Note a merged range such as `B2:B4`, before any data row is read. */
+void evd_merged_cells_add(struct evd_table *table, struct evd_text reference);
+
+/** Give the current, padded data row the values that are merged down into it, and mark cells merged across. */
+void evd_merged_cells_fill(struct evd_table *table);
+
+#endif
