@@ -76,7 +76,7 @@ $(error PROFILE is one of: release test asan tsan coverage fuzz)
 endif
 
 # libxlsxwriter's header mentions strncpy, so it must come before banned.h.
-%/export/sheet.o %/export/sheet.ok: private override CPPFLAGS := -include xlsxwriter.h $(CPPFLAGS)
+%/export/stream/sheet.o %/export/stream/sheet.ok: private override CPPFLAGS := -include xlsxwriter.h $(CPPFLAGS)
 
 ALL_CFLAGS = $(CFLAGS_BASE) $(CFLAGS_$(PROFILE)) $(LIBRARY_CFLAGS) $(CFLAGS)
 ALL_LDFLAGS = $(LDFLAGS_BASE) $(LDFLAGS_$(PROFILE)) $(LDFLAGS)
@@ -129,13 +129,13 @@ $(O)/%.o: %.c $(O)/flags.stamp
 	@mkdir -p $(@D) && echo '  CC $(PROFILE) $<' && $(CCACHE) $(CC) $(CPPFLAGS) $(ALL_CFLAGS) -MMD -MP -c -o $@ $<
 
 # The daemon serves analysis.R, the form templates and the style of the reader's page from its own binary.
-$(O)/gen/analysis_script.inc: src/export/analysis.R
+$(O)/gen/analysis_script.inc: src/export/results/analysis.R
 $(O)/gen/form_templates.inc: src/commands/project/templates.json
 $(O)/gen/reader_page_style.inc: src/formats/reader/page.css
 $(O)/gen/analysis_script.inc $(O)/gen/form_templates.inc $(O)/gen/reader_page_style.inc:
 	@mkdir -p $(@D)
 	@od -An -v -tu1 $< | sed 's/[0-9][0-9]*/&,/g' > $@
-$(O)/src/export/results_script.o $(patsubst %,$(LINT)/%/src/export/results_script.ok,tidy clang-analyzer): $(O)/gen/analysis_script.inc
+$(O)/src/export/results/script.o $(patsubst %,$(LINT)/%/src/export/results/script.ok,tidy clang-analyzer): $(O)/gen/analysis_script.inc
 $(O)/src/commands/project/templates.o $(patsubst %,$(LINT)/%/src/commands/project/templates.ok,tidy clang-analyzer): $(O)/gen/form_templates.inc
 $(O)/src/formats/reader/page.o $(patsubst %,$(LINT)/%/src/formats/reader/page.ok,tidy clang-analyzer): $(O)/gen/reader_page_style.inc
 

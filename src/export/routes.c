@@ -1,12 +1,12 @@
 /* The export routes. Each differs only in its source, content type and parameters. */
-#include "export/analyses.h"
-#include "export/export.h"
-#include "export/grade.h"
-#include "export/manuscript.h"
-#include "export/reader_page.h"
-#include "export/results.h"
-#include "export/retractions.h"
-#include "export/versions.h"
+#include "export/analyses/analyses.h"
+#include "export/analyses/grade.h"
+#include "export/answers/export.h"
+#include "export/manuscript/manuscript.h"
+#include "export/manuscript/reader_page.h"
+#include "export/results/results.h"
+#include "export/versions/retractions.h"
+#include "export/versions/versions.h"
 
 #define EXPORT(id, name, path, source, ...)                                                                            \
     static void id##_read(struct evd_call *call) {                                                                     \

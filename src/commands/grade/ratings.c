@@ -7,7 +7,7 @@
  */
 #include "commands/grade/stored.h"
 #include "evidenced/domain/grade/certainty.h"
-#include "evidenced/export/grade_result.h"
+#include "evidenced/export/analyses/grade_result.h"
 #include "evidenced/records/list.h"
 
 #include <assert.h>

@@ -1,6 +1,6 @@
 /* Listing and editing summary-of-findings tables. */
 #include "commands/grade/stored.h"
-#include "evidenced/export/grade_result.h"
+#include "evidenced/export/analyses/grade_result.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/analysis_plan.h"
 

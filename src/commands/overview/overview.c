@@ -3,7 +3,7 @@
 #include "evidenced/domain/checks/project.h"
 #include "evidenced/domain/overview/missing_files.h"
 #include "evidenced/effects/statistics.h"
-#include "evidenced/export/open_findings.h"
+#include "evidenced/export/report/open_findings.h"
 #include "evidenced/runtime/walk.h"
 #include "evidenced/workflow/analysis_plan.h"
 #include "evidenced/workflow/duplicate_search.h"

@@ -12,7 +12,7 @@
 #include "commands/project/setup.h"
 #include "commands/project_import/passes.h"
 #include "evidenced/domain/analysis/plan.h"
-#include "evidenced/export/version.h"
+#include "evidenced/export/versions/version.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/copy.h"

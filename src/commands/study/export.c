@@ -1,7 +1,7 @@
 /* Exports a filtered list with its tags. It tests every stored study, so an index that lags cannot leave one out. */
 #include "commands/study/selection.h"
 #include "commands/tag/show.h"
-#include "evidenced/export/tagged_list.h"
+#include "evidenced/export/studies/tagged_list.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/listing.h"
 #include "evidenced/workflow/study_update.h"

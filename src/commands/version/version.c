@@ -1,5 +1,5 @@
 /* Saving and listing the versions of a review. */
-#include "evidenced/export/version.h"
+#include "evidenced/export/versions/version.h"
 
 #include "commands/support.h"
 #include "evidenced/workflow/definition.h"

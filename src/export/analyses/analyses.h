@@ -1,0 +1,28 @@
+/* Stored analyses in a report: what the reader keeps for them, and their files. */
+#ifndef EXPORT_ANALYSES_ANALYSES_H
+#define EXPORT_ANALYSES_ANALYSES_H
+
+#include "evidenced/domain/analysis/pooling.h"
+#include "export/paper/paper.h"
+
+struct evd_report_analyses {
+    const struct evd_analysis_plan *plan; /* at the cut */
+    const struct evd_analysis *items;     /* the one in the path, or else all */
+    size_t count;
+    struct evd_review_data data; /* grows as the forms are visited */
+};
+
+/** Sets report->analyses. Fetches. NotFound for the analysis in the path; StoreCorrupt. */
+struct evd_outcome evd_report_analyses_read(struct evd_call *call, struct evd_report *report);
+
+/** Do the report's analyses or proposals read this form? */
+bool evd_report_analyses_need(const struct evd_report *report, const struct evd_result_form *form);
+
+/** After every form was visited: add a folder for each analysis. */
+void evd_paper_add_analyses(struct evd_paper *paper);
+
+extern const struct evd_export_source evd_source_analysis_proposals, evd_source_analysis_result,
+    evd_source_analysis_forest, evd_source_analysis_funnel, evd_source_analysis_bubble, evd_source_analysis_csv,
+    evd_source_analysis_methods, evd_source_analysis_metafor, evd_source_analysis_definitions;
+
+#endif

@@ -1,0 +1,93 @@
+/* The manuscript as JSON and as Markdown, alone and in paper.zip. */
+#include "export/manuscript/manuscript.h"
+
+#include "evidenced/formats/markdown/manuscript.h"
+#include "evidenced/records/json.h"
+
+struct file {
+    struct evd_outcome outcome;
+    struct evd_manuscript *manuscript;
+};
+
+unsigned evd_export_manuscript_parts(const struct evd_call *call) {
+    return EVD_MANUSCRIPT_PARTS | (evd_call_argument(call, &evd_parameter_as_of).count > 0 ? 0 : EVD_REPORT_CHECKS);
+}
+
+static void file_read(struct evd_call *call, const struct evd_export_stream *stream) {
+    struct file *file = EVD_CALL_STATE(call, file);
+    struct evd_report *report = NULL;
+    (void)stream;
+    file->outcome = evd_export_report_read(call, evd_export_manuscript_parts(call), &report);
+    if (file->outcome.code == EVD_OK) file->outcome = evd_manuscript_read(call, report, &file->manuscript);
+}
+
+static struct evd_outcome file_refuse(struct evd_call *call, struct evd_export_stream *stream) {
+    const struct file *file = call->state;
+    (void)stream;
+    return file->outcome;
+}
+
+static bool file_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
+    const struct file *file = call->state;
+    if (stream->part.source == &evd_source_manuscript_markdown)
+        evd_manuscript_write_markdown(file->manuscript, out);
+    else
+        evd_json_write(&evd_type_manuscript, file->manuscript, out);
+    return false;
+}
+
+#define SOURCE                                                                                                         \
+    { .read = file_read, .refuse = file_refuse, .write = file_write, .is_report = true, .is_blinded = true }
+
+const struct evd_export_source evd_source_manuscript = SOURCE, evd_source_manuscript_markdown = SOURCE;
+
+/* paper.zip */
+
+static void add_figures(struct evd_paper *paper, const struct evd_manuscript_section *section) {
+    struct evd_arena *scratch = evd_call_arena(paper->call);
+    for (size_t i = 0; i < section->blocks.count; i++) {
+        const struct evd_manuscript_figure *figure = section->blocks.items[i].figure;
+        for (size_t at = 0; figure != NULL && at < figure->pages.count; at++) {
+            struct evd_arena_mark mark = evd_arena_mark(scratch);
+            const struct evd_text about = evd_text_print(scratch, EVD_TEXT_FMT " of the manuscript%s.",
+                                                         EVD_TEXT_ARG(figure->label), at > 0 ? ", continued" : "");
+            evd_paper_add(paper,
+                          (struct evd_paper_file){.name = figure->pages.items[at].file.bytes, .about = about.bytes},
+                          figure->pages.items[at].svg);
+            evd_arena_rewind(scratch, mark);
+        }
+    }
+}
+
+static void add_files(struct evd_paper *paper, const struct evd_manuscript *manuscript) {
+    static const struct evd_paper_file markdown = {
+        .name = "manuscript.md", .about = "The methods and results as Markdown. Replace what is in square brackets."};
+    static const struct evd_paper_file json = {.name = "manuscript.json",
+                                               .about = "The same as data, from which the console writes Word."};
+    struct evd_arena *scratch = evd_call_arena(paper->call);
+    struct evd_arena_mark mark = evd_arena_mark(scratch);
+    struct evd_buffer out;
+    evd_buffer_init(&out, scratch, 64 * EVD_KIB);
+    paper->folder = EVD_TEXT("manuscript/");
+    evd_manuscript_write_markdown(manuscript, &out);
+    evd_paper_add(paper, markdown, evd_buffer_text(&out));
+    out.size_bytes = 0;
+    evd_json_write(&evd_type_manuscript, manuscript, &out);
+    evd_paper_add(paper, json, evd_buffer_text(&out));
+    evd_arena_rewind(scratch, mark);
+    paper->folder = EVD_TEXT("manuscript/" EVD_MANUSCRIPT_FIGURES);
+    for (size_t i = 0; i < manuscript->sections.count; i++)
+        add_figures(paper, &manuscript->sections.items[i]);
+}
+
+void evd_paper_add_manuscript(struct evd_paper *paper, const struct evd_review_checks *checks) {
+    struct evd_manuscript *manuscript = NULL;
+    struct evd_outcome outcome = evd_manuscript_finish(paper->manuscript, checks, &manuscript);
+    if (outcome.code == EVD_OK)
+        add_files(paper, manuscript);
+    else if (outcome.code == EVD_SIZE_LIMIT_EXCEEDED)
+        evd_buffer_print(&paper->left_out, "The manuscript is left out. " EVD_TEXT_FMT "\n\n",
+                         EVD_TEXT_ARG(outcome.detail));
+    else
+        paper->outcome = outcome;
+}

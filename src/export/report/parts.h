@@ -1,0 +1,43 @@
+/* The parts of the report reader, as its walk calls them. All may fetch. */
+#ifndef EXPORT_REPORT_PARTS_H
+#define EXPORT_REPORT_PARTS_H
+
+#include "evidenced/domain/checks/gold.h"
+#include "evidenced/workflow/batch.h"
+#include "export/report/report.h"
+
+/* Of a study's reviewers, so many have their records fetched with the batch. The rest cost further calls. */
+enum { EVD_PREFETCHED_PEOPLE = 8 };
+
+struct evd_cut_studies {
+    struct evd_cut_study *items;
+    size_t count;
+};
+
+/** Append a copy, with its label, in the arena. */
+void evd_study_labels_add(struct evd_study_labels *labels, struct evd_labelled_study study, struct evd_arena *arena);
+
+/** Did the previous version of the review leave nothing to report about the study's screening? False without one. */
+bool evd_report_is_previous(const struct evd_report *report, evd_uuid study);
+
+/** The walk through the studies that the report needs, in the order they were added. */
+struct evd_batch evd_report_study_batch(struct evd_call *call, const struct evd_report *report);
+
+struct evd_outcome evd_report_forms_read(struct evd_call *call, struct evd_report *report);
+void evd_report_gold_heads_read(struct evd_call *call, struct evd_report *report);
+void evd_report_forms_add(struct evd_call *call, struct evd_report *report, struct evd_cut_studies studies);
+
+void evd_report_lists_begin(struct evd_report *report);
+void evd_report_lists_add(struct evd_report *report, struct evd_cut_studies studies);
+void evd_report_lists_finish(struct evd_call *call, struct evd_report *report);
+
+struct evd_report_methods *evd_report_methods_new(struct evd_report *report);
+void evd_report_methods_add(struct evd_call *call, struct evd_report_methods *draft, struct evd_cut_studies studies);
+void evd_report_methods_finish(struct evd_call *call, struct evd_report_methods *draft);
+
+struct evd_report_checks *evd_report_checks_new(struct evd_call *call, const struct evd_report *report);
+void evd_report_checks_add(struct evd_call *call, struct evd_report_checks *reading, struct evd_cut_studies studies);
+void evd_report_checks_add_citations(struct evd_call *call, struct evd_report_checks *reading,
+                                     const struct evd_batch *batch);
+
+#endif

@@ -1,0 +1,237 @@
+#include "export/stream/stream.h"
+
+#include "evidenced/runtime/result_cache.h"
+#include "export/report/report.h"
+#include "export/stream/withheld.h"
+
+#include <assert.h>
+
+enum { MOST_CACHED_BYTES = EVD_LIMIT_RESULT_CACHE_BYTES / 8 };
+
+const struct evd_parameter evd_parameter_names = {.name = "names", .kind = EVD_PARAMETER_FLAG};
+const struct evd_parameter evd_parameter_ids_only = {.name = "idsOnly", .kind = EVD_PARAMETER_FLAG};
+const struct evd_parameter evd_parameter_unsure = {.name = "unsure", .kind = EVD_PARAMETER_FLAG};
+const struct evd_parameter evd_parameter_exposure = {.name = "exposure", .kind = EVD_PARAMETER_FLAG};
+const struct evd_parameter evd_parameter_all_fields = {.name = "allFields", .kind = EVD_PARAMETER_FLAG};
+
+const struct evd_parameter evd_parameter_format_version = {
+    .name = "formatVersion", .kind = EVD_PARAMETER_NUMBER, .max = 3};
+
+bool evd_export_is_format_1(const struct evd_call *call) {
+    return evd_call_argument(call, &evd_parameter_format_version).number == 1;
+}
+
+bool evd_export_is_before_format_3(const struct evd_call *call) {
+    uint64_t version = evd_call_argument(call, &evd_parameter_format_version).number;
+    return version == 1 || version == 2;
+}
+
+struct evd_sheet_writer evd_export_page_start(struct evd_export_stream *stream, struct evd_buffer *out,
+                                              const char *header) {
+    struct evd_sheet_writer writer = evd_sheet_writer(&stream->sheet, out);
+    if (stream->part.has_header) return writer;
+    stream->part.has_header = true;
+    evd_sheet_start(&stream->sheet, out);
+    evd_sheet_header(&writer, header);
+    evd_sheet_end_row(&writer);
+    return writer;
+}
+
+struct evd_outcome evd_whole_file_refuse(struct evd_call *call, struct evd_export_stream *stream) {
+    (void)stream;
+    return ((const struct evd_whole_file *)call->state)->outcome;
+}
+
+bool evd_whole_file_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
+    evd_sheet_start(&stream->sheet, out);
+    evd_buffer_add_text(out, ((const struct evd_whole_file *)call->state)->content);
+    return false;
+}
+
+static void add_to_key(struct evd_buffer *key, struct evd_text text) {
+    evd_buffer_add(key, &text.size_bytes, sizeof text.size_bytes);
+    evd_buffer_add_text(key, text);
+}
+
+/* Of the whole request, so that a new parameter cannot be forgotten. */
+static evd_uuid cache_id(struct evd_call *call, const struct evd_export_source *source,
+                         const struct evd_analysis_head *analyses) {
+    struct evd_buffer key;
+    evd_buffer_init(&key, evd_call_arena(call), EVD_KIB);
+    evd_buffer_add(&key, &call->ids, sizeof call->ids);
+    const evd_stamp edited = analyses == NULL ? 0 : analyses->base.stamp;
+    evd_buffer_add(&key, &edited, sizeof edited);
+    evd_buffer_add_byte(&key, call->options.spreadsheet_raw);
+    if (source->is_blinded) evd_buffer_add(&key, &call->caller, sizeof call->caller);
+    for (const struct evd_parameter *const *parameter = call->command->query; parameter != NULL && *parameter != NULL;
+         parameter++) {
+        const struct evd_argument given = evd_call_argument(call, *parameter);
+        evd_buffer_add(&key, &given.count, sizeof given.count);
+        evd_buffer_add(&key, &given.number, sizeof given.number);
+        evd_buffer_add(&key, &given.id, sizeof given.id);
+        for (size_t i = 0; (*parameter)->kind == EVD_PARAMETER_TEXT && i < given.count; i++)
+            add_to_key(&key, given.texts[i]);
+    }
+    const struct evd_text whole = evd_buffer_text(&key);
+    return evd_uuid_derive(call->command->name, &whole, 1);
+}
+
+static struct evd_export_stream *stream_new(struct evd_call *call, const struct evd_export_source *source) {
+    const struct evd_analysis_head *analyses;
+    EVD_WANT(call, ANALYSIS_HEAD, call->ids.project, &analyses);
+    evd_reader_fetch(call);
+    struct evd_export_stream *stream = EVD_NEW(call->arena, struct evd_export_stream);
+    stream->part =
+        (struct evd_export_part){.source = source,
+                                 .form = call->ids.form,
+                                 .is_gold = evd_call_argument(call, &evd_parameter_gold).number != 0,
+                                 .has_unsure = evd_call_argument(call, &evd_parameter_unsure).number != 0,
+                                 .has_exposure = evd_call_argument(call, &evd_parameter_exposure).number != 0,
+                                 .has_all_fields = evd_call_argument(call, &evd_parameter_all_fields).number != 0,
+                                 .has_names = evd_call_argument(call, &evd_parameter_names).number != 0,
+                                 .has_metadata = evd_call_argument(call, &evd_parameter_ids_only).number == 0};
+    bool uses_positions = !evd_uuid_is_nil(call->ids.form) || source == &evd_source_outcomes ||
+                          source == &evd_source_screening || source == &evd_source_archive || source->is_report;
+    stream->search.covers_stages = uses_positions && !evd_export_is_format_1(call);
+    evd_sheet_init(&stream->sheet, call);
+    evd_arena_init_child(&stream->part_arena, call->arena, EVD_LIMIT_CALL_ARENA_BYTES);
+    if (!source->is_report) return stream;
+    /* A batch of gold is sized by the one before, and may hold far longer answers. */
+    call->attempt_arena.cap_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES;
+    stream->revision = evd_call_revision(call);
+    stream->cache_id = cache_id(call, source, analyses);
+    stream->cached = evd_result_cache_get_current(call, stream->cache_id, call->arena);
+    evd_buffer_init(&stream->sent, call->arena, EVD_KIB);
+    return stream;
+}
+
+/* Is the project certain to be as the export's first run saw it? */
+static bool is_current(struct evd_call *call, const struct evd_export_stream *stream) {
+    return stream->revision != 0 && stream->revision == evd_call_revision(call);
+}
+
+bool evd_export_shows_revision(struct evd_call *call) {
+    return evd_call_argument(call, &evd_parameter_as_of).count == 0 && call->cut.is_sealed &&
+           is_current(call, call->stream.carried);
+}
+
+struct evd_outcome evd_export_report_read(struct evd_call *call, unsigned parts, struct evd_report **ret_report) {
+    struct evd_export_stream *stream = call->stream.carried;
+    struct evd_report_request request = {.parts = parts,
+                                         .stamp = call->cut.stamp,
+                                         .flow_time = {.studies = call->cut.stamp, .searches = call->cut.stamp},
+                                         .forms = {.items = &call->ids.form, .count = !evd_uuid_is_nil(call->ids.form)},
+                                         .arena = &stream->part_arena};
+    if (evd_call_argument(call, &evd_parameter_as_of).count == 0) {
+        /* Imports and external steps do not move the default cut, so it has all of them. */
+        request.flow_time.searches = UINT64_MAX;
+        /* The same flow, and the PRISMA page shares its count. */
+        if (is_current(call, stream)) request.flow_time.studies = UINT64_MAX;
+    }
+    return evd_report_read(call, request, ret_report);
+}
+
+void evd_export_stream_read(struct evd_call *call, const struct evd_export_source *source) {
+    if (call->stream.carried == NULL) call->stream.carried = stream_new(call, source);
+    evd_reader_fetch(call);
+    struct evd_export_stream *stream = call->stream.carried;
+    if (stream->cached.size_bytes > 0) return;
+    if (call->cut.stamp != 0 && !stream->is_rehearsed) evd_rehearsal_begin(call, stream);
+    if (call->cut.stamp == 0)
+        evd_cut_read(call, &stream->search);
+    else if (!stream->sheet.is_staged)
+        stream->part.source->read(call, stream);
+    if (!is_current(call, stream)) stream->revision = 0;
+}
+
+struct evd_outcome evd_export_stream_refuse(struct evd_call *call) {
+    struct evd_export_stream *stream = call->stream.carried;
+    struct evd_outcome outcome = evd_cut_refuse(call);
+    if (outcome.code != EVD_OK || call->cut.stamp == 0) return outcome;
+    if (stream->sheet.is_staged) return evd_sheet_refuse(&stream->sheet, call);
+    return stream->part.source->refuse == NULL ? evd_ok() : stream->part.source->refuse(call, stream);
+}
+
+/* With its cut, which the response's headers name. */
+static void cache_piece(struct evd_call *call, struct evd_export_stream *stream) {
+    if (!call->cut.is_sealed || stream->sent.size_bytes + call->receipt.size_bytes > MOST_CACHED_BYTES)
+        stream->revision = 0;
+    if (stream->revision == 0) return;
+    if (stream->sent.size_bytes == 0) evd_buffer_add(&stream->sent, &call->cut, sizeof call->cut);
+    evd_buffer_add_text(&stream->sent, call->receipt);
+    if (!call->stream.more) evd_result_cache_put_current(call, stream->cache_id, evd_buffer_text(&stream->sent));
+}
+
+static void send_cached(struct evd_call *call, struct evd_text packed) {
+    assert(packed.size_bytes >= sizeof call->cut);
+    memcpy(&call->cut, packed.bytes, sizeof call->cut);
+    call->receipt = (struct evd_text){packed.bytes + sizeof call->cut, packed.size_bytes - sizeof call->cut};
+}
+
+void evd_export_stream_derive(struct evd_call *call) {
+    struct evd_export_stream *stream = call->stream.carried;
+    struct evd_buffer out;
+    if (stream->cached.size_bytes > 0) {
+        send_cached(call, stream->cached);
+        return;
+    }
+    if (call->cut.stamp == 0) {
+        evd_cut_derive(call);
+        call->receipt = EVD_TEXT("");
+        call->stream.more = true;
+        return;
+    }
+    evd_buffer_init(&out, evd_call_arena(call), 64 * EVD_KIB);
+    bool has_more = !stream->sheet.is_staged && stream->part.source->write(call, stream, &out);
+    if (stream->rehearsal != NULL) {
+        evd_rehearsal_advance(call, stream, has_more);
+        call->receipt = EVD_TEXT("");
+        call->stream.more = true;
+        return;
+    }
+    if (stream->archive != NULL)
+        evd_archive_send(call, stream, evd_buffer_text(&out), has_more);
+    else
+        evd_sheet_send(&stream->sheet, call, evd_buffer_text(&out), has_more);
+    cache_piece(call, stream);
+    if (!call->stream.more) evd_arena_done(&stream->part_arena); /* the client may take long to read the rest */
+}
+
+void evd_export_study_header(struct evd_sheet_writer *writer, const struct evd_export_part *part) {
+    evd_sheet_header(writer, "study/id");
+    if (part->has_metadata)
+        evd_sheet_header(writer,
+                         "study/customId,study/doi,study/pmid,study/openAlexId,study/title,study/authors,study/year");
+}
+
+void evd_export_study_cells(struct evd_sheet_writer *writer, const struct evd_export_part *part,
+                            const struct evd_study *study) {
+    evd_sheet_id(writer, study->base.id);
+    if (!part->has_metadata) return;
+    evd_sheet_text(writer, study->custom_id);
+    evd_sheet_text(writer, study->doi);
+    evd_sheet_text(writer, study->pmid);
+    evd_sheet_text(writer, study->open_alex_id);
+    evd_sheet_text(writer, study->title);
+    evd_sheet_text(writer, study->authors);
+    if (study->year == 0)
+        evd_sheet_text(writer, EVD_TEXT(""));
+    else
+        evd_sheet_integer(writer, study->year);
+}
+
+void evd_export_reviewer_header(struct evd_sheet_writer *writer, const struct evd_export_part *part) {
+    evd_sheet_header(writer, part->has_names ? "reviewer/id,reviewer/name" : "reviewer/id");
+}
+
+void evd_export_reviewer_cells(struct evd_sheet_writer *writer, const struct evd_export_part *part, evd_uuid id,
+                               const struct evd_person *person) {
+    evd_sheet_id(writer, id);
+    if (part->has_names) evd_sheet_text(writer, person == NULL ? EVD_TEXT("") : person->name);
+}
+
+void evd_export_quote_cells(struct evd_sheet_writer *writer, const struct evd_quote *quote) {
+    evd_sheet_integer(writer, quote->page);
+    evd_sheet_text(writer, quote->text);
+    evd_sheet_text(writer, quote->sha256);
+}

@@ -1,0 +1,51 @@
+/* Files that follow the studies of a cut, in the order they were added. */
+#ifndef EXPORT_STUDIES_STUDIES_H
+#define EXPORT_STUDIES_STUDIES_H
+
+#include "export/stream/stream.h"
+
+struct evd_study_entry {
+    const struct evd_study *study;
+    const struct evd_study_removal *removal; /* at the cut */
+    evd_uuid main_report;                    /* at the cut; nil unless it is linked */
+    bool is_exported;
+    struct evd_study_screening *screenings; /* by profile */
+    const struct evd_citation *citation;    /* for RIS: the one with its other fields, if any */
+};
+
+struct evd_study_export_page {
+    struct evd_export_part *part; /* set for writing */
+    struct evd_sheet_writer writer;
+    struct evd_study_entry *entries;
+    size_t count;
+    bool has_more, is_corrupt, shows_notes;
+    const struct evd_profile **profiles; /* published in the cut, by id */
+    size_t profile_count;
+};
+
+struct evd_study_table {
+    bool lists_removed;
+    bool is_editable; /* it may come back as a bulk update */
+    void (*read)(struct evd_call *call, const struct evd_export_part *part,
+                 struct evd_study_export_page *page);   /* may be NULL */
+    void (*header)(struct evd_study_export_page *page); /* may be NULL */
+    /* Writes the study's rows and returns their number. */
+    size_t (*rows)(struct evd_study_export_page *page, const struct evd_study_entry *entry);
+};
+
+void evd_study_table_read(struct evd_call *call, const struct evd_export_stream *stream);
+struct evd_outcome evd_study_table_refuse(struct evd_call *call, struct evd_export_stream *stream);
+bool evd_study_table_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out);
+
+/** The first `columns` cells of a row of references.csv, with one more cell unless `tags` is NULL. */
+void evd_export_reference_row(struct evd_sheet_writer *writer, const struct evd_study *study, size_t columns,
+                              const struct evd_texts *tags);
+
+#define EVD_STUDY_SOURCE(name, ...)                                                                                    \
+    static const struct evd_study_table name##_table = {__VA_ARGS__};                                                  \
+    const struct evd_export_source evd_source_##name = {.read = evd_study_table_read,                                  \
+                                                        .refuse = evd_study_table_refuse,                              \
+                                                        .write = evd_study_table_write,                                \
+                                                        .table = &name##_table}
+
+#endif

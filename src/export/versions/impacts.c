@@ -1,0 +1,122 @@
+/* Where a study counts, and each result without it. */
+#include "evidenced/domain/versions/steps.h"
+#include "evidenced/domain/versions/totals.h"
+#include "evidenced/export/versions/version.h"
+#include "evidenced/records/list.h"
+#include "evidenced/workflow/merge.h"
+#include "export/versions/parts.h"
+
+enum { MOST_VERSIONS = 50 };
+
+/* A record, with those that are the same publication. */
+struct wanted {
+    evd_uuid id;
+    const struct evd_study **records; /* the primary, then its aliases; an alias may be NULL */
+    size_t count;
+};
+
+struct search {
+    struct evd_call *call;
+    struct wanted *wanted;
+    size_t count;
+    struct evd_study_impacts impacts;
+};
+
+static struct wanted wanted_of(struct evd_call *call, evd_uuid id) {
+    const struct evd_study *study;
+    EVD_WANT(call, STUDY, id, &study);
+    evd_reader_fetch(call);
+    study = evd_study_primary_read(call, study);
+    if (study == NULL) return (struct wanted){.id = id};
+    struct wanted wanted = {.id = id, .count = 1 + study->aliases.count};
+    wanted.records = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, wanted.count);
+    wanted.records[0] = study;
+    for (size_t i = 1; i < wanted.count; i++)
+        EVD_WANT(call, STUDY, study->aliases.items[i - 1], &wanted.records[i]);
+    evd_reader_fetch(call);
+    return wanted;
+}
+
+/* Without a list, the primary. */
+static const struct evd_study *included_record(const struct wanted *wanted, const struct evd_uuids *included) {
+    for (size_t i = 0; i < wanted->count; i++)
+        if (wanted->records[i] != NULL &&
+            (included == NULL || evd_uuids_contain(*included, wanted->records[i]->base.id)))
+            return wanted->records[i];
+    return NULL;
+}
+
+/* As in the plots, with the letter that tells namesakes apart. */
+static struct evd_text label_of(const struct evd_report *report, const struct evd_study *record, evd_uuid study,
+                                struct evd_arena *arena) {
+    for (const struct evd_form_data *form = report->analyses->data.forms; form != NULL; form = form->next)
+        for (const struct evd_study_data *each = form->studies; each != NULL; each = each->next)
+            if (evd_uuid_equal(each->id, study)) return evd_text_copy(arena, each->label);
+    return evd_study_label(record, arena);
+}
+
+static struct evd_study_impact impact_of(struct evd_call *call, const struct evd_report *report,
+                                         const struct evd_study *record) {
+    const struct evd_report_analyses *analyses = report->analyses;
+    struct evd_arena *arena = evd_call_arena(call), *scratch = &call->parts.arenas[EVD_ARENA_OF_SCRATCH];
+    const evd_uuid main = evd_link_main_at(record, report->request.stamp);
+    const evd_uuid study = evd_uuid_is_nil(main) ? record->base.id : main;
+    struct evd_study_impact impact = {.label = label_of(report, record, study, arena),
+                                      .analyses.items =
+                                          EVD_NEW_ARRAY(arena, struct evd_analysis_impact, analyses->count)};
+    for (size_t i = 0; i < analyses->count; i++) {
+        evd_arena_reset(scratch);
+        const struct evd_analysis_impact *each =
+            evd_analysis_impact_of(&analyses->items[i], analyses->plan, &analyses->data, study, scratch);
+        if (each != NULL)
+            impact.analyses.items[impact.analyses.count++] =
+                *(struct evd_analysis_impact *)evd_view_copy(&evd_type_analysis_impact, each, arena);
+    }
+    return impact;
+}
+
+/* version: NULL for the present, which has no list. */
+static struct evd_outcome add_impacts(struct search *search, const struct evd_flow_report *version,
+                                      const struct evd_uuids *included) {
+    const struct evd_analysed_request request = {.stamp =
+                                                     version == NULL ? EVD_SNAPSHOT_STAMP : evd_version_cut(version)};
+    struct evd_report *report = NULL;
+    for (size_t i = 0; i < search->count; i++) {
+        const struct evd_study *record = included_record(&search->wanted[i], included);
+        if (record == NULL) continue;
+        const struct evd_outcome outcome =
+            report != NULL ? evd_ok() : evd_analysed_report_read(search->call, request, &report);
+        if (outcome.code != EVD_OK) return outcome;
+        struct evd_study_impact impact = impact_of(search->call, report, record);
+        impact.study = search->wanted[i].id;
+        impact.version = evd_version_view_read(search->call, version);
+        search->impacts.items[search->impacts.count++] = impact;
+    }
+    return evd_ok();
+}
+
+struct evd_outcome evd_study_impacts_read(struct evd_call *call, struct evd_uuids studies,
+                                          struct evd_study_impacts *ret_impacts) {
+    const struct evd_scan newest = {.index = EVD_INDEX_flow_reports, .descending = true, .limit = MOST_VERSIONS};
+    const struct evd_flow_report *const *versions;
+    struct evd_arena *arena = evd_call_arena(call), *lists = &call->parts.arenas[EVD_ARENA_OF_CHANGES];
+    size_t version_count;
+    evd_reader_begin_long(call);
+    evd_reader_scan(call, &newest, &versions, &version_count);
+    struct search search = {.call = call,
+                            .wanted = EVD_NEW_ARRAY(arena, struct wanted, studies.count),
+                            .count = studies.count,
+                            .impacts.items =
+                                EVD_NEW_ARRAY(arena, struct evd_study_impact, studies.count * (version_count + 1))};
+    for (size_t i = 0; i < studies.count; i++)
+        search.wanted[i] = wanted_of(call, studies.items[i]);
+    struct evd_outcome outcome = add_impacts(&search, NULL, NULL);
+    for (size_t i = 0; i < version_count && outcome.code == EVD_OK; i++) {
+        struct evd_uuids included;
+        evd_arena_reset(lists);
+        outcome = evd_version_included_read(call, versions[i], lists, &included);
+        if (outcome.code == EVD_OK) outcome = add_impacts(&search, versions[i], &included);
+    }
+    if (outcome.code == EVD_OK) *ret_impacts = search.impacts;
+    return outcome;
+}

@@ -1,0 +1,126 @@
+/* The marked studies that the review holds or held, each with its versions, and every result without it. */
+#include "export/versions/retractions.h"
+
+#include "evidenced/domain/references/retraction.h"
+#include "evidenced/domain/references/retraction_list.h"
+#include "evidenced/domain/stages/summary.h"
+#include "evidenced/export/versions/version.h"
+#include "evidenced/records/json.h"
+#include "evidenced/records/list.h"
+
+struct listing {
+    struct evd_outcome outcome;
+    struct evd_project_retractions view;
+    bool is_in_review[EVD_LIMIT_RETRACTED_STUDIES]; /* by study of the view */
+};
+
+static const struct evd_retraction_check *latest_check(struct evd_call *call, evd_stamp stamp) {
+    const struct evd_value after = {.kind = EVD_VALUE_TIME, .i64 = evd_stamp_ms(stamp) + 1};
+    const struct evd_scan scan = {
+        .index = EVD_INDEX_retraction_checks, .descending = true, .after = &after, .limit = 2};
+    const struct evd_retraction_check *const *checks;
+    size_t count;
+    evd_reader_scan(call, &scan, &checks, &count);
+    for (size_t i = 0; i < count; i++)
+        if (checks[i]->base.stamp <= stamp) return checks[i];
+    return NULL;
+}
+
+struct evd_retraction_coverage evd_retraction_coverage_read(struct evd_call *call, evd_stamp stamp) {
+    struct evd_retraction_coverage coverage = {.check = latest_check(call, stamp)};
+    const struct evd_known_project *project;
+    if (coverage.check == NULL) return coverage;
+    EVD_WANT(call, KNOWN_PROJECT, call->ids.project, &project);
+    evd_reader_fetch(call);
+    if (project != NULL && project->loaded_at > coverage.check->at) coverage.ended_at = project->loaded_at;
+    return coverage;
+}
+
+/* A study that nobody has screened or extracted is in no version. */
+static bool may_matter(const struct evd_study *study) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    return (summary->profiles.count > 0 || summary->tasks.count > 0) &&
+           (study->removed == NULL || evd_uuid_is_nil(study->removed->merged_into)) &&
+           (study->concern.size_bytes > 0 || evd_study_is_retracted(study));
+}
+
+static void add_study(struct evd_call *call, struct listing *listing, const struct evd_study *study) {
+    if (listing->view.studies.count == EVD_LIMIT_RETRACTED_STUDIES) {
+        listing->outcome = evd_size_exceeded(call->arena, EVD_LIMIT_RETRACTED_STUDIES, "retracted studies with work");
+        return;
+    }
+    bool is_retracted = evd_study_is_retracted(study);
+    listing->is_in_review[listing->view.studies.count] = evd_study_is_included_so_far(study);
+    listing->view.studies.items[listing->view.studies.count++] = (struct evd_retracted_study){
+        .study = study->base.id,
+        .is_retracted = is_retracted,
+        .mark = evd_text_copy(call->arena, is_retracted ? study->retraction : study->concern)};
+}
+
+static void read_marked(struct evd_call *call, struct listing *listing) {
+    struct evd_study_cursor after = {0};
+    listing->view.studies.items =
+        EVD_NEW_ARRAY(evd_call_arena(call), struct evd_retracted_study, EVD_LIMIT_RETRACTED_STUDIES);
+    for (bool has_more = true; has_more && listing->outcome.code == EVD_OK;) {
+        struct evd_reader_scope scope = evd_reader_scope_begin(call);
+        const struct evd_study_batch batch = evd_study_batch_read(call, after);
+        for (size_t i = 0; i < batch.count && listing->outcome.code == EVD_OK; i++) {
+            if (may_matter(batch.items[i])) add_study(call, listing, batch.items[i]);
+            after = (struct evd_study_cursor){batch.items[i]->added_at, batch.items[i]->base.id};
+        }
+        has_more = batch.has_more;
+        evd_reader_scope_end(call, &scope);
+    }
+}
+
+/* Keeps the studies that the review or a version holds. */
+static void add_impacts(struct evd_call *call, struct listing *listing) {
+    struct evd_arena *arena = evd_call_arena(call);
+    struct evd_uuids ids = {EVD_NEW_ARRAY(arena, evd_uuid, listing->view.studies.count), listing->view.studies.count};
+    struct evd_study_impacts impacts = {0};
+    for (size_t i = 0; i < ids.count; i++)
+        ids.items[i] = listing->view.studies.items[i].study;
+    if (ids.count > 0) listing->outcome = evd_study_impacts_read(call, ids, &impacts);
+    listing->view.studies.count = 0;
+    for (size_t i = 0; i < ids.count; i++) {
+        struct evd_retracted_study study = listing->view.studies.items[i];
+        for (const struct evd_study_impact *each = impacts.items; each < impacts.items + impacts.count; each++)
+            if (evd_uuid_equal(each->study, study.study) &&
+                (each->version != NULL || each->analyses.count > 0 || listing->is_in_review[i]))
+                EVD_LIST_PUT(arena, study.impacts, NULL, each);
+        if (study.impacts.count > 0) listing->view.studies.items[listing->view.studies.count++] = study;
+    }
+}
+
+static void retractions_read(struct evd_call *call, const struct evd_export_stream *stream) {
+    (void)stream;
+    evd_reader_begin_long(call);
+    struct listing *listing = EVD_CALL_STATE(call, listing);
+    const struct evd_retraction_coverage coverage = evd_retraction_coverage_read(call, call->cut.stamp);
+    const struct evd_retraction_check *check = coverage.check;
+    if (check != NULL && coverage.ended_at == 0) {
+        listing->view.list = EVD_NEW(evd_call_arena(call), struct evd_retraction_list_view);
+        *listing->view.list = (struct evd_retraction_list_view){
+            .rows = check->rows,
+            .newest_date = check->newest_date,
+            .loaded_at = check->loaded_at,
+            .warning = evd_retraction_list_warning(check->rows, check->newest_date, check->loaded_at)};
+    }
+    read_marked(call, listing);
+    if (listing->outcome.code == EVD_OK) add_impacts(call, listing);
+    call->state = listing;
+}
+
+static struct evd_outcome retractions_refuse(struct evd_call *call, struct evd_export_stream *stream) {
+    (void)stream;
+    return ((const struct listing *)call->state)->outcome;
+}
+
+static bool retractions_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
+    (void)stream;
+    evd_json_write(&evd_type_project_retractions, &((const struct listing *)call->state)->view, out);
+    return false;
+}
+
+const struct evd_export_source evd_source_retractions = {
+    .read = retractions_read, .refuse = retractions_refuse, .write = retractions_write, .is_report = true};
