@@ -1,5 +1,5 @@
 /*
- * What the readers of RevMan 5 files (revman_xml.c) and of RevMan data packages (revman_package.c) share: a builder of
+ * What the readers of RevMan 5 files (xml.c) and of RevMan data packages (package.c) share: a builder of
  * the imported review. docs/api/revman.md has the rules.
  *
  * Errors go to the builder's source. After one, the functions that add something do nothing.
@@ -102,7 +102,7 @@ void evd_revman_add_references(struct evd_revman_builder *builder, struct evd_te
 /** List, once, that references have fields for which a report has no place. */
 void evd_revman_omit_reference_details(struct evd_revman_builder *builder);
 
-/* Analyses, in revman_analysis.c. A number that the file does not give is NAN. */
+/* Analyses, in analysis.c. A number that the file does not give is NAN. */
 
 enum evd_revman_type { EVD_REVMAN_DICHOTOMOUS, EVD_REVMAN_CONTINUOUS, EVD_REVMAN_GENERIC, EVD_REVMAN_O_E };
 
@@ -158,7 +158,7 @@ void evd_revman_add_row(struct evd_revman_builder *builder, struct evd_revman_an
 /** Add a complete analysis to the review, with its outcome and its studies' results. */
 void evd_revman_add_analysis(struct evd_revman_builder *builder, const struct evd_revman_analysis *analysis);
 
-/** The direction that the labels under a plot state, or 0. In revman_direction.c. */
+/** The direction that the labels under a plot state, or 0. In direction.c. */
 enum evd_benefit_direction evd_revman_direction(const struct evd_text groups[2], const struct evd_text graph_labels[2]);
 
 /* The two formats. */
