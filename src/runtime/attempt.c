@@ -25,6 +25,10 @@ _Noreturn void evd_attempt_settle(struct evd_call *call, struct evd_outcome outc
     longjmp(*call->reads->escape, EVD_JUMP_SETTLED);
 }
 
+_Noreturn void evd_attempt_settle_size(struct evd_call *call, size_t limit, const char *what) {
+    evd_attempt_settle(call, evd_size_exceeded(evd_call_arena(call), limit, what));
+}
+
 static struct evd_outcome outcome_of_store(enum evd_store_status status) {
     switch (status) {
     case EVD_STORE_OK: return evd_ok();
@@ -203,8 +207,7 @@ static void write_ledger(struct evd_call *call) {
     struct evd_command_ledger *ledger = EVD_NEW(evd_call_arena(call), struct evd_command_ledger);
     assert(call->receipt.size_bytes > 0);
     if (call->receipt.size_bytes > EVD_LIMIT_RECEIPT_BYTES) /* many answers with long ids: a client can ask for it */
-        evd_attempt_settle(call, evd_size_exceeded(evd_call_arena(call), EVD_LIMIT_RECEIPT_BYTES,
-                                                   "bytes in a receipt; send fewer changes at once"));
+        evd_attempt_settle_size(call, EVD_LIMIT_RECEIPT_BYTES, "bytes in a receipt; send fewer changes at once");
     ledger->base.id = call->reads->ledger_id;
     ledger->command = evd_text_from(call->command->name);
     ledger->command_id = call->command_id;

@@ -135,6 +135,7 @@ void evd_attempt_admit_token(struct evd_call *call);
 
 /** End the attempt with this outcome. */
 _Noreturn void evd_attempt_settle(struct evd_call *call, struct evd_outcome outcome);
+_Noreturn void evd_attempt_settle_size(struct evd_call *call, size_t limit, const char *what);
 _Noreturn void evd_attempt_settle_store(struct evd_call *call, enum evd_store_status status);
 
 /** Run one attempt on this thread. False: the call has its outcome. True: a definite conflict, to be run again. */

@@ -71,7 +71,8 @@ static size_t add_entry(struct evd_call *call, struct evd_key key) {
     struct evd_reads *reads = call->reads;
     uint32_t *bucket = find_bucket(reads, key);
     if (*bucket != 0) return *bucket - 1;
-    assert(reads->count - reads->fetched < EVD_LIMIT_READ_KEYS);
+    if (reads->count - reads->fetched == EVD_LIMIT_READ_KEYS)
+        evd_attempt_settle_size(call, EVD_LIMIT_READ_KEYS, "records read at once");
     if (reads->count == reads->capacity) {
         grow_entries(evd_call_arena(call), reads);
         bucket = find_bucket(reads, key);

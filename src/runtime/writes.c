@@ -11,9 +11,11 @@
 enum { FIRST_WRITES = 16 };
 
 /* A command writes about as many records as it read, and as many new ones. */
-static struct evd_write *add(struct evd_call *call) {
+static void add(struct evd_call *call, struct evd_write write) {
     struct evd_writes *writes = call->writes;
-    assert(writes->count < EVD_LIMIT_WRITES);
+    if (writes->count == EVD_LIMIT_WRITES) evd_attempt_settle_size(call, EVD_LIMIT_WRITES, "records changed at once");
+    if (write.after.size_bytes > EVD_LIMIT_DOCUMENT_BYTES)
+        evd_attempt_settle_size(call, EVD_LIMIT_DOCUMENT_BYTES, "bytes in one stored record");
     if (writes->count == writes->capacity) {
         size_t capacity = writes->capacity == 0 ? FIRST_WRITES + 2 * call->reads->count : writes->capacity * 2;
         struct evd_write *items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_write, capacity);
@@ -21,7 +23,7 @@ static struct evd_write *add(struct evd_call *call) {
         writes->items = items;
         writes->capacity = capacity;
     }
-    return &writes->items[writes->count++];
+    writes->items[writes->count++] = write;
 }
 
 static struct evd_key key_of(const struct evd_call *call, const struct evd_type *type,
@@ -40,7 +42,7 @@ static void insert(struct evd_call *call, enum evd_write_kind kind, const struct
     struct evd_image after = evd_bson_encode(type, record, evd_call_arena(call));
     const struct evd_read_entry *read = evd_reads_find(call->reads, key);
     bool is_absent = read != NULL && read < call->reads->entries + call->reads->fetched && read->image.size_bytes == 0;
-    *add(call) = (struct evd_write){.kind = kind, .key = key, .after = after, .was_read = is_absent};
+    add(call, (struct evd_write){.kind = kind, .key = key, .after = after, .was_read = is_absent});
 }
 
 void evd_writes_insert(struct evd_call *call, const struct evd_type *type, struct evd_record *record) {
@@ -61,7 +63,7 @@ void evd_writes_delete(struct evd_call *call, const struct evd_type *type, const
     const struct evd_read_entry *read = evd_reads_find(call->reads, key);
     assert(read != NULL && read->image.size_bytes > 0); /* only what was read can be deleted */
     if (type->in == EVD_IN_STUDY) evd_bulk_lock_guard(call, read->record, NULL);
-    *add(call) = (struct evd_write){.kind = EVD_DELETE, .key = key, .before = read->image, .was_read = true};
+    add(call, (struct evd_write){.kind = EVD_DELETE, .key = key, .before = read->image, .was_read = true});
 }
 
 void evd_writes_copy(struct evd_call *call, evd_collection in, evd_uuid id, struct evd_image image) {
@@ -70,7 +72,7 @@ void evd_writes_copy(struct evd_call *call, evd_collection in, evd_uuid id, stru
     assert(read != NULL && read->image.size_bytes == 0);
     assert(evd_reader_has(call, EVD_IN_PROJECT_LOAD, call->ids.project));
     call->writes->copies = true;
-    *add(call) = (struct evd_write){.kind = EVD_INSERT, .key = key, .after = image, .was_read = true};
+    add(call, (struct evd_write){.kind = EVD_INSERT, .key = key, .after = image, .was_read = true});
 }
 
 void evd_writes_raise_revision(struct evd_call *call) {
@@ -93,7 +95,7 @@ size_t evd_writes_erase(struct evd_call *call, evd_collection in, size_t limit, 
     for (size_t i = 0; i < count; i++) {
         *after = keys[i].id;
         if (in == EVD_IN_OPERATION && evd_uuid_equal(keys[i].id, call->ids.operation)) continue;
-        *add(call) = (struct evd_write){.kind = EVD_DELETE, .key = keys[i], .before = images[i], .was_read = true};
+        add(call, (struct evd_write){.kind = EVD_DELETE, .key = keys[i], .before = images[i], .was_read = true});
     }
     return count;
 }
@@ -107,8 +109,8 @@ void evd_writes_replace(struct evd_call *call, const struct evd_type *type, stru
     record->version = read->image.version + 1;
     record->stamp = call->stamp;
     struct evd_image after = evd_bson_encode(type, record, evd_call_arena(call));
-    *add(call) =
-        (struct evd_write){.kind = EVD_REPLACE, .key = key, .before = read->image, .after = after, .was_read = true};
+    add(call,
+        (struct evd_write){.kind = EVD_REPLACE, .key = key, .before = read->image, .after = after, .was_read = true});
 }
 
 void evd_writes_record_step(struct evd_call *call, const char *name, evd_uuid step_id, evd_uuid actor) {

@@ -24,18 +24,12 @@ static void add_steps(struct evd_call *call, const struct evd_workflow *workflow
     }
 }
 
-static void release(void *arena) {
-    evd_arena_done(arena);
-}
-
 /* An array of struct step. */
 static struct evd_text find_steps(struct evd_call *call, evd_stamp cut) {
     evd_reader_begin_long(call);
     struct evd_arena *attempt = evd_call_arena(call);
     struct evd_arena *kept = EVD_NEW(attempt, struct evd_arena); /* outlasts the batches */
-    evd_arena_init(kept, EVD_LIMIT_CALL_ARENA_BYTES);
-    kept->escape = attempt->escape;
-    evd_arena_defer(attempt, release, kept);
+    evd_arena_init_child(kept, attempt, EVD_LIMIT_CALL_ARENA_BYTES);
     struct evd_buffer steps;
     evd_buffer_init(&steps, kept, EVD_KIB);
     const struct evd_workflow *workflow = evd_workflow_at(call, cut);

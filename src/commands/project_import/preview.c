@@ -1,6 +1,8 @@
 /* How a file was read and what it would become. */
 #include "commands/project/create.h"
+
 #include "commands/project_import/source.h"
+#include "evidenced/domain/analysis/shown_number.h"
 
 static struct evd_text as_name(struct evd_text text) {
     return evd_text_cut(text, EVD_LIMIT_NAME_BYTES);
@@ -58,9 +60,9 @@ static void add_reading(struct evd_project_import_report *report, const struct e
 
 static struct evd_file_estimate *estimate_view(struct evd_imported_total total, struct evd_arena *arena) {
     if (!total.is_given) return NULL;
-    const struct evd_file_estimate view = {.estimate = evd_text_print(arena, "%.6g", total.estimate),
-                                           .lower = evd_text_print(arena, "%.6g", total.lower),
-                                           .upper = evd_text_print(arena, "%.6g", total.upper)};
+    const struct evd_file_estimate view = {.estimate = evd_text_print(arena, "%.6g", evd_meta_bounded(total.estimate)),
+                                           .lower = evd_text_print(arena, "%.6g", evd_meta_bounded(total.lower)),
+                                           .upper = evd_text_print(arena, "%.6g", evd_meta_bounded(total.upper))};
     return evd_arena_copy(arena, &view, sizeof view);
 }
 
