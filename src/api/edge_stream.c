@@ -44,6 +44,7 @@ struct evd_edge_reply *evd_edge_mark_end(struct evd_edge_request *request, struc
     if (response->stream_bytes > 0) response->stream_bytes += EVD_END_MARK_BYTES;
     if (request->call.stream.more) return reply;
     struct evd_buffer body;
+    request->exchange->arena.cap_bytes += response->body.size_bytes;
     evd_buffer_init(&body, &request->exchange->arena, response->body.size_bytes + EVD_END_MARK_BYTES);
     evd_buffer_add_text(&body, response->body);
     evd_buffer_add_text(&body, end_mark_after(request, response->body.size_bytes));

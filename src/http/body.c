@@ -33,11 +33,19 @@ static struct evd_guard_refusal grow_in_spool(struct evd_http_body *body, size_t
     return EVD_GUARD_PASS;
 }
 
+/* No limit per caller applies to a body that is still arriving, so such bodies must not fill the budget. */
+static struct evd_guard_refusal grow(struct evd_http_body *body, size_t capacity_bytes) {
+    const size_t size_bytes = capacity_bytes - 1;
+    if (body->spool == NULL || size_bytes <= EVD_BUDGET_GRANTED_BYTES) return grow_on_heap(body, capacity_bytes);
+    if (size_bytes > EVD_HTTP_SPOOL_ABOVE_BYTES || body->spooled.bytes != NULL)
+        return grow_in_spool(body, capacity_bytes);
+    if (!evd_budget_is_ample(body->account) && grow_in_spool(body, capacity_bytes).status == 0) return EVD_GUARD_PASS;
+    return grow_on_heap(body, capacity_bytes);
+}
+
 struct evd_guard_refusal evd_http_body_reserve(struct evd_http_body *body, size_t size_bytes) {
     if (size_bytes < body->capacity_bytes) return EVD_GUARD_PASS;
-    bool spools = body->spool != NULL && size_bytes > EVD_HTTP_SPOOL_ABOVE_BYTES;
-    struct evd_guard_refusal refusal =
-        spools ? grow_in_spool(body, size_bytes + 1) : grow_on_heap(body, size_bytes + 1);
+    struct evd_guard_refusal refusal = grow(body, size_bytes + 1);
     if (refusal.status == 0) body->capacity_bytes = size_bytes + 1;
     return refusal;
 }

@@ -1,5 +1,6 @@
 /*
  * A growing request or response body: on the heap up to EVD_HTTP_SPOOL_ABOVE_BYTES, in the spool beyond that.
+ * It goes there earlier while memory is in demand.
  * Appending to and reading a spooled body keep about 1 MiB of it resident.
  */
 #ifndef EVIDENCED_HTTP_BODY_H

@@ -48,7 +48,8 @@ struct evd_running {
     struct evd_hand hand;
     struct evd_driven driven;
     enum evd_running_need need;
-    bool is_known; /* its record was seen, so `driven.stand` says something */
+    unsigned memory_pauses; /* unlike the hand's, not reset by the steps that it repeats after one */
+    bool is_known;          /* its record was seen, so `driven.stand` says something */
     bool was_taken_over, is_stuck, is_stalled;
     bool is_quarantined;
     bool may_be_missing; /* nobody knew when it was last looked for; the driver's thread's */

@@ -175,9 +175,12 @@ static bool is_missing(struct evd_running *running) {
 
 /* What it kept may be half built, and operations that all kept theirs would wait for each other. A plan builds it
  * again, as it does after a takeover. */
-static void release_memory(struct evd_running *running) {
+static bool wait_for_memory(struct evd_running *running) {
     running->driven.memory = NULL;
     evd_arena_done(&running->driven.arena);
+    if (running->hand.account.refusal == EVD_BUDGET_TOO_SMALL) return get_stuck(running, EVD_OUT_OF_MEMORY);
+    running->hand.due_ms = now_ms(running->hand.driver) + evd_backoff_ms(running->memory_pauses++);
+    return false;
 }
 
 bool evd_running_settle(struct evd_running *running) {
@@ -186,7 +189,7 @@ bool evd_running_settle(struct evd_running *running) {
     if (running->need == EVD_RUNNING_NEEDS_STEP && observer->stepped != NULL)
         observer->stepped(observer->self, &running->driven, running->step.command, code);
     if (code == EVD_OK) return go_on(running);
-    if (running->hand.account.refusal != EVD_BUDGET_NOT_REFUSED) release_memory(running);
+    if (running->hand.account.refusal != EVD_BUDGET_NOT_REFUSED) return wait_for_memory(running);
     if (code == EVD_NOT_FOUND && running->may_be_missing && !running->is_known) return is_missing(running);
     if (code == EVD_NOT_FOUND && running->driven.plan != NULL && running->driven.plan->leaves_no_record) return true;
     if (code == EVD_STALE_BASE && running->need == EVD_RUNNING_NEEDS_STEP)

@@ -123,7 +123,7 @@ static enum evd_next_step run_then(struct evd_call *call) {
     if (setjmp(escape) == 0)
         next = call->command->then(call);
     else
-        call->outcome = evd_outcome_of(EVD_OUT_OF_MEMORY);
+        call->outcome = evd_memory_exhaustion(call);
     call->attempt_arena.escape = NULL;
     return next;
 }

@@ -33,6 +33,8 @@ void evd_memory_enter(struct evd_call *call, jmp_buf *escape) {
     struct evd_budget_account *account = call->arena->account;
     bind_arenas(call, escape);
     if (account == NULL) return;
+    const uint8_t *person = call->account.bytes; /* a hash or random, at least at its end */
+    if (!evd_uuid_is_nil(call->account)) evd_budget_assign(account, (size_t)person[14] << 8 | person[15]);
     account->is_urgent = is_urgent(call);
     account->refusal = EVD_BUDGET_NOT_REFUSED;
 }
@@ -118,6 +120,7 @@ static bool move_receipt(struct evd_call *call, struct evd_arena *to) {
 void evd_call_shrink(struct evd_call *call) {
     const size_t held_bytes = call->attempt_arena.held_bytes;
     struct evd_arena kept;
+    if (call->arena->account != NULL) call->arena->account->is_urgent = true;
     if (call->outcome.code != EVD_OK || held_bytes < call->receipt.size_bytes + WORTH_SHRINKING_BYTES) return;
     evd_arena_init(&kept, call->attempt_arena.cap_bytes);
     kept.account = call->attempt_arena.account;

@@ -30,12 +30,12 @@ async function beginDownload(daemon: Daemon, caller: Caller, path: string): Prom
 }
 
 /** Announces a body, and never sends it. Resolves to the refusal, if there is one. */
-function beginUpload(review: Review, open: ClientRequest[]): Promise<IncomingMessage | undefined> {
+function beginUpload(review: Review, bytes: number, open: ClientRequest[]): Promise<IncomingMessage | undefined> {
   const headers = {
     Authorization: `Bearer ${review.admin.token}`,
     'Idempotency-Key': newKey(),
     'Content-Type': 'application/json',
-    'Content-Length': MIB / 8,
+    'Content-Length': bytes,
     Expect: '100-continue',
   };
   const upload = request(`${review.daemon.api}${review.session()}/save`, { method: 'POST', headers, agent: false });
@@ -85,7 +85,10 @@ test('a full budget refuses large work until there is room, and takes Saves', { 
   let refusal: IncomingMessage | undefined;
   assert.equal(await metric(daemon, 'budget_bytes'), 32 * MIB);
 
-  while (refusal === undefined && open.length < 256) refusal = await beginUpload(review, open);
+  for (let i = 0; i < 40; i++) assert.equal(await beginUpload(review, MIB, open), undefined);
+  assert.equal((await review.admin.get(zip)).status, 200, 'large bodies wait on disk');
+
+  while (refusal === undefined && open.length < 500) refusal = await beginUpload(review, MIB / 16, open);
   assert.equal(refusal?.statusCode, 429);
   const { status, headers, problem } = await review.admin.get(zip);
   assert.deepEqual([status, headers.get('retry-after'), problem.retryable], [429, '1', true]);

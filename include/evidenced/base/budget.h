@@ -3,8 +3,12 @@
  *
  * Work may fill the budget only up to its own ceiling, so that the less urgent leaves room for the more urgent:
  *
- *   1/2   for work that becomes large, which is more than 1/128 of the budget. It is refused early, before it costs
- * much 3/4   for large work that was admitted 7/8   for small work all   for urgent work, such as a Save
+ *   1/2   for work that becomes large, which is more than 1/128 of the budget
+ *   3/4   for large work that was admitted
+ *   7/8   for small work
+ *   all   for urgent work, such as a Save
+ *
+ * A person who holds 1/4 can start no more large work, which leaves room for other people's.
  *
  * The budget is thread-safe. An account belongs to one thread at a time. Nothing here waits.
  */
@@ -20,9 +24,12 @@ enum { EVD_BUDGET_GRANTED_BYTES = 64 * 1024 };
 
 #define EVD_BUDGET_BUSY_DETAIL "The server's memory is taken by other large requests; please try again shortly."
 
+enum { EVD_BUDGET_PEOPLE = 1024 };
+
 struct evd_budget {
     size_t limit_bytes;
     _Atomic size_t held_bytes;
+    _Atomic size_t person_bytes[EVD_BUDGET_PEOPLE]; /* by a hash: two people rarely share a quarter */
     _Atomic uint64_t refusals;
 };
 
@@ -35,12 +42,19 @@ enum evd_budget_refusal {
 struct evd_budget_account {
     struct evd_budget *budget; /* borrowed; NULL: there is no limit. All other members start as zero */
     size_t held_bytes;
+    _Atomic size_t *person_bytes; /* NULL: it is nobody's */
     bool is_urgent;
     bool is_admitted;                /* as large work, until it holds nothing */
     enum evd_budget_refusal refusal; /* the latest; its reader clears it */
 };
 
-/* In these three, `account` may be NULL for memory outside any budget. */
+/* In these functions, `account` may be NULL for memory outside any budget. */
+
+/** Counts all that the account holds against a person. Only the first call has an effect. */
+void evd_budget_assign(struct evd_budget_account *account, size_t person_hash);
+
+/** Is less than 1/8 of the budget taken? Otherwise, what can wait on disk should do so. */
+bool evd_budget_is_ample(const struct evd_budget_account *account);
 
 /** Charges size_bytes. False: nothing was charged, and account->refusal says why. */
 bool evd_budget_take(struct evd_budget_account *account, size_t size_bytes) __attribute__((warn_unused_result));

@@ -18,7 +18,7 @@ struct evd_budget *evd_runtime_budget(const struct evd_runtime *runtime);
 
 /**
  * For a call that is done, and whose owner needs only its outcome and receipt: frees what else a successful attempt
- * left, if that is much. The receipt may move.
+ * left, if that is much. The receipt may move. The call is urgent from here on, because sending it frees memory.
  */
 void evd_call_shrink(struct evd_call *call);
 

@@ -18,9 +18,8 @@ const atOnce = <T>(count: number, work: (index: number) => Promise<T>) =>
   Promise.all(Array.from({ length: count }, (_, i) => work(i)));
 
 /** Reads only the head. The response is a page, or a refusal that may be retried. */
-async function beginDownload({ admin, path }: Review, version: string): Promise<IncomingMessage> {
-  const url = `${admin.daemon.api}${path}/versions/${version}/review.html`;
-  const request = get(url, { agent: false, headers: { Authorization: `Bearer ${admin.token}` } });
+async function beginDownload(reader: Client, path: string): Promise<IncomingMessage> {
+  const request = get(reader.daemon.api + path, { agent: false, headers: { Authorization: `Bearer ${reader.token}` } });
   const [response] = (await once(request, 'response')) as [IncomingMessage];
   assert.ok([200, 429].includes(response.statusCode!), `a download got ${response.statusCode}`);
   return response;
@@ -52,16 +51,17 @@ async function saveUntil(review: Review, study: string, isOver: () => boolean): 
 export async function crowd(review: Review, importedStudies: number): Promise<number[]> {
   const { admin, path } = review;
   const file = reviewFile(importedStudies, importedStudies / 4);
-  const importers = Array.from({ length: IMPORTS }, () => new Client(admin.daemon));
+  const people = Array.from({ length: IMPORTS }, () => new Client(admin.daemon));
   const [study = ''] = await addRecords(review, SAVED_RECORD, SAVED_RECORD + 1);
   await screen(review, review.stages.abstracts, study, { decision: 'include' });
   await screen(review, review.stages.fullTexts, study, { decision: 'include' });
+  for (const { id } of people) await admin.post(`${path}/members`, { investigatorId: id, roles: ['admin'] });
   await createAnalyses(review);
   const { id } = await admin.post(`${path}/versions`, { name: 'Published' });
   let isOver = false;
   const work = Promise.all([
-    atOnce(DOWNLOADS, () => beginDownload(review, id)),
-    atOnce(IMPORTS, (i) => importers[i]!.upload('/v1/project-imports?fileName=review.rm5', file)),
+    atOnce(DOWNLOADS, (i) => beginDownload(people[i % IMPORTS]!, `${path}/versions/${id}/review.html`)),
+    atOnce(IMPORTS, (i) => people[i]!.upload('/v1/project-imports?fileName=review.rm5', file)),
     atOnce(VERSIONS, (i) => admin.post(`${path}/versions`, { name: `Draft ${i + 1}` })),
   ]).finally(() => (isOver = true));
   const [[downloads], timesMs] = await Promise.all([work, saveUntil(review, study, () => isOver)]);

@@ -47,6 +47,22 @@ START_TEST(large_work_stays_admitted_until_it_holds_nothing) {
 }
 END_TEST
 
+START_TEST(a_person_who_holds_a_quarter_leaves_large_work_to_others) {
+    struct evd_budget budget = {.limit_bytes = 1024 * EVD_MIB};
+    struct evd_budget_account download = {.budget = &budget}, next = download, colleague = download;
+    ck_assert(evd_budget_take(&download, 256 * EVD_MIB));
+    evd_budget_assign(&download, 1);
+    evd_budget_assign(&next, 1);
+    evd_budget_assign(&colleague, 2);
+    ck_assert(evd_budget_take(&next, 8 * EVD_MIB));
+    ck_assert(!evd_budget_take(&next, EVD_MIB));
+    ck_assert_int_eq(next.refusal, EVD_BUDGET_BUSY);
+    ck_assert(evd_budget_take(&colleague, 100 * EVD_MIB));
+    evd_budget_release(&download, 1);
+    ck_assert(evd_budget_take(&next, EVD_MIB));
+}
+END_TEST
+
 START_TEST(a_full_budget_leaves_enough_to_refuse_a_request) {
     struct evd_budget budget = {.limit_bytes = EVD_MIB, .held_bytes = EVD_MIB};
     struct evd_budget_account account = {.budget = &budget};
@@ -77,6 +93,7 @@ START_TEST(a_child_arena_uses_the_account_and_the_escape_of_its_owner) {
 }
 END_TEST
 
-EVD_TEST_MAIN("base: budget", each_kind_of_work_has_its_ceiling, large_work_stays_admitted_until_it_holds_nothing,
+EVD_TEST_MAIN("base: budget", a_person_who_holds_a_quarter_leaves_large_work_to_others,
+              each_kind_of_work_has_its_ceiling, large_work_stays_admitted_until_it_holds_nothing,
               a_full_budget_leaves_enough_to_refuse_a_request,
               a_child_arena_uses_the_account_and_the_escape_of_its_owner)

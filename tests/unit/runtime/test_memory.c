@@ -72,19 +72,37 @@ START_TEST(a_receipt_outlives_its_arena_and_the_shrinking_of_the_call) {
 }
 END_TEST
 
-START_TEST(an_import_waits_for_memory_without_holding_any) {
-    enum { ROWS = 1200 }; /* two batches */
-    extern const struct evd_command evd_command_judge_import_batch;
-    static struct evd_budget budget = {.limit_bytes = 256 * EVD_MIB};
-    struct evd_budget_account others = {.budget = &budget};
-    struct imports imports;
+enum { ROWS = 1200 }; /* two batches */
+static struct evd_budget budget;
+static struct imports imports;
+
+static evd_uuid begin_import(size_t limit_bytes) {
     char *csv = imports_csv(1, ROWS);
+    budget.limit_bytes = limit_bytes;
     house_open(&house, 0);
     house.budget = &budget;
     house_restart(&house);
     house_furnish(&house, 1, 2);
     imports_open(&imports, &house);
     const evd_uuid import = imports_begin(&imports, 100, &(struct import_file){.content = csv});
+    free(csv);
+    return import;
+}
+
+START_TEST(an_operation_that_can_never_fit_is_reported_as_stuck) {
+    (void)begin_import(256 * EVD_KIB);
+    imports_run(&imports);
+    ck_assert_uint_eq(imports.stuck, 1);
+    ck_assert_uint_eq(budget.held_bytes, 0);
+    imports_close(&imports);
+    house_close(&house);
+}
+END_TEST
+
+START_TEST(an_import_waits_for_memory_without_holding_any) {
+    extern const struct evd_command evd_command_judge_import_batch;
+    struct evd_budget_account others = {.budget = &budget};
+    const evd_uuid import = begin_import(256 * EVD_MIB);
     ck_assert(imports_step_until(&imports, &evd_command_judge_import_batch));
     ck_assert_uint_gt(budget.held_bytes, 0);
 
@@ -99,12 +117,12 @@ START_TEST(an_import_waits_for_memory_without_holding_any) {
     ck_assert_int_eq(json_integer_value(json_object_get(json_object_get(ended.body, "counts"), "added")), ROWS);
     ck_assert_uint_eq(budget.held_bytes, 0);
     reply_done(&ended);
-    free(csv);
     imports_close(&imports);
     house_close(&house);
 }
 END_TEST
 
-EVD_TEST_MAIN("runtime: memory", a_refusal_outlives_the_arena_that_it_was_built_in,
+EVD_TEST_MAIN("runtime: memory", an_operation_that_can_never_fit_is_reported_as_stuck,
+              a_refusal_outlives_the_arena_that_it_was_built_in,
               a_receipt_outlives_its_arena_and_the_shrinking_of_the_call,
               an_import_waits_for_memory_without_holding_any)
