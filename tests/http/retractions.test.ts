@@ -12,7 +12,7 @@ import { manuscriptOf, textOf } from './support/manuscript.js';
 import { merge, read } from './support/merging.js';
 import { loadRetractions, retractionFile, type Listed } from './support/retractions.js';
 import { Review } from './support/review.js';
-import { body } from './support/screening.js';
+import { body, Screening } from './support/screening.js';
 import { onMongoDB, verified } from './support/upgrade.js';
 import { Published } from './support/versions.js';
 
@@ -227,4 +227,34 @@ test('a first file that is too short gets a warning, and the metrics give its si
   await until('the metrics', async () => (await metric('loaded_timestamp_seconds')) > 0);
   assert.equal(await metric('notices'), 2);
   assert.ok(Math.abs((await metric('loaded_timestamp_seconds')) - Date.parse(list.loadedAt) / 1000) < 1);
+});
+
+test("a blinded reader does not get a hidden version's digest from the lead's cached list", async (context) => {
+  const daemon = await start(context);
+  const published = await Published.of(daemon, [30, 38]);
+  const { review, post } = published;
+  await post('blinding', { blinding: 'strict' });
+  await post('disclosures', { wholeProject: true });
+  const { abstracts, fullTexts, reviewer } = published;
+  const panel = await Screening.add(
+    review,
+    { agreement: { mode: 'majority', reviewers: 3 } },
+    { requiresInclude: fullTexts.profile },
+  );
+  const second = await review.member('reviewer');
+  const third = await review.member('reviewer');
+  for (const study of review.studies)
+    for (const voter of [reviewer, second, third]) await body(panel.decide(voter, study, 'include'));
+  const undecided = await published.record();
+  for (const step of [abstracts, fullTexts, panel]) await body(step.decide(reviewer, undecided, 'include'));
+  await body(panel.decide(second, undecided, 'exclude'));
+  const ada = await review.member('admin');
+  await published.save('Published');
+  await load(daemon, [{ doi: `10.1000/${review.project}.0` }]);
+  await marked(review, 0, RETRACTED);
+
+  assert.match(await published.text('retractions'), /"digest"/);
+  const { text } = await ada.get(`${review.path}/retractions`);
+  assert.match(text, /"Published"/);
+  assert.doesNotMatch(text, /"digest"/);
 });
