@@ -123,7 +123,7 @@ void evd_http_connection_moves(struct evd_http_server *server, struct evd_http_c
 /** The connection waits for the application, however long. */
 void evd_http_connection_parked(struct evd_http_connection *connection);
 
-/** A streamed response begins on it. */
+/** A streamed or long response begins on it. */
 void evd_http_connection_streams(struct evd_http_connection *connection);
 
 /** End the connection from outside the library. */

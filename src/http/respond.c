@@ -6,6 +6,8 @@ enum {
     STREAM_BLOCK_BYTES = 16384
 }; /* what an HTTP/1.0 client is sent at once; chunks are as large as the library's buffer */
 
+enum { LONG_BODY_BYTES = 64 * 1024 }; /* more may not fit the socket's buffer, and then waits for the client */
+
 static bool add_header(struct MHD_Response *response, const char *name, struct evd_text value) {
     char terminated[EVD_HTTP_HEADER_VALUE_BYTES + 1];
     if (value.size_bytes > EVD_HTTP_HEADER_VALUE_BYTES) return false;
@@ -82,7 +84,8 @@ enum MHD_Result evd_http_respond(struct evd_http_private *exchange) {
     exchange->piece = exchange->answer.body;
     evd_http_connection_moves(server, exchange->connection, evd_clock_monotonic_us(server->options.clock),
                               exchange->answer.streamed ? 0 : exchange->answer.body.size_bytes);
-    if (exchange->answer.streamed) evd_http_connection_streams(exchange->connection);
+    if (exchange->answer.streamed || exchange->answer.body.size_bytes > LONG_BODY_BYTES)
+        evd_http_connection_streams(exchange->connection);
     enum MHD_Result queued = MHD_queue_response(exchange->mhd, exchange->answer.status, response);
     MHD_destroy_response(response);
     return queued;

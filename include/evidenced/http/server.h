@@ -197,8 +197,8 @@ size_t evd_http_server_complaints(const struct evd_http_server *server);
  */
 void evd_http_server_reap(struct evd_http_server *server);
 
-/** Cut the streamed responses that are under way; their clients see that they are not whole. For the end of a grace
- * period. From any one thread, and not while the server closes. */
+/** Cut the streamed or long responses that are under way; their clients see that they are not whole. For the end of a
+ * grace period. From any one thread, and not while the server closes. */
 void evd_http_server_cut_streams(struct evd_http_server *server);
 
 /**
