@@ -43,14 +43,21 @@ void evd_edge_answer_with(struct evd_edge_request *request,
     answer(request, &answering.response);
 }
 
+static void leave_limit(struct evd_edge *edge, struct evd_limited **held) {
+    evd_limiter_leave(edge->subjects, *held);
+    *held = NULL;
+}
+
 void evd_edge_leave(struct evd_edge_request *request) {
-    evd_limiter_leave(request->edge->subjects, request->held);
-    request->held = NULL;
+    leave_limit(request->edge, &request->held_download);
+    leave_limit(request->edge, &request->held);
 }
 
 void evd_edge_leave_unless_large(struct evd_edge_request *request) {
     if (request->call.outcome.code != EVD_OK || request->call.receipt.size_bytes < LARGE_RESPONSE_BYTES)
         evd_edge_leave(request);
+    else if (request->held_download != NULL)
+        leave_limit(request->edge, &request->held);
 }
 
 void evd_edge_leave_with(struct evd_edge_request *request,
@@ -163,6 +170,17 @@ static struct evd_edge_reply *authenticate(struct evd_edge_request *request) {
 
 /* May they now? The operator always may. */
 
+static struct evd_edge_reply *admit_download(struct evd_edge_request *request, const struct evd_limits *limits,
+                                             evd_uuid subject) {
+    const struct evd_edge *edge = request->edge;
+    const struct evd_text caller = evd_uuid_part(&subject);
+    if (!request->call.command->streamed || request->call.command->endless) return NULL;
+    if (evd_limiter_enter(edge->subjects, limits, evd_uuid_derive("downloads", &caller, 1),
+                          evd_clock_monotonic_us(edge->options.clock), &request->held_download) == EVD_ADMITTED)
+        return NULL;
+    return too_busy(request, EVD_TEXT("You have too many unfinished downloads; please try again when one has ended."));
+}
+
 static struct evd_edge_reply *admit(struct evd_edge_request *request) {
     struct evd_edge *edge = request->edge;
     if (request->call.is_operator) return NULL;
@@ -174,7 +192,7 @@ static struct evd_edge_reply *admit(struct evd_edge_request *request) {
         evd_uuid_is_nil(request->call.personal_token) ? request->call.caller : request->call.personal_token;
     switch (evd_limiter_enter(edge->subjects, &limits, subject, evd_clock_monotonic_us(edge->options.clock),
                               &request->held)) {
-    case EVD_ADMITTED: return NULL;
+    case EVD_ADMITTED: return admit_download(request, &limits, subject);
     case EVD_TOO_MANY_IN_FLIGHT:
         return too_busy(request, EVD_TEXT("You have too many concurrent requests; please try again shortly."));
     case EVD_TOO_FAST:

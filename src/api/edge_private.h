@@ -64,9 +64,9 @@ struct evd_edge_request {
     struct evd_ticket_check ticket;
     struct evd_call *ticket_call; /* NULL unless a ticket replaces the token */
 
-    struct evd_task task; /* the way to a worker */
-    struct evd_limited *held;
-    bool is_known; /* the caller is */
+    struct evd_task task;                     /* the way to a worker */
+    struct evd_limited *held, *held_download; /* in the caller's limit of requests, and of downloads */
+    bool is_known;                            /* the caller is */
     struct evd_call call;
 
     /* Of a call that began an operation whose end it waits for; see edge_wait.c. */
@@ -224,7 +224,8 @@ struct evd_edge_reply *evd_edge_refuse_token(struct evd_edge_request *request);
 /** The caller's place among those in flight is free again. */
 void evd_edge_leave(struct evd_edge_request *request);
 
-/** The same before a response, so that its receiver may call again at once. A large one counts until it is sent. */
+/** The same before a response, so that its receiver may call again at once. A large one counts until it is sent, but a
+ * download only against other downloads: it must not block a Save. */
 void evd_edge_leave_unless_large(struct evd_edge_request *request);
 
 /** Answer with what `make` makes, or say that memory is out. The request may be gone when this returns. */

@@ -49,9 +49,11 @@ struct evd_outcome evd_memory_exhaustion(const struct evd_call *call) {
     case EVD_BUDGET_NOT_REFUSED: break;
     case EVD_BUDGET_BUSY: return (struct evd_outcome){.code = EVD_BUSY, .detail = EVD_TEXT(EVD_BUDGET_BUSY_DETAIL)};
     case EVD_BUDGET_TOO_SMALL:
-        return (struct evd_outcome){.code = EVD_OUT_OF_MEMORY,
-                                    .detail = EVD_TEXT("This request needs more memory than the server allows. Ask the "
-                                                       "operator to raise memory-mib.")};
+        return (struct evd_outcome){
+            .code = EVD_OUT_OF_MEMORY,
+            .detail = EVD_TEXT(
+                "This request needs more memory than the server allows. Ask the "
+                "operator to raise memory-mib, and then send it again with the same Idempotency-Key, if it has one.")};
     }
     return evd_outcome_of(EVD_OUT_OF_MEMORY);
 }

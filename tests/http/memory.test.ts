@@ -65,7 +65,8 @@ test(
     const second = await beginDownload(daemon, ada, `${path}?authors=Ada`);
     const size = Number(first.headers['content-length']);
     assert.ok(size > MIB, `${size}`);
-    assert.match((await ada.refused('Busy', 'GET', path)).detail, /too many concurrent requests/);
+    assert.match((await ada.refused('Busy', 'GET', path)).detail, /too many unfinished downloads/);
+    assert.equal((await ada.post('/v1/projects', { name: 'Her commands go on' })).status, 200);
     await untilUsedBelow(daemon, 2 * (2 * size + MIB)); // a page this small is also copied for the cache
 
     assert.equal((await buffer(first)).length, size);
