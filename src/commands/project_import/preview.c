@@ -2,7 +2,7 @@
 #include "commands/project/create.h"
 
 #include "commands/project_import/source.h"
-#include "evidenced/domain/analysis/shown_number.h"
+#include "evidenced/domain/wording/numbers.h"
 
 static struct evd_text as_name(struct evd_text text) {
     return evd_text_cut(text, EVD_LIMIT_NAME_BYTES);
