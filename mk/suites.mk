@@ -4,7 +4,7 @@
 CLIENT      = $(BUILD)/http
 CLIENT_SRCS = $(wildcard tests/http/*.ts tests/http/*/*.ts tests/http/*/*/*.ts)
 
-.PHONY: check-client check-http-core
+.PHONY: check-client check-http-core check-http-faults
 
 # Tests are not type-checked, so it is enough to strip their types.
 STRIP_TYPES = node_modules/.bin/esbuild --format=esm --target=es2022 --sourcemap --log-level=warning
@@ -21,9 +21,16 @@ $(BUILD)/tools/nginx:
 check-client check-frontend check-mongodb: $(BUILD)/tools/nginx
 check-client check-frontend check-mongodb: export PATH := $(PATH):$(abspath $(BUILD))/tools
 
-# check-client: the API by a generated client, and the front end's client, against the real daemon (PROFILE=test)
+# check-client: the API by a generated client, and the front end's client, against the real daemon (PROFILE=asan or test)
 check-client: $(CLIENT)/compiled $(PROGRAMS)
 	@$(RUN_NODE) $(CLIENT) $(FRONTEND_TESTS)
+
+$(O)/tests/http/planted/program: %: %.o
+	@$(CC) $(ALL_LDFLAGS) -o $@ $<
+
+# check-http-faults: does a sanitizer's report or an unexpected exit fail an HTTP test? (PROFILE=asan)
+check-http-faults: $(O)/tests/http/planted/program $(CLIENT)/compiled
+	@NODE=$(NODE) tests/http/faults-test $< $(CLIENT)
 
 # check-client runs these again, because it also checks that the suite provokes every response.
 HTTP_CORE = drafts exports gold refusals screening sessions stages

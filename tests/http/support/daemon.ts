@@ -2,7 +2,7 @@
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -13,6 +13,17 @@ const audience = 'evidenced-test';
 
 /** A directory with `evidenced` and `evidencectl` of one build. */
 const programs = resolve(process.env['EVIDENCED_BIN'] ?? 'build/test');
+
+/** Do the programs have AddressSanitizer? They are then slower, and their resident memory says little. */
+export const isSanitized = [join(programs, 'evidencectl')].some(path => existsSync(path) && readFileSync(path).includes('__asan_init'));
+
+/** Fails the running test through ../faults.mjs, or else the process. */
+function reportFault(text: string): void {
+  const directory = process.env['EVIDENCED_TEST_FAULTS'];
+  if (directory !== undefined) return writeFileSync(join(directory, randomUUID()), text);
+  console.error(text);
+  process.exitCode = 1;
+}
 
 /** Of the daemon's log: one JSON line each. */
 type LogLine = { event: string } & Record<string, unknown>;
@@ -39,9 +50,13 @@ process.stdout.on('error', () => process.exit(1)); // nobody listens any more
 /** One process: what it says, and who waits for what it says. */
 class Run {
   readonly child: ChildProcess;
+  /** It has ended, and its log is read. */
+  readonly closed: Promise<unknown>;
   readonly #waiting: Waiting[] = [];
   #tail: string[] = []; // the last lines of its log
-  told = false; // to end
+  #hasListened = false;
+  /** The exit statuses and signals that the test has asked for. */
+  readonly expected = new Set<number | NodeJS.Signals>();
 
   constructor(directory: string, flags: string[], environment: Record<string, string>) {
     const own = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('EVIDENCED_')));
@@ -52,9 +67,11 @@ class Run {
     lines.on('close', () => {
       for (const { event, ended } of this.#waiting.splice(0)) ended(new Error(`the daemon ended before ${event}:\n${this.#tail.join('\n')}`));
     });
-    this.child.on('exit', (status, signal) => {
+    this.closed = once(this.child, 'close');
+    this.child.on('close', (status, signal) => {
       alive.delete(this.child);
-      if (!this.told) console.error(`the daemon ended with ${signal ?? status}, untold:\n${this.#tail.join('\n')}`);
+      const refusedToStart = !this.#hasListened && signal === null; // which restart() throws
+      if (!refusedToStart && !this.expected.has(signal ?? status!)) reportFault(`the daemon ended with ${signal ?? status}, unexpectedly:\n${this.#tail.join('\n')}`);
     });
   }
 
@@ -70,6 +87,7 @@ class Run {
     } catch {
       return;
     }
+    this.#hasListened ||= line.event === 'listening';
     const at = this.#waiting.findIndex(({ event, matches }) => event === line.event && matches(line));
     if (at >= 0) this.#waiting.splice(at, 1)[0]!.found(line);
   }
@@ -111,7 +129,7 @@ export class Daemon {
   async restart(environment: Record<string, string> = {}, overrides: Record<string, string> = {}): Promise<void> {
     const flags = Object.entries({ ...this.#options, ...overrides }).flatMap(([name, value]) => [`--${name}`, value]);
     const run = new Run(this.released ?? programs, flags, environment);
-    run.told = environment['EVIDENCED_CRASH_AT'] !== undefined;
+    if (environment['EVIDENCED_CRASH_AT'] !== undefined) run.expected.add('SIGKILL');
     this.#run = run;
     const { api_port: apiPort, admin_port: adminPort } = await run.logged('listening');
     this.api = `http://127.0.0.1:${apiPort}`;
@@ -137,14 +155,15 @@ export class Daemon {
   }
 
   signal(name: NodeJS.Signals): void {
-    this.#run!.told = true;
+    if (name === 'SIGKILL') this.#run!.expected.add(name);
+    if (name === 'SIGTERM' || name === 'SIGINT') this.#run!.expected.add(0);
     this.#run!.child.kill(name);
   }
 
   /** Its exit status, or the signal that ended it. */
   async ended(): Promise<number | NodeJS.Signals> {
-    const { child } = this.#run!;
-    if (child.exitCode === null && child.signalCode === null) await once(child, 'exit');
+    const { child, closed } = this.#run!;
+    await closed;
     return child.exitCode ?? child.signalCode!;
   }
 
@@ -153,9 +172,14 @@ export class Daemon {
     await this.ended();
   }
 
-  /** End it and forget its data. */
+  /** End it and forget its data. Leaks are found only at an orderly exit, which a second SIGTERM would cut short. */
   async done(): Promise<void> {
-    await this.kill();
+    if (!isSanitized) this.signal('SIGKILL');
+    else if (!this.#run!.expected.has(0)) {
+      this.signal('SIGCONT');
+      this.signal('SIGTERM');
+    }
+    await this.ended();
     rmSync(this.#directory, { recursive: true, force: true });
     directories.delete(this.#directory);
   }
