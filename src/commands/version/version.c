@@ -108,6 +108,7 @@ static void get_derive(struct evd_call *call) {
 const struct evd_command evd_command_get_version = {
     EVD_VIEW("GetVersion", VERSIONS_PATH "/{version}", EVD_CAN_EXPORT),
     .answer = &evd_type_review_version,
+    .immutable = true,
     .read = get_read,
     .refuse = get_refuse,
     .derive = get_derive,
