@@ -121,7 +121,9 @@ test('a 5,000-row import cut by a 1 s client time-out and retried three times im
   await cut(5);
   await cut(40);
   await cut(1000);
-  const last = await settled(await send(text, { key, at: there }));
+  let reply: Reply; // a slow daemon is still at work on the abandoned requests, and asks for a retry
+  do reply = await send(text, { key, at: there }); while (reply.problem?.outcome === 'RetryableConflict');
+  const last = await settled(reply);
   assert.deepEqual(last.counts, { rows: 5000, added: 5000, matched: 0, refused: 0, removed: 0, stayed: 0 });
   assert.deepEqual((await there.admin.get(`${there.path}/operations`)).json.items.map((one: Operation) => one.id), [last.id]);
 });
