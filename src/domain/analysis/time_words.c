@@ -2,6 +2,7 @@
 
 #include "evidenced/domain/analysis/follow_up.h"
 #include "evidenced/domain/analysis/pooling.h"
+#include "evidenced/domain/wording/lists.h"
 #include "evidenced/domain/wording/names.h"
 
 #include <math.h>
@@ -63,7 +64,7 @@ const char *evd_time_set_words(const struct evd_time_set *set, struct evd_arena 
     if (set->has_more_names) parts[count++] = "other times";
     if (set->has_unstated && count > 0) parts[count++] = "an unstated time";
     for (size_t i = 0; i < count; i++)
-        text = PRINT(arena, "%s%s%s", text, i == 0 ? "" : i + 1 < count ? ", " : " or ", parts[i]);
+        text = PRINT(arena, "%s%s%s", text, evd_list_separator_or(i, count), parts[i]);
     return text;
 }
 

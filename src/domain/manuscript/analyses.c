@@ -3,6 +3,7 @@
 #include "evidenced/domain/imported/origin.h"
 #include "evidenced/domain/manuscript/grade/section.h"
 #include "evidenced/domain/manuscript/prose.h"
+#include "evidenced/domain/wording/lists.h"
 
 #include <string.h>
 
@@ -58,7 +59,7 @@ static bool starts_at(struct scope scope, size_t first) {
     return true;
 }
 
-/* "1–3, 5 and 6" */
+/* "1–3, 5 and 6". A range is one item of the list. */
 static const char *numbers_of(struct scope scope, struct evd_builder *builder) {
     struct evd_buffer out;
     evd_buffer_init(&out, evd_builder_arena(builder), 64);
@@ -68,10 +69,7 @@ static const char *numbers_of(struct scope scope, struct evd_builder *builder) {
             length++;
         if (length == 0) continue;
         if (length == 2) length = 1;
-        evd_buffer_print(&out, "%s%s",
-                         named == 0                      ? ""
-                         : named + length == scope.count ? " and "
-                                                         : ", ",
+        evd_buffer_print(&out, "%s%s", evd_list_separator(named, scope.count - (length - 1)),
                          scope.items[i].number.bytes);
         if (length > 1) evd_buffer_print(&out, "–%s", scope.items[i + length - 1].number.bytes);
         named += length;
@@ -168,7 +166,7 @@ static void add_measures(struct evd_written_analyses analyses, struct evd_builde
     for (size_t i = 0, named = 0; i < analyses.count; i++) {
         set_measure(&scope, i);
         if (!starts_at(scope, i)) continue;
-        evd_builder_print(builder, "%sthe " EVD_TEXT_FMT, evd_prose_separator(named++, measure_count),
+        evd_builder_print(builder, "%sthe " EVD_TEXT_FMT, evd_list_separator(named++, measure_count),
                           EVD_TEXT_ARG(analyses.items[i].measure));
         add_scope(scope, builder);
     }

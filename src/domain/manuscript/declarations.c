@@ -1,6 +1,7 @@
 #include "evidenced/domain/manuscript/declarations.h"
 
 #include "evidenced/domain/manuscript/prose.h"
+#include "evidenced/domain/wording/dates.h"
 
 static void add_registration(const struct evd_protocol_statements *statements, struct evd_builder *builder) {
     bool has_registry = !evd_prose_is_blank(statements->registry),
@@ -42,7 +43,7 @@ static void add_wording(const char *name, struct evd_text lines, struct evd_buil
 static void add_amendment(const struct evd_amendment *amendment, struct evd_builder *builder) {
     evd_builder_row(builder);
     evd_builder_cell(builder);
-    evd_builder_text(builder, evd_prose_day(amendment->at, evd_builder_arena(builder)));
+    evd_builder_text(builder, evd_day_in_words(amendment->at, evd_builder_arena(builder)));
     evd_builder_cell(builder);
     evd_builder_text(builder, amendment->summary);
     add_wording(evd_prose_is_blank(amendment->after) ? "Removed" : "Before", amendment->before, builder);

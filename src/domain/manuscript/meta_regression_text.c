@@ -3,6 +3,7 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/domain/manuscript/meta_text.h"
+#include "evidenced/domain/wording/lists.h"
 
 #include <assert.h>
 
@@ -16,11 +17,8 @@ static const char *moderator_name(const struct evd_meta_result *result, size_t i
 static const char *moderator_names(const struct evd_meta_result *result, struct evd_arena *arena) {
     const char *names = "";
     for (size_t i = 0, count = result->settings.moderator_count; i < count; i++)
-        names = EVD_META_PRINT(arena, "%s%s“%s”", names,
-                               i == 0          ? ""
-                               : i + 1 < count ? ", "
-                                               : " and ",
-                               moderator_name(result, i, arena));
+        names =
+            EVD_META_PRINT(arena, "%s%s“%s”", names, evd_list_separator(i, count), moderator_name(result, i, arena));
     return names;
 }
 

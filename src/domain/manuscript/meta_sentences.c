@@ -2,7 +2,7 @@
 
 #include "evidenced/base/limits.h"
 #include "evidenced/domain/manuscript/meta_text.h"
-#include "evidenced/domain/manuscript/prose.h"
+#include "evidenced/domain/wording/counts.h"
 
 #include <assert.h>
 
@@ -17,8 +17,8 @@ void evd_meta_add_if(bool condition, const char *sentence, struct evd_buffer *ou
 const char *evd_meta_excess(const struct evd_meta_report *report, struct evd_arena *arena) {
     assert(report->excess_row_count > 0);
     return EVD_META_PRINT(arena, "The analysis has %s rows, more than the limit of %s, so nothing was pooled.",
-                          evd_prose_number(report->excess_row_count, arena),
-                          evd_prose_number(EVD_LIMIT_ANALYSIS_ROWS, arena));
+                          evd_count_digits(report->excess_row_count, arena),
+                          evd_count_digits(EVD_LIMIT_ANALYSIS_ROWS, arena));
 }
 
 static void add_exact_intervals(const struct evd_meta_result *result, const struct evd_meta_survey *survey,

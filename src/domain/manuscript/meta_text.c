@@ -21,28 +21,6 @@ const char *evd_meta_scale_title(const struct evd_meta_report *report, bool is_l
     return evd_meta_axis_title(report, arena);
 }
 
-const char *evd_meta_number(double number, struct evd_arena *arena) {
-    if (!isfinite(number)) return "";
-    if (number == 0) return "0";
-    int magnitude = (int)floor(log10(fabs(number)));
-    for (int decimals = 0; decimals <= 6 - magnitude && (decimals <= 3 || decimals <= 3 - magnitude); decimals++) {
-        double scaled = fabs(number) * pow(10, decimals);
-        if (fabs(scaled - round(scaled)) < scaled * 1e-13) return evd_meta_fixed(number, decimals, arena);
-    }
-    if (round(fabs(number) * pow(10, 3 - magnitude)) >= 1e4) magnitude++; /* 99.99996 is 100.0 */
-    return evd_meta_fixed(number, magnitude < 3 ? 3 - magnitude : 0, arena);
-}
-
-const char *evd_meta_p(double p, struct evd_arena *arena) {
-    return p < 0.001 ? "p < 0.001" : EVD_META_PRINT(arena, "p = %s", evd_meta_fixed(p, p < 0.1 ? 3 : 2, arena));
-}
-
-const char *evd_meta_significant(double number, struct evd_arena *arena) {
-    if (number == 0) return "0";
-    double magnitude = floor(log10(fabs(number) * 1.0005)); /* 0.9996 is 1.00 */
-    return evd_meta_fixed(number, (int)fmax(0, 2 - magnitude), arena);
-}
-
 const char *evd_meta_test(const char *name, struct evd_meta_q_test test, struct evd_arena *arena) {
     return EVD_META_PRINT(arena, "%s = %s, df = %zu, %s", name, evd_meta_fixed(test.q, 2, arena), test.df,
                           evd_meta_p(test.p, arena));
@@ -51,42 +29,6 @@ const char *evd_meta_test(const char *name, struct evd_meta_q_test test, struct 
 const char *evd_meta_levels(double between, double within, struct evd_arena *arena) {
     return EVD_META_PRINT(arena, "τ² = %s between studies and %s within them", evd_meta_significant(between, arena),
                           evd_meta_significant(within, arena));
-}
-
-static int compare_numbers(const void *a, const void *b) {
-    return (*(const double *)a > *(const double *)b) - (*(const double *)a < *(const double *)b);
-}
-
-double evd_meta_median(double *numbers, size_t count) {
-    assert(count > 0);
-    qsort(numbers, count, sizeof *numbers, compare_numbers);
-    return numbers[(count - 1) / 2];
-}
-
-/* Two decimals, or as many as give a typical interval's width two digits. */
-struct evd_meta_format evd_meta_format_of(const struct evd_meta_result *result, struct evd_arena *arena) {
-    double *widths = EVD_NEW_ARRAY(arena, double, result->row_count);
-    size_t count = 0;
-    for (size_t i = 0; i < result->row_count; i++)
-        if (result->row_results[i].effect.estimability == EVD_META_ESTIMABLE)
-            widths[count++] = result->row_results[i].shown.upper - result->row_results[i].shown.lower;
-    double magnitude = count > 0 ? floor(log10(fmax(evd_meta_median(widths, count), 1e-30))) : 0;
-    bool is_large = result->settings.measure == EVD_META_MD && magnitude >= 2;
-    return (struct evd_meta_format){.measure = result->settings.measure,
-                                    .decimals = is_large ? magnitude < 3 : (int)fmax(2, 1 - magnitude),
-                                    .arena = arena};
-}
-
-const char *evd_meta_value_text(const struct evd_meta_format *format, double value) {
-    enum evd_meta_scale scale = evd_meta_measure_info(format->measure)->scale;
-    int decimals = format->decimals;
-    bool can_be_zero = format->measure == EVD_META_RATE; /* the 0 of a ratio is an underflow */
-    if (scale == EVD_META_LOG && value < 1e-100 && (value > 0 || !can_be_zero)) return "<10⁻¹⁰⁰";
-    if (scale == EVD_META_LOG && value > 0)
-        decimals = (int)fmax(decimals, -floor(log10(value))); /* a ratio is never rounded to 0.00 */
-    if (scale == EVD_META_LOGIT && value > 0 && value < 1)    /* nor is a proportion, or to 1.00 */
-        decimals = (int)fmax(decimals, -floor(log10(fmin(value, 1 - value))));
-    return evd_meta_fixed(value, decimals, format->arena);
 }
 
 const char *evd_meta_count(size_t row_count, size_t study_count, struct evd_arena *arena) {

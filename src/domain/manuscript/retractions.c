@@ -3,6 +3,7 @@
 #include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/references/retraction_list.h"
+#include "evidenced/domain/wording/dates.h"
 #include "evidenced/records/list.h"
 
 #include <assert.h>
@@ -49,10 +50,10 @@ void evd_retractions_write_methods(const struct evd_retraction_facts *facts, str
     evd_builder_print(
         builder, " by DOI or PubMed identifier in a copy of the Retraction Watch database (%s, loaded on " EVD_TEXT_FMT,
         evd_prose_count(builder, check->rows, "notice", "notices"),
-        EVD_TEXT_ARG(evd_prose_day(check->loaded_at, arena)));
+        EVD_TEXT_ARG(evd_day_in_words(check->loaded_at, arena)));
     if (check->newest_date.size_bytes > 0)
         evd_builder_print(builder, "; the newest was dated " EVD_TEXT_FMT,
-                          EVD_TEXT_ARG(evd_prose_date(check->newest_date, arena)));
+                          EVD_TEXT_ARG(evd_date_in_words(check->newest_date, arena)));
     evd_builder_print(builder, "). ");
     const struct evd_text warning = evd_retraction_list_warning(check->rows, check->newest_date, check->loaded_at);
     /* It is no gap, because the reader's page would hide it. */

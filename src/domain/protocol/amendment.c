@@ -3,6 +3,7 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/analysis/plan.h"
+#include "evidenced/domain/wording/lists.h"
 #include "evidenced/records/bson.h"
 
 #include <assert.h>
@@ -50,12 +51,6 @@ static struct evd_protocol_change change_of(enum evd_amendment_kind kind, const 
                                                       .before = shortened(&wording->before),
                                                       .after = shortened(&wording->after)},
                                         .scope = kind == EVD_AMENDED_QUESTION ? evd_uuid_nil() : subject};
-}
-
-/* "a", "a and b", "a, b and c". */
-static void add_series(struct evd_buffer *out, const char *const *items, size_t count) {
-    for (size_t i = 0; i < count; i++)
-        evd_buffer_print(out, "%s%s", i == 0 ? "" : i + 1 == count ? " and " : ", ", items[i]);
 }
 
 /* Lines. */
@@ -118,7 +113,7 @@ struct evd_protocol_change evd_question_change(const struct evd_protocol_entry *
     }
     if (count > 0) {
         evd_buffer_print(&wording.summary, "The review's ");
-        add_series(&wording.summary, changed, count);
+        evd_list_write(&wording.summary, changed, count);
         evd_buffer_print(&wording.summary, " %s changed.", count == 1 ? "was" : "were");
     }
     return change_of(EVD_AMENDED_QUESTION, &after->base, after->subject, &wording);
@@ -147,7 +142,7 @@ struct evd_protocol_change evd_criteria_change(const struct evd_profile_version 
         changed[count++] = "reasons for exclusion";
     if (count > 0) {
         evd_buffer_print(&wording.summary, "The ");
-        add_series(&wording.summary, changed, count);
+        evd_list_write(&wording.summary, changed, count);
         evd_buffer_print(&wording.summary, " of “" EVD_TEXT_FMT "” were changed.", EVD_TEXT_ARG(name));
     }
     return change_of(EVD_AMENDED_CRITERIA, &after->base, after->profile, &wording);
@@ -324,7 +319,7 @@ static bool compare_analyses(struct wording *wording, const struct evd_analysis_
     separate(&wording->summary, " ");
     evd_buffer_print(&wording->summary, "The analysis “" EVD_TEXT_FMT "” was changed in its ",
                      EVD_TEXT_ARG(after->name));
-    add_series(&wording->summary, changed, count);
+    evd_list_write(&wording->summary, changed, count);
     evd_buffer_add_byte(&wording->summary, '.');
     (void)compare_lines(wording, setting_lines(before, arena), setting_lines(after, arena));
     return true;

@@ -1,7 +1,7 @@
 #include "evidenced/domain/wording/name_list.h"
 
 #include "evidenced/domain/analysis/plan.h"
-#include "evidenced/domain/manuscript/meta_text.h"
+#include "evidenced/domain/wording/names.h"
 
 enum { MOST_NAMES = 12 };
 
@@ -12,7 +12,7 @@ void evd_name_list_add(struct evd_name_list *names, struct evd_text name, struct
     evd_uuid_map_put(&names->seen, term.key, names);
     const char *shown = evd_meta_name(name, "", arena);
     if (++names->count <= MOST_NAMES)
-        names->listed = names->count == 1 ? shown : EVD_META_PRINT(arena, "%s; %s", names->listed, shown);
+        names->listed = names->count == 1 ? shown : evd_text_print(arena, "%s; %s", names->listed, shown).bytes;
 }
 
 void evd_name_list_add_arm(struct evd_name_list *names, struct evd_text name, struct evd_arena *arena) {
@@ -25,5 +25,5 @@ void evd_name_list_add_arm(struct evd_name_list *names, struct evd_text name, st
 
 const char *evd_name_list_text(const struct evd_name_list *names, struct evd_arena *arena) {
     if (names->count <= MOST_NAMES) return names->count == 0 ? "" : names->listed;
-    return EVD_META_PRINT(arena, "%s; and %zu more", names->listed, names->count - MOST_NAMES);
+    return evd_text_print(arena, "%s; and %zu more", names->listed, names->count - MOST_NAMES).bytes;
 }

@@ -41,3 +41,25 @@ const char *evd_meta_fixed(double number, int decimals, struct evd_arena *arena)
     const char *digits = evd_text_print(arena, "%.*f", decimals, evd_round(size, decimals)).bytes;
     return strpbrk(digits, "123456789") == NULL ? digits : evd_text_print(arena, "%s%s", sign, digits).bytes;
 }
+
+const char *evd_meta_number(double number, struct evd_arena *arena) {
+    if (!isfinite(number)) return "";
+    if (number == 0) return "0";
+    int magnitude = (int)floor(log10(fabs(number)));
+    for (int decimals = 0; decimals <= 6 - magnitude && (decimals <= 3 || decimals <= 3 - magnitude); decimals++) {
+        double scaled = fabs(number) * pow(10, decimals);
+        if (fabs(scaled - round(scaled)) < scaled * 1e-13) return evd_meta_fixed(number, decimals, arena);
+    }
+    if (round(fabs(number) * pow(10, 3 - magnitude)) >= 1e4) magnitude++; /* 99.99996 is 100.0 */
+    return evd_meta_fixed(number, magnitude < 3 ? 3 - magnitude : 0, arena);
+}
+
+const char *evd_meta_p(double p, struct evd_arena *arena) {
+    return p < 0.001 ? "p < 0.001" : evd_text_print(arena, "p = %s", evd_meta_fixed(p, p < 0.1 ? 3 : 2, arena)).bytes;
+}
+
+const char *evd_meta_significant(double number, struct evd_arena *arena) {
+    if (number == 0) return "0";
+    double magnitude = floor(log10(fabs(number) * 1.0005)); /* 0.9996 is 1.00 */
+    return evd_meta_fixed(number, (int)fmax(0, 2 - magnitude), arena);
+}

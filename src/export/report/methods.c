@@ -1,10 +1,10 @@
 /* What the draft of the methods counts: imports, votes and gold. */
 #include "evidenced/domain/imported/origin.h"
-#include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/domain/screening/independence.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/sessions/exposure.h"
 #include "evidenced/domain/studies/study.h"
+#include "evidenced/domain/wording/dates.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/gold_state.h"
 #include "evidenced/workflow/independence.h"
@@ -336,8 +336,8 @@ static void add_imports(struct evd_call *call, struct evd_report *report, const 
         bool is_ignored = (undo != NULL && undo->requested_at <= end_ms) || !evd_flow_counts_source(source);
         struct evd_text name =
             evd_flow_label(source != NULL && source->name.size_bytes > 0 ? source->name : import->source);
-        evd_methods_add_import(&report->methods, name, evd_prose_day(import->requested_at, report->totals), is_ignored,
-                               report->totals);
+        evd_methods_add_import(&report->methods, name, evd_day_in_words(import->requested_at, report->totals),
+                               is_ignored, report->totals);
     }
 }
 

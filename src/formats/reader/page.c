@@ -1,5 +1,5 @@
 /* The frame of the reader's page: its head, notices, contents and the order of its parts. */
-#include "evidenced/domain/manuscript/prose.h"
+#include "evidenced/domain/wording/dates.h"
 #include "formats/reader/writer.h"
 
 #include <assert.h>
@@ -51,7 +51,7 @@ static void write_header(const struct evd_page_writer *writer, struct evd_text a
         evd_html_text(out, "Version “<bdi>", content->name, "</bdi>”");
     else
         evd_html_markup(out, "Working copy, not a saved version");
-    evd_html_text(out, " · As recorded in evidenced on ", evd_prose_day(content->as_of, writer->arena), "</p>\n");
+    evd_html_text(out, " · As recorded in evidenced on ", evd_day_in_words(content->as_of, writer->arena), "</p>\n");
     write_marks(writer, true);
     write_marks(writer, false);
     if (evd_page_is_unfinished(writer->manuscript))
@@ -104,7 +104,7 @@ static void write_footer(const struct evd_page_writer *writer) {
     struct evd_buffer *out = writer->out;
     evd_html_text(out, "<footer><p class=\"note\">The text and results were made by evidenced ",
                   writer->content->software_version, "");
-    evd_html_text(out, " from the review's records of ", evd_prose_day(writer->content->as_of, writer->arena),
+    evd_html_text(out, " from the review's records of ", evd_day_in_words(writer->content->as_of, writer->arena),
                   " (UTC). Grey text in square brackets marks what those records lack. This file works offline.</p>"
                   "</footer>\n</body>\n</html>\n");
 }

@@ -1,8 +1,10 @@
-/* The numbers and phrases that the files of a meta-analysis share. Strings are constant or in the arena. */
+/* The phrases that the sentences and files of a meta-analysis share. Strings are constant or in the arena. */
 #ifndef EVIDENCED_DOMAIN_MANUSCRIPT_META_TEXT_H
 #define EVIDENCED_DOMAIN_MANUSCRIPT_META_TEXT_H
 
 #include "evidenced/domain/manuscript/meta_report.h"
+#include "evidenced/domain/wording/counts.h"
+#include "evidenced/domain/wording/effects.h"
 #include "evidenced/domain/wording/names.h"
 #include "evidenced/domain/wording/numbers.h"
 
@@ -28,35 +30,11 @@ const char *evd_meta_axis_title(const struct evd_meta_report *report, struct evd
  * with ratios. */
 const char *evd_meta_scale_title(const struct evd_meta_report *report, bool is_logarithmic, struct evd_arena *arena);
 
-/** Exact if it has few digits, as a reported number does. Otherwise rounded to four significant digits. */
-const char *evd_meta_number(double number, struct evd_arena *arena);
-
-/** "p = 0.03" or "p < 0.001" */
-const char *evd_meta_p(double p, struct evd_arena *arena);
-
-/** Three significant digits, for a variance or a coefficient. */
-const char *evd_meta_significant(double number, struct evd_arena *arena);
-
 /** "Q = 3.20, df = 4, p = 0.52" */
 const char *evd_meta_test(const char *name, struct evd_meta_q_test test, struct evd_arena *arena);
 
 /** The two variances of a three-level model. */
 const char *evd_meta_levels(double between, double within, struct evd_arena *arena);
-
-/** The lower median of one or more numbers, which it sorts. */
-double evd_meta_median(double *numbers, size_t count);
-
-/* How one analysis prints its effects. */
-struct evd_meta_format {
-    enum evd_meta_measure measure;
-    int decimals;
-    struct evd_arena *arena;
-};
-
-struct evd_meta_format evd_meta_format_of(const struct evd_meta_result *result, struct evd_arena *arena);
-
-/** An effect or a limit on the natural scale. */
-const char *evd_meta_value_text(const struct evd_meta_format *format, double value);
 
 /** "13 studies" or "102 comparisons from 29 studies" */
 const char *evd_meta_count(size_t row_count, size_t study_count, struct evd_arena *arena);

@@ -4,23 +4,11 @@
 
 #include "evidenced/domain/manuscript/builder.h"
 
-/** What precedes item `at` of "a, b and c". */
-const char *evd_prose_separator(size_t at, size_t count);
-
-/** "12,345" */
-const char *evd_prose_number(size_t number, struct evd_arena *arena);
-
 /** "3 records" in a section that has a unit, and otherwise "n = 3". */
 const char *evd_prose_n(struct evd_builder *builder, int64_t n);
 
 /** "1 study" or "2 studies" */
 const char *evd_prose_count(struct evd_builder *builder, int64_t n, const char *one, const char *many);
-
-/** "1 March 2026" for 2026-03-01, "March 2026" for 2026-03, and any other text as it is. */
-struct evd_text evd_prose_date(struct evd_text iso, struct evd_arena *arena);
-
-/** The same for a time, in UTC. */
-struct evd_text evd_prose_day(int64_t time_ms, struct evd_arena *arena);
 
 struct evd_share {
     const char *words;

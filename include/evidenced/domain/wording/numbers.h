@@ -22,4 +22,13 @@ struct evd_text evd_meta_decimal(double number, struct evd_arena *arena);
  */
 const char *evd_meta_fixed(double number, int decimals, struct evd_arena *arena);
 
+/** Exact if it has few digits, as a reported number does. Otherwise rounded to four significant digits. */
+const char *evd_meta_number(double number, struct evd_arena *arena);
+
+/** "p = 0.03" or "p < 0.001" */
+const char *evd_meta_p(double p, struct evd_arena *arena);
+
+/** Three significant digits, for a variance or a coefficient. */
+const char *evd_meta_significant(double number, struct evd_arena *arena);
+
 #endif

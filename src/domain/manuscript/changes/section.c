@@ -3,6 +3,8 @@
 #include "evidenced/base/ascii.h"
 #include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/domain/versions/changes.h"
+#include "evidenced/domain/wording/dates.h"
+#include "evidenced/domain/wording/lists.h"
 
 #include <assert.h>
 
@@ -36,7 +38,7 @@ static void write_studies(struct evd_builder *builder, const struct evd_changed_
     write_count(builder, count, one, many);
     evd_builder_print(builder, ": ");
     for (size_t i = 0; i < named; i++) {
-        evd_builder_print(builder, "%s" EVD_TEXT_FMT, evd_prose_separator(i, count), EVD_TEXT_ARG(studies[i].label));
+        evd_builder_print(builder, "%s" EVD_TEXT_FMT, evd_list_separator(i, count), EVD_TEXT_ARG(studies[i].label));
         evd_builder_cite_study(builder, studies[i].id);
         write_reason(builder, &studies[i], are_dropped);
     }
@@ -49,7 +51,7 @@ static void write_overview(const struct evd_review_changes *changes, struct evd_
                       "The previous version (“" EVD_TEXT_FMT "”, as recorded in evidenced on " EVD_TEXT_FMT
                       ") included %s, and this one includes %lld. ",
                       EVD_TEXT_ARG(changes->from->name),
-                      EVD_TEXT_ARG(evd_prose_day(changes->from->as_of, evd_builder_arena(builder))),
+                      EVD_TEXT_ARG(evd_day_in_words(changes->from->as_of, evd_builder_arena(builder))),
                       evd_prose_count(builder, changes->studies_before, "study", "studies"),
                       (long long)changes->studies_after);
     write_studies(builder, changes->added.items, changes->added.count, false, "study is new", "studies are new");
@@ -189,7 +191,7 @@ static void write_copies(const struct evd_review_changes *changes, struct evd_bu
         evd_builder_print(builder, "In " EVD_TEXT_FMT ", the earlier numbers of “" EVD_TEXT_FMT "” still stand under ",
                           EVD_TEXT_ARG(each->study_label), EVD_TEXT_ARG(each->result));
         for (size_t i = 0; i < each->unchanged_in.count; i++)
-            evd_builder_print(builder, "%s“" EVD_TEXT_FMT "”", evd_prose_separator(i, each->unchanged_in.count),
+            evd_builder_print(builder, "%s“" EVD_TEXT_FMT "”", evd_list_separator(i, each->unchanged_in.count),
                               EVD_TEXT_ARG(each->unchanged_in.items[i]));
         evd_builder_print(builder, ". ");
     }

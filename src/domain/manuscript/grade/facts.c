@@ -1,6 +1,7 @@
 /* The facts that bear on each GRADE domain. They judge nothing. */
 #include "domain/manuscript/grade/text.h"
 #include "evidenced/domain/grade/certainty.h"
+#include "evidenced/domain/wording/counts.h"
 #include "evidenced/domain/wording/name_list.h"
 
 #include <assert.h>
@@ -58,7 +59,7 @@ static void add_without_high_risk(struct facts *facts) {
     }
     const struct evd_grade_phrase pooled = evd_grade_pooled(facts->format, fit.shown);
     ADD(facts, "Without the results at high risk: %s (%s), from %s.", pooled.estimate, pooled.interval,
-        evd_grade_studies(fit.study_count, facts->arena));
+        evd_count_studies(fit.study_count, facts->arena));
 }
 
 static void add_risk_of_bias(struct facts *facts) {
@@ -196,10 +197,10 @@ static void add_imprecision(struct facts *facts) {
     }
     if (evidence->participants > 0)
         ADD(facts, "Participants: %s%s.", evidence->unsized_count > 0 ? "at least " : "",
-            evd_grade_count(evidence->participants, facts->arena));
+            evd_count_rounded(evidence->participants, facts->arena));
     if (counted > 0)
         ADD(facts, "Events: %s%s.", counted < evidence->row_count ? "at least " : "",
-            evd_grade_count(events, facts->arena));
+            evd_count_rounded(events, facts->arena));
 }
 
 static void add_publication_bias(struct facts *facts) {

@@ -1,6 +1,6 @@
 /* The methods of the summary of findings. Each sentence needs a row that makes it true. */
 #include "domain/manuscript/grade/text.h"
-#include "evidenced/domain/manuscript/grade/statement.h"
+#include "evidenced/domain/wording/names.h"
 
 #include <string.h>
 

@@ -2,7 +2,7 @@
 
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/grade/certainty.h"
-#include "evidenced/domain/manuscript/grade/statement.h"
+#include "evidenced/domain/wording/names.h"
 
 #include <assert.h>
 

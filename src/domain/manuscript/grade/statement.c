@@ -1,24 +1,12 @@
 #include "evidenced/domain/manuscript/grade/statement.h"
 
 #include "evidenced/base/ascii.h"
-#include "evidenced/domain/manuscript/prose.h"
+#include "evidenced/domain/wording/counts.h"
+#include "evidenced/domain/wording/names.h"
 
 #include <assert.h>
 #include <math.h>
 #include <string.h>
-
-struct evd_text evd_name_in_sentence(struct evd_text name, struct evd_arena *arena) {
-    name = evd_text_trim(name);
-    if (name.size_bytes < 2 || name.bytes[0] < 'A' || name.bytes[0] > 'Z' || name.bytes[1] < 'a' || name.bytes[1] > 'z')
-        return name;
-    for (size_t i = 1; i < name.size_bytes; i++) {
-        const struct evd_text rest = {name.bytes + i, name.size_bytes - i};
-        if ((rest.bytes[0] >= 'A' && rest.bytes[0] <= 'Z') || rest.bytes[0] == '\'' ||
-            evd_text_starts_with(rest, EVD_TEXT("’")))
-            return name;
-    }
-    return evd_text_print(arena, "%c%.*s", name.bytes[0] - 'A' + 'a', (int)name.size_bytes - 1, name.bytes + 1);
-}
 
 static struct evd_text capitalised(struct evd_text name, struct evd_arena *arena) {
     bool is_word = name.size_bytes > 1 && name.bytes[0] >= 'a' && name.bytes[0] <= 'z' && name.bytes[1] >= 'a' &&
@@ -195,13 +183,13 @@ static bool is_eventless(const struct evd_evidence *evidence) {
 }
 
 static struct evd_text of_no_events(const struct evd_evidence *evidence, struct evd_arena *arena) {
-    const char *studies = evd_text_print(arena, "%s %s", evd_prose_number(evidence->study_count, arena),
+    const char *studies = evd_text_print(arena, "%s %s", evd_count_digits(evidence->study_count, arena),
                                          evidence->study_count == 1 ? "study" : "studies")
                               .bytes;
     if (evidence->has_clusters || evidence->unsized_count > 0 || evidence->participants > 1e15)
         return evd_text_print(arena, "No events occurred in %s.", studies);
     return evd_text_print(arena, "No events occurred in %s with %s participants.", studies,
-                          evd_prose_number((size_t)llround(evidence->participants), arena));
+                          evd_count_digits((size_t)llround(evidence->participants), arena));
 }
 
 struct evd_text evd_evidence_statement(const struct evd_evidence *evidence, int certainty, const char *estimate,

@@ -4,6 +4,8 @@
 #include "evidenced/domain/grade/certainty.h"
 #include "evidenced/domain/grade/proposals.h"
 #include "evidenced/domain/manuscript/grade/statement.h"
+#include "evidenced/domain/wording/counts.h"
+#include "evidenced/domain/wording/names.h"
 
 #include <assert.h>
 #include <math.h>
@@ -39,9 +41,9 @@ static struct evd_evidence evidence_of(struct run *run, const struct evd_grade_d
 /* Results. */
 
 static const char *size_of(double participants, bool is_partial, size_t study_count, struct evd_arena *arena) {
-    if (participants <= 0) return evd_grade_studies(study_count, arena);
-    return EVD_META_PRINT(arena, "%s with %s%s participants", evd_grade_studies(study_count, arena),
-                          is_partial ? "at least " : "", evd_grade_count(participants, arena));
+    if (participants <= 0) return evd_count_studies(study_count, arena);
+    return EVD_META_PRINT(arena, "%s with %s%s participants", evd_count_studies(study_count, arena),
+                          is_partial ? "at least " : "", evd_count_rounded(participants, arena));
 }
 
 static struct evd_grade_result *result_of_evidence(const struct evd_grade_format *format) {
@@ -83,15 +85,15 @@ struct evd_grade_result *evd_grade_result_of(struct evd_grade_sources sources, c
 
 static void show_size(struct evd_grade_cells *cells, bool is_partial) {
     const struct evd_grade_row_view *row = cells->row;
-    const char *studies = evd_grade_studies((size_t)row->study_count, cells->arena);
+    const char *studies = evd_count_studies((size_t)row->study_count, cells->arena);
     if (row->state.value == EVD_GRADE_STATE_CURRENT) {
         bool is_randomised = row->rating->judgement->design.value == EVD_GRADE_DESIGN_RANDOMISED;
         const char *one = is_randomised ? "randomised trial" : "non-randomised study";
         const char *many = is_randomised ? "randomised trials" : "non-randomised studies";
-        studies = EVD_META_PRINT(cells->arena, "%s %s", evd_grade_count((double)row->study_count, cells->arena),
+        studies = EVD_META_PRINT(cells->arena, "%s %s", evd_count_rounded((double)row->study_count, cells->arena),
                                  row->study_count == 1 ? one : many);
     }
-    const char *participants = evd_grade_count((double)row->participants, cells->arena);
+    const char *participants = evd_count_rounded((double)row->participants, cells->arena);
     if (is_partial) participants = EVD_META_PRINT(cells->arena, "At least %s", participants);
     evd_grade_line(cells, EVD_GRADE_COLUMN_PARTICIPANTS, row->participants > 0 ? participants : "Not stated");
     evd_grade_line(cells, EVD_GRADE_COLUMN_PARTICIPANTS, EVD_META_PRINT(cells->arena, "(%s)", studies));
@@ -114,12 +116,12 @@ static void note_size(struct evd_grade_cells *cells, const struct evd_evidence *
     if (evidence->unestimated_count > 0)
         evd_grade_footnote(cells, EVD_GRADE_COLUMN_PARTICIPANTS,
                            EVD_META_PRINT(arena, "This includes %s that gave no estimate%s.",
-                                          evd_grade_studies(evidence->unestimated_count, arena),
+                                          evd_count_studies(evidence->unestimated_count, arena),
                                           unestimated_reason(evidence, arena)));
     if (evidence->unsized_count > 0)
         evd_grade_footnote(cells, EVD_GRADE_COLUMN_PARTICIPANTS,
                            EVD_META_PRINT(arena, "The number of participants is not known for %s.",
-                                          evd_grade_studies(evidence->unsized_count, arena)));
+                                          evd_count_studies(evidence->unsized_count, arena)));
     if (evidence->has_clusters)
         evd_grade_footnote(cells, EVD_GRADE_COLUMN_PARTICIPANTS,
                            "Cluster trials count with their effective sample size.");

@@ -1,22 +1,10 @@
 #include "domain/manuscript/grade/text.h"
 
 #include "evidenced/base/rounding.h"
+#include "evidenced/domain/wording/counts.h"
 
 #include <assert.h>
 #include <math.h>
-
-const char *evd_grade_count(double number, struct evd_arena *arena) {
-    if (!(number >= 0 && number < 1e12)) return evd_meta_fixed(number, 0, arena);
-    long long whole = (long long)(number < 1e9 ? evd_round(number, 0) : round(number));
-    const char *groups = "";
-    for (; whole >= 1000; whole /= 1000)
-        groups = EVD_META_PRINT(arena, ",%03lld%s", whole % 1000, groups);
-    return EVD_META_PRINT(arena, "%lld%s", whole, groups);
-}
-
-const char *evd_grade_studies(size_t count, struct evd_arena *arena) {
-    return EVD_META_PRINT(arena, "%s %s", evd_grade_count((double)count, arena), count == 1 ? "study" : "studies");
-}
 
 struct evd_grade_format evd_grade_format_of(const struct evd_evidence *evidence, struct evd_arena *arena) {
     return (struct evd_grade_format){
@@ -51,14 +39,14 @@ static int decimals_of_means(const struct evd_grade_format *format) {
 static const char *amount(const struct evd_grade_format *format, int per, double number) {
     if (per == 0) return evd_meta_fixed(number, decimals_of_means(format), format->arena);
     double scaled = number * per;
-    if (number <= 1e-12 || evd_round(scaled, 0) > 0) return evd_grade_count(scaled, format->arena);
+    if (number <= 1e-12 || evd_round(scaled, 0) > 0) return evd_count_rounded(scaled, format->arena);
     return evd_meta_fixed(scaled, (int)-floor(log10(scaled)), format->arena); /* one significant digit */
 }
 
 static const char *unit_of(const struct evd_grade_format *format, int per) {
     const struct evd_evidence *evidence = format->evidence;
     if (per > 0)
-        return EVD_META_PRINT(format->arena, " per %s%s", evd_grade_count(per, format->arena),
+        return EVD_META_PRINT(format->arena, " per %s%s", evd_count_rounded(per, format->arena),
                               evidence->measure == EVD_META_IRR ? " person-years" : "");
     if (evidence->unit.size_bytes == 0) return evidence->measure == EVD_META_SMD ? " standard deviations" : "";
     return EVD_META_PRINT(format->arena, " %s", evd_meta_name(evidence->unit, "", format->arena));

@@ -6,12 +6,6 @@
 #include "evidenced/domain/grade/views.h"
 #include "evidenced/domain/manuscript/meta_text.h"
 
-/** Rounded to a whole number, with commas: "12,345". */
-const char *evd_grade_count(double number, struct evd_arena *arena);
-
-/** "1 study" or "3 studies" */
-const char *evd_grade_studies(size_t count, struct evd_arena *arena);
-
 /* How one row prints its numbers: as the forest plot does. */
 struct evd_grade_format {
     const struct evd_evidence *evidence;

@@ -2,6 +2,7 @@
 #include "domain/manuscript/methods/parts.h"
 
 #include "evidenced/domain/results/characteristics.h"
+#include "evidenced/domain/wording/lists.h"
 
 /* Each study is counted under one of them. Joined by "and", they would read as steps that one study went through. */
 static void add_settlements(const struct evd_methods_form *form, struct evd_builder *builder) {
@@ -69,7 +70,7 @@ static void add_outcome(const struct evd_question_option *option, struct evd_bui
     evd_builder_print(builder, " (" EVD_TEXT_FMT, EVD_TEXT_ARG(outcome->unit));
     if (outcome->times.count > 0) evd_builder_print(builder, "%sat ", outcome->unit.size_bytes > 0 ? ", " : "");
     for (size_t i = 0; i < outcome->times.count; i++)
-        evd_builder_print(builder, "%s" EVD_TEXT_FMT, evd_prose_separator(i, outcome->times.count),
+        evd_builder_print(builder, "%s" EVD_TEXT_FMT, evd_list_separator(i, outcome->times.count),
                           EVD_TEXT_ARG(outcome->times.items[i]));
     evd_builder_print(builder, ")");
 }

@@ -2,6 +2,8 @@
 #include "domain/manuscript/methods/parts.h"
 
 #include "evidenced/domain/protocol/protocol.h"
+#include "evidenced/domain/wording/dates.h"
+#include "evidenced/domain/wording/lists.h"
 #include "evidenced/records/list.h"
 
 struct source {
@@ -92,7 +94,7 @@ static void add_name(struct evd_text name, struct evd_builder *builder) {
 static struct evd_text dates_of(const struct evd_methods *methods, const struct source *source,
                                 struct evd_arena *arena) {
     if (source->date.size_bytes > 0) {
-        const struct evd_text day = evd_prose_date(source->date, arena);
+        const struct evd_text day = evd_date_in_words(source->date, arena);
         return evd_text_print(arena, "last searched on " EVD_TEXT_FMT, EVD_TEXT_ARG(day));
     }
     for (size_t i = 0; i < methods->imports.count; i++) {
@@ -111,7 +113,7 @@ static void add_list(const struct evd_methods *methods, struct sources sources, 
     for (size_t i = 0; i < sources.count; i++) {
         const struct source *source = &sources.items[i];
         const struct evd_text dates = dates_of(methods, source, evd_builder_arena(builder));
-        evd_builder_print(builder, "%s", evd_prose_separator(i, sources.count));
+        evd_builder_print(builder, "%s", evd_list_separator(i, sources.count));
         add_name(source->name, builder);
         if (!evd_prose_is_blank(source->platform) && !evd_text_equal_ignoring_case(source->platform, source->name))
             evd_builder_print(builder, " via " EVD_TEXT_FMT, EVD_TEXT_ARG(source->platform));
@@ -147,7 +149,7 @@ static void ask_for(const char *what, struct sources sources, bool (*lacks)(cons
     evd_buffer_init(&names, evd_builder_arena(builder), 256);
     for (size_t i = 0, at = 0; i < sources.count; i++) {
         if (!lacks(&sources.items[i])) continue;
-        evd_buffer_print(&names, "%s", evd_prose_separator(at++, count));
+        evd_buffer_print(&names, "%s", evd_list_separator(at++, count));
         evd_buffer_add_text(&names,
                             is_named(sources.items[i].name) ? sources.items[i].name : EVD_TEXT("the unnamed source"));
     }
@@ -172,8 +174,8 @@ static void add_origin(const struct evd_project_origin *origin, struct evd_build
                                         {"studies awaiting classification", origin->awaiting},
                                         {"ongoing studies", origin->ongoing}};
     struct evd_arena *arena = evd_builder_arena(builder);
-    const struct evd_text day = evd_prose_day(origin->imported_at, arena),
-                          searched = evd_prose_date(origin->searched_on, arena);
+    const struct evd_text day = evd_day_in_words(origin->imported_at, arena),
+                          searched = evd_date_in_words(origin->searched_on, arena);
     evd_builder_print(builder, "Studies were imported on " EVD_TEXT_FMT " from %s", EVD_TEXT_ARG(day),
                       origin->kind.value == EVD_ORIGIN_SHEET ? "a spreadsheet" : "a RevMan file");
     if (origin->title.size_bytes > 0)
@@ -230,7 +232,7 @@ static void ask_about_old_searches(const struct evd_methods *methods, struct evd
             !evd_search_is_dated_earlier(search, methods->protocol, methods->origin, methods->previous_end_ms))
             continue;
         const struct evd_text name = evd_flow_label(search->source),
-                              day = evd_prose_date(search->details->date, evd_builder_arena(builder));
+                              day = evd_date_in_words(search->details->date, evd_builder_arena(builder));
         evd_builder_gap(builder, EVD_PLACE_SEARCHES,
                         "The search of %s on " EVD_TEXT_FMT
                         " is older than the previous version, but its records were added "
@@ -262,7 +264,7 @@ static void add_strategy(const struct evd_methods *methods, const struct evd_pro
                          struct evd_builder *builder) {
     const struct evd_search_details *details = search->details;
     const struct evd_text name = evd_flow_label(search->source),
-                          day = evd_prose_date(details->date, evd_builder_arena(builder));
+                          day = evd_date_in_words(details->date, evd_builder_arena(builder));
     if (is_named(name))
         evd_builder_strong(builder, EVD_TEXT_FMT, EVD_TEXT_ARG(name));
     else

@@ -1,11 +1,12 @@
 /* The result of an analysis in words. Its numbers are rounded as in the plots. */
 #include "evidenced/domain/manuscript/analyses.h"
-#include "evidenced/domain/manuscript/grade/statement.h"
 #include "evidenced/domain/manuscript/meta_sentences.h"
 #include "evidenced/domain/manuscript/meta_text.h"
 #include "evidenced/domain/manuscript/methods/synthesis.h"
-#include "evidenced/domain/manuscript/prose.h"
+#include "evidenced/domain/wording/counts.h"
+#include "evidenced/domain/wording/lists.h"
 #include "evidenced/domain/wording/name_list.h"
+#include "evidenced/domain/wording/names.h"
 
 #include <assert.h>
 #include <math.h>
@@ -40,7 +41,7 @@ static const char *with_participants(const struct writing *writing, double peopl
         evd_meta_has_mark(report, EVD_META_MARK_CLUSTER))
         return "";
     return EVD_META_PRINT(writing->out->arena, " with %s participants",
-                          evd_prose_number((size_t)llround(people), writing->out->arena));
+                          evd_count_digits((size_t)llround(people), writing->out->arena));
 }
 
 /* "13 studies with 357,347 participants", of the rows that have an estimate. */
@@ -192,7 +193,7 @@ static void add_risks(const struct writing *writing, const struct evd_analysis_r
         evd_buffer_print(writing->out, " The risk of bias was ");
     for (size_t each = EVD_JUDGEMENT_LOW, at = 0; each < EVD_JUDGEMENTS; each++) {
         if (counts[each] == 0) continue;
-        evd_buffer_print(writing->out, "%s“%s” for %zu", evd_prose_separator(at, kinds),
+        evd_buffer_print(writing->out, "%s“%s” for %zu", evd_list_separator(at, kinds),
                          evd_judgement_name((enum evd_judgement)each), counts[each]);
         if (at++ == 0) evd_buffer_print(writing->out, " result%s", counts[each] == 1 ? "" : "s");
     }

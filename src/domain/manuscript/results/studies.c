@@ -3,6 +3,8 @@
 
 #include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/domain/results/characteristics.h"
+#include "evidenced/domain/wording/counts.h"
+#include "evidenced/domain/wording/lists.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -63,8 +65,8 @@ static struct evd_text arm_size(const struct evd_effect_table *effects, struct e
         most = fmax(most, evd_result_number(n, scratch));
     }
     if (least > most || least < 1 || most > 1e15) return EVD_TEXT("");
-    return evd_text_print(scratch, " (n = %s%s%s)", evd_prose_number((size_t)least, scratch),
-                          least < most ? " to " : "", least < most ? evd_prose_number((size_t)most, scratch) : "");
+    return evd_text_print(scratch, " (n = %s%s%s)", evd_count_digits((size_t)least, scratch),
+                          least < most ? " to " : "", least < most ? evd_count_digits((size_t)most, scratch) : "");
 }
 
 static bool has_namesake(const struct evd_text *sorted, size_t count, size_t at) {
@@ -260,7 +262,7 @@ static size_t name_others(const struct evd_cited_studies *included, const struct
         bool follows_main = evd_uuid_map_get(&included->by_id, study->main_report) != NULL;
         if (follows_main || evd_uuid_map_get(tabled, study->id) != NULL) continue;
         if (total > 0) {
-            evd_builder_print(builder, "%s", evd_prose_separator(count, total));
+            evd_builder_print(builder, "%s", evd_list_separator(count, total));
             evd_cited_studies_name(included, study->id, study->label, builder);
         }
         count++;
@@ -281,7 +283,7 @@ void evd_studies_write_characteristics(const struct evd_cited_studies *included,
         if (count_answered(&forms[i]) == 0) continue;
         for (struct evd_described_study *study = forms[i].studies; study != NULL; study = study->next)
             evd_uuid_map_put(&tabled, study->labelled->id, study);
-        evd_builder_print(builder, "%s", evd_prose_separator(at++, table_count));
+        evd_builder_print(builder, "%s", evd_list_separator(at++, table_count));
         evd_builder_refer(builder, evd_builder_id(builder, "studies", forms[i].form->id));
     }
     size_t others = name_others(included, &tabled, 0, builder);
@@ -306,7 +308,7 @@ void evd_studies_write_unretrieved(const struct evd_cited_studies *reports, stru
     if (reports->count == 0) return;
     evd_builder_print(builder, "We could not retrieve ");
     for (size_t i = 0; i < reports->count; i++) {
-        evd_builder_print(builder, "%s", evd_prose_separator(i, reports->count));
+        evd_builder_print(builder, "%s", evd_list_separator(i, reports->count));
         evd_cited_studies_name(reports, reports->items[i].id, reports->items[i].label, builder);
     }
     evd_builder_print(builder, ". ");

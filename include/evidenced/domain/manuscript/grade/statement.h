@@ -13,7 +13,4 @@
 struct evd_text evd_evidence_statement(const struct evd_evidence *evidence, int certainty, const char *estimate,
                                        struct evd_arena *arena);
 
-/** The name within a sentence: "pain" for "Pain". A name with another capital or an apostrophe stays as it is. */
-struct evd_text evd_name_in_sentence(struct evd_text name, struct evd_arena *arena);
-
 #endif
