@@ -1,6 +1,7 @@
 #include "domain/analysis/rules.h"
 
 #include "domain/analysis/candidate.h"
+#include "evidenced/domain/analysis/method.h"
 
 #include <assert.h>
 #include <ctype.h>
@@ -337,7 +338,7 @@ static void index_directions(struct evd_analysis_rules *rules, const struct evd_
         }
 }
 
-static enum evd_meta_measure measure_of(const struct evd_analysis_definition *definition) {
+enum evd_meta_measure evd_analysis_measure(const struct evd_analysis_definition *definition) {
     static const enum evd_meta_measure measures[EVD_END_OF_effect_measure] = {
         [EVD_EFFECT_RR] = EVD_META_RR,     [EVD_EFFECT_OR] = EVD_META_OR,
         [EVD_EFFECT_RD] = EVD_META_RD,     [EVD_EFFECT_MD] = EVD_META_MD,
@@ -368,7 +369,7 @@ struct evd_analysis_rules evd_analysis_rules_of(const struct evd_analysis_defini
                                        .names = evd_sorted_names_of(plan, arena),
                                        .arms = evd_arm_sorting_index(plan->sorting, arena),
                                        .unit = evd_term_of(definition->unit, arena),
-                                       .measure = measure_of(definition),
+                                       .measure = evd_analysis_measure(definition),
                                        .better = definition->better.value,
                                        .question = EVD_NO_QUESTION,
                                        .arena = arena};

@@ -152,18 +152,22 @@ static const struct evd_analysis_result *published_result(const struct evd_versi
     return NULL;
 }
 
-static void compare_analyses(const struct evd_change_inputs *inputs, struct evd_review_changes *changes,
-                             struct evd_arena *arena, struct evd_arena *scratch) {
+static const struct evd_change_formats *compare_analyses(const struct evd_change_inputs *inputs,
+                                                         struct evd_review_changes *changes, struct evd_arena *arena,
+                                                         struct evd_arena *scratch) {
     const struct evd_analysis_plan *const plans[] = {inputs->pair.after.plan, inputs->pair.before.plan};
-    changes->analyses.items =
-        EVD_NEW_ARRAY(arena, struct evd_analysis_change, plans[0]->analyses.count + plans[1]->analyses.count);
+    const size_t most = plans[0]->analyses.count + plans[1]->analyses.count;
+    struct evd_change_formats *formats = EVD_NEW_ARRAY(arena, struct evd_change_formats, most);
+    changes->analyses.items = EVD_NEW_ARRAY(arena, struct evd_analysis_change, most);
     for (size_t side = 0; side < 2; side++)
         for (size_t i = 0; i < plans[side]->analyses.count; i++) {
             const evd_uuid id = plans[side]->analyses.items[i].id;
-            if (side == 0 || evd_analysis_find(plans[0], id) == NULL)
-                changes->analyses.items[changes->analyses.count++] =
-                    evd_analysis_change_of(&inputs->pair, id, published_result(inputs->before, id), arena, scratch);
+            if (side > 0 && evd_analysis_find(plans[0], id) != NULL) continue;
+            const size_t at = changes->analyses.count++;
+            changes->analyses.items[at] = evd_analysis_change_of(
+                &inputs->pair, id, published_result(inputs->before, id), arena, scratch, &formats[at]);
         }
+    return formats;
 }
 
 static void add_notes(struct evd_review_changes *changes, struct evd_arena *arena) {
@@ -188,11 +192,12 @@ static void add_notes(struct evd_review_changes *changes, struct evd_arena *aren
 }
 
 struct evd_review_changes evd_review_changes_of(const struct evd_change_inputs *inputs, struct evd_arena *arena,
-                                                struct evd_arena *scratch) {
+                                                struct evd_arena *scratch,
+                                                const struct evd_change_formats **ret_formats) {
     struct evd_review_changes changes = {.from = inputs->from, .to = inputs->to};
     compare_studies(inputs, &changes, arena);
     compare_ratings(inputs->before, inputs->after, &changes, arena);
-    compare_analyses(inputs, &changes, arena, scratch);
+    *ret_formats = compare_analyses(inputs, &changes, arena, scratch);
     evd_corrections_find(&inputs->pair, &changes, arena, scratch);
     add_notes(&changes, arena);
     return changes;

@@ -3,6 +3,7 @@
 #include "evidenced/domain/analysis/follow_up.h"
 #include "evidenced/domain/versions/changes.h"
 #include "evidenced/domain/versions/totals.h"
+#include "evidenced/domain/wording/numbers.h"
 
 #include <stdlib.h>
 

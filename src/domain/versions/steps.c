@@ -10,7 +10,7 @@
 struct stop {
     const struct evd_analysis_result *result;
     struct evd_pooled_totals *totals;
-    enum evd_meta_measure measure;
+    struct evd_meta_format format;
     struct evd_text name; /* with the times that it pools */
 };
 
@@ -18,20 +18,25 @@ struct run {
     const struct evd_review_pair *pair;
     struct evd_form_pairing pairing;
     struct evd_analysis_change change;
+    struct evd_change_formats *formats;
     struct stop last;
     struct evd_arena *arena, *scratch;
 };
 
+static struct stop stop_at(const struct evd_analysis_result *result, struct evd_meta_format format,
+                           struct evd_arena *arena) {
+    format.arena = arena; /* it outlives the scratch memory in which it was chosen */
+    return (struct stop){.result = result, .totals = evd_pooled_totals_of(result, &format, arena), .format = format};
+}
+
 static struct stop stop_of(const struct evd_analysis *analysis, struct evd_review_state state, struct evd_arena *arena,
                            struct evd_arena *scratch) {
     struct evd_pooling *pooling = evd_analysis_pool(analysis, state.plan, state.data, scratch);
-    enum evd_meta_measure measure = pooling->meta.settings.measure;
     evd_pooling_show_numbers(pooling, scratch);
     const struct evd_text name = evd_finding_name(analysis->definition->name, pooling, EVD_TEXT(""), scratch);
-    return (struct stop){.result = &pooling->view,
-                         .totals = evd_pooled_totals_of(&pooling->view, measure, arena),
-                         .measure = measure,
-                         .name = evd_text_copy(arena, evd_text_cut(name, EVD_LIMIT_NAME_BYTES))};
+    struct stop stop = stop_at(&pooling->view, evd_meta_format_of(&pooling->meta, scratch), arena);
+    stop.name = evd_text_copy(arena, evd_text_cut(name, EVD_LIMIT_NAME_BYTES));
+    return stop;
 }
 
 typedef bool study_filter(const void *context, evd_uuid study);
@@ -142,8 +147,10 @@ static void add_step(struct run *run, enum evd_change_step_kind kind, struct sto
     struct evd_change_step step = {
         .kind = evd_name_of(kind), .title = evd_text_from(titles[kind]), .totals = next.totals};
     add_studies(run, &step, next.result);
-    if (step.studies.count > 0 || !evd_pooled_totals_agree(run->last.totals, next.totals))
+    if (step.studies.count > 0 || !evd_pooled_totals_agree(run->last.totals, next.totals)) {
+        run->formats->steps[run->change.steps.count] = next.format;
         run->change.steps.items[run->change.steps.count++] = step;
+    }
     run->last = next;
 }
 
@@ -188,32 +195,36 @@ static void add_steps(struct run *run, const struct evd_analysis *earlier, const
 
 struct evd_analysis_change evd_analysis_change_of(const struct evd_review_pair *pair, evd_uuid analysis,
                                                   const struct evd_analysis_result *published, struct evd_arena *arena,
-                                                  struct evd_arena *scratch) {
+                                                  struct evd_arena *scratch, struct evd_change_formats *ret_formats) {
     const struct evd_analysis *earlier = evd_analysis_find(pair->before.plan, analysis),
                               *later = evd_analysis_find(pair->after.plan, analysis);
     assert(earlier != NULL || later != NULL);
     struct run run = {.pair = pair,
                       .change = {.analysis = analysis,
                                  .status = evd_name_of(later == NULL ? EVD_ANALYSIS_DELETED : EVD_ANALYSIS_ADDED)},
+                      .formats = ret_formats,
                       .arena = arena,
                       .scratch = scratch};
+    *ret_formats = (struct evd_change_formats){0};
     evd_arena_reset(scratch);
     if (earlier == NULL) {
         const struct stop added = stop_of(later, pair->after, arena, scratch);
         run.change.name = added.name;
         run.change.after = added.totals;
+        ret_formats->after = added.format;
         return run.change;
     }
     const struct stop recomputed = run.last = stop_of(earlier, pair->before, arena, scratch);
     if (published != NULL)
-        run.last =
-            (struct stop){.result = published, .totals = evd_pooled_totals_of(published, recomputed.measure, arena)};
+        run.last = stop_at(published, evd_meta_format_of_view(published, recomputed.format.measure, scratch), arena);
     run.change.before = run.last.totals;
+    ret_formats->before = run.last.format;
     run.change.name = recomputed.name;
     if (later == NULL) return run.change;
     add_steps(&run, earlier, later, recomputed);
     const struct evd_shift shift = evd_shift_of(run.change.before, run.last.totals, arena);
     run.change.after = run.last.totals;
+    ret_formats->after = run.last.format;
     run.change.name = run.last.name;
     run.change.status = evd_name_of(run.change.steps.count > 0 ? EVD_ANALYSIS_CHANGED : EVD_ANALYSIS_UNCHANGED);
     run.change.shift = evd_name_of(shift.kind);

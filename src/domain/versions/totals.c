@@ -7,9 +7,6 @@
 
 #include <assert.h>
 #include <math.h>
-#include <stdlib.h>
-
-enum { NUMBER_BYTES = 40 };
 
 /* Results have ten digits, of which the last may differ between platforms. */
 #define TOLERANCE  1e-8
@@ -23,13 +20,6 @@ void *evd_view_copy(const struct evd_type *type, const void *view, struct evd_ar
     return copy;
 }
 
-double evd_shown_number(struct evd_text text) {
-    char digits[NUMBER_BYTES + 1] = {0};
-    if (text.size_bytes == 0 || text.size_bytes > NUMBER_BYTES) return NAN;
-    memcpy(digits, text.bytes, text.size_bytes);
-    return evd_meta_bounded(strtod(digits, NULL)); /* versions saved by 0.6.0 hold DBL_MAX rounded up */
-}
-
 bool evd_shown_numbers_agree(struct evd_text a, struct evd_text b) {
     double x = evd_shown_number(a), y = evd_shown_number(b);
     return evd_text_equal(a, b) || fabs(x - y) <= TOLERANCE * fmax(fabs(x), fabs(y)) + NEGLIGIBLE;
@@ -37,25 +27,15 @@ bool evd_shown_numbers_agree(struct evd_text a, struct evd_text b) {
 
 /* Texts. */
 
-struct evd_text evd_fit_text(const struct evd_analysis_fit *fit, struct evd_arena *arena) {
-    assert(fit->interval != NULL);
-    double lower = evd_shown_number(fit->interval->lower), upper = evd_shown_number(fit->interval->upper);
-    int decimals = upper > lower ? (int)fmax(2, -floor(log10(upper - lower))) : 2;
-    return evd_text_print(arena, "%s (95%% CI %s to %s; %lld %s)",
-                          evd_meta_fixed(evd_shown_number(fit->estimate), decimals, arena),
-                          evd_meta_fixed(lower, decimals, arena), evd_meta_fixed(upper, decimals, arena),
-                          (long long)fit->study_count, fit->study_count == 1 ? "study" : "studies");
-}
-
-static struct evd_text text_of(const struct evd_pooled_totals *totals, struct evd_arena *arena) {
+static struct evd_text text_of(const struct evd_pooled_totals *totals, const struct evd_meta_format *format) {
     struct evd_buffer out;
-    if (totals->pooled != NULL) return evd_fit_text(totals->pooled, arena);
-    evd_buffer_init(&out, arena, 256);
+    if (totals->pooled != NULL) return evd_fit_text(format, totals->pooled);
+    evd_buffer_init(&out, format->arena, 256);
     for (size_t i = 0; i < totals->subgroups.count; i++) {
         const struct evd_analysis_subgroup *subgroup = &totals->subgroups.items[i];
         if (subgroup->pooled != NULL)
             evd_buffer_print(&out, "%s" EVD_TEXT_FMT ": %s", out.size_bytes > 0 ? "; " : "",
-                             EVD_TEXT_ARG(subgroup->name), evd_fit_text(subgroup->pooled, arena).bytes);
+                             EVD_TEXT_ARG(subgroup->name), evd_fit_text(format, subgroup->pooled).bytes);
     }
     return out.size_bytes > 0 ? evd_text_cut(evd_buffer_text(&out), EVD_LIMIT_TEXT_BYTES)
                               : EVD_TEXT("no pooled result");
@@ -69,15 +49,15 @@ static int64_t study_count_of(const struct evd_analysis_result *result) {
     return count;
 }
 
-struct evd_pooled_totals *evd_pooled_totals_of(const struct evd_analysis_result *result, enum evd_meta_measure measure,
-                                               struct evd_arena *arena) {
-    const struct evd_meta_measure_info *info = evd_meta_measure_info(measure);
+struct evd_pooled_totals *evd_pooled_totals_of(const struct evd_analysis_result *result,
+                                               const struct evd_meta_format *format, struct evd_arena *arena) {
+    const struct evd_meta_measure_info *info = evd_meta_measure_info(format->measure);
     struct evd_pooled_totals totals = {.measure_name = result->measure_name,
                                        .study_count = study_count_of(result),
                                        .pooled = result->pooled,
                                        .subgroups = {result->subgroups.items, result->subgroups.count}};
     if (info->has_null) totals.no_effect = info->scale == EVD_META_LOG ? EVD_TEXT("1") : EVD_TEXT("0");
-    totals.text = text_of(&totals, arena);
+    totals.text = text_of(&totals, format);
     return evd_view_copy(&evd_type_pooled_totals, &totals, arena);
 }
 

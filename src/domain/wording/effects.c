@@ -1,6 +1,7 @@
 #include "evidenced/domain/wording/effects.h"
 
 #include "evidenced/base/arena.h"
+#include "evidenced/domain/wording/counts.h"
 #include "evidenced/domain/wording/numbers.h"
 
 #include <assert.h>
@@ -17,18 +18,32 @@ double evd_meta_median(double *numbers, size_t count) {
     return numbers[(count - 1) / 2];
 }
 
-/* Two decimals, or as many as give a typical interval's width two digits. */
+static struct evd_meta_format format_for(enum evd_meta_measure measure, double *widths, size_t count,
+                                         struct evd_arena *arena) {
+    double magnitude = count > 0 ? floor(log10(fmax(evd_meta_median(widths, count), 1e-30))) : 0;
+    bool is_large = measure == EVD_META_MD && magnitude >= 2;
+    return (struct evd_meta_format){
+        .measure = measure, .decimals = is_large ? magnitude < 3 : (int)fmax(2, 1 - magnitude), .arena = arena};
+}
+
 struct evd_meta_format evd_meta_format_of(const struct evd_meta_result *result, struct evd_arena *arena) {
     double *widths = EVD_NEW_ARRAY(arena, double, result->row_count);
     size_t count = 0;
     for (size_t i = 0; i < result->row_count; i++)
         if (result->row_results[i].effect.estimability == EVD_META_ESTIMABLE)
             widths[count++] = result->row_results[i].shown.upper - result->row_results[i].shown.lower;
-    double magnitude = count > 0 ? floor(log10(fmax(evd_meta_median(widths, count), 1e-30))) : 0;
-    bool is_large = result->settings.measure == EVD_META_MD && magnitude >= 2;
-    return (struct evd_meta_format){.measure = result->settings.measure,
-                                    .decimals = is_large ? magnitude < 3 : (int)fmax(2, 1 - magnitude),
-                                    .arena = arena};
+    return format_for(result->settings.measure, widths, count, arena);
+}
+
+struct evd_meta_format evd_meta_format_of_view(const struct evd_analysis_result *result, enum evd_meta_measure measure,
+                                               struct evd_arena *arena) {
+    double *widths = EVD_NEW_ARRAY(arena, double, result->rows.count);
+    size_t count = 0;
+    for (size_t i = 0; i < result->rows.count; i++) {
+        const struct evd_analysis_interval *interval = result->rows.items[i].interval;
+        if (interval != NULL) widths[count++] = evd_shown_number(interval->upper) - evd_shown_number(interval->lower);
+    }
+    return format_for(measure, widths, count, arena);
 }
 
 const char *evd_meta_value_text(const struct evd_meta_format *format, double value) {
@@ -41,4 +56,28 @@ const char *evd_meta_value_text(const struct evd_meta_format *format, double val
     if (scale == EVD_META_LOGIT && value > 0 && value < 1)    /* nor is a proportion, or to 1.00 */
         decimals = (int)fmax(decimals, -floor(log10(fmin(value, 1 - value))));
     return evd_meta_fixed(value, decimals, format->arena);
+}
+
+const char *evd_effect_text(const struct evd_meta_format *format, struct evd_meta_shown shown, const char *unit,
+                            const char *detail) {
+    return evd_text_print(format->arena, "%s%s%s (95%% CI %s to %s%s%s)", evd_meta_value_text(format, shown.estimate),
+                          unit[0] != '\0' ? " " : "", unit, evd_meta_value_text(format, shown.lower),
+                          evd_meta_value_text(format, shown.upper), detail[0] != '\0' ? "; " : "", detail)
+        .bytes;
+}
+
+static struct evd_meta_shown shown_of(struct evd_text estimate, const struct evd_analysis_interval *interval) {
+    assert(interval != NULL);
+    return (struct evd_meta_shown){.estimate = evd_shown_number(estimate),
+                                   .lower = evd_shown_number(interval->lower),
+                                   .upper = evd_shown_number(interval->upper)};
+}
+
+struct evd_text evd_fit_text(const struct evd_meta_format *format, const struct evd_analysis_fit *fit) {
+    const char *studies = evd_count_studies((size_t)fit->study_count, format->arena);
+    return evd_text_from(evd_effect_text(format, shown_of(fit->estimate, fit->interval), "", studies));
+}
+
+struct evd_text evd_row_effect_text(const struct evd_meta_format *format, const struct evd_analysis_row *row) {
+    return evd_text_from(evd_effect_text(format, shown_of(row->estimate, row->interval), "", ""));
 }

@@ -4,9 +4,10 @@
 
 #include <assert.h>
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
-enum { MAX_DECIMALS = 8, DIGITS = 10 };
+enum { MAX_DECIMALS = 8, DIGITS = 10, NUMBER_BYTES = 40 };
 static const double LARGEST_SENT = 1e308, LARGEST_PRINTED = 1e100;
 
 double evd_meta_bounded(double number) {
@@ -62,4 +63,11 @@ const char *evd_meta_significant(double number, struct evd_arena *arena) {
     if (number == 0) return "0";
     double magnitude = floor(log10(fabs(number) * 1.0005)); /* 0.9996 is 1.00 */
     return evd_meta_fixed(number, (int)fmax(0, 2 - magnitude), arena);
+}
+
+double evd_shown_number(struct evd_text text) {
+    char digits[NUMBER_BYTES + 1] = {0};
+    if (text.size_bytes == 0 || text.size_bytes > NUMBER_BYTES) return NAN;
+    memcpy(digits, text.bytes, text.size_bytes);
+    return evd_meta_bounded(strtod(digits, NULL)); /* versions saved by 0.6.0 hold DBL_MAX rounded up */
 }

@@ -37,6 +37,7 @@ struct comparison {
     struct evd_flow_rules rules;    /* of the later time */
     struct evd_outcome has_rules;
     struct evd_uuid_map fates;
+    const struct evd_change_formats *formats; /* parallel to the analyses of the changes */
 };
 
 /* One time. */
@@ -189,7 +190,7 @@ static struct evd_outcome compare(struct comparison *comparison, struct evd_revi
         .before = &comparison->before.summary,
         .after = &comparison->after.summary};
     struct evd_review_changes *changes = EVD_NEW(arena, struct evd_review_changes);
-    *changes = evd_review_changes_of(&inputs, arena, &call->parts.arenas[EVD_ARENA_OF_SCRATCH]);
+    *changes = evd_review_changes_of(&inputs, arena, &call->parts.arenas[EVD_ARENA_OF_SCRATCH], &comparison->formats);
     if (comparison->has_reasons)
         evd_correction_reasons_read(call, comparison->before.stamp, comparison->after.stamp, changes, arena);
     outcome = read_amendments(comparison, changes);
@@ -213,46 +214,49 @@ struct evd_outcome evd_update_changes_read(struct evd_call *call, const struct e
 
 /* Routes. */
 
-static struct evd_outcome read_requested(struct evd_call *call, struct evd_review_changes **ret_changes) {
+static struct evd_outcome read_requested(struct evd_call *call, struct comparison *comparison,
+                                         struct evd_review_changes **ret_changes) {
     const struct evd_argument to = evd_call_argument(call, &evd_parameter_to);
-    struct comparison comparison = {
-        .call = call,
-        .has_reasons = true,
-        .after.stamp = call->cut.stamp,
-        .flow_time = {.studies = evd_export_shows_revision(call) ? UINT64_MAX : call->cut.stamp,
-                      .searches = UINT64_MAX}};
-    EVD_WANT(call, FLOW_REPORT, to.id, &comparison.after.version);
-    const struct evd_outcome outcome = evd_path_version_read(call, &comparison.before.version);
-    const struct evd_flow_report *later = comparison.after.version;
+    *comparison =
+        (struct comparison){.call = call,
+                            .has_reasons = true,
+                            .after.stamp = call->cut.stamp,
+                            .flow_time = {.studies = evd_export_shows_revision(call) ? UINT64_MAX : call->cut.stamp,
+                                          .searches = UINT64_MAX}};
+    EVD_WANT(call, FLOW_REPORT, to.id, &comparison->after.version);
+    const struct evd_outcome outcome = evd_path_version_read(call, &comparison->before.version);
+    const struct evd_flow_report *later = comparison->after.version;
     if (outcome.code != EVD_OK) return outcome;
-    if (to.count == 0) return compare(&comparison, ret_changes);
+    if (to.count == 0) return compare(comparison, ret_changes);
     if (later == NULL) return evd_flow_malformed(call, &evd_parameter_to, "This project has no such version.");
     if (later->flow == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
-    comparison.after.stamp = evd_version_cut(later);
-    if (comparison.after.stamp < evd_version_cut(comparison.before.version))
+    comparison->after.stamp = evd_version_cut(later);
+    if (comparison->after.stamp < evd_version_cut(comparison->before.version))
         return evd_flow_malformed(call, &evd_parameter_to, "`to` must be the later of the two versions.");
-    return compare(&comparison, ret_changes);
+    return compare(comparison, ret_changes);
 }
 
 static struct evd_text picture_of(const struct evd_review_changes *changes, const struct evd_analysis_change *change,
-                                  struct evd_arena *arena) {
+                                  const struct evd_change_formats *formats, struct evd_arena *arena) {
     struct evd_buffer out;
     evd_buffer_init(&out, arena, 8 * EVD_KIB);
-    evd_steps_write_svg(changes, change, &out);
+    evd_steps_write_svg(changes, change, formats, &out);
     return evd_buffer_text(&out);
 }
 
 static void changes_read(struct evd_call *call, const struct evd_export_stream *stream) {
     struct evd_whole_file *file = EVD_CALL_STATE(call, evd_whole_file);
+    struct comparison comparison;
     struct evd_review_changes *changes = NULL;
     struct evd_buffer out;
     (void)stream;
-    file->outcome = read_requested(call, &changes);
+    file->outcome = read_requested(call, &comparison, &changes);
     if (file->outcome.code != EVD_OK) return;
     assert(changes != NULL);
     for (size_t i = 0; i < changes->analyses.count; i++) {
         struct evd_analysis_change *change = &changes->analyses.items[i];
-        if (change->steps.count > 0) change->picture = picture_of(changes, change, evd_call_arena(call));
+        if (change->steps.count > 0)
+            change->picture = picture_of(changes, change, &comparison.formats[i], evd_call_arena(call));
     }
     evd_buffer_init(&out, evd_call_arena(call), 64 * EVD_KIB);
     evd_json_write(&evd_type_review_changes, changes, &out);
@@ -261,14 +265,16 @@ static void changes_read(struct evd_call *call, const struct evd_export_stream *
 
 static void steps_read(struct evd_call *call, const struct evd_export_stream *stream) {
     struct evd_whole_file *file = EVD_CALL_STATE(call, evd_whole_file);
+    struct comparison comparison;
     struct evd_review_changes *changes = NULL;
     (void)stream;
-    file->outcome = read_requested(call, &changes);
+    file->outcome = read_requested(call, &comparison, &changes);
     if (file->outcome.code != EVD_OK) return;
     assert(changes != NULL);
     for (size_t i = 0; i < changes->analyses.count; i++)
         if (evd_uuid_equal(changes->analyses.items[i].analysis, call->ids.analysis))
-            file->content = picture_of(changes, &changes->analyses.items[i], evd_call_arena(call));
+            file->content =
+                picture_of(changes, &changes->analyses.items[i], &comparison.formats[i], evd_call_arena(call));
     if (file->content.size_bytes == 0)
         file->outcome = (struct evd_outcome){.code = EVD_NOT_FOUND,
                                              .detail = EVD_TEXT("The review had no such analysis at either time.")};

@@ -2,6 +2,7 @@
 #include "evidenced/formats/figures/steps_svg.h"
 
 #include "evidenced/domain/versions/totals.h"
+#include "evidenced/domain/wording/numbers.h"
 #include "formats/figures/plot.h"
 #include "formats/figures/svg_text.h"
 
@@ -28,6 +29,7 @@ struct line {
     const char *name;
     const struct evd_change_step *step; /* NULL for the first result and the last */
     const struct evd_pooled_totals *totals;
+    const struct evd_meta_format *format;
 };
 
 struct picture {
@@ -50,19 +52,21 @@ static const char *terminated(struct evd_text text, struct evd_arena *arena) {
 }
 
 static void add_lines(struct picture *picture, const struct evd_review_changes *changes,
-                      const struct evd_analysis_change *change) {
+                      const struct evd_analysis_change *change, const struct evd_change_formats *formats) {
     struct evd_arena *arena = picture->body.arena;
     if (change->before != NULL)
-        picture->lines[picture->line_count++] =
-            (struct line){.name = terminated(changes->from->name, arena), .totals = change->before};
+        picture->lines[picture->line_count++] = (struct line){
+            .name = terminated(changes->from->name, arena), .totals = change->before, .format = &formats->before};
     for (size_t i = 0; i < change->steps.count; i++) {
         const struct evd_change_step *step = &change->steps.items[i];
-        picture->lines[picture->line_count++] =
-            (struct line){.name = terminated(step->title, arena), .step = step, .totals = step->totals};
+        picture->lines[picture->line_count++] = (struct line){
+            .name = terminated(step->title, arena), .step = step, .totals = step->totals, .format = &formats->steps[i]};
     }
     if (change->after != NULL)
-        picture->lines[picture->line_count++] = (struct line){
-            .name = changes->to == NULL ? "Now" : terminated(changes->to->name, arena), .totals = change->after};
+        picture->lines[picture->line_count++] =
+            (struct line){.name = changes->to == NULL ? "Now" : terminated(changes->to->name, arena),
+                          .totals = change->after,
+                          .format = &formats->after};
     assert(picture->line_count > 0 && picture->line_count <= MOST_LINES);
     picture->scale = picture->lines[0].totals;
 }
@@ -149,7 +153,7 @@ static void draw_line(struct picture *picture, const struct line *line, const st
     struct evd_buffer *out = &picture->body;
     const struct evd_analysis_fit *fit = evd_pooled_totals_fit(line->totals, subgroup);
     const char *weight = line->step == NULL ? EVD_PLOT_BOLD : "";
-    const char *numbers = fit == NULL ? "No pooled result" : evd_fit_text(fit, out->arena).bytes;
+    const char *numbers = fit == NULL ? "No pooled result" : evd_fit_text(line->format, fit).bytes;
     if (line->step == NULL)
         evd_buffer_print(out, "<g>");
     else
@@ -187,11 +191,11 @@ static void draw_panel(struct picture *picture, const struct evd_text *subgroup)
 }
 
 void evd_steps_write_svg(const struct evd_review_changes *changes, const struct evd_analysis_change *change,
-                         struct evd_buffer *out) {
+                         const struct evd_change_formats *formats, struct evd_buffer *out) {
     struct evd_arena *arena = out->arena;
     struct picture picture = {.y = MARGIN};
     evd_buffer_init(&picture.body, arena, 8 * EVD_KIB);
-    add_lines(&picture, changes, change);
+    add_lines(&picture, changes, change, formats);
     const struct panels panels = panels_of(&picture);
     cover(&picture, &panels);
     draw_text(&picture, EVD_PLOT_BOLD, change->name);

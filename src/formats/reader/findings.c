@@ -1,5 +1,4 @@
 /* The top of the reader's page: each finding and each other analysis, with a link to its plot. */
-#include "evidenced/domain/versions/totals.h"
 #include "formats/reader/writer.h"
 
 static void write_cell(struct evd_buffer *out, const char *name, const struct evd_grade_row_view *row,
@@ -60,10 +59,10 @@ static void write_analysis(const struct evd_page_writer *writer, const struct ev
         const struct evd_analysis_subgroup *subgroup = &result->subgroups.items[i];
         if (subgroup->pooled == NULL) continue;
         evd_html_text(out, "<br><bdi>", subgroup->name, "</bdi>: ");
-        evd_html_text(out, "", evd_fit_text(subgroup->pooled, writer->arena), "");
+        evd_html_text(out, "", evd_fit_text(&analysis->format, subgroup->pooled), "");
         subtotals++;
     }
-    if (result->pooled != NULL) evd_html_text(out, "", evd_fit_text(result->pooled, writer->arena), "");
+    if (result->pooled != NULL) evd_html_text(out, "", evd_fit_text(&analysis->format, result->pooled), "");
     evd_html_markup(out, result->pooled == NULL && subtotals == 0 ? "not pooled</p></li>\n" : "</p></li>\n");
 }
 

@@ -1,5 +1,6 @@
 /* Each row of each analysis, with the numbers that were extracted for it and their quotes. */
 #include "evidenced/domain/versions/totals.h"
+#include "evidenced/domain/wording/numbers.h"
 #include "formats/reader/writer.h"
 
 static void write_reports(const struct evd_page_writer *writer, evd_uuid study) {
@@ -116,15 +117,9 @@ static void write_arm(struct evd_buffer *out, const struct evd_analysis_row *row
     evd_html_markup(out, "</dd></div>");
 }
 
-/* With the digits of a pooled result, but without its count of studies. */
-static void write_effect(struct evd_buffer *out, const struct evd_analysis_row *row) {
-    const struct evd_analysis_fit fit = {.estimate = row->estimate, .interval = row->interval};
-    const struct evd_text text = evd_fit_text(&fit, out->arena);
-    evd_html_text(out, "", (struct evd_text){text.bytes, strcspn(text.bytes, ";")}, ")");
-}
-
-static void write_analysed(const struct evd_page_writer *writer, const struct evd_analysis_result *result,
+static void write_analysed(const struct evd_page_writer *writer, const struct evd_page_analysis *analysis,
                            const struct evd_analysis_row *row) {
+    const struct evd_analysis_result *result = analysis->result;
     struct evd_buffer *out = writer->out;
     evd_html_markup(out, "<dl>");
     write_arm(out, row, "intervention", row->comparator == NULL ? "Analysed" : "Intervention", row->intervention);
@@ -133,7 +128,7 @@ static void write_analysed(const struct evd_page_writer *writer, const struct ev
     if (row->interval == NULL)
         evd_html_text(out, "", row->not_estimable, "");
     else
-        write_effect(out, row);
+        evd_html_text(out, "", evd_row_effect_text(&analysis->format, row), "");
     evd_html_markup(out, "</dd></div>");
     if (row->weight.size_bytes > 0)
         evd_buffer_print(out, "<div><dt>Weight</dt><dd>%.1f%%</dd></div>", evd_shown_number(row->weight));
@@ -163,7 +158,7 @@ static void write_row(const struct evd_page_writer *writer, const struct evd_pag
     write_sources(writer, row, false);
     write_sources(writer, row, true);
     evd_html_markup(out, "</table>\n");
-    write_analysed(writer, analysis->result, row);
+    write_analysed(writer, analysis, row);
     evd_html_markup(out, "</div>\n");
 }
 

@@ -1,5 +1,6 @@
 #include "formats/reader/writer.h"
 
+#include "evidenced/domain/analysis/method.h"
 #include "evidenced/domain/manuscript/grade/section.h"
 #include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/formats/figures/flow_write.h"
@@ -80,7 +81,12 @@ static void index_analyses(struct evd_page_writer *writer) {
     writer->analyses = EVD_NEW_ARRAY(writer->arena, struct evd_page_analysis, writer->content->analyses.count);
     for (size_t i = 0; i < writer->content->analyses.count; i++) {
         const struct evd_analysis_result *result = &writer->content->analyses.items[i];
-        writer->analyses[i] = (struct evd_page_analysis){.result = result, .number = i + 1, .title = result->title};
+        const enum evd_meta_measure measure = evd_analysis_measure(result->analysis->definition);
+        writer->analyses[i] =
+            (struct evd_page_analysis){.result = result,
+                                       .format = evd_meta_format_of_view(result, measure, writer->arena),
+                                       .number = i + 1,
+                                       .title = result->title};
         for (size_t at = 0; at < manuscript->sections.count; at++)
             if (evd_uuid_equal(manuscript->sections.items[at].analysis, result->analysis->id))
                 locate(&writer->analyses[i], &manuscript->sections.items[at]);

@@ -4,6 +4,7 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/base/uuid_map.h"
+#include "evidenced/domain/wording/effects.h"
 #include "evidenced/formats/reader/page.h"
 #include "formats/reader/html.h"
 
@@ -16,6 +17,7 @@ struct evd_page_report {
 
 struct evd_page_analysis {
     const struct evd_analysis_result *result;
+    struct evd_meta_format format;
     size_t number; /* from 1, for ids */
     struct evd_text title;
     struct evd_text plot_id; /* of its forest plot, or else of its section */

@@ -4,6 +4,7 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/domain/versions/pairing.h"
+#include "evidenced/domain/versions/steps.h"
 
 struct evd_change_inputs {
     struct evd_review_pair pair;
@@ -15,9 +16,12 @@ struct evd_change_inputs {
 /**
  * All but the amendments, the reasons of corrections and the pictures. In `arena`; borrows the inputs; resets
  * `scratch`. The studies before, less those dropped, plus those added, are the studies after.
+ *
+ * ret_formats   for the pictures: one for each of the analyses
  */
 struct evd_review_changes evd_review_changes_of(const struct evd_change_inputs *inputs, struct evd_arena *arena,
-                                                struct evd_arena *scratch);
+                                                struct evd_arena *scratch,
+                                                const struct evd_change_formats **ret_formats);
 
 /** The numbers that differ between the studies that both times have, into `changes`. Borrows them. */
 void evd_corrections_find(const struct evd_review_pair *pair, struct evd_review_changes *changes,

@@ -13,6 +13,13 @@
 #define EVIDENCED_DOMAIN_VERSIONS_STEPS_H
 
 #include "evidenced/domain/versions/pairing.h"
+#include "evidenced/domain/wording/effects.h"
+
+/* How each result of a change is rounded: as its own forest plot would be. */
+struct evd_change_formats {
+    struct evd_meta_format before, after;
+    struct evd_meta_format steps[EVD_END_OF_change_step_kind]; /* parallel to the change's */
+};
 
 /**
  * The change of the analysis with this id, which at least one of the plans has. In `arena`; resets `scratch`.
@@ -21,7 +28,7 @@
  */
 struct evd_analysis_change evd_analysis_change_of(const struct evd_review_pair *pair, evd_uuid analysis,
                                                   const struct evd_analysis_result *published, struct evd_arena *arena,
-                                                  struct evd_arena *scratch);
+                                                  struct evd_arena *scratch, struct evd_change_formats *ret_formats);
 
 /** The analysis's result with and without the study. NULL if the study has no row in it. In the arena. */
 struct evd_analysis_impact *evd_analysis_impact_of(const struct evd_analysis *analysis,

@@ -3,21 +3,15 @@
 #define EVIDENCED_DOMAIN_VERSIONS_TOTALS_H
 
 #include "evidenced/base/arena.h"
-#include "evidenced/domain/analysis/meta_row.h"
 #include "evidenced/domain/versions/views.h"
-
-/** A number as results hold it. NaN for an empty text. */
-double evd_shown_number(struct evd_text text);
+#include "evidenced/domain/wording/effects.h"
 
 /** Are they equal but for rounding errors, or both empty? */
 bool evd_shown_numbers_agree(struct evd_text a, struct evd_text b);
 
-/** "−0.30 (95% CI −0.45 to −0.15; 12 studies)", in the arena. */
-struct evd_text evd_fit_text(const struct evd_analysis_fit *fit, struct evd_arena *arena);
-
 /** Copies what it needs of a result that has its numbers. */
-struct evd_pooled_totals *evd_pooled_totals_of(const struct evd_analysis_result *result, enum evd_meta_measure measure,
-                                               struct evd_arena *arena);
+struct evd_pooled_totals *evd_pooled_totals_of(const struct evd_analysis_result *result,
+                                               const struct evd_meta_format *format, struct evd_arena *arena);
 
 /** The total, or for a subgroup that is not NULL its subtotal. NULL if there is none. */
 const struct evd_analysis_fit *evd_pooled_totals_fit(const struct evd_pooled_totals *totals,

@@ -31,4 +31,7 @@ const char *evd_meta_p(double p, struct evd_arena *arena);
 /** Three significant digits, for a variance or a coefficient. */
 const char *evd_meta_significant(double number, struct evd_arena *arena);
 
+/** A number as results hold it. NaN for an empty text. */
+double evd_shown_number(struct evd_text text);
+
 #endif

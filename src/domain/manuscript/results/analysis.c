@@ -27,10 +27,7 @@ static const char *effect_of(const struct writing *writing, const struct evd_met
     enum evd_meta_measure measure = writing->format.measure;
     const char *unit =
         measure == EVD_META_MD || measure == EVD_META_RATE ? evd_meta_name(writing->report->unit, "", arena) : "";
-    return EVD_META_PRINT(arena, "%s%s%s (95%% CI %s to %s%s%s)", value_of(writing, fit->shown.estimate),
-                          unit[0] != '\0' ? " " : "", unit, value_of(writing, fit->shown.lower),
-                          value_of(writing, fit->shown.upper), fit->has_p ? "; " : "",
-                          fit->has_p ? evd_meta_p(fit->p, arena) : "");
+    return evd_effect_text(&writing->format, fit->shown, unit, fit->has_p ? evd_meta_p(fit->p, arena) : "");
 }
 
 /* " with 357,347 participants". Nothing where the number may not be that of people. */

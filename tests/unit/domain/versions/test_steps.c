@@ -84,12 +84,15 @@ START_TEST(a_stored_result_that_the_software_now_computes_differently_is_the_fir
         evd_analysis_pool(pair.before.plan->analyses.items, pair.before.plan, pair.before.data, &arena);
     evd_pooling_show_numbers(saved, &arena);
     saved->view.pooled->estimate = EVD_TEXT("-4.000000001");
-    ck_assert_uint_eq(evd_analysis_change_of(&pair, analysis_id, &saved->view, &arena, &scratch).steps.count, 0);
+    ck_assert_uint_eq(
+        evd_analysis_change_of(&pair, analysis_id, &saved->view, &arena, &scratch, &(struct evd_change_formats){0})
+            .steps.count,
+        0);
 
     saved->view.pooled->estimate = EVD_TEXT("-4.5");
     saved->view.rows.items[1].estimate = EVD_TEXT("-7");
     const struct evd_analysis_change change =
-        evd_analysis_change_of(&pair, analysis_id, &saved->view, &arena, &scratch);
+        evd_analysis_change_of(&pair, analysis_id, &saved->view, &arena, &scratch, &(struct evd_change_formats){0});
     ck_assert_str_eq(text(change.before->text), "−4.50 (95% CI −5.96 to −2.04; 2 studies)");
     ck_assert_uint_eq(change.steps.count, 1);
     ck_assert_int_eq(change.steps.items[0].kind.value, EVD_CHANGE_SOFTWARE);
@@ -102,7 +105,8 @@ END_TEST
 
 START_TEST(sorting_an_arm_that_an_earlier_study_had_changes_the_definition) {
     const struct evd_review_pair pair = begin(false);
-    const struct evd_analysis_change change = evd_analysis_change_of(&pair, analysis_id, NULL, &arena, &scratch);
+    const struct evd_analysis_change change =
+        evd_analysis_change_of(&pair, analysis_id, NULL, &arena, &scratch, &(struct evd_change_formats){0});
     ck_assert_uint_eq(change.steps.count, 1);
     ck_assert_int_eq(change.steps.items[0].kind.value, EVD_CHANGE_DEFINITION);
     ck_assert_str_eq(text(change.steps.items[0].studies.items[0].label), "Trial 2");
@@ -129,7 +133,8 @@ static struct evd_pooled_totals *subtotal(const char *lower, const char *upper) 
     struct evd_analysis_interval interval = {.lower = evd_text_from(lower), .upper = evd_text_from(upper)};
     struct evd_analysis_fit fit = {.estimate = interval.lower, .interval = &interval};
     struct evd_analysis_subgroup subgroup = {.name = EVD_TEXT("Adults"), .pooled = &fit};
-    return evd_pooled_totals_of(&(struct evd_analysis_result){.subgroups = {&subgroup, 1}}, EVD_META_RR, &arena);
+    const struct evd_meta_format format = {.measure = EVD_META_RR, .decimals = 2, .arena = &arena};
+    return evd_pooled_totals_of(&(struct evd_analysis_result){.subgroups = {&subgroup, 1}}, &format, &arena);
 }
 
 START_TEST(a_shift_is_judged_against_the_value_that_means_no_effect) {

@@ -24,10 +24,22 @@ START_TEST(a_stored_overflow_agrees_only_with_an_overflow) {
 }
 END_TEST
 
+/* The total of one study, as the list of changes has it. */
+static const char *total_of(enum evd_meta_measure measure, const char *estimate, const char *lower, const char *upper) {
+    struct evd_analysis_interval interval = {.lower = evd_text_from(lower), .upper = evd_text_from(upper)};
+    struct evd_analysis_fit fit = {.estimate = evd_text_from(estimate), .interval = &interval, .study_count = 1};
+    struct evd_analysis_row row = {.estimate = fit.estimate, .interval = &interval};
+    const struct evd_analysis_result result = {.rows = {&row, 1}, .pooled = &fit};
+    const struct evd_meta_format format = evd_meta_format_of_view(&result, measure, &arena);
+    return evd_text_copy(&arena, evd_pooled_totals_of(&result, &format, &arena)->text).bytes;
+}
+
 START_TEST(a_total_is_rounded_as_in_its_plot) {
-    struct evd_analysis_interval interval = {.lower = EVD_TEXT("0.125"), .upper = EVD_TEXT("1.005")};
-    const struct evd_analysis_fit fit = {.estimate = EVD_TEXT("0.625"), .interval = &interval, .study_count = 2};
-    ck_assert_str_eq(evd_fit_text(&fit, &arena).bytes, "0.63 (95% CI 0.13 to 1.01; 2 studies)");
+    ck_assert_str_eq(total_of(EVD_META_RR, "0.625", "0.125", "1.005"), "0.63 (95% CI 0.13 to 1.01; 1 study)");
+    ck_assert_str_eq(total_of(EVD_META_RR, "0.0031", "0.0002", "0.51"), "0.003 (95% CI 0.0002 to 0.51; 1 study)");
+    ck_assert_str_eq(total_of(EVD_META_RD, "0.0031", "-0.012", "0.018"), "0.003 (95% CI −0.012 to 0.018; 1 study)");
+    ck_assert_str_eq(total_of(EVD_META_MD, "250.26", "100.11", "400.41"), "250.3 (95% CI 100.1 to 400.4; 1 study)");
+    ck_assert_str_eq(total_of(EVD_META_PROPORTION, "0.95", "0.7", "0.998"), "0.95 (95% CI 0.70 to 0.998; 1 study)");
 }
 END_TEST
 

@@ -21,6 +21,7 @@ struct review {
     struct evd_analysis_arm arm;
     struct evd_analysis_row row;
     struct evd_analysis analysis;
+    struct evd_analysis_definition definition;
     struct evd_analysis_result result;
     struct evd_version_study study;
     struct evd_grade_row_view finding;
@@ -47,7 +48,8 @@ static struct review *review_new(void) {
                 .not_estimable = hostile,
                 .risk = hostile,
                 .sources = {&review->source, 1}},
-        .analysis = {.id = analysis},
+        .definition = {.measure.value = EVD_EFFECT_RR},
+        .analysis = {.id = analysis, .definition = &review->definition},
         .result = {.analysis = &review->analysis, .title = hostile, .measure_name = hostile, .rows = {&review->row, 1}},
         .study = {.id = study,
                   .label = hostile,
