@@ -1,6 +1,7 @@
 #include "evidenced/ranking/order.h"
 
 #include "evidenced/base/uuid_map.h"
+#include "evidenced/domain/manuscript/methods/priority.h"
 #include "evidenced/domain/screening/stopping.h"
 #include "ranking/model_private.h"
 

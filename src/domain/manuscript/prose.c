@@ -66,3 +66,24 @@ void evd_prose_lines(struct evd_builder *builder, struct evd_text text) {
 void evd_prose_section(struct evd_builder *builder, int level, const char *id, const char *title) {
     evd_builder_section(builder, level, id, evd_text_from(title));
 }
+
+static void write_block(const struct evd_manuscript_block *block, struct evd_buffer *out) {
+    if (block->kind.value == EVD_BLOCK_LIST_ITEM) evd_buffer_print(out, "- ");
+    for (size_t i = 0; i < block->runs.count; i++) {
+        const struct evd_manuscript_run *run = &block->runs.items[i];
+        if (run->kind.value != EVD_RUN_CITATION)
+            evd_buffer_add_text(out, run->text);
+        else
+            out->size_bytes--; /* the space before it */
+    }
+    evd_buffer_add_byte(out, '\n');
+}
+
+void evd_prose_write_plain(struct evd_builder *builder, struct evd_buffer *out) {
+    const struct evd_manuscript_section *section = evd_builder_document(builder)->sections.items;
+    for (size_t i = 0; i < section->blocks.count; i++) {
+        const struct evd_manuscript_block *block = &section->blocks.items[i];
+        if (i > 0 && block->kind.value != EVD_BLOCK_LIST_ITEM) evd_buffer_add_byte(out, '\n');
+        write_block(block, out);
+    }
+}

@@ -1,16 +1,13 @@
 #include "evidenced/domain/screening/stopping.h"
 
 #include "evidenced/base/arena.h"
-#include "evidenced/base/buffer.h"
-#include "evidenced/base/rounding.h"
 
 #include <assert.h>
 #include <float.h>
 #include <math.h>
 #include <stdlib.h>
 
-enum { PERMILLE = 1000, LEAST_TARGET = 500, TARGET_BYTES = sizeof "0.999" - 1, METHODS_BYTES = 512 };
-static const double significance = 0.05, smallest_reported = 0.001;
+enum { PERMILLE = 1000, LEAST_TARGET = 500, TARGET_BYTES = sizeof "0.999" - 1 };
 
 int64_t evd_recall_target_parse(struct evd_text text) {
     uint64_t target;
@@ -85,7 +82,7 @@ struct evd_stopping evd_stopping_test(const struct evd_ranking_tally *tally, int
                                 .p_since_arrival = p_of(tally, tally->drawn_since_arrival,
                                                         tally->included - tally->included_before, target_permille)};
     test.can_stop = tally->labels > 0 && tally->unavailable == 0 && tally->skipped == 0 && tally->undecided == 0 &&
-                    test.p_since_arrival < significance;
+                    test.p_since_arrival < EVD_STOPPING_SIGNIFICANCE;
     return test;
 }
 
@@ -93,13 +90,13 @@ struct evd_text evd_stopping_p_text(double p, struct evd_arena *arena) {
     return evd_text_print(arena, "%.10g", p);
 }
 
-static double percent_of(int64_t permille) {
-    return (double)permille * 100 / PERMILLE;
+double evd_recall_target_percent(int64_t target_permille) {
+    return (double)target_permille * 100 / PERMILLE;
 }
 
 struct evd_text evd_stopping_statement(const struct evd_ranking_tally *tally, struct evd_stopping test,
                                        struct evd_arena *arena) {
-    double percent = percent_of(test.target_permille);
+    double percent = evd_recall_target_percent(test.target_permille);
     if (test.can_stop)
         return evd_text_print(arena, "If you stop now, recall is at least %g%%, with 95%% confidence.", percent);
     if (tally->unavailable > 0)
@@ -109,11 +106,11 @@ struct evd_text evd_stopping_statement(const struct evd_ranking_tally *tally, st
     if (tally->skipped > 0)
         return evd_text_print(arena, "The test does not hold until the skipped studies are screened (now %lld).",
                               (long long)tally->skipped);
-    if (tally->undecided > 0 && test.p_since_arrival < significance)
+    if (tally->undecided > 0 && test.p_since_arrival < EVD_STOPPING_SIGNIFICANCE)
         return evd_text_print(arena,
                               "The test does not hold while studies await another vote or are in conflict (now %lld).",
                               (long long)tally->undecided);
-    if (tally->labels > 0 && test.p < significance)
+    if (tally->labels > 0 && test.p < EVD_STOPPING_SIGNIFICANCE)
         return evd_text_print(arena,
                               "Keep screening: studies arrived after screening began, and the votes since then do not "
                               "yet show a recall of %g%%.",
@@ -161,88 +158,4 @@ struct evd_stopping evd_stopping_retest(const struct evd_stopping_report *report
     assert(report->closure != NULL);
     return evd_stopping_test(evd_ranking_counter_tally(&report->tested, report->closure->opened_at, arena),
                              report->closure->target_permille);
-}
-
-static void write_order(struct evd_buffer *out, const struct evd_stopping_report *report) {
-    assert(report->drawn <= report->labels);
-    evd_buffer_print(out, "Records were screened in order of predicted relevance");
-    if (report->drawn < report->labels)
-        evd_buffer_print(out, " (n = %lld of %lld)", (long long)report->drawn, (long long)report->labels);
-    evd_buffer_print(out, ", by active learning with a linear support vector machine on TF-IDF features of titles and "
-                          "abstracts. ");
-}
-
-static void write_criterion(struct evd_buffer *out, const struct evd_screening_closure *closure, double p) {
-    evd_buffer_print(out, ", %s the statistical stopping criterion of Callaghan and Müller-Hansen (2020) ",
-                     closure->is_met ? "when" : "although");
-    if (!closure->is_met && p < significance)
-        evd_buffer_print(out, "did not apply, because some records were unavailable, skipped or undecided");
-    else
-        evd_buffer_print(out, "%s a recall of at least %g%% with 95%% confidence (%s)",
-                         closure->is_met ? "indicated" : "did not indicate", percent_of(closure->target_permille),
-                         p < smallest_reported
-                             ? "p < 0.001"
-                             : evd_text_print(out->arena, "p = %.3g", evd_round_significant(p, 3)).bytes);
-}
-
-/* A recall is claimed only while the test shows it. */
-static void write_stop(struct evd_buffer *out, const struct evd_stopping_report *report, struct evd_stopping retest) {
-    const struct evd_screening_closure *closure = report->closure;
-    int64_t set_aside = closure->set_aside - report->previous_set_aside;
-    evd_buffer_print(out, "Screening stopped after %lld of %lld records",
-                     (long long)(closure->labels - report->previous_labels),
-                     (long long)(closure->records - report->previous_labels - report->previous_set_aside));
-    if (!closure->is_met)
-        write_criterion(out, closure, strtod(closure->p.bytes, NULL));
-    else if (retest.can_stop)
-        write_criterion(out, closure, retest.p_since_arrival);
-    evd_buffer_print(out, ". The unscreened records (n = %lld) were set aside. ", (long long)set_aside);
-    if (report->later_labels > 0)
-        evd_buffer_print(out, "Records that were added later were also screened (n = %lld). ",
-                         (long long)report->later_labels);
-    if (report->set_aside != set_aside)
-        evd_buffer_print(out, "[The number set aside is now %lld. Say what changed it.] ",
-                         (long long)report->set_aside);
-}
-
-static void write_closure(struct evd_buffer *out, const struct evd_stopping_report *report,
-                          struct evd_stopping retest) {
-    if (report->set_aside > 0) write_stop(out, report, retest);
-    if (report->closure->is_met && !retest.can_stop)
-        evd_buffer_print(
-            out,
-            "[The stopping test no longer shows a recall of %g%%. Settle any undecided records, or reopen screening.] ",
-            percent_of(retest.target_permille));
-}
-
-static struct evd_text methods_of(const struct evd_stopping_report *report, struct evd_stopping retest,
-                                  struct evd_arena *arena) {
-    if (report->is_outdated)
-        return EVD_TEXT("[Priority screening was stopped on votes that no longer count. Reopen it.]");
-    struct evd_buffer out;
-    evd_buffer_init(&out, arena, METHODS_BYTES);
-    if (report->drawn > 0) write_order(&out, report);
-    if (report->closure != NULL && report->set_aside + report->previous_set_aside > 0)
-        write_closure(&out, report, retest);
-    struct evd_text text = evd_buffer_text(&out);
-    if (text.size_bytes == 0) return (struct evd_text){0};
-    return (struct evd_text){text.bytes, text.size_bytes - 1}; /* without the last space */
-}
-
-struct evd_text evd_stopping_methods(const struct evd_stopping_report *report, struct evd_arena *arena) {
-    static const struct evd_stopping none;
-    return methods_of(report, report->closure == NULL ? none : evd_stopping_retest(report, arena), arena);
-}
-
-struct evd_text evd_ranking_methods(const struct evd_stage_rules *rules, const struct evd_ranking *ranking,
-                                    struct evd_arena *arena) {
-    const struct evd_screening_closure *closure = rules->settings->closure;
-    if (closure != NULL && ranking->trained_at > closure->closed_at) return ranking->tally->methods;
-    struct evd_stopping_report report;
-    evd_stopping_report_init(&report, rules, arena);
-    report.labels = ranking->tally->labels;
-    report.drawn = ranking->tally->drawn;
-    if (closure == NULL) return evd_stopping_methods(&report, arena);
-    report.set_aside = closure->set_aside; /* this is the tally that it was closed with */
-    return methods_of(&report, evd_stopping_test(ranking->tally, closure->target_permille), arena);
 }

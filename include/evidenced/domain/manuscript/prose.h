@@ -2,6 +2,7 @@
 #ifndef EVIDENCED_DOMAIN_MANUSCRIPT_PROSE_H
 #define EVIDENCED_DOMAIN_MANUSCRIPT_PROSE_H
 
+#include "evidenced/base/buffer.h"
 #include "evidenced/domain/manuscript/builder.h"
 
 /** "3 records" in a section that has a unit, and otherwise "n = 3". */
@@ -33,6 +34,9 @@ void evd_prose_lines(struct evd_builder *builder, struct evd_text text);
 
 /** Begin a section whose title is ours. */
 void evd_prose_section(struct evd_builder *builder, int level, const char *id, const char *title);
+
+/** Ends the document, and appends its first section as lines of plain text, without the title and citations. */
+void evd_prose_write_plain(struct evd_builder *builder, struct evd_buffer *out);
 
 static inline bool evd_prose_is_blank(struct evd_text text) {
     return evd_text_trim(text).size_bytes == 0;

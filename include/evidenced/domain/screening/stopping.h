@@ -14,10 +14,12 @@
 #include "evidenced/domain/screening/ranking.h"
 
 enum { EVD_DEFAULT_RECALL_PERMILLE = 950 };
+#define EVD_STOPPING_SIGNIFICANCE 0.05
 
 /** Reads a decimal from 0.5 to 0.999 with at most three places. No bytes give the default. 0: invalid. */
 int64_t evd_recall_target_parse(struct evd_text text);
 struct evd_text evd_recall_target_text(int64_t target_permille, struct evd_arena *arena);
+double evd_recall_target_percent(int64_t target_permille);
 
 struct evd_stopping {
     int64_t target_permille;
@@ -60,15 +62,5 @@ void evd_stopping_report_add(struct evd_stopping_report *report, const struct ev
 
 /** The closure's test, on the labels that its studies have now. There must be a closure. */
 struct evd_stopping evd_stopping_retest(const struct evd_stopping_report *report, struct evd_arena *arena);
-
-/**
- * Sentences for a methods paragraph: the order, how screening ended, and in square brackets what has changed since.
- * No bytes if no study was drawn by priority and none was set aside.
- */
-struct evd_text evd_stopping_methods(const struct evd_stopping_report *report, struct evd_arena *arena);
-
-/** The same from a stored ranking, which may not have seen the latest closing or reopening yet. */
-struct evd_text evd_ranking_methods(const struct evd_stage_rules *rules, const struct evd_ranking *ranking,
-                                    struct evd_arena *arena);
 
 #endif

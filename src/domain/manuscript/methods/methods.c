@@ -108,19 +108,6 @@ static void add_ending(const struct evd_methods *methods, struct evd_builder *bu
     add_software(NULL, builder);
 }
 
-/* Without citations, because the file has no list of references. */
-static void write_block(const struct evd_manuscript_block *block, struct evd_buffer *out) {
-    if (block->kind.value == EVD_BLOCK_LIST_ITEM) evd_buffer_print(out, "- ");
-    for (size_t i = 0; i < block->runs.count; i++) {
-        const struct evd_manuscript_run *run = &block->runs.items[i];
-        if (run->kind.value != EVD_RUN_CITATION)
-            evd_buffer_add_text(out, run->text);
-        else
-            out->size_bytes--; /* the space before it */
-    }
-    evd_buffer_add_byte(out, '\n');
-}
-
 void evd_methods_write_text(const struct evd_methods *methods, struct evd_buffer *out) {
     struct evd_builder *builder = evd_builder_new(out->arena);
     evd_prose_section(builder, 1, "methods", "Methods");
@@ -133,10 +120,5 @@ void evd_methods_write_text(const struct evd_methods *methods, struct evd_buffer
     }
     evd_methods_add_criteria(methods, builder);
     add_ending(methods, builder);
-    const struct evd_manuscript_section *section = evd_builder_document(builder)->sections.items;
-    for (size_t i = 0; i < section->blocks.count; i++) {
-        const struct evd_manuscript_block *block = &section->blocks.items[i];
-        if (i > 0 && block->kind.value != EVD_BLOCK_LIST_ITEM) evd_buffer_add_byte(out, '\n');
-        write_block(block, out);
-    }
+    evd_prose_write_plain(builder, out);
 }

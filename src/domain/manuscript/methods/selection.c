@@ -2,13 +2,9 @@
 #include "domain/manuscript/methods/parts.h"
 
 #include "evidenced/base/rounding.h"
+#include "evidenced/domain/manuscript/methods/priority.h"
 
 #include <math.h>
-
-static const struct evd_manuscript_reference stopping_paper = {
-    .text = EVD_TEXT_INIT("Callaghan MW, Müller-Hansen F. Statistical stopping criteria for automated screening in "
-                          "systematic reviews. Syst Rev. 2020;9:273."),
-    .doi = EVD_TEXT_INIT("10.1186/s13643-020-01521-4")};
 
 void evd_methods_add_team(const char *start, const struct evd_methods_team *team, struct evd_builder *builder) {
     const struct evd_share shares[] = {{"by one reviewer", team->studies[0]},
@@ -41,24 +37,6 @@ static void add_agreement(const struct evd_methods_screening *screening, struct 
     evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS,
                           "It is not recorded whether a reviewer had seen a colleague's vote", screening->rated_unknown,
                           "Say whether they had.");
-}
-
-/* The ranking's view has these sentences too, as one text whose gaps are in square brackets. */
-static void add_priority(struct evd_text sentences, struct evd_builder *builder) {
-    static const struct evd_text cited = EVD_TEXT_INIT("Müller-Hansen (2020)");
-    const char *at = evd_text_copy(evd_builder_arena(builder), sentences).bytes, *name = strstr(at, cited.bytes);
-    if (name != NULL) { /* it precedes every gap */
-        evd_builder_text(builder, (struct evd_text){at, (size_t)(name - at) + cited.size_bytes});
-        evd_builder_cite(builder, stopping_paper);
-        at = name + cited.size_bytes;
-    }
-    for (const char *open; (open = strchr(at, '[')) != NULL;) {
-        size_t inner_bytes = strcspn(open + 1, "]");
-        evd_builder_text(builder, (struct evd_text){at, (size_t)(open - at)});
-        evd_builder_gap(builder, EVD_PLACE_OVERVIEW, "%.*s", (int)inner_bytes, open + 1);
-        at = open + 1 + inner_bytes + (open[1 + inner_bytes] == ']');
-    }
-    evd_builder_print(builder, "%s ", at);
 }
 
 static void add_settlements(const struct evd_methods_screening *screening, struct evd_builder *builder) {
@@ -98,13 +76,12 @@ static void add_screening(const struct evd_methods *methods, const struct evd_me
     evd_methods_add_team(start, &screening->team, builder);
     evd_prose_counted(builder, "The exclusions also count records that were removed before a decision",
                       screening->removed, "");
-    const struct evd_text priority = evd_stopping_methods(&screening->priority, arena);
-    if (priority.size_bytes > 0 && screening->hidden == 0) add_priority(priority, builder);
+    if (screening->hidden == 0) evd_methods_add_priority(&screening->priority, builder);
+    bool hides_priority = screening->hidden > 0 && evd_stopping_methods(&screening->priority, arena).size_bytes > 0;
     evd_prose_counted_gap(builder, EVD_PLACE_OVERVIEW,
                           "Blinding hides your colleagues' votes on some undecided records", screening->hidden,
-                          priority.size_bytes > 0
-                              ? "They are left out, and so is the description of priority screening."
-                              : "They are left out.");
+                          hides_priority ? "They are left out, and so is the description of priority screening."
+                                         : "They are left out.");
     add_agreement(screening, builder);
     evd_prose_counted(builder, "On some records a reviewer could see a colleague's vote before voting",
                       screening->informed, "The agreement leaves those votes out. ");

@@ -1,5 +1,6 @@
 #include "../../../support/test.h"
 
+#include "evidenced/domain/manuscript/methods/priority.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/screening/stopping.h"
 #include "evidenced/ranking/model.h"
