@@ -5,12 +5,13 @@
 #include "evidenced/domain/wording/lists.h"
 
 /* Each study is counted under one of them. Joined by "and", they would read as steps that one study went through. */
-static void add_settlements(const struct evd_methods_form *form, struct evd_builder *builder) {
+static void add_settlements(const struct evd_methods_form *form, enum evd_methods_style style,
+                            struct evd_builder *builder) {
     const struct evd_share settled[] = {
         {"approved without changes", form->approved},
         {"settled by a person who had not filled in the form", form->by_reconciler},
         {"settled by a consensus that one of the reviewers recorded", form->by_consensus}};
-    if (evd_builder_unit(builder)->one == NULL) { /* methods.txt keeps its released sentence */
+    if (style == EVD_METHODS_TEXT_FILE) {
         evd_prose_shares(builder, "The answers were", settled, COUNT(settled));
         return;
     }
@@ -24,7 +25,8 @@ static void add_settlements(const struct evd_methods_form *form, struct evd_buil
     }
 }
 
-void evd_methods_add_extraction(const struct evd_methods_form *form, struct evd_builder *builder) {
+void evd_methods_add_extraction(const struct evd_methods_form *form, enum evd_methods_style style,
+                                struct evd_builder *builder) {
     const struct evd_text name = form->results->name;
     int64_t imported = form->imported + form->imported_and_extracted;
     if (imported > 0) {
@@ -43,14 +45,14 @@ void evd_methods_add_extraction(const struct evd_methods_form *form, struct evd_
     const struct evd_text start =
         evd_text_print(evd_builder_arena(builder), "The form “" EVD_TEXT_FMT "” was filled in for each %sstudy",
                        EVD_TEXT_ARG(name), imported > 0 ? "other " : "");
-    evd_methods_add_team(start.bytes, &form->team, builder);
+    evd_methods_add_team(start.bytes, &form->team, style, builder);
     evd_prose_counted(builder, "The reviewers worked independently", form->by_class[EVD_EXPOSURE_INDEPENDENT], "");
     evd_prose_counted(builder, "A reviewer had access to a colleague's answers before finishing",
                       form->by_class[EVD_EXPOSURE_INFORMED], "");
     evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS,
                           "It is not recorded whether a reviewer had seen a colleague's answers",
                           form->by_class[EVD_EXPOSURE_UNKNOWN], "Say whether they had.");
-    add_settlements(form, builder);
+    add_settlements(form, style, builder);
     evd_prose_counted(builder, "Final answers were revised later by a reviewer who had filled in the form",
                       form->revised, "");
     evd_prose_counted_gap(builder, EVD_PLACE_OVERVIEW, "Some studies have no final answers yet", form->unfinished,
@@ -150,7 +152,7 @@ void evd_methods_write_collection(const struct evd_methods *methods, struct evd_
         evd_builder_gap(builder, EVD_PLACE_FORMS, "No form is in use. Describe how data were collected, and which.");
     for (size_t i = 0; i < methods->form_count; i++) {
         evd_builder_paragraph(builder);
-        evd_methods_add_extraction(&methods->forms[i], builder);
+        evd_methods_add_extraction(&methods->forms[i], EVD_METHODS_MANUSCRIPT, builder);
     }
     evd_prose_lines(builder, contact);
     if (evd_prose_is_blank(contact))

@@ -111,11 +111,11 @@ static void add_ending(const struct evd_methods *methods, struct evd_builder *bu
 void evd_methods_write_text(const struct evd_methods *methods, struct evd_buffer *out) {
     struct evd_builder *builder = evd_builder_new(out->arena);
     evd_prose_section(builder, 1, "methods", "Methods");
-    evd_methods_add_sources(methods, true, builder);
-    evd_methods_add_screenings(methods, builder);
+    evd_methods_add_sources(methods, EVD_METHODS_TEXT_FILE, builder);
+    evd_methods_add_screenings(methods, EVD_METHODS_TEXT_FILE, builder);
     for (size_t i = 0; i < methods->form_count; i++) {
         evd_builder_paragraph(builder);
-        evd_methods_add_extraction(&methods->forms[i], builder);
+        evd_methods_add_extraction(&methods->forms[i], EVD_METHODS_TEXT_FILE, builder);
         evd_methods_add_items(&methods->forms[i], builder);
     }
     evd_methods_add_criteria(methods, builder);

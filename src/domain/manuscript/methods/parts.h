@@ -7,22 +7,29 @@
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 
-/** Where the records came from. With `asks_for_strategies` it has the gap that the manuscript has in an appendix. */
-void evd_methods_add_sources(const struct evd_methods *methods, bool asks_for_strategies, struct evd_builder *builder);
+/* methods.txt keeps its released sentences where the manuscript has other ones. */
+enum evd_methods_style { EVD_METHODS_MANUSCRIPT, EVD_METHODS_TEXT_FILE };
+
+/** Where the records came from. methods.txt also has the gap that the manuscript has in an appendix. */
+void evd_methods_add_sources(const struct evd_methods *methods, enum evd_methods_style style,
+                             struct evd_builder *builder);
 
 bool evd_methods_have_criteria(const struct evd_methods *methods);
 void evd_methods_add_criteria(const struct evd_methods *methods, struct evd_builder *builder);
 
 /** A paragraph for each step of screening. */
-void evd_methods_add_screenings(const struct evd_methods *methods, struct evd_builder *builder);
+void evd_methods_add_screenings(const struct evd_methods *methods, enum evd_methods_style style,
+                                struct evd_builder *builder);
 
 /** What the flow counts, but the steps do not describe. */
 void evd_methods_add_selection_gaps(const struct evd_methods *methods, struct evd_builder *builder);
 
 /** Who filled in the form, and what it asked. */
-void evd_methods_add_extraction(const struct evd_methods_form *form, struct evd_builder *builder);
+void evd_methods_add_extraction(const struct evd_methods_form *form, enum evd_methods_style style,
+                                struct evd_builder *builder);
 void evd_methods_add_items(const struct evd_methods_form *form, struct evd_builder *builder);
 
-void evd_methods_add_team(const char *start, const struct evd_methods_team *team, struct evd_builder *builder);
+void evd_methods_add_team(const char *start, const struct evd_methods_team *team, enum evd_methods_style style,
+                          struct evd_builder *builder);
 
 #endif

@@ -6,13 +6,14 @@
 
 #include <math.h>
 
-void evd_methods_add_team(const char *start, const struct evd_methods_team *team, struct evd_builder *builder) {
+void evd_methods_add_team(const char *start, const struct evd_methods_team *team, enum evd_methods_style style,
+                          struct evd_builder *builder) {
     const struct evd_share shares[] = {{"by one reviewer", team->studies[0]},
                                        {"by two reviewers", team->studies[1]},
                                        {"by three or more reviewers", team->studies[2]}};
     evd_prose_shares(builder, start, shares, COUNT(shares));
-    /* That one pair did all the work goes without saying. methods.txt, which has no unit, has always said it. */
-    bool is_obvious = team->reviewers.count == 2 && team->studies[0] == 0 && evd_builder_unit(builder)->one != NULL;
+    /* That one pair did all the work goes without saying. */
+    bool is_obvious = team->reviewers.count == 2 && team->studies[0] == 0 && style == EVD_METHODS_MANUSCRIPT;
     if (team->reviewers.count > 1 && !is_obvious)
         evd_builder_print(builder, "In all, %zu reviewers took part. ", team->reviewers.count);
 }
@@ -39,7 +40,8 @@ static void add_agreement(const struct evd_methods_screening *screening, struct 
                           "Say whether they had.");
 }
 
-static void add_settlements(const struct evd_methods_screening *screening, struct evd_builder *builder) {
+static void add_settlements(const struct evd_methods_screening *screening, enum evd_methods_style style,
+                            struct evd_builder *builder) {
     const struct evd_share settled[] = {{"by a person who had not voted", screening->by_adjudicator},
                                         {"by a consensus that one of the reviewers recorded", screening->by_consensus},
                                         {"by majority vote", screening->by_majority},
@@ -49,10 +51,10 @@ static void add_settlements(const struct evd_methods_screening *screening, struc
                       "A further decision settled other doubts, such as Maybe votes or duplicates with different "
                       "outcomes",
                       screening->other_doubts, "");
-    if (evd_builder_unit(builder)->one != NULL)
+    if (style == EVD_METHODS_MANUSCRIPT)
         evd_prose_counted(builder, "A lead of the review overruled the reviewers' decision, and recorded the reason",
                           screening->overruled, "");
-    else /* methods.txt keeps its released sentence */
+    else
         evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS, "The reviewers' decision was overruled", screening->overruled,
                               "Say by whom and why.");
     evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS, "Some decisions were made without a reviewer's vote",
@@ -62,7 +64,7 @@ static void add_settlements(const struct evd_methods_screening *screening, struc
 }
 
 static void add_screening(const struct evd_methods *methods, const struct evd_methods_screening *screening,
-                          struct evd_builder *builder) {
+                          enum evd_methods_style style, struct evd_builder *builder) {
     struct evd_arena *arena = evd_builder_arena(builder);
     const char *start = screening->is_full_text ? "Full texts were assessed" : "Titles and abstracts were screened";
     if (screening->name.size_bytes > 0)
@@ -73,7 +75,7 @@ static void add_screening(const struct evd_methods *methods, const struct evd_me
         evd_builder_gap(builder, EVD_PLACE_OVERVIEW, "no decision is final yet");
         evd_builder_print(builder, ". ");
     }
-    evd_methods_add_team(start, &screening->team, builder);
+    evd_methods_add_team(start, &screening->team, style, builder);
     evd_prose_counted(builder, "The exclusions also count records that were removed before a decision",
                       screening->removed, "");
     if (screening->hidden == 0) evd_methods_add_priority(&screening->priority, builder);
@@ -87,10 +89,11 @@ static void add_screening(const struct evd_methods *methods, const struct evd_me
                       screening->informed, "The agreement leaves those votes out. ");
     evd_prose_counted_gap(builder, EVD_PLACE_CONFLICTS, "The agreement includes records without a final decision",
                           screening->undecided, "Settle them.");
-    add_settlements(screening, builder);
+    add_settlements(screening, style, builder);
 }
 
-void evd_methods_add_screenings(const struct evd_methods *methods, struct evd_builder *builder) {
+void evd_methods_add_screenings(const struct evd_methods *methods, enum evd_methods_style style,
+                                struct evd_builder *builder) {
     const struct evd_project_origin *origin = methods->origin;
     bool has_no_decisions = origin != NULL && origin->kind.value == EVD_ORIGIN_SHEET && origin->excluded == 0;
     evd_builder_paragraph(builder);
@@ -102,10 +105,10 @@ void evd_methods_add_screenings(const struct evd_methods *methods, struct evd_bu
         evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Describe how the imported studies were selected.");
     for (size_t i = 0; i < methods->screening_count; i++) {
         const struct evd_counted_unit unit = *evd_builder_unit(builder);
-        if (unit.one != NULL && methods->screenings[i].is_full_text)
+        if (style == EVD_METHODS_MANUSCRIPT && methods->screenings[i].is_full_text)
             *evd_builder_unit(builder) = (struct evd_counted_unit){.one = "report", .many = "reports"};
         evd_builder_paragraph(builder);
-        add_screening(methods, &methods->screenings[i], builder);
+        add_screening(methods, &methods->screenings[i], style, builder);
         *evd_builder_unit(builder) = unit;
     }
 }
@@ -135,7 +138,7 @@ void evd_methods_write_selection(const struct evd_methods *methods, struct evd_b
     if (methods->previous_end_ms != 0)
         evd_builder_print(builder, "We describe the selection and the exclusions of this update. The previous version "
                                    "reports on the records of earlier searches. ");
-    evd_methods_add_screenings(methods, builder);
+    evd_methods_add_screenings(methods, EVD_METHODS_MANUSCRIPT, builder);
     evd_builder_paragraph(builder);
     evd_methods_add_selection_gaps(methods, builder);
 }

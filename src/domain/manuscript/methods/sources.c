@@ -157,7 +157,7 @@ static void ask_for(const char *what, struct sources sources, bool (*lacks)(cons
                     EVD_TEXT_ARG(evd_buffer_text(&names)));
 }
 
-static void add_gaps(struct sources sources, bool asks_for_strategies, struct evd_builder *builder) {
+static void add_gaps(struct sources sources, enum evd_methods_style style, struct evd_builder *builder) {
     if (count_lacking(sources, lacks_date) == sources.count &&
         count_lacking(sources, lacks_strategy) == sources.count) {
         evd_builder_gap(builder, EVD_PLACE_SEARCHES,
@@ -165,7 +165,7 @@ static void add_gaps(struct sources sources, bool asks_for_strategies, struct ev
         return;
     }
     ask_for("the date of each search of", sources, lacks_date, builder);
-    if (asks_for_strategies) ask_for("the strategy of each search of", sources, lacks_strategy, builder);
+    if (style == EVD_METHODS_TEXT_FILE) ask_for("the strategy of each search of", sources, lacks_strategy, builder);
 }
 
 static void add_origin(const struct evd_project_origin *origin, struct evd_builder *builder) {
@@ -187,7 +187,8 @@ static void add_origin(const struct evd_project_origin *origin, struct evd_build
         evd_builder_print(builder, "It gives " EVD_TEXT_FMT " as the date of its search. ", EVD_TEXT_ARG(searched));
 }
 
-void evd_methods_add_sources(const struct evd_methods *methods, bool asks_for_strategies, struct evd_builder *builder) {
+void evd_methods_add_sources(const struct evd_methods *methods, enum evd_methods_style style,
+                             struct evd_builder *builder) {
     const struct evd_flow_count *counts = methods->flow->counts.items;
     const struct sources sources = sources_of(methods, evd_builder_arena(builder));
     struct sources counted = {.items = sources.items};
@@ -211,7 +212,7 @@ void evd_methods_add_sources(const struct evd_methods *methods, bool asks_for_st
         evd_builder_gap(builder, EVD_PLACE_SEARCHES,
                         "No search is recorded for this update. Add the searches, or say that there were none. ");
     else
-        add_gaps(sources, asks_for_strategies, builder);
+        add_gaps(sources, style, builder);
     evd_prose_counted(builder, "Duplicates were removed",
                       counts[EVD_FLOW_DUPLICATES].n + counts[EVD_FLOW_OTHER_DUPLICATES].n, "");
     evd_prose_counted(builder,
@@ -251,7 +252,7 @@ void evd_methods_write_sources(const struct evd_methods *methods, struct evd_bui
         has_own |= !is_of_previous_version(methods, search);
     }
     evd_prose_section(builder, 2, "sources", "Information sources and searches");
-    evd_methods_add_sources(methods, false, builder);
+    evd_methods_add_sources(methods, EVD_METHODS_MANUSCRIPT, builder);
     ask_about_old_searches(methods, builder);
     if (!has_own && !has_previous) return;
     const char *whose = has_own ? " of this update and of earlier searches" : " of the searches before this update";
