@@ -2,28 +2,11 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/domain/manuscript/meta_sentences.h"
+#include "evidenced/domain/manuscript/results/plot_notes.h"
 #include "formats/figures/bias_svg.h"
 
 /* Keeps what follows a right-to-left name on its right. */
 #define LEFT_TO_RIGHT_MARK "\xE2\x80\x8E"
-
-static const struct {
-    const char *symbol, *text;
-} footnotes[EVD_META_MARKS] = {
-    [EVD_META_MARK_ARMS] = {"*", "Arms of the same intervention are combined."},
-    [EVD_META_MARK_EXPERIMENTS] = {"†",
-                                   "Independent experiments or subgroups are combined. The counts are their sums."},
-    [EVD_META_MARK_REVERSED] = {"‡", "The scale runs the other way, so the sign of the effect is reversed."},
-    [EVD_META_MARK_CLUSTER] = {"§", "Cluster trial, adjusted by its design effect."},
-    [EVD_META_MARK_CORRECTED] = {"¶", "A cell is zero, so 0.5 is added to each cell for this study's effect."},
-    [EVD_META_MARK_REPORTED] = {"#", "From the estimate that the study reports."},
-    [EVD_META_MARK_FIGURE] = {"^", "Numbers were read from a figure."},
-    [EVD_META_MARK_CHANGE] = {"Δ", "Changes from baseline."},
-    [EVD_META_MARK_NEGATED] =
-        {"~", "The changes are given in the opposite direction, so the sign of the effect is reversed."},
-    [EVD_META_MARK_DIVIDED] = {"÷", "The control group is divided between the study's rows."},
-    [EVD_META_MARK_SHARED] = {"◊", "The same control group is in several of the study's rows."},
-};
 
 #define NEW_SYMBOL "+"
 
@@ -41,7 +24,7 @@ const char *evd_forest_marks(const struct evd_meta_report *report, size_t row, s
     const char *marks = is_new(report, row) ? " " NEW_SYMBOL : "";
     for (enum evd_meta_mark mark = 0; mark < EVD_META_MARKS; mark++)
         if (evd_meta_row_has_mark(report, row, mark))
-            marks = EVD_META_PRINT(arena, "%s%s", marks[0] == '\0' ? " " : marks, footnotes[mark].symbol);
+            marks = EVD_META_PRINT(arena, "%s%s", marks[0] == '\0' ? " " : marks, evd_meta_mark_symbol(mark));
     return marks;
 }
 
@@ -51,6 +34,10 @@ static void draw_note(struct notes *notes, const char *attributes, const char *t
 
 static void draw_if(struct notes *notes, bool condition, const char *text) {
     if (condition) draw_note(notes, "", text);
+}
+
+static void draw_any(struct notes *notes, const char *text) {
+    draw_if(notes, text[0] != '\0', text);
 }
 
 static void draw_cautions(struct notes *notes, const struct evd_meta_report *report) {
@@ -63,34 +50,6 @@ static void draw_cautions(struct notes *notes, const struct evd_meta_report *rep
     notes->y += FOREST_GAP / 2;
 }
 
-/* Several times are in the title and beside the rows. One that all rows share may be in neither. */
-static void draw_time(struct notes *notes, const struct evd_meta_report *report) {
-    struct evd_arena *arena = notes->out->arena;
-    const char *time = evd_meta_pooled_times(report, arena);
-    bool is_in_title =
-        time[0] == '\0' || (!notes->strip->is_paged && strstr(evd_meta_title(report, arena), time) != NULL);
-    draw_if(notes, !evd_meta_times_differ(report, false) && !is_in_title,
-            EVD_META_PRINT(arena, "All results are at %s.", time));
-}
-
-static void draw_model(struct notes *notes, const struct evd_meta_report *report) {
-    const struct evd_meta_result *result = report->result;
-    const struct evd_meta_survey survey = evd_meta_survey_of(result);
-    struct evd_arena *arena = notes->out->arena;
-    if (!survey.has_total && !survey.has_subtotal) return;
-    if (survey.has_wald || survey.has_hartung_knapp)
-        draw_note(notes, "",
-                  EVD_META_PRINT(arena, "Weights and %s are from a %s, with %s intervals.%s",
-                                 survey.has_total ? "totals" : "subtotals",
-                                 evd_meta_model_name(result->settings.model, result->settings.measure),
-                                 survey.has_hartung_knapp ? "Hartung-Knapp" : "Wald",
-                                 result->is_within_subgroups ? " The weights are those within each subgroup." : ""));
-    draw_if(notes,
-            evd_meta_model_is_mantel_haenszel(result->settings.model) && survey.has_total &&
-                result->overall.heterogeneity.df + 1 != result->overall.row_count,
-            "Q and I² count each experiment, except those in which nobody or everybody had the event.");
-}
-
 /* What the methods paragraph says too. */
 static void draw_pooling(struct notes *notes, const struct evd_meta_report *report) {
     struct evd_arena *arena = notes->out->arena;
@@ -101,15 +60,6 @@ static void draw_pooling(struct notes *notes, const struct evd_meta_report *repo
     draw_if(notes, text.size_bytes > 0, evd_text_copy(arena, evd_buffer_text(&text)).bytes);
     draw_if(notes, report->result->subgroup_count > 0 && report->subgroup_by.size_bytes > 0,
             EVD_META_PRINT(arena, "Subgroups: %s", evd_meta_name(report->subgroup_by, "", arena)));
-}
-
-static const char *footnote_text(enum evd_meta_mark mark, enum evd_meta_measure measure) {
-    if (mark != EVD_META_MARK_CORRECTED) return footnotes[mark].text;
-    if (measure == EVD_META_RD) return "A cell is zero, so 0.5 is added to each cell for this study's variance.";
-    if (measure == EVD_META_PROPORTION)
-        return "Nobody or everybody had the event, so 0.5 is added to both counts for pooling.";
-    if (measure == EVD_META_RATE) return "There were no events, so 0.5 is added to their count for pooling.";
-    return footnotes[mark].text;
 }
 
 static void draw_new(struct notes *notes, const struct evd_meta_report *report) {
@@ -199,30 +149,22 @@ static void draw_not_estimable(struct notes *notes, const struct evd_meta_result
             items[count++] = (struct evd_meta_omission){.label = result->rows[i].label, .reason = reason};
     }
     draw_list(notes, "Not estimable", items, count);
-    const struct evd_meta_left_out *left_out = &result->overall.left_out;
-    if (count == 0 || !evd_meta_fit_pools(&result->overall) || left_out->row_count == 0) return;
-    struct evd_arena *arena = notes->out->arena;
-    const char *people = EVD_META_PRINT(arena, " with %s participants", evd_meta_number(left_out->participants, arena));
-    bool is_counted = result->settings.conventions == EVD_META_REVMAN_5;
-    draw_note(notes, "",
-              EVD_META_PRINT(arena, "The %s leaves out %s%s.%s", is_counted ? "pooled estimate" : "total",
-                             evd_meta_count(left_out->row_count, left_out->study_count, arena),
-                             left_out->participants > 0 ? people : "",
-                             is_counted ? " The sums in the line of the total include them." : ""));
+    if (count > 0) draw_any(notes, evd_meta_left_out_note(result, notes->out->arena));
 }
 
 void evd_forest_draw_notes(const struct evd_meta_report *report, int width, struct evd_strip *strip) {
     struct evd_buffer *out = &strip->markup;
     struct notes notes = {.strip = strip, .out = out, .y = strip->height, .width = width};
     draw_cautions(&notes, report);
-    draw_time(&notes, report);
-    draw_model(&notes, report);
+    draw_any(&notes, evd_meta_time_note(report, !strip->is_paged, out->arena));
+    draw_any(&notes, evd_meta_model_note(report->result, out->arena));
+    draw_any(&notes, evd_meta_heterogeneity_note(report->result));
     draw_pooling(&notes, report);
     draw_new(&notes, report);
     for (enum evd_meta_mark mark = 0; mark < EVD_META_MARKS; mark++)
         draw_if(&notes, evd_meta_has_mark(report, mark),
-                EVD_META_PRINT(out->arena, "%s %s", footnotes[mark].symbol,
-                               footnote_text(mark, report->result->settings.measure)));
+                EVD_META_PRINT(out->arena, "%s %s", evd_meta_mark_symbol(mark),
+                               evd_meta_mark_note(mark, report->result->settings.measure)));
     if (report->bias_column_count > 0) draw_bias_key(&notes, report);
     if (report->result->regression != NULL) draw_regression(&notes, report);
     draw_list(&notes, "Notes", report->notes, report->note_count);

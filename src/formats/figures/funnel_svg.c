@@ -1,4 +1,5 @@
 #include "evidenced/domain/manuscript/meta_text.h"
+#include "evidenced/domain/manuscript/results/plot_notes.h"
 #include "evidenced/formats/figures/meta_plots.h"
 #include "formats/figures/plot.h"
 #include "formats/figures/strip.h"
@@ -78,22 +79,9 @@ static int draw_plot(const struct evd_meta_report *report, int top, struct evd_b
                    "The solid line is the pooled estimate, and the dashed lines are its 95% pseudo confidence limits.");
 }
 
-static struct evd_text describe(const struct evd_meta_result *result, struct evd_arena *arena) {
-    const char *count = evd_meta_count(result->overall.row_count, result->overall.study_count, arena);
-    const struct evd_meta_egger *egger = &result->egger;
-    if (!result->has_funnel)
-        return evd_text_print(arena, "A funnel plot needs a pooled estimate from at least %d studies.",
-                              EVD_META_FUNNEL_MIN_STUDIES);
-    if (egger->df == 0)
-        return evd_text_print(arena, "%s. Egger's test is undefined, because the points lie on a line.", count);
-    return evd_text_print(arena, "%s. Egger's test: intercept = %s, t(%zu) = %s, %s.", count,
-                          evd_meta_fixed(egger->intercept, 2, arena), egger->df, evd_meta_fixed(egger->t, 2, arena),
-                          evd_meta_p(egger->p, arena));
-}
-
 static struct evd_figure figure_of(const struct evd_meta_report *report, struct evd_arena *arena) {
     return (struct evd_figure){.title = evd_text_print(arena, "Funnel plot: %s", evd_meta_title(report, arena)),
-                               .description = describe(report->result, arena),
+                               .description = evd_meta_funnel_note(report->result, arena),
                                .width = WIDTH};
 }
 

@@ -1,0 +1,26 @@
+/* The notes under an analysis's plots. Pure. Each is constant or in the arena, and empty if it does not apply. */
+#ifndef EVIDENCED_DOMAIN_MANUSCRIPT_RESULTS_PLOT_NOTES_H
+#define EVIDENCED_DOMAIN_MANUSCRIPT_RESULTS_PLOT_NOTES_H
+
+#include "evidenced/domain/manuscript/meta_text.h"
+
+/** The symbol beside a marked row, and its footnote. */
+const char *evd_meta_mark_symbol(enum evd_meta_mark mark);
+const char *evd_meta_mark_note(enum evd_meta_mark mark, enum evd_meta_measure measure);
+
+/** The time that all rows share, unless the plot shows a title that names it. */
+const char *evd_meta_time_note(const struct evd_meta_report *report, bool shows_title, struct evd_arena *arena);
+
+/** The model of the weights and totals, and the kind of their intervals. */
+const char *evd_meta_model_note(const struct evd_meta_result *result, struct evd_arena *arena);
+
+/** What Q and I² count, if it is not the rows. */
+const char *evd_meta_heterogeneity_note(const struct evd_meta_result *result);
+
+/** How many studies and participants the total leaves out for lack of an estimate. */
+const char *evd_meta_left_out_note(const struct evd_meta_result *result, struct evd_arena *arena);
+
+/** Egger's test, or why there is no funnel plot. */
+struct evd_text evd_meta_funnel_note(const struct evd_meta_result *result, struct evd_arena *arena);
+
+#endif

@@ -1,0 +1,82 @@
+#include "evidenced/domain/manuscript/results/plot_notes.h"
+
+#include <string.h>
+
+static const struct {
+    const char *symbol, *text;
+} footnotes[EVD_META_MARKS] = {
+    [EVD_META_MARK_ARMS] = {"*", "Arms of the same intervention are combined."},
+    [EVD_META_MARK_EXPERIMENTS] = {"†",
+                                   "Independent experiments or subgroups are combined. The counts are their sums."},
+    [EVD_META_MARK_REVERSED] = {"‡", "The scale runs the other way, so the sign of the effect is reversed."},
+    [EVD_META_MARK_CLUSTER] = {"§", "Cluster trial, adjusted by its design effect."},
+    [EVD_META_MARK_CORRECTED] = {"¶", "A cell is zero, so 0.5 is added to each cell for this study's effect."},
+    [EVD_META_MARK_REPORTED] = {"#", "From the estimate that the study reports."},
+    [EVD_META_MARK_FIGURE] = {"^", "Numbers were read from a figure."},
+    [EVD_META_MARK_CHANGE] = {"Δ", "Changes from baseline."},
+    [EVD_META_MARK_NEGATED] =
+        {"~", "The changes are given in the opposite direction, so the sign of the effect is reversed."},
+    [EVD_META_MARK_DIVIDED] = {"÷", "The control group is divided between the study's rows."},
+    [EVD_META_MARK_SHARED] = {"◊", "The same control group is in several of the study's rows."},
+};
+
+const char *evd_meta_mark_symbol(enum evd_meta_mark mark) {
+    return footnotes[mark].symbol;
+}
+
+const char *evd_meta_mark_note(enum evd_meta_mark mark, enum evd_meta_measure measure) {
+    if (mark != EVD_META_MARK_CORRECTED) return footnotes[mark].text;
+    if (measure == EVD_META_RD) return "A cell is zero, so 0.5 is added to each cell for this study's variance.";
+    if (measure == EVD_META_PROPORTION)
+        return "Nobody or everybody had the event, so 0.5 is added to both counts for pooling.";
+    if (measure == EVD_META_RATE) return "There were no events, so 0.5 is added to their count for pooling.";
+    return footnotes[mark].text;
+}
+
+const char *evd_meta_time_note(const struct evd_meta_report *report, bool shows_title, struct evd_arena *arena) {
+    const char *time = evd_meta_pooled_times(report, arena);
+    if (time[0] == '\0' || evd_meta_times_differ(report, false)) return "";
+    if (shows_title && strstr(evd_meta_title(report, arena), time) != NULL) return "";
+    return EVD_META_PRINT(arena, "All results are at %s.", time);
+}
+
+const char *evd_meta_model_note(const struct evd_meta_result *result, struct evd_arena *arena) {
+    const struct evd_meta_survey survey = evd_meta_survey_of(result);
+    if (!survey.has_wald && !survey.has_hartung_knapp) return "";
+    return EVD_META_PRINT(arena, "Weights and %s are from a %s, with %s intervals.%s",
+                          survey.has_total ? "totals" : "subtotals",
+                          evd_meta_model_name(result->settings.model, result->settings.measure),
+                          survey.has_hartung_knapp ? "Hartung-Knapp" : "Wald",
+                          result->is_within_subgroups ? " The weights are those within each subgroup." : "");
+}
+
+const char *evd_meta_heterogeneity_note(const struct evd_meta_result *result) {
+    if (!evd_meta_model_is_mantel_haenszel(result->settings.model) || !evd_meta_fit_pools(&result->overall) ||
+        result->overall.heterogeneity.df + 1 == result->overall.row_count)
+        return "";
+    return "Q and I² count each experiment, except those in which nobody or everybody had the event.";
+}
+
+const char *evd_meta_left_out_note(const struct evd_meta_result *result, struct evd_arena *arena) {
+    const struct evd_meta_left_out *left_out = &result->overall.left_out;
+    if (!evd_meta_fit_pools(&result->overall) || left_out->row_count == 0) return "";
+    const char *people = EVD_META_PRINT(arena, " with %s participants", evd_meta_number(left_out->participants, arena));
+    bool is_counted = result->settings.conventions == EVD_META_REVMAN_5;
+    return EVD_META_PRINT(arena, "The %s leaves out %s%s.%s", is_counted ? "pooled estimate" : "total",
+                          evd_meta_count(left_out->row_count, left_out->study_count, arena),
+                          left_out->participants > 0 ? people : "",
+                          is_counted ? " The sums in the line of the total include them." : "");
+}
+
+struct evd_text evd_meta_funnel_note(const struct evd_meta_result *result, struct evd_arena *arena) {
+    const char *count = evd_meta_count(result->overall.row_count, result->overall.study_count, arena);
+    const struct evd_meta_egger *egger = &result->egger;
+    if (!result->has_funnel)
+        return evd_text_print(arena, "A funnel plot needs a pooled estimate from at least %d studies.",
+                              EVD_META_FUNNEL_MIN_STUDIES);
+    if (egger->df == 0)
+        return evd_text_print(arena, "%s. Egger's test is undefined, because the points lie on a line.", count);
+    return evd_text_print(arena, "%s. Egger's test: intercept = %s, t(%zu) = %s, %s.", count,
+                          evd_meta_fixed(egger->intercept, 2, arena), egger->df, evd_meta_fixed(egger->t, 2, arena),
+                          evd_meta_p(egger->p, arena));
+}
