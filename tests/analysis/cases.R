@@ -1,7 +1,7 @@
 # Analyses for meta_driver: metadat's sets and seeded random ones. A case is a measure and a table of experiments.
 # Experiments with the same `row` are combined.
 
-measures <- c("RR", "OR", "RD", "MD", "SMD", "HR", "IRR", "PLO", "IRLN", "ZCOR", "PETO", "ROM") # in the order of the C enums
+measures <- c("RR", "OR", "RD", "MD", "SMD", "HR", "IRR", "PLO", "IRLN", "ZCOR", "PETO", "ROM")
 models <- c("REML", "DL", "FE", "MH", "MH random", "three levels")
 
 new_case <- function(name, measure, d) {
@@ -139,7 +139,7 @@ json_members <- function(values) {
 # One line for each element of `model` and `knha`.
 as_json <- function(case, model, knha = FALSE, ..., total_rows = NULL) {
   array <- function(d) paste0("[", if (!is.null(d)) paste0("{", json_members(d), "}", collapse = ","), "]")
-  settings <- list(measure = match(case$measure, measures) - 1, model = match(model, models) - 1, knha = knha, ...)
+  settings <- list(measure = if (case$measure == "HR") "GEN" else case$measure, model = match(model, models) - 1, knha = knha, ...)
   paste0("{", json_members(settings), ',"rows":', array(case$d), ',"totalRows":', array(total_rows), "}")
 }
 

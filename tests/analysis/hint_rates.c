@@ -90,7 +90,7 @@ static bool add_line(char *line) {
     analysis[row_count++] =
         (struct evd_hint_row){.study = (size_t)cells[1],
                               .type = has_means ? EVD_RESULT_CONTINUOUS : EVD_RESULT_DICHOTOMOUS,
-                              .scale = has_means ? EVD_ON_SMD : EVD_ON_OR,
+                              .scale = has_means ? EVD_META_SMD : EVD_META_OR,
                               .arms = {{.value = cells[2], .sd = has_means ? cells[3] : 0, .size = cells[4]},
                                        {.value = cells[5], .sd = has_means ? cells[6] : 0, .size = cells[7]}}};
     return true;

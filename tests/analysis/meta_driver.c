@@ -26,6 +26,16 @@ static struct evd_text text(const json_t *object, const char *key) {
     return evd_text_from(json_string_value(json_object_get(object, key)));
 }
 
+/* By its name in metafor. */
+static enum evd_meta_measure read_measure(const json_t *json) {
+    const char *name = json_string_value(json_object_get(json, "measure"));
+    assert(name != NULL);
+    enum evd_meta_measure measure = 0;
+    while (strcmp(evd_meta_measure_info(measure)->metafor, name) != 0)
+        measure++;
+    return measure;
+}
+
 static struct evd_meta_row read_row(const json_t *json, enum evd_meta_measure measure, struct evd_arena *arena) {
     struct evd_text study = text(json, "study");
     enum evd_judgement *judgement = EVD_NEW(arena, enum evd_judgement);
@@ -78,7 +88,7 @@ static struct evd_meta_result analyse(const json_t *json, struct evd_arena *aren
         moderators[i] = (struct evd_meta_moderator){
             .name = evd_text_from(moderator_columns[i]), .is_numeric = i != 1, .choices = kinds, .choice_count = 3};
     struct evd_meta_settings settings = {
-        .measure = (enum evd_meta_measure)number(json, "measure"),
+        .measure = read_measure(json),
         .model = (enum evd_meta_model)number(json, "model"),
         .conventions = number(json, "revman") > 0 ? EVD_META_REVMAN_5 : EVD_META_METAFOR,
         .is_hartung_knapp = number(json, "knha") > 0,

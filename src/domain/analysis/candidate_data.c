@@ -37,35 +37,24 @@ static struct evd_obstacle check_time(struct evd_candidate *candidate, const str
 }
 
 bool evd_study_result_gives(const struct evd_study_result *result, int measure) {
-    switch (result->type) {
-    case EVD_RESULT_DICHOTOMOUS:
-        return measure == EVD_EFFECT_RR || measure == EVD_EFFECT_OR || measure == EVD_EFFECT_RD;
-    case EVD_RESULT_CONTINUOUS: return measure == EVD_EFFECT_MD || measure == EVD_EFFECT_SMD;
-    case EVD_RESULT_RATE: return measure == EVD_EFFECT_IRR;
-    case EVD_RESULT_ESTIMATE: return measure == result->estimate_type;
-    case EVD_RESULT_PROPORTION: return measure == EVD_EFFECT_PROPORTION;
-    case EVD_RESULT_INCIDENCE: return measure == EVD_EFFECT_RATE;
-    case EVD_RESULT_CORRELATION: return measure == EVD_EFFECT_CORRELATION;
-    case EVD_RESULT_MEDIAN:
-    case EVD_RESULT_DIAGNOSTIC: break;
-    }
-    return false;
+    if (result->type == EVD_RESULT_ESTIMATE) return measure == result->estimate_type;
+    return evd_effect_measure_is_from(measure, result->type);
 }
 
 static struct evd_obstacle check_kind(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
     const struct evd_study_result *result = candidate->first;
     const struct evd_analysis_definition *definition = rules->definition;
     if (result->reason == EVD_OMITTED_NO_ESTIMATE_TYPE) return unusable(result->reason);
-    bool needs_arms = definition->peto || definition->ratio_of_means;
     if (!evd_study_result_gives(result, definition->measure.value) ||
-        (needs_arms && result->type == EVD_RESULT_ESTIMATE))
+        (!rules->measure->is_estimate_type && result->type == EVD_RESULT_ESTIMATE))
         return obstacle(EVD_UNPOOLED_OTHER_MEASURE, evd_study_result_kind(result, rules->arena));
-    if (rules->measure == EVD_META_SMD &&
+    if (rules->measure->change_scores == EVD_CHANGES_APART &&
         (result->score == EVD_SCORE_CHANGE) != (definition->score.value == EVD_SCORE_CHANGE))
         return obstacle(EVD_UNPOOLED_OTHER_SCORE,
                         EVD_TEXT("An SMD cannot mix final scores with changes from baseline."));
-    if (rules->measure == EVD_META_ROM && result->score == EVD_SCORE_CHANGE)
-        return obstacle(EVD_UNPOOLED_OTHER_SCORE, EVD_TEXT("A ratio of means cannot use changes from baseline."));
+    if (rules->measure->change_scores == EVD_CHANGES_REFUSED && result->score == EVD_SCORE_CHANGE)
+        return obstacle(EVD_UNPOOLED_OTHER_SCORE,
+                        evd_text_print(rules->arena, "A %s cannot use changes from baseline.", rules->measure->name));
     return plain(result->is_crossover && result->type < EVD_RESULT_ESTIMATE ? EVD_UNPOOLED_CROSSOVER : EVD_POOLED);
 }
 
@@ -168,7 +157,7 @@ static struct evd_obstacle take_numbers(struct evd_candidate *candidate, const s
                             rules->arena);
         return plain(EVD_POOLED);
     }
-    data->kind = evd_meta_measure_info(rules->measure)->kind;
+    data->kind = rules->measure->kind;
     data->intervention = combine_arms(candidate, EVD_SIDE_INTERVENTION);
     data->comparator = combine_arms(candidate, EVD_SIDE_COMPARATOR);
     if (data->kind == EVD_META_R) data->r = result->value;
@@ -188,8 +177,7 @@ static struct evd_obstacle convert_unit(struct evd_candidate *candidate, const s
     struct evd_term unit = candidate->first->unit;
     struct evd_meta_data *data = &candidate->data;
     const struct evd_analysis_scale *scale = evd_uuid_map_get(&rules->scales, unit.key);
-    bool has_unit = rules->measure == EVD_META_MD || rules->measure == EVD_META_RATE;
-    if (!has_unit || evd_terms_equal(unit, rules->unit)) return plain(EVD_POOLED);
+    if (!rules->measure->has_unit || evd_terms_equal(unit, rules->unit)) return plain(EVD_POOLED);
     candidate->has_other_unit = scale == NULL || scale->factor.size_bytes == 0;
     if (candidate->has_other_unit)
         return stands_apart(unit, rules) ? plain(EVD_POOLED) : naming(EVD_UNPOOLED_OTHER_UNIT, unit, rules->arena);
@@ -208,13 +196,18 @@ static struct evd_obstacle convert_unit(struct evd_candidate *candidate, const s
     return plain(EVD_POOLED);
 }
 
+static bool may_reverse(const struct evd_meta_measure_info *measure, bool is_other_scale) {
+    return measure->is_standardised || (is_other_scale && evd_meta_measure_is_unit_difference(measure));
+}
+
 /* An SMD or a converted mean difference is reversed instead, so that it can join a total. */
 static bool keeps_own_direction(const struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
     struct evd_term unit = candidate->first->unit;
     bool is_other_scale = !evd_analysis_has_same_scale(rules, unit);
     if (rules->definition->subgroups_within.value == EVD_WITHIN_OUTCOME)
-        return rules->measure != EVD_META_SMD && !(rules->measure == EVD_META_MD && is_other_scale);
-    return is_other_scale && stands_apart(unit, rules) && (candidate->has_other_unit || rules->measure == EVD_META_ROM);
+        return !may_reverse(rules->measure, is_other_scale);
+    bool is_irreversible = rules->measure->kind == EVD_META_MEANS && !may_reverse(rules->measure, is_other_scale);
+    return is_other_scale && stands_apart(unit, rules) && (candidate->has_other_unit || is_irreversible);
 }
 
 static int wanted_direction(const struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
@@ -223,7 +216,7 @@ static int wanted_direction(const struct evd_candidate *candidate, const struct 
 
 static struct evd_obstacle align_scale(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
     const struct evd_study_result *result = candidate->first;
-    bool is_of_means = evd_meta_measure_info(rules->measure)->kind == EVD_META_MEANS;
+    bool is_of_means = rules->measure->kind == EVD_META_MEANS;
     bool is_other_scale = is_of_means && !evd_analysis_has_same_scale(rules, result->unit);
     int better = evd_analysis_direction(rules, result);
     if (better == 0 || rules->better == 0)
@@ -231,12 +224,13 @@ static struct evd_obstacle align_scale(struct evd_candidate *candidate, const st
                    ? naming(EVD_UNPOOLED_UNKNOWN_DIRECTION, better == 0 ? result->unit : rules->unit, rules->arena)
                    : plain(EVD_POOLED);
     candidate->data.is_reversed = better != wanted_direction(candidate, rules);
-    bool may_reverse = rules->measure == EVD_META_SMD || (rules->measure == EVD_META_MD && is_other_scale);
-    if (!candidate->data.is_reversed || may_reverse) return plain(EVD_POOLED);
+    if (!candidate->data.is_reversed || may_reverse(rules->measure, is_other_scale)) return plain(EVD_POOLED);
     return obstacle(
         EVD_UNPOOLED_OTHER_DIRECTION,
-        rules->measure == EVD_META_ROM && is_other_scale
-            ? EVD_TEXT("A ratio of means cannot be reversed. Use an SMD, or subgroups by scale with only subtotals.")
+        is_other_scale
+            ? evd_text_print(rules->arena,
+                             "A %s cannot be reversed. Use an SMD, or subgroups by scale with only subtotals.",
+                             rules->measure->name)
             : EVD_TEXT("If that is a mistake, correct the direction in its extraction or in this analysis."));
 }
 
@@ -275,14 +269,13 @@ static struct evd_obstacle align_change(struct evd_candidate *candidate, const s
 static struct evd_obstacle align_direction(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
     candidate->is_opposed =
         keeps_own_direction(candidate, rules) && evd_subgroup_is_opposed(rules, candidate->study, candidate->first);
-    candidate->data.is_change =
-        candidate->first->score == EVD_SCORE_CHANGE && evd_meta_measure_info(rules->measure)->kind == EVD_META_MEANS;
+    candidate->data.is_change = candidate->first->score == EVD_SCORE_CHANGE && rules->measure->kind == EVD_META_MEANS;
     return candidate->data.is_change ? align_change(candidate, rules) : align_scale(candidate, rules);
 }
 
 static struct evd_obstacle check_effect(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
     const struct evd_meta_row row = {.data = candidate->data};
-    if (evd_meta_row_effect(&row, rules->measure).estimability != EVD_META_UNUSABLE) return plain(EVD_POOLED);
+    if (evd_meta_row_effect(&row, rules->measure->id).estimability != EVD_META_UNUSABLE) return plain(EVD_POOLED);
     return obstacle(EVD_UNPOOLED_UNUSABLE,
                     EVD_TEXT("Its numbers give no standard error, as with SDs of 0 or too few participants."));
 }

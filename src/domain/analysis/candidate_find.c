@@ -281,7 +281,7 @@ struct evd_candidates evd_candidates_find(const struct evd_analysis_rules *rules
                                           const struct evd_uuid_map *subgroups) {
     struct search search = {.rules = rules, .study = study, .subgroups = subgroups};
     assert(study->reason == EVD_NOT_OMITTED);
-    if (evd_effect_measure_compares(rules->definition->measure)) {
+    if (rules->measure->has_comparator) {
         search.placements = EVD_NEW_ARRAY(rules->arena, struct placement, study->arm_count);
         place_arms(&search);
         if (subgroups != NULL && rules->split == EVD_SPLIT_ARMS) set_other_arms_aside(&search);

@@ -10,9 +10,7 @@
 static const double CORRECTION = 0.5;
 
 bool evd_mantel_haenszel_accepts(enum evd_meta_measure measure, const struct evd_meta_row *row) {
-    bool compares_counts =
-        measure == EVD_META_RR || measure == EVD_META_OR || measure == EVD_META_RD || measure == EVD_META_IRR;
-    return compares_counts && row->data.kind != EVD_META_ESTIMATE;
+    return evd_meta_measure_info(measure)->strata == EVD_STRATA_MANTEL_HAENSZEL && row->data.kind != EVD_META_ESTIMATE;
 }
 
 static double add_rates(struct evd_mantel_haenszel *sums, const struct evd_meta_data *data, double correction) {

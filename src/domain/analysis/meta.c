@@ -95,7 +95,8 @@ static void replace_mantel_haenszel(struct evd_meta_result *result) {
     struct evd_meta_settings *settings = &result->settings;
     bool is_common = settings->model == EVD_META_MANTEL_HAENSZEL;
     settings->model = is_common ? EVD_META_INVERSE_VARIANCE : EVD_META_DERSIMONIAN_LAIRD;
-    result->is_model_replaced = settings->measure != EVD_META_PETO_OR; /* Peto's method is its own for strata */
+    /* Peto's method is its own for strata. */
+    result->is_model_replaced = evd_meta_measure_info(settings->measure)->strata != EVD_STRATA_PETO;
 }
 
 /* A total without levels was fitted by REML, so only the name changes. */

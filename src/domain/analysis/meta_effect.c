@@ -79,13 +79,15 @@ static bool has_mixed_stratum(const struct evd_meta_row *row) {
 
 static struct evd_meta_effect compare_counts(const struct evd_meta_row *row, enum evd_meta_measure measure) {
     const struct evd_meta_arm *a = &row->data.intervention, *b = &row->data.comparator;
-    if (measure != EVD_META_RD && a->events + b->events == 0)
+    const struct evd_meta_measure_info *info = evd_meta_measure_info(measure);
+    if (info->is_ratio && a->events + b->events == 0)
         return (struct evd_meta_effect){.estimability = EVD_META_NO_EVENTS};
-    if ((measure == EVD_META_OR || measure == EVD_META_PETO_OR) && !has_mixed_stratum(row))
+    if (info->is_of_odds && !has_mixed_stratum(row))
         return a->events == a->n ? ((struct evd_meta_effect){.estimability = EVD_META_ALL_EVENTS}) : unusable;
-    if (measure == EVD_META_PETO_OR) return peto(row);
+    if (info->strata == EVD_STRATA_PETO) return peto(row);
     struct evd_meta_effect effect = evd_mantel_haenszel_row(row, measure);
-    if (measure == EVD_META_RD && effect.is_corrected) effect.estimate = evd_mantel_haenszel_observed(row, measure);
+    if (info->correction == EVD_CORRECTS_VARIANCE && effect.is_corrected)
+        effect.estimate = evd_mantel_haenszel_observed(row, measure);
     return effect;
 }
 

@@ -48,9 +48,10 @@ static bool is_at_limit(enum evd_meta_kind kind, const struct evd_meta_arm *arm)
 static struct evd_meta_shown show_row(enum evd_meta_measure measure, const struct evd_meta_data *data, double estimate,
                                       struct evd_meta_interval interval) {
     const struct evd_meta_arm *arm = &data->intervention;
-    if (!counts_one_group(measure, data) || (measure == EVD_META_RATE && arm->events > 0))
+    if (!counts_one_group(measure, data) || (data->kind == EVD_META_PERSON_TIME && arm->events > 0))
         return natural(measure, estimate, interval);
-    if (measure == EVD_META_RATE) return (struct evd_meta_shown){.upper = -log(0.025) / arm->time, .is_exact = true};
+    if (data->kind == EVD_META_PERSON_TIME)
+        return (struct evd_meta_shown){.upper = -log(0.025) / arm->time, .is_exact = true};
     double others = arm->n - arm->events;
     return (struct evd_meta_shown){.estimate = arm->events / arm->n,
                                    .lower = arm->events > 0 ? evd_beta_quantile(0.025, arm->events, others + 1) : 0,
@@ -160,13 +161,8 @@ static struct evd_meta_effect sum_strata(const struct evd_meta_table *table, boo
     return evd_mantel_haenszel_pooled(&sums);
 }
 
-/* RevMan 5 has no person-time, so a rate ratio is the same by either conventions. */
-static bool follows_revman(const struct evd_meta_settings *settings) {
-    return settings->conventions == EVD_META_REVMAN_5 && settings->measure != EVD_META_IRR;
-}
-
 static struct evd_meta_effect mantel_haenszel(const struct evd_meta_table *table) {
-    struct evd_meta_effect pooled = sum_strata(table, follows_revman(table->settings));
+    struct evd_meta_effect pooled = sum_strata(table, evd_meta_follows_revman(table->settings));
     return pooled.estimability == EVD_META_ESTIMABLE ? pooled : sum_strata(table, true);
 }
 
@@ -204,8 +200,8 @@ static enum evd_meta_status pool_mantel_haenszel(const struct evd_meta_table *ta
     fit->estimate = pooled.estimate;
     fit->se = fit->wald_se = sqrt(pooled.variance);
     fit->is_corrected = pooled.is_corrected;
-    fit->heterogeneity = follows_revman(table->settings) ? rows_heterogeneity(&table->sample, pooled.estimate)
-                                                         : strata_heterogeneity(table, pooled.estimate);
+    fit->heterogeneity = evd_meta_follows_revman(table->settings) ? rows_heterogeneity(&table->sample, pooled.estimate)
+                                                                  : strata_heterogeneity(table, pooled.estimate);
     fit->i2 = i2_of(fit->heterogeneity);
     return EVD_META_FITTED;
 }
@@ -321,7 +317,7 @@ static struct evd_meta_fit fit_selected(struct evd_meta_table *table, struct evd
     int64_t df = (int64_t)fit.row_count - 1;
     if (fit.is_hartung_knapp && table->t_values[df] == 0) table->t_values[df] = evd_t_critical_value(0.95, df);
     double critical = fit.is_hartung_knapp ? table->t_values[df] : EVD_META_Z_95;
-    fit.has_p = evd_meta_measure_info(measure)->has_null;
+    fit.has_p = evd_meta_measure_info(measure)->no_effect != NULL;
     fit.statistic = fit.estimate / fit.se;
     fit.p = fit.is_hartung_knapp ? evd_t_p_value(fit.statistic, df) : evd_normal_p_value(fit.statistic);
     fit.interval = evd_meta_around(fit.estimate, critical * fit.se);

@@ -6,26 +6,6 @@
 #include <float.h>
 #include <math.h>
 
-const struct evd_meta_measure_info *evd_meta_measure_info(enum evd_meta_measure measure) {
-    static const struct evd_meta_measure_info measures[] = {
-        [EVD_META_RR] = {"risk ratio", "Risk ratio", "RR", EVD_META_EVENTS, EVD_META_LOG, true, true},
-        [EVD_META_OR] = {"odds ratio", "Odds ratio", "OR", EVD_META_EVENTS, EVD_META_LOG, true, true},
-        [EVD_META_RD] = {"risk difference", "Risk difference", "RD", EVD_META_EVENTS, EVD_META_LINEAR, true, true},
-        [EVD_META_MD] = {"mean difference", "Mean difference", "MD", EVD_META_MEANS, EVD_META_LINEAR, true, true},
-        [EVD_META_SMD] = {"standardised mean difference", "SMD (Hedges' g)", "SMD", EVD_META_MEANS, EVD_META_LINEAR,
-                          true, true},
-        [EVD_META_HR] = {"hazard ratio", "Hazard ratio", "GEN", EVD_META_ESTIMATE, EVD_META_LOG, true, true},
-        [EVD_META_IRR] = {"incidence rate ratio", "Rate ratio", "IRR", EVD_META_PERSON_TIME, EVD_META_LOG, true, true},
-        [EVD_META_PROPORTION] = {"proportion", "Proportion", "PLO", EVD_META_EVENTS, EVD_META_LOGIT, false, false},
-        [EVD_META_RATE] = {"incidence rate", "Rate", "IRLN", EVD_META_PERSON_TIME, EVD_META_LOG, false, false},
-        [EVD_META_CORRELATION] = {"correlation", "Correlation", "ZCOR", EVD_META_R, EVD_META_FISHER_Z, false, true},
-        [EVD_META_PETO_OR] = {"Peto odds ratio", "Peto odds ratio", "PETO", EVD_META_EVENTS, EVD_META_LOG, true, true},
-        [EVD_META_ROM] = {"ratio of means", "Ratio of means", "ROM", EVD_META_MEANS, EVD_META_LOG, true, true},
-    };
-    assert((size_t)measure < sizeof measures / sizeof *measures);
-    return &measures[measure];
-}
-
 double evd_meta_to_natural(enum evd_meta_measure measure, double effect) {
     switch (evd_meta_measure_info(measure)->scale) {
     case EVD_META_LOG: return fmin(exp(effect), DBL_MAX);

@@ -1,6 +1,7 @@
 /* What the commands refuse in a definition or a sorting. */
 #include "domain/forms/answer_bound.h"
 #include "evidenced/domain/analysis/follow_up.h"
+#include "evidenced/domain/analysis/method.h"
 #include "evidenced/domain/analysis/plan.h"
 #include "evidenced/domain/error_codes.h"
 
@@ -164,7 +165,7 @@ static bool has_times(const struct evd_analysis_definition *definition) {
 
 static void check_subject(const struct evd_analysis_definition *definition, const struct evd_arm_sorting *sorting,
                           struct evd_errors *errors) {
-    bool compares = evd_effect_measure_compares(definition->measure);
+    bool compares = evd_analysis_base_measure(definition)->has_comparator;
     const char *bad_window = window_fault(definition->window);
     const struct rule rules[] = {
         {is_blank(definition->name), "name", "Give the analysis a name."},
@@ -184,20 +185,19 @@ static void check_subject(const struct evd_analysis_definition *definition, cons
 }
 
 static void check_model(const struct evd_analysis_definition *definition, struct evd_errors *errors) {
-    int measure = definition->measure.value, model = evd_analysis_model(definition);
-    bool has_counts =
-        measure == EVD_EFFECT_RR || measure == EVD_EFFECT_OR || measure == EVD_EFFECT_RD || measure == EVD_EFFECT_IRR;
+    const struct evd_meta_measure_info *measure = evd_analysis_base_measure(definition);
+    int model = evd_analysis_base_model(definition);
     bool is_common = model == EVD_POOLING_INVERSE_VARIANCE || model == EVD_POOLING_MANTEL_HAENSZEL;
     bool is_mantel_haenszel = model == EVD_POOLING_MANTEL_HAENSZEL || definition->mantel_haenszel_random;
     const struct rule rules[] = {
-        {is_mantel_haenszel && !has_counts, "model",
+        {is_mantel_haenszel && measure->strata != EVD_STRATA_MANTEL_HAENSZEL, "model",
          "Mantel-Haenszel pools risk ratios, odds ratios, risk differences and rate ratios only."},
         {definition->mantel_haenszel_random && model != EVD_POOLING_DERSIMONIAN_LAIRD, "mantelHaenszelRandom",
          "Mantel-Haenszel random effects need the model DerSimonian-Laird."},
         {definition->hartung_knapp && is_common, "hartungKnapp", "The Hartung-Knapp interval needs random effects."},
-        {definition->peto && measure != EVD_EFFECT_OR, "peto", "Peto's method pools odds ratios only."},
+        {definition->peto && !measure->is_of_odds, "peto", "Peto's method pools odds ratios only."},
         {definition->peto && is_mantel_haenszel, "peto", "Choose Peto's method or Mantel-Haenszel, not both."},
-        {definition->ratio_of_means && measure != EVD_EFFECT_MD && measure != EVD_EFFECT_SMD, "ratioOfMeans",
+        {definition->ratio_of_means && measure->kind != EVD_META_MEANS, "ratioOfMeans",
          "A ratio of means needs the measure MD or SMD."},
         {definition->ratio_of_means && definition->score.value == EVD_SCORE_CHANGE, "ratioOfMeans",
          "A ratio of means needs final scores."},
@@ -211,16 +211,18 @@ static void check_model(const struct evd_analysis_definition *definition, struct
 
 /* Absent, or a number that the measure's axis can show. */
 static bool is_on_axis(const struct evd_analysis_definition *definition, struct evd_text end) {
-    int measure = definition->measure.value;
+    const struct evd_meta_measure_info *measure = evd_analysis_base_measure(definition);
     if (end.size_bytes == 0) return true;
     if (!evd_decimal_is_valid(end)) return false;
     int sign = evd_decimal_compare(end, EVD_TEXT("0"));
     bool is_to_one = evd_decimal_compare(end, EVD_TEXT("1")) <= 0;
-    if (measure == EVD_EFFECT_PROPORTION) return sign >= 0 && is_to_one;
-    if (measure == EVD_EFFECT_CORRELATION) return evd_decimal_compare(end, EVD_TEXT("-1")) >= 0 && is_to_one;
-    if (measure == EVD_EFFECT_RATE) return sign >= 0;
-    bool is_difference = measure == EVD_EFFECT_RD || measure == EVD_EFFECT_MD || measure == EVD_EFFECT_SMD;
-    return (is_difference && !definition->ratio_of_means) || sign > 0;
+    switch (measure->scale) {
+    case EVD_META_LOGIT: return sign >= 0 && is_to_one;
+    case EVD_META_FISHER_Z: return evd_decimal_compare(end, EVD_TEXT("-1")) >= 0 && is_to_one;
+    case EVD_META_LOG: return measure->is_ratio ? sign > 0 : sign >= 0;
+    case EVD_META_LINEAR: break;
+    }
+    return !definition->ratio_of_means || sign > 0;
 }
 
 static void check_layout(const struct evd_analysis_definition *definition, struct evd_errors *errors) {
@@ -233,7 +235,7 @@ static void check_layout(const struct evd_analysis_definition *definition, struc
         {definition->subgroups_by_bias && has_question, "subgroupsByBias",
          "Form subgroups by a question or by the risk of bias, not by both."},
         {within != 0 && is_between, "subgroupsWithin", "Form subgroups within the studies or between them, not both."},
-        {within == EVD_WITHIN_ARM && !evd_effect_measure_compares(definition->measure), "subgroupsWithin",
+        {within == EVD_WITHIN_ARM && !evd_analysis_base_measure(definition)->has_comparator, "subgroupsWithin",
          "Subgroups by arm need a comparison."},
         {definition->only_listed_subgroups && (definition->subgroups.count == 0 || (within == 0 && !is_between)),
          "onlyListedSubgroups", "Form subgroups, and list at least one."},

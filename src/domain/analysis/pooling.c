@@ -1,6 +1,7 @@
 #include "evidenced/domain/analysis/pooling.h"
 
 #include "domain/analysis/rows.h"
+#include "evidenced/domain/analysis/method.h"
 
 #include <assert.h>
 
@@ -186,13 +187,12 @@ static void take_rows(const struct run *run) {
     const struct evd_analysis_definition *definition = run->rules.definition;
     const struct evd_analysis_rows *rows = &run->rows;
     struct evd_pooling *pooling = run->pooling;
-    bool has_unit = run->rules.measure == EVD_META_MD || run->rules.measure == EVD_META_RATE;
     pooling->view.rows.items = rows->views;
     pooling->view.rows.count = rows->count;
     pooling->details = rows->details;
     pooling->better = shown_direction(run);
     pooling->subgroup_order = evd_analysis_rows_subgroup_order(rows);
-    pooling->unit = has_unit && !rows->has_other_unit ? definition->unit : EVD_TEXT("");
+    pooling->unit = run->rules.measure->has_unit && !rows->has_other_unit ? definition->unit : EVD_TEXT("");
     pooling->outcome = rows->outcome;
     for (size_t i = 0; rows->count == 0 && i < definition->outcomes.count; i++)
         pooling->outcome = evd_names_join(pooling->outcome, " or ", definition->outcomes.items[i], run->rules.arena);
@@ -204,17 +204,6 @@ static void take_rows(const struct run *run) {
 }
 
 /* The settings of the statistics. */
-
-static enum evd_meta_model model_of(const struct evd_analysis_definition *definition) {
-    static const enum evd_meta_model models[EVD_END_OF_pooling_model] = {
-        [EVD_POOLING_REML] = EVD_META_REML,
-        [EVD_POOLING_DERSIMONIAN_LAIRD] = EVD_META_DERSIMONIAN_LAIRD,
-        [EVD_POOLING_INVERSE_VARIANCE] = EVD_META_INVERSE_VARIANCE,
-        [EVD_POOLING_MANTEL_HAENSZEL] = EVD_META_MANTEL_HAENSZEL};
-    if (definition->three_level) return EVD_META_THREE_LEVEL;
-    return definition->mantel_haenszel_random ? EVD_META_MANTEL_HAENSZEL_RANDOM
-                                              : models[evd_analysis_model(definition)];
-}
 
 static enum evd_meta_totals totals_of(const struct run *run) {
     int wanted = run->rules.definition->totals.value;
@@ -241,8 +230,8 @@ static struct evd_meta_settings settings_of(const struct run *run) {
     const struct evd_analysis_definition *definition = run->rules.definition;
     const struct evd_analysis_rows *rows = &run->rows;
     struct evd_meta_settings settings = {
-        .measure = run->rules.measure,
-        .model = model_of(definition),
+        .measure = run->rules.measure->id,
+        .model = evd_analysis_model(definition),
         .conventions = definition->conventions.value == EVD_CONVENTIONS_REVMAN5 ? EVD_META_REVMAN_5 : EVD_META_METAFOR,
         .is_hartung_knapp = definition->hartung_knapp,
         .has_subgroups = run->pooling->subgroup_by.size_bytes > 0,

@@ -5,16 +5,21 @@
 
 #include <assert.h>
 
-static struct evd_analysis_interval *interval_of(enum evd_meta_measure measure, struct evd_meta_interval interval,
-                                                 struct evd_arena *arena) {
-    const struct evd_analysis_interval view = {
-        .lower = evd_meta_decimal(evd_meta_to_natural(measure, interval.lower), arena),
-        .upper = evd_meta_decimal(evd_meta_to_natural(measure, interval.upper), arena)};
+static struct evd_analysis_interval *plain_interval_of(struct evd_meta_interval interval, struct evd_arena *arena) {
+    const struct evd_analysis_interval view = {.lower = evd_meta_decimal(interval.lower, arena),
+                                               .upper = evd_meta_decimal(interval.upper, arena)};
     return evd_arena_copy(arena, &view, sizeof view);
 }
 
+static struct evd_analysis_interval *interval_of(enum evd_meta_measure measure, struct evd_meta_interval interval,
+                                                 struct evd_arena *arena) {
+    const struct evd_meta_interval natural = {.lower = evd_meta_to_natural(measure, interval.lower),
+                                              .upper = evd_meta_to_natural(measure, interval.upper)};
+    return plain_interval_of(natural, arena);
+}
+
 static struct evd_analysis_interval *limits_of(struct evd_meta_shown shown, struct evd_arena *arena) {
-    return interval_of(EVD_META_MD, (struct evd_meta_interval){shown.lower, shown.upper}, arena);
+    return plain_interval_of((struct evd_meta_interval){shown.lower, shown.upper}, arena);
 }
 
 static struct evd_analysis_test *test_of(double statistic, size_t df, double p, struct evd_arena *arena) {
@@ -40,7 +45,7 @@ static struct evd_analysis_fit *fit_of(enum evd_meta_measure measure, const stru
         view.prediction = interval_of(measure, fit->prediction, arena);
     }
     /* A variance is not transformed. */
-    if (fit->has_tau2_interval) view.tau2_interval = interval_of(EVD_META_MD, fit->tau2_interval, arena);
+    if (fit->has_tau2_interval) view.tau2_interval = plain_interval_of(fit->tau2_interval, arena);
     if (fit->has_levels) {
         view.tau2_between = evd_meta_decimal(fit->tau2_between_studies, arena);
         view.tau2_within = evd_meta_decimal(fit->tau2_within_studies, arena);
@@ -119,7 +124,7 @@ static struct evd_analysis_coefficient coefficient_of(const struct evd_meta_resu
         .name = evd_names_join(evd_text_cut(question, EVD_LIMIT_NAME_BYTES), ": ", contrast, arena),
         .estimate = evd_meta_decimal(each->estimate, arena),
         .se = evd_meta_decimal(each->se, arena),
-        .interval = interval_of(EVD_META_MD, each->interval, arena),
+        .interval = plain_interval_of(each->interval, arena),
         .p = evd_meta_decimal(each->p, arena)};
 }
 
@@ -176,7 +181,7 @@ static void show_settings(struct evd_pooling *pooling, struct evd_arena *arena) 
     char initial = measure->name[0];
     pooling->view.measure_name =
         evd_text_print(arena, "%c%s", initial >= 'a' ? initial - 'a' + 'A' : initial, measure->name + 1);
-    pooling->view.tests_effect = measure->has_null;
+    pooling->view.tests_effect = measure->no_effect != NULL;
     pooling->view.totals = evd_name_of(totals[pooling->meta.settings.totals]);
     pooling->view.overlap = overlaps[pooling->overlap];
 }

@@ -8,6 +8,8 @@
 #include <assert.h>
 #include <math.h>
 
+enum { FIRST_MEASURE = EVD_NONE_OF_effect_measure + 1 };
+
 /* The results of one outcome, in a whole form or in one comparison. */
 struct group {
     const struct evd_form_data *form;
@@ -36,16 +38,23 @@ static struct group *add_to_group(struct evd_name_tally *tally, struct evd_term 
     evd_name_tally_add(&group->units, result->unit, study, arena)->is_better[result->better] = true;
     evd_name_tally_add(&group->units_by_direction[result->better], result->unit, study, arena);
     group->scores[result->score]++;
-    for (int measure = EVD_EFFECT_RR; measure < EVD_END_OF_effect_measure; measure++)
+    for (int measure = FIRST_MEASURE; measure < EVD_END_OF_effect_measure; measure++)
         group->giving[measure] += evd_study_result_gives(result, measure);
     return group;
 }
 
-/* Measures that the same arms' numbers give share a proposal. */
+/* Measures that the same arms' numbers give share a proposal. Returns the first of them. */
+static int family_of(int stored) {
+    const struct evd_meta_measure_info *measure = evd_effect_measure_info(stored);
+    if (measure == NULL || measure->source == EVD_RESULT_ESTIMATE) return stored;
+    int first = FIRST_MEASURE;
+    while (!evd_effect_measure_is_from(first, measure->source))
+        first++;
+    return first;
+}
+
 static evd_uuid comparison_key(const struct evd_analysis_definition *definition, struct evd_term outcome) {
-    int family = definition->measure.value;
-    if (family == EVD_EFFECT_OR || family == EVD_EFFECT_RD) family = EVD_EFFECT_RR;
-    if (family == EVD_EFFECT_SMD) family = EVD_EFFECT_MD;
+    int family = family_of(definition->measure.value);
     const struct evd_text parts[] = {evd_uuid_part(&definition->form),
                                      evd_uuid_part(&outcome.key),
                                      definition->intervention,
@@ -68,7 +77,7 @@ static void add_comparison(struct survey *survey, const struct evd_form_data *fo
         .form = form->id,
         .intervention = intervention_of(survey, study, is_inverted ? control : result->arm),
         .comparator = intervention_of(survey, study, is_inverted ? result->arm : control),
-        .measure.value = EVD_EFFECT_RR};
+        .measure.value = FIRST_MEASURE};
     while (!evd_study_result_gives(result, wanted.measure.value))
         if (++wanted.measure.value == EVD_END_OF_effect_measure) return;
     if (control != NULL && (wanted.intervention.size_bytes == 0 || wanted.comparator.size_bytes == 0 ||
@@ -226,7 +235,18 @@ static int usual_direction(const struct group *group, struct evd_term unit) {
     return lower > higher ? EVD_BENEFIT_LOWER : EVD_BENEFIT_HIGHER;
 }
 
-/* The measure that most results give, at the time and in the unit that most studies use. */
+/* The one that most results give, or a standardised one for several scales. */
+static const struct evd_meta_measure_info *proposed_measure(const struct group *group, bool has_scales) {
+    int most = FIRST_MEASURE;
+    for (int each = FIRST_MEASURE; each < EVD_END_OF_effect_measure; each++) {
+        const struct evd_meta_measure_info *measure = evd_effect_measure_info(each);
+        if (has_scales && measure->is_standardised && group->giving[each] > 0) return measure;
+        if (group->giving[each] > group->giving[most]) most = each;
+    }
+    return evd_effect_measure_info(most);
+}
+
+/* At the time and in the unit that most studies use. */
 static struct evd_analysis_proposal proposal_of(struct evd_name_count *comparison, const struct evd_review_data *data,
                                                 const struct survey *survey) {
     struct evd_arena *arena = survey->arena;
@@ -235,10 +255,7 @@ static struct evd_analysis_proposal proposal_of(struct evd_name_count *compariso
                              *unit = evd_name_tally_show(&group->units, arena);
     const bool *is_better = group->units.items[0]->is_better;
     bool has_scales = group->units.count > 1 || (is_better[EVD_BENEFIT_LOWER] && is_better[EVD_BENEFIT_HIGHER]);
-    int measure = EVD_EFFECT_RR;
-    for (int other = measure; other < EVD_END_OF_effect_measure; other++)
-        if (group->giving[other] > group->giving[measure]) measure = other;
-    if (measure == EVD_EFFECT_MD && has_scales && group->giving[EVD_EFFECT_SMD] > 0) measure = EVD_EFFECT_SMD;
+    const struct evd_meta_measure_info *measure = proposed_measure(group, has_scales);
     const struct evd_texts times = times_of(&group->times, comparison->study_count, survey);
     bool has_time = times.count == 1 && !evd_time_is_unstated(times.items[0]);
     struct evd_analysis_definition definition = {
@@ -250,12 +267,12 @@ static struct evd_analysis_proposal proposal_of(struct evd_name_count *compariso
         .comparator = group->comparator,
         .outcomes = {&comparison->term.name, 1},
         .times = times,
-        .measure = evd_name_of(measure),
+        .measure = evd_name_of((int)measure->stored),
         .unit = unit->name,
         .better = evd_name_of(usual_direction(group, group->units.items[0]->term)),
         .model = evd_name_of(EVD_POOLING_REML),
         .bias_form = bias_form_for(group->form, data)};
-    if (measure == EVD_EFFECT_SMD &&
+    if (measure->change_scores == EVD_CHANGES_APART &&
         group->scores[EVD_SCORE_CHANGE] > group->scores[EVD_SCORE_FINAL] + group->scores[EVD_NONE_OF_score_type])
         definition.score = evd_name_of(EVD_SCORE_CHANGE);
     return (struct evd_analysis_proposal){.definition = evd_arena_copy(arena, &definition, sizeof definition),

@@ -39,7 +39,7 @@ static bool is_physical(struct evd_text unit) {
 
 bool evd_analysis_has_same_scale(const struct evd_analysis_rules *rules, struct evd_term unit) {
     if (evd_terms_equal(unit, rules->unit)) return true;
-    return rules->measure != EVD_META_SMD && !evd_term_is_empty(unit) && !evd_term_is_empty(rules->unit) &&
+    return !rules->measure->is_standardised && !evd_term_is_empty(unit) && !evd_term_is_empty(rules->unit) &&
            is_physical(unit.name) && is_physical(rules->unit.name);
 }
 
@@ -305,7 +305,7 @@ static void index_lists(struct evd_analysis_rules *rules) {
  * scale gives it only if there are none. A change gives it last, because it may be printed as an improvement.
  */
 static int first_direction(const struct evd_analysis_rules *rules, const struct evd_form_data *form) {
-    bool has_scales = evd_meta_measure_info(rules->measure)->kind == EVD_META_MEANS, has_own_scale = false;
+    bool has_scales = rules->measure->kind == EVD_META_MEANS, has_own_scale = false;
     int of_change = 0, of_other_scale = 0;
     for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next)
         for (size_t i = 0; i < study->result_count; i++) {
@@ -338,23 +338,12 @@ static void index_directions(struct evd_analysis_rules *rules, const struct evd_
         }
 }
 
-enum evd_meta_measure evd_analysis_measure(const struct evd_analysis_definition *definition) {
-    static const enum evd_meta_measure measures[EVD_END_OF_effect_measure] = {
-        [EVD_EFFECT_RR] = EVD_META_RR,     [EVD_EFFECT_OR] = EVD_META_OR,
-        [EVD_EFFECT_RD] = EVD_META_RD,     [EVD_EFFECT_MD] = EVD_META_MD,
-        [EVD_EFFECT_SMD] = EVD_META_SMD,   [EVD_EFFECT_HR] = EVD_META_HR,
-        [EVD_EFFECT_IRR] = EVD_META_IRR,   [EVD_EFFECT_PROPORTION] = EVD_META_PROPORTION,
-        [EVD_EFFECT_RATE] = EVD_META_RATE, [EVD_EFFECT_CORRELATION] = EVD_META_CORRELATION};
-    if (definition->peto) return EVD_META_PETO_OR;
-    return definition->ratio_of_means ? EVD_META_ROM : measures[definition->measure.value];
-}
-
 static void find_subgroup_question(struct evd_analysis_rules *rules, const struct evd_form_data *form) {
     const struct evd_analysis_definition *definition = rules->definition;
     for (size_t i = 0; i < form->moderator_count; i++) {
         const struct evd_moderator_question *each = &form->moderators[i];
         if (each->is_numeric || !evd_text_equal(each->id, definition->subgroup_question) ||
-            (!each->is_of_study && !evd_effect_measure_compares(definition->measure)))
+            (!each->is_of_study && !rules->measure->has_comparator))
             continue;
         rules->question = i;
         if (!each->is_of_study) rules->split = EVD_SPLIT_ARMS;

@@ -24,7 +24,7 @@ struct evd_analysis_rules {
     struct evd_uuid_map directions; /* of subgroups by outcome or scale: to the benefit_direction of their results */
     struct evd_term unit;
     struct evd_term only_outcome; /* empty if the definition names several */
-    enum evd_meta_measure measure;
+    const struct evd_meta_measure_info *measure;
     int better;      /* a benefit_direction; 0: unknown */
     size_t question; /* the form's moderator that forms the subgroups */
     enum evd_split split;

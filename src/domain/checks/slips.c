@@ -32,27 +32,17 @@ static struct evd_hint_arm arm_of(const struct evd_result *result, struct evd_ar
         .size = evd_result_number(evd_result_reported(result, size), scratch)};
 }
 
-/* False for the types that have no hints. */
-static bool find_scale(const struct evd_result *result, enum evd_hint_scale *ret_scale) {
-    static const struct {
-        const char *estimate;
-        enum evd_result_type type;
-        enum evd_hint_scale scale;
-    } scales[] = {{"", EVD_RESULT_CONTINUOUS, EVD_ON_SMD},  {"", EVD_RESULT_DICHOTOMOUS, EVD_ON_OR},
-                  {"", EVD_RESULT_RATE, EVD_ON_IRR},        {"", EVD_RESULT_CORRELATION, EVD_ON_FISHER_Z},
-                  {"SMD", EVD_RESULT_ESTIMATE, EVD_ON_SMD}, {"MD", EVD_RESULT_ESTIMATE, EVD_ON_MD},
-                  {"OR", EVD_RESULT_ESTIMATE, EVD_ON_OR},   {"RR", EVD_RESULT_ESTIMATE, EVD_ON_RR},
-                  {"RD", EVD_RESULT_ESTIMATE, EVD_ON_RD},   {"IRR", EVD_RESULT_ESTIMATE, EVD_ON_IRR},
-                  {"HR", EVD_RESULT_ESTIMATE, EVD_ON_HR}};
-    for (size_t i = 0; i < sizeof scales / sizeof *scales; i++) {
-        if (scales[i].type != result->type || !says(result, EVD_MEASURE_ESTIMATE_TYPE, scales[i].estimate)) continue;
-        *ret_scale = scales[i].scale;
-        return true;
+/* NULL for the types that have no hints. */
+static const struct evd_meta_measure_info *scale_of(const struct evd_result *result) {
+    if (result->type == EVD_RESULT_ESTIMATE) return evd_result_estimated_measure(result);
+    for (enum evd_meta_measure each = 0; each < EVD_META_MEASURE_COUNT; each++) {
+        const struct evd_meta_measure_info *measure = evd_meta_measure_info(each);
+        if (measure->is_hint_scale && measure->source == result->type) return measure;
     }
-    return false;
+    return NULL;
 }
 
-static struct evd_hint_row numbers_of(const struct evd_effect *effect, enum evd_hint_scale scale,
+static struct evd_hint_row numbers_of(const struct evd_effect *effect, enum evd_meta_measure scale,
                                       struct evd_arena *scratch) {
     const struct evd_result *result = effect->treatment;
     const evd_uuid unit =
@@ -144,8 +134,8 @@ static void add_row(const struct addition *to, const struct evd_effect *effect, 
     struct evd_slip_checks *slips = to->slips;
     struct evd_checks *checks = to->checks;
     const struct evd_labelled_study *study = to->study;
-    enum evd_hint_scale scale;
-    if (!find_scale(effect->treatment, &scale)) return;
+    const struct evd_meta_measure_info *scale = scale_of(effect->treatment);
+    if (scale == NULL) return;
     if (slips->count == MOST_ROWS) {
         slips->unchecked_count++;
         return;
@@ -153,7 +143,7 @@ static void add_row(const struct addition *to, const struct evd_effect *effect, 
     struct evd_slip_row *row = EVD_NEW(checks->arena, struct evd_slip_row), *last = slips->last;
     bool is_same_study = last != NULL && evd_uuid_equal(last->study, study->id);
     *row = (struct evd_slip_row){
-        .numbers = numbers_of(effect, scale, checks->scratch),
+        .numbers = numbers_of(effect, scale->id, checks->scratch),
         .study = study->id,
         .label = is_same_study ? last->label : evd_text_copy(checks->arena, study->label),
         .subject =

@@ -6,7 +6,8 @@
 #include <math.h>
 
 bool evd_measure_is_of_risk(enum evd_meta_measure measure) {
-    return measure == EVD_META_HR || evd_meta_measure_info(measure)->kind == EVD_META_EVENTS;
+    const struct evd_meta_measure_info *info = evd_meta_measure_info(measure);
+    return info->assumption == EVD_ASSUMES_RISK_AT_TIME || info->kind == EVD_META_EVENTS;
 }
 
 /* offset + factor × each number. */
@@ -27,19 +28,19 @@ static int per_of(const struct evd_absolute_effect *effect) {
                : 1000;
 }
 
-static double converted_risk(enum evd_meta_measure measure, double effect, double risk, bool *is_capped) {
-    double converted = risk * effect;
-    if (measure == EVD_META_RD) converted = risk + effect;
-    if (measure == EVD_META_HR) converted = -expm1(effect * log1p(-risk));
-    if (measure == EVD_META_OR || measure == EVD_META_PETO_OR) converted /= 1 - risk + converted;
+static double converted_risk(const struct evd_meta_measure_info *measure, double effect, double risk, bool *is_capped) {
+    double converted = measure->is_ratio ? risk * effect : risk + effect;
+    if (measure->assumption == EVD_ASSUMES_RISK_AT_TIME) converted = -expm1(effect * log1p(-risk));
+    if (measure->is_of_odds) converted /= 1 - risk + converted;
     *is_capped |= converted < 0 || converted > 1;
     return fmin(fmax(converted, 0), 1);
 }
 
-static struct evd_absolute_effect of_risk(enum evd_meta_measure measure, struct evd_meta_shown effect, double risk) {
-    bool is_linear = measure == EVD_META_RD;
-    bool is_usable =
-        (risk > 0 || (risk == 0 && is_linear)) && (risk < 1 || (risk == 1 && (is_linear || measure == EVD_META_RR)));
+static struct evd_absolute_effect of_risk(const struct evd_meta_measure_info *measure, struct evd_meta_shown effect,
+                                          double risk) {
+    bool is_linear = !measure->is_ratio;
+    bool can_change_certain_event = measure->assumption == EVD_ASSUMES_RISK && !measure->is_of_odds;
+    bool is_usable = (risk > 0 || (risk == 0 && is_linear)) && (risk < 1 || (risk == 1 && can_change_certain_event));
     struct evd_absolute_effect absolute = {.has_difference = is_linear || is_usable};
     if (is_linear) absolute.difference = effect;
     if (!is_usable) return absolute;
@@ -70,36 +71,34 @@ static struct evd_absolute_effect of_ratio(struct evd_meta_shown ratio, double a
                                         .difference = linear(level, 1, -assumed)};
 }
 
-static struct evd_absolute_effect converted(enum evd_meta_measure measure, struct evd_meta_shown effect,
+static struct evd_absolute_effect converted(const struct evd_meta_measure_info *measure, struct evd_meta_shown effect,
                                             double assumed) {
     bool is_assumed = !isnan(assumed);
-    switch (measure) {
-    case EVD_META_RR:
-    case EVD_META_OR:
-    case EVD_META_PETO_OR:
-    case EVD_META_RD:
-    case EVD_META_HR: return of_risk(measure, effect, assumed);
-    case EVD_META_IRR:
-    case EVD_META_ROM: return of_ratio(effect, assumed);
-    case EVD_META_MD:
+    switch (measure->assumption) {
+    case EVD_ASSUMES_RISK:
+    case EVD_ASSUMES_RISK_AT_TIME: return of_risk(measure, effect, assumed);
+    case EVD_ASSUMES_RATE:
+    case EVD_ASSUMES_SCALE_MEAN: return of_ratio(effect, assumed);
+    case EVD_ASSUMES_CONTROL_MEAN:
         return (struct evd_absolute_effect){.has_comparator = is_assumed,
                                             .comparator = is_assumed ? assumed : 0,
                                             .has_difference = true,
                                             .difference = effect};
-    case EVD_META_SMD:
+    case EVD_ASSUMES_SCALE_SD:
         if (!is_assumed) break;
         return (struct evd_absolute_effect){.has_difference = true, .difference = linear(effect, assumed, 0)};
-    case EVD_META_PROPORTION: return (struct evd_absolute_effect){.has_intervention = true, .intervention = effect};
-    case EVD_META_RATE:
-    case EVD_META_CORRELATION: break;
+    case EVD_ASSUMES_NOTHING:
+        if (measure->kind != EVD_META_EVENTS) break;
+        return (struct evd_absolute_effect){.has_intervention = true, .intervention = effect};
     }
     return (struct evd_absolute_effect){0};
 }
 
 struct evd_absolute_effect evd_absolute_effect_of(enum evd_meta_measure measure, struct evd_meta_shown effect,
                                                   double assumed) {
-    struct evd_absolute_effect absolute = converted(measure, effect, assumed);
-    if (evd_measure_is_of_risk(measure) || measure == EVD_META_IRR) absolute.per = per_of(&absolute);
+    const struct evd_meta_measure_info *info = evd_meta_measure_info(measure);
+    struct evd_absolute_effect absolute = converted(info, effect, assumed);
+    if (evd_measure_is_of_risk(measure) || info->assumption == EVD_ASSUMES_RATE) absolute.per = per_of(&absolute);
     return absolute;
 }
 

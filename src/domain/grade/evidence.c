@@ -162,10 +162,11 @@ static struct evd_assumed_effect effect_on_risk(const struct evd_evidence *evide
     bool is_stated = risk->per_1000.size_bytes > 0, is_overall_risk = false;
     double assumed = stated(risk->per_1000, arena) / 1000;
     enum evd_absolute_obstacle otherwise = EVD_ABSOLUTE_NO_RATE;
-    if (evidence->measure == EVD_META_HR) {
+    enum evd_meta_assumption assumption = evd_meta_measure_info(evidence->measure)->assumption;
+    if (assumption == EVD_ASSUMES_RISK_AT_TIME) {
         if (evd_text_trim(evidence->row->follow_up).size_bytes == 0) assumed = NAN;
         otherwise = isnan(assumed) ? EVD_ABSOLUTE_NO_TIME : EVD_ABSOLUTE_EXTREME_RISK;
-    } else if (evidence->measure != EVD_META_IRR) {
+    } else if (assumption == EVD_ASSUMES_RISK) {
         if (!is_stated) assumed = control_median(evidence, arena);
         is_overall_risk = !is_stated && (assumed == 0 || assumed == 1) && control_overall_risk(evidence) != assumed;
         if (is_overall_risk) assumed = control_overall_risk(evidence);
@@ -182,13 +183,13 @@ static struct evd_assumed_effect effect_on_risk(const struct evd_evidence *evide
 static struct evd_assumed_effect effect_on_scale(const struct evd_evidence *evidence, struct evd_arena *arena) {
     static const struct evd_familiar_scale none;
     const struct evd_familiar_scale *scale = evidence->row->scale == NULL ? &none : evidence->row->scale;
-    bool is_smd = evidence->measure == EVD_META_SMD;
+    bool needs_sd = evd_meta_measure_info(evidence->measure)->assumption == EVD_ASSUMES_SCALE_SD;
     bool is_opposed = scale->better.value != 0 && scale->better.value != evidence->pooling->better;
-    double assumed = stated(is_smd ? scale->sd : scale->mean, arena);
-    if (!isnan(assumed) && is_opposed && (!is_smd || evidence->pooling->better == 0))
+    double assumed = stated(needs_sd ? scale->sd : scale->mean, arena);
+    if (!isnan(assumed) && is_opposed && (!needs_sd || evidence->pooling->better == 0))
         return (struct evd_assumed_effect){.obstacle = EVD_ABSOLUTE_NO_DIRECTION};
     struct evd_assumed_effect effect =
-        effect_at(evidence, is_opposed ? -assumed : assumed, is_smd ? EVD_ABSOLUTE_NO_SD : EVD_ABSOLUTE_NO_MEAN);
+        effect_at(evidence, is_opposed ? -assumed : assumed, needs_sd ? EVD_ABSOLUTE_NO_SD : EVD_ABSOLUTE_NO_MEAN);
     effect.source = scale->source;
     return effect;
 }
@@ -212,7 +213,7 @@ static void add_effects(struct evd_evidence *evidence, struct evd_arena *arena) 
         return;
     }
     evidence->important = fmax(stated(row->important_difference, arena), 0);
-    if (evidence->measure == EVD_META_MD) {
+    if (info->assumption == EVD_ASSUMES_CONTROL_MEAN) {
         double mean = has_changes(evidence) ? (double)NAN : control_median(evidence, arena);
         effects[0] = effect_at(evidence, mean, EVD_ABSOLUTE_GIVEN);
         evidence->unit = evidence->pooling->unit;

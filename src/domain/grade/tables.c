@@ -1,6 +1,7 @@
 #include "evidenced/domain/grade/tables.h"
 
 #include "domain/forms/answer_bound.h"
+#include "evidenced/domain/analysis/method.h"
 #include "evidenced/domain/error_codes.h"
 #include "evidenced/records/keys.h"
 
@@ -155,7 +156,8 @@ static bool is_unknown(const struct evd_analysis_plan *plan, struct evd_text int
 }
 
 static bool has_impossible_risk(const struct evd_grade_row *row, const struct evd_analysis *analysis) {
-    for (size_t i = 0; analysis->definition->measure.value != EVD_EFFECT_IRR && i < row->risks.count; i++) {
+    if (evd_analysis_measure(analysis->definition)->assumption == EVD_ASSUMES_RATE) return false;
+    for (size_t i = 0; i < row->risks.count; i++) {
         const struct evd_text risk = row->risks.items[i].per_1000;
         if (evd_decimal_is_valid(risk) && evd_decimal_compare(risk, EVD_TEXT("1000")) >= 0) return true;
     }

@@ -83,7 +83,7 @@ static const char *coefficient_line(const struct evd_meta_result *result, size_t
     else if (index > 0)
         name = EVD_META_PRINT(arena, "%s, %s versus %s", name, evd_meta_name(term->choice, "", arena),
                               evd_meta_name(term->reference, "", arena));
-    bool has_p = index > 0 || evd_meta_measure_info(result->settings.measure)->has_null;
+    bool has_p = index > 0 || evd_meta_measure_info(result->settings.measure)->no_effect != NULL;
     return EVD_META_PRINT(arena, "%s: %s [%s, %s]%s%s", name, evd_meta_significant(term->estimate, arena),
                           evd_meta_significant(term->interval.lower, arena),
                           evd_meta_significant(term->interval.upper, arena), has_p ? ", " : "",

@@ -23,7 +23,8 @@ const char *evd_meta_excess(const struct evd_meta_report *report, struct evd_are
 
 static void add_exact_intervals(const struct evd_meta_result *result, const struct evd_meta_survey *survey,
                                 struct evd_buffer *out) {
-    bool is_proportion = result->settings.measure == EVD_META_PROPORTION, has_exact_row = false;
+    bool is_proportion = evd_meta_measure_info(result->settings.measure)->source == EVD_RESULT_PROPORTION,
+         has_exact_row = false;
     for (size_t i = 0; i < result->row_count; i++)
         has_exact_row |= result->row_results[i].shown.is_exact;
     evd_meta_add_if(has_exact_row,

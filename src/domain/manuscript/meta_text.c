@@ -8,7 +8,7 @@
 const char *evd_meta_axis_title(const struct evd_meta_report *report, struct evd_arena *arena) {
     enum evd_meta_measure measure = report->result->settings.measure;
     const char *heading = evd_meta_measure_info(measure)->heading;
-    if (report->unit.size_bytes == 0 || (measure != EVD_META_MD && measure != EVD_META_RATE)) return heading;
+    if (report->unit.size_bytes == 0 || !evd_meta_measure_info(measure)->has_unit) return heading;
     return EVD_META_PRINT(arena, "%s (%s)", heading, evd_meta_name(report->unit, "", arena));
 }
 
@@ -16,8 +16,8 @@ const char *evd_meta_scale_title(const struct evd_meta_report *report, bool is_l
     const struct evd_meta_measure_info *info = evd_meta_measure_info(report->result->settings.measure);
     if (info->scale == EVD_META_LOG && !is_logarithmic)
         return EVD_META_PRINT(arena, "%s, natural logarithm", evd_meta_axis_title(report, arena));
-    if (report->result->settings.measure == EVD_META_PROPORTION) return "Logit of the proportion";
-    if (report->result->settings.measure == EVD_META_CORRELATION) return "Fisher's z of the correlation";
+    if (info->scale == EVD_META_LOGIT) return evd_text_print(arena, "Logit of the %s", info->name).bytes;
+    if (info->scale == EVD_META_FISHER_Z) return evd_text_print(arena, "Fisher's z of the %s", info->name).bytes;
     return evd_meta_axis_title(report, arena);
 }
 
@@ -45,7 +45,8 @@ const char *evd_meta_model_name(enum evd_meta_model model, enum evd_meta_measure
     case EVD_META_THREE_LEVEL: return "three-level random-effects model (REML)";
     case EVD_META_INVERSE_VARIANCE: break;
     }
-    return measure == EVD_META_PETO_OR ? "common-effect model (Peto)" : "common-effect model (inverse variance)";
+    return evd_meta_measure_info(measure)->strata == EVD_STRATA_PETO ? "common-effect model (Peto)"
+                                                                     : "common-effect model (inverse variance)";
 }
 
 const struct evd_meta_fit *evd_meta_fit_at(const struct evd_meta_result *result, size_t index) {
@@ -91,7 +92,9 @@ bool evd_meta_row_has_mark(const struct evd_meta_report *report, size_t row, enu
     case EVD_META_MARK_CLUSTER: return data->design_effect > 1;
     case EVD_META_MARK_CORRECTED: /* an exact row is corrected only on its way into a total */
         return computed->effect.is_corrected && (!computed->shown.is_exact || is_modelled(result, row));
-    case EVD_META_MARK_REPORTED: return data->kind == EVD_META_ESTIMATE && result->settings.measure != EVD_META_HR;
+    case EVD_META_MARK_REPORTED:
+        return data->kind == EVD_META_ESTIMATE &&
+               evd_meta_measure_info(result->settings.measure)->kind != EVD_META_ESTIMATE;
     case EVD_META_MARK_FIGURE: return result->rows[row].is_from_figure;
     case EVD_META_MARK_CHANGE: return data->is_change;
     case EVD_META_MARK_NEGATED: return data->is_reversed && detail.is_change_negated;

@@ -2,6 +2,7 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/base/buffer.h"
+#include "evidenced/domain/analysis/method.h"
 #include "evidenced/domain/analysis/plan.h"
 #include "evidenced/domain/wording/lists.h"
 #include "evidenced/records/bson.h"
@@ -200,7 +201,8 @@ static const char *const aspect_names[ASPECT_COUNT] = {
 
 /* The members that make up the aspect, with defaults spelled out. */
 static struct evd_analysis_definition aspect_of(const struct evd_analysis_definition *whole, enum aspect aspect) {
-    struct evd_analysis_definition part = {.measure = evd_name_of(EVD_EFFECT_RR)};
+    struct evd_analysis_definition part = {.measure =
+                                               evd_name_of(EVD_NONE_OF_effect_measure + 1)}; /* any: it is required */
     switch (aspect) {
     case COMPARISON:
         part.intervention = whole->intervention;
@@ -220,7 +222,7 @@ static struct evd_analysis_definition aspect_of(const struct evd_analysis_defini
         part.ratio_of_means = whole->ratio_of_means;
         break;
     case MODEL:
-        part.model = evd_name_of(evd_analysis_model(whole));
+        part.model = evd_name_of(evd_analysis_base_model(whole));
         part.hartung_knapp = whole->hartung_knapp;
         part.peto = whole->peto;
         part.mantel_haenszel_random = whole->mantel_haenszel_random;
@@ -252,7 +254,7 @@ static const char *model_name(const struct evd_analysis_definition *definition) 
         [EVD_POOLING_DERSIMONIAN_LAIRD] = "random effects (DerSimonian-Laird)",
         [EVD_POOLING_INVERSE_VARIANCE] = "common effect (inverse variance)",
         [EVD_POOLING_MANTEL_HAENSZEL] = "common effect (Mantel-Haenszel)"};
-    return names[evd_analysis_model(definition)];
+    return names[evd_analysis_base_model(definition)];
 }
 
 /* One line, so that a change shows the whole list before and after. */
@@ -297,7 +299,8 @@ static struct evd_text setting_lines(const struct evd_analysis_definition *defin
     add_line(&out, "Measure: ", evd_name_text(&evd_names_effect_measure, definition->measure));
     add_line(&out, "Model: ", evd_text_from(model_name(definition)));
     add_line(&out, "Interval: ", definition->hartung_knapp ? EVD_TEXT("Hartung-Knapp") : EVD_TEXT("Wald"));
-    add_line(&out, "Peto's method: ", evd_text_from(definition->peto ? "used" : "not used"));
+    add_line(&out, "Peto's method: ",
+             evd_text_from(evd_analysis_measure(definition)->strata == EVD_STRATA_PETO ? "used" : "not used"));
     add_line(&out,
              "Studies at high risk of bias: ", evd_text_from(definition->without_high_risk ? "left out" : "included"));
     for (size_t i = 0; i < definition->exclusions.count; i++)

@@ -38,23 +38,23 @@ static double pooled_sd(const struct evd_hint_row *row) {
 }
 
 /* One arm's term of the difference. */
-static struct effect term_of(const struct evd_hint_row *row, struct evd_hint_arm arm, enum evd_hint_scale scale) {
+static struct effect term_of(const struct evd_hint_row *row, struct evd_hint_arm arm, enum evd_meta_measure scale) {
     double events = arm.value + 0.5, all = arm.size + 1, risk = events / all;
     if (row->type == EVD_RESULT_RATE)
-        return scale == EVD_ON_IRR ? ((struct effect){log(events / arm.size), 1 / events}) : no_effect;
+        return scale == EVD_META_IRR ? ((struct effect){log(events / arm.size), 1 / events}) : no_effect;
     if (row->type == EVD_RESULT_CONTINUOUS) {
-        if (scale == EVD_ON_MD) return (struct effect){arm.value, arm.sd * arm.sd / arm.size};
-        return scale == EVD_ON_SMD && pooled_sd(row) > 0 ? (struct effect){arm.value / pooled_sd(row), 1 / arm.size}
-                                                         : no_effect;
+        if (scale == EVD_META_MD) return (struct effect){arm.value, arm.sd * arm.sd / arm.size};
+        return scale == EVD_META_SMD && pooled_sd(row) > 0 ? (struct effect){arm.value / pooled_sd(row), 1 / arm.size}
+                                                           : no_effect;
     }
     assert(row->type == EVD_RESULT_DICHOTOMOUS);
     if (arm.value > arm.size) return no_effect;
-    if (scale == EVD_ON_OR) return (struct effect){log(risk / (1 - risk)), 1 / events + 1 / (all - events)};
-    if (scale == EVD_ON_RR) return (struct effect){log(risk), 1 / events - 1 / all};
-    return scale == EVD_ON_RD ? ((struct effect){risk, risk * (1 - risk) / all}) : no_effect;
+    if (scale == EVD_META_OR) return (struct effect){log(risk / (1 - risk)), 1 / events + 1 / (all - events)};
+    if (scale == EVD_META_RR) return (struct effect){log(risk), 1 / events - 1 / all};
+    return scale == EVD_META_RD ? ((struct effect){risk, risk * (1 - risk) / all}) : no_effect;
 }
 
-static struct effect effect_of(const struct evd_hint_row *row, enum evd_hint_scale scale) {
+static struct effect effect_of(const struct evd_hint_row *row, enum evd_meta_measure scale) {
     if (row->type == EVD_RESULT_ESTIMATE)
         return row->scale == scale ? ((struct effect){row->estimate, row->variance}) : no_effect;
     if (row->type != EVD_RESULT_CONTINUOUS && row->arms[0].value + row->arms[1].value == 0) return no_effect;
@@ -152,7 +152,7 @@ static double lower_mean(const struct evd_hint_row *other, const struct evd_hint
 
 static double aligned_effect(const struct evd_hint_row *other, const struct evd_hint_row *row) {
     if (!evd_uuid_equal(other->time, row->time)) return NAN;
-    if (row->scale == EVD_ON_MD && !evd_uuid_equal(other->unit, row->unit)) return NAN;
+    if (evd_meta_measure_info(row->scale)->has_unit && !evd_uuid_equal(other->unit, row->unit)) return NAN;
     return effect_of(other, row->scale).value * (other->direction * row->direction < 0 ? -1 : 1);
 }
 
@@ -251,7 +251,7 @@ static enum evd_hint hint_of_effect(struct position position) {
     if (z > FITTING_Z && has_lost_sign(position, &peers)) return EVD_HINT_SIGN;
     if (z > OUTLYING_Z && robust_z(opposite, &peers) < FITTING_Z) return EVD_HINT_SWAPPED;
     if (z > OUTLYING_Z && has_tenfold_number(row, &peers)) return EVD_HINT_DECIMAL_POINT;
-    if (row->scale == EVD_ON_SMD && fabs(effect.value) > LARGE_SMD &&
+    if (evd_meta_measure_info(row->scale)->is_standardised && fabs(effect.value) > LARGE_SMD &&
         peers_of(position, effect_size, 1).median < LARGE_SMD / 2)
         return EVD_HINT_LARGE_SMD;
     return z > OUTLYING_Z ? EVD_HINT_OUTLIER : EVD_NO_HINT;
@@ -260,7 +260,7 @@ static enum evd_hint hint_of_effect(struct position position) {
 /* Small counts coincide by chance, and so do correlations, which have only two numbers. */
 static void find_twin(struct evd_uuid_map *seen, struct evd_hint_row *row) {
     bool counts_events = row->type == EVD_RESULT_DICHOTOMOUS || row->type == EVD_RESULT_RATE;
-    if (row->scale == EVD_ON_FISHER_Z ||
+    if (evd_meta_measure_info(row->scale)->kind == EVD_META_R ||
         (counts_events && row->arms[0].value + row->arms[1].value < FEWEST_TWIN_EVENTS))
         return;
     const double others[] = {row->estimate, row->variance, row->scale};

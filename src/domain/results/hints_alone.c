@@ -109,7 +109,8 @@ static bool is_off_centre(const struct evd_result *result, struct evd_arena *scr
 }
 
 static bool may_be_percent(const struct evd_result *result, struct evd_arena *scratch) {
-    if (!evd_text_equal(evd_result_reported(result, EVD_MEASURE_ESTIMATE_TYPE), EVD_TEXT("RD"))) return false;
+    const struct evd_meta_measure_info *measure = evd_result_estimated_measure(result);
+    if (measure == NULL || !measure->may_be_percent) return false;
     if (result->is_percent ||
         evd_text_equal_ignoring_case(evd_result_reported(result, EVD_MEASURE_SCALE), EVD_TEXT("proportion")))
         return false;

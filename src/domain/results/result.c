@@ -2,6 +2,7 @@
 
 #include "domain/results/quantile.h"
 #include "evidenced/domain/results/dataset.h"
+#include "evidenced/domain/results/effect_measure.h"
 #include "evidenced/domain/studies/chart.h"
 
 #include <assert.h>
@@ -104,11 +105,6 @@ static void derive_sd(struct evd_result *result, const struct numbers *numbers, 
         se = (NUMBER(CI_UPPER) - NUMBER(CI_LOWER)) / (2 * evd_t_critical_value(numbers->level, degrees));
     }
     result->spread = printed(se * sqrt(numbers->n), arena);
-}
-
-static bool is_estimate_of(const struct evd_result *result, const char *type) {
-    return result->type == EVD_RESULT_ESTIMATE &&
-           evd_text_equal(result->reported->values[EVD_MEASURE_ESTIMATE_TYPE], evd_text_from(type));
 }
 
 static bool mentions(struct evd_text text, const char *word) {
@@ -248,22 +244,25 @@ uint64_t evd_result_from_figures(const struct evd_result *result) {
     return measures;
 }
 
-bool evd_result_is_ratio(const struct evd_result *result) {
+const struct evd_meta_measure_info *evd_result_estimated_measure(const struct evd_result *result) {
     struct evd_text type = evd_result_reported(result, EVD_MEASURE_ESTIMATE_TYPE);
-    return evd_text_equal(type, EVD_TEXT("OR")) || evd_text_equal(type, EVD_TEXT("RR")) ||
-           evd_text_equal(type, EVD_TEXT("HR")) || evd_text_equal(type, EVD_TEXT("IRR"));
+    return evd_effect_measure_info(evd_names_find(&evd_names_effect_measure, type));
+}
+
+bool evd_result_is_ratio(const struct evd_result *result) {
+    const struct evd_meta_measure_info *measure = evd_result_estimated_measure(result);
+    return measure != NULL && measure->is_ratio;
 }
 
 enum evd_result_type evd_result_pooled_type(const struct evd_result *result) {
-    if (is_estimate_of(result, "MD") || is_estimate_of(result, "SMD")) return EVD_RESULT_CONTINUOUS;
-    if (is_estimate_of(result, "RR") || is_estimate_of(result, "OR") || is_estimate_of(result, "RD"))
-        return EVD_RESULT_DICHOTOMOUS;
-    return is_estimate_of(result, "IRR") ? EVD_RESULT_RATE : result->type;
+    const struct evd_meta_measure_info *measure = evd_result_estimated_measure(result);
+    return measure != NULL ? measure->source : result->type;
 }
 
 struct evd_text evd_result_effect_unit(const struct evd_result *result) {
-    bool has_unit =
-        result->type == EVD_RESULT_CONTINUOUS || result->type == EVD_RESULT_INCIDENCE || is_estimate_of(result, "MD");
+    const struct evd_meta_measure_info *measure = evd_result_estimated_measure(result);
+    bool has_unit = result->type == EVD_RESULT_CONTINUOUS || result->type == EVD_RESULT_INCIDENCE ||
+                    (measure != NULL && measure->has_unit);
     return has_unit ? evd_result_reported(result, EVD_MEASURE_SCALE) : EVD_TEXT("");
 }
 
@@ -310,7 +309,9 @@ enum evd_omission_reason evd_result_derive(struct evd_result *result, struct evd
     const struct numbers numbers = numbers_of(result, arena);
     enum evd_omission_reason reason = check(result, &numbers);
     if ((result->reported->not_reported & missing_measures(reason)) != 0) return EVD_OMITTED_NOT_REPORTED;
-    if (reason == EVD_NOT_OMITTED && is_estimate_of(result, "RD")) reason = read_risk_unit(result, &numbers);
+    const struct evd_meta_measure_info *measure = evd_result_estimated_measure(result);
+    if (reason == EVD_NOT_OMITTED && measure != NULL && measure->may_be_percent)
+        reason = read_risk_unit(result, &numbers);
     if (reason != EVD_NOT_OMITTED) return reason;
     if (result->type == EVD_RESULT_CONTINUOUS) derive_sd(result, &numbers, arena);
     if (result->type == EVD_RESULT_ESTIMATE) derive_effect(result, &numbers, arena);

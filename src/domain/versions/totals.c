@@ -56,7 +56,7 @@ struct evd_pooled_totals *evd_pooled_totals_of(const struct evd_analysis_result 
                                        .study_count = study_count_of(result),
                                        .pooled = result->pooled,
                                        .subgroups = {result->subgroups.items, result->subgroups.count}};
-    if (info->has_null) totals.no_effect = info->scale == EVD_META_LOG ? EVD_TEXT("1") : EVD_TEXT("0");
+    if (info->no_effect != NULL) totals.no_effect = evd_text_from(info->no_effect);
     totals.text = text_of(&totals, format);
     return evd_view_copy(&evd_type_pooled_totals, &totals, arena);
 }

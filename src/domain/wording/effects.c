@@ -21,7 +21,7 @@ double evd_meta_median(double *numbers, size_t count) {
 static struct evd_meta_format format_for(enum evd_meta_measure measure, double *widths, size_t count,
                                          struct evd_arena *arena) {
     double magnitude = count > 0 ? floor(log10(fmax(evd_meta_median(widths, count), 1e-30))) : 0;
-    bool is_large = measure == EVD_META_MD && magnitude >= 2;
+    bool is_large = evd_meta_measure_is_unit_difference(evd_meta_measure_info(measure)) && magnitude >= 2;
     return (struct evd_meta_format){
         .measure = measure, .decimals = is_large ? magnitude < 3 : (int)fmax(2, 1 - magnitude), .arena = arena};
 }
@@ -49,7 +49,7 @@ struct evd_meta_format evd_meta_format_of_view(const struct evd_analysis_result 
 const char *evd_meta_value_text(const struct evd_meta_format *format, double value) {
     enum evd_meta_scale scale = evd_meta_measure_info(format->measure)->scale;
     int decimals = format->decimals;
-    bool can_be_zero = format->measure == EVD_META_RATE; /* the 0 of a ratio is an underflow */
+    bool can_be_zero = !evd_meta_measure_info(format->measure)->is_ratio; /* the 0 of a ratio is an underflow */
     if (scale == EVD_META_LOG && value < 1e-100 && (value > 0 || !can_be_zero)) return "<10⁻¹⁰⁰";
     if (scale == EVD_META_LOG && value > 0)
         decimals = (int)fmax(decimals, -floor(log10(value))); /* a ratio is never rounded to 0.00 */

@@ -94,7 +94,7 @@ static int draw_plot(const struct evd_meta_report *report, int top, struct evd_b
     const struct axes axes = choose_axes(result, top);
     int y = top + PLOT_HEIGHT + MAX_RADIUS + GAP;
     draw_band(&axes, regression->line, out);
-    if (evd_meta_measure_info(result->settings.measure)->has_null && evd_axis_side(&axes.effect, 0) == 0)
+    if (evd_meta_measure_info(result->settings.measure)->no_effect != NULL && evd_axis_side(&axes.effect, 0) == 0)
         evd_buffer_print(out, "<path d=\"M%d %.1fh%d\" stroke=\"#555\" stroke-dasharray=\"4 3\"/>\n", LEFT,
                          evd_axis_position(&axes.effect, 0), PLOT_WIDTH);
     draw_bubbles(&axes, result, out);

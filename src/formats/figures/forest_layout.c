@@ -201,7 +201,7 @@ struct evd_forest_layout evd_forest_lay_out(const struct evd_meta_report *report
         .arms = {{.name = evd_meta_name(report->intervention, info->has_comparator ? "Intervention" : "", arena)},
                  {.name = evd_meta_name(report->comparator, "Comparator", arena)}},
         .axis.is_logarithmic = info->scale == EVD_META_LOG,
-        .has_null = info->has_null,
+        .has_null = info->no_effect != NULL,
     };
     struct widths widths = {.label = MIN_LABEL_WIDTH};
     widen(&widths.effect, info->heading);

@@ -81,7 +81,7 @@ static void index_analyses(struct evd_page_writer *writer) {
     writer->analyses = EVD_NEW_ARRAY(writer->arena, struct evd_page_analysis, writer->content->analyses.count);
     for (size_t i = 0; i < writer->content->analyses.count; i++) {
         const struct evd_analysis_result *result = &writer->content->analyses.items[i];
-        const enum evd_meta_measure measure = evd_analysis_measure(result->analysis->definition);
+        const enum evd_meta_measure measure = evd_analysis_measure(result->analysis->definition)->id;
         writer->analyses[i] =
             (struct evd_page_analysis){.result = result,
                                        .format = evd_meta_format_of_view(result, measure, writer->arena),

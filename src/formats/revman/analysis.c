@@ -1,6 +1,7 @@
 /* One RevMan analysis becomes an outcome, its studies' results, and the definition that pools them as RevMan did. */
 #include "evidenced/domain/analysis/meta.h"
 #include "evidenced/domain/analysis/plan.h"
+#include "evidenced/domain/results/effect_measure.h"
 #include "formats/revman/revman.h"
 
 #include <assert.h>
@@ -96,11 +97,6 @@ static enum evd_effect_measure measure_named(struct evd_text name) {
     return 0;
 }
 
-static bool is_ratio(enum evd_effect_measure measure) {
-    return measure == EVD_EFFECT_RR || measure == EVD_EFFECT_OR || measure == EVD_EFFECT_HR ||
-           measure == EVD_EFFECT_IRR;
-}
-
 /* What RevMan calculated from a row shows the scale. The setting applies only to a measure that its authors named. */
 static bool has_logarithms(const struct conversion *conversion) {
     if (conversion->given->type == EVD_REVMAN_O_E) return true;
@@ -109,18 +105,18 @@ static bool has_logarithms(const struct conversion *conversion) {
         if (row->se > 0 && fabs(row->estimate) < LARGEST_LOG && !isnan(row->shown) && row->shown != 0)
             return fabs(row->shown - exp(row->estimate)) < fabs(row->shown - row->estimate);
     }
-    return conversion->given->is_log || is_ratio(conversion->measure);
+    return conversion->given->is_log || evd_effect_measure_is_ratio(conversion->measure);
 }
 
 /* False if the arms' numbers cannot give the measure. */
 static bool choose_measure(struct conversion *conversion) {
     const struct evd_revman_analysis *given = conversion->given;
     const enum evd_effect_measure named = conversion->measure = measure_named(given->measure);
-    conversion->is_ratio = is_ratio(named);
-    conversion->unit = conversion->is_ratio || named == EVD_EFFECT_RD ? EVD_TEXT("") : given->unit;
-    if (given->type == EVD_REVMAN_DICHOTOMOUS)
-        return named == EVD_EFFECT_RR || named == EVD_EFFECT_OR || named == EVD_EFFECT_RD;
-    if (given->type == EVD_REVMAN_CONTINUOUS) return named == EVD_EFFECT_MD || named == EVD_EFFECT_SMD;
+    conversion->is_ratio = evd_effect_measure_is_ratio(named);
+    const bool is_of_events = evd_effect_measure_is_from(named, EVD_RESULT_DICHOTOMOUS);
+    conversion->unit = conversion->is_ratio || is_of_events ? EVD_TEXT("") : given->unit;
+    if (given->type == EVD_REVMAN_DICHOTOMOUS) return is_of_events;
+    if (given->type == EVD_REVMAN_CONTINUOUS) return evd_effect_measure_is_from(named, EVD_RESULT_CONTINUOUS);
     const bool is_log = has_logarithms(conversion);
     if (named != 0 && is_log == conversion->is_ratio) return true;
     const struct evd_text name = given->measure.size_bytes > 0 ? given->measure : EVD_TEXT("effect");

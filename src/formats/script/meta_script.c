@@ -19,8 +19,8 @@ static void write_report(const struct evd_meta_script *script) {
         "  line <- function(m) setNames(c(shown(m), m$I2), c(\"estimate\", \"lower\", \"upper\", \"I2\"))\n"
         "  print(data.frame(name, t(sapply(fits, line))), row.names = FALSE)\n"
         "}\n",
-        inverses[script->info->scale], script->info->has_null ? "" : "if (!is.null(m$exact)) m$exact else ");
-    if (script->info->has_null)
+        inverses[script->info->scale], script->info->no_effect != NULL ? "" : "if (!is.null(m$exact)) m$exact else ");
+    if (script->info->no_effect != NULL)
         evd_meta_script_add(script,
                             "margins <- qnorm(0.975) * sqrt(rows$vi) %o% c(estimate = 0, lower = -1, upper = 1)\n"
                             "each <- natural(c(rows$yi) + margins)\n");

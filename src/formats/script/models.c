@@ -97,7 +97,7 @@ bool evd_meta_script_has_mantel_haenszel(const struct evd_meta_result *result) {
 
 static void write_mantel_haenszel(const struct evd_meta_script *script) {
     const struct evd_meta_settings *settings = &script->result->settings;
-    bool follows_revman = settings->conventions == EVD_META_REVMAN_5 && settings->measure != EVD_META_IRR;
+    bool follows_revman = evd_meta_follows_revman(settings);
     evd_meta_script_add(script, WITH_Q);
     evd_meta_script_add(script, "mantel_haenszel <- function(x) {\n  strata <- raw[raw$row %in% x$row, ]\n");
     if (follows_revman)
@@ -109,7 +109,7 @@ static void write_mantel_haenszel(const struct evd_meta_script *script) {
                          "  # It is undefined, so add 0.5 to the rows that have a zero cell.\n",
                          script->inputs);
     evd_meta_script_add(script, "  strata <- do.call(rbind, lapply(split(strata, strata$row), corrected))\n");
-    if (settings->measure == EVD_META_RD)
+    if (script->info->correction == EVD_CORRECTS_VARIANCE)
         evd_meta_script_add(script, "  sizes <- with(strata, c(rowsum(n1i * n2i / (n1i + n2i), row)))\n"
                                     "  m <- rma(yi, vi, weights = sizes, data = x, slab = study, method = \"FE\")\n");
     else
@@ -120,7 +120,7 @@ static void write_mantel_haenszel(const struct evd_meta_script *script) {
 
 /* One group's counts that cannot differ are added, and shown with the exact interval. */
 static void write_exact_total(const struct evd_meta_script *script) {
-    bool is_proportion = script->result->settings.measure == EVD_META_PROPORTION;
+    bool is_proportion = script->info->kind == EVD_META_EVENTS;
     evd_buffer_print(script->out,
                      "  counts <- raw[raw$row %%in%% x$row, ]\n"
                      "  cases <- sum(counts$xi)\n"
@@ -141,7 +141,7 @@ static void write_exact_total(const struct evd_meta_script *script) {
 static void write_pool(const struct evd_meta_script *script) {
     const struct evd_meta_settings *settings = &script->result->settings;
     evd_buffer_print(script->out, "pool <- function(x%s) {\n", settings->is_hartung_knapp ? ", test = \"knha\"" : "");
-    if (script->has_raw && !script->info->has_null) write_exact_total(script);
+    if (script->has_raw && script->info->no_effect == NULL) write_exact_total(script);
     if (settings->is_hartung_knapp)
         evd_buffer_print(
             script->out,

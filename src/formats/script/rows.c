@@ -148,11 +148,10 @@ static void write_raw_effects(const struct evd_meta_script *script) {
     }
     evd_buffer_print(script->out, "rows <- data.frame(escalc(%s, data = raw%s))\n", script->inputs,
                      measure == EVD_META_PETO_OR ? ", add = 0" : "");
-    if (script->info->has_comparator && script->info->scale == EVD_META_LOG &&
-        evd_meta_kind_has_counts(script->info->kind))
+    if (script->info->is_ratio && evd_meta_kind_has_counts(script->info->kind))
         evd_buffer_print(script->out, "rows$yi[with(raw, which(%s == 0))] <- NA # no events in either arm\n",
                          script->info->kind == EVD_META_EVENTS ? "ai + ci" : "x1i + x2i");
-    if (measure == EVD_META_OR || measure == EVD_META_PETO_OR)
+    if (script->info->is_of_odds)
         evd_meta_script_add(script,
                             "rows$yi[with(raw, which(ai == n1i & ci == n2i))] <- NA # everybody had the event\n");
     if (measure == EVD_META_RD)
@@ -173,8 +172,7 @@ static void write_effects(const struct evd_meta_script *script) {
 }
 
 static bool has_strata(const struct evd_meta_script *script) {
-    return script->has_raw && script->info->has_comparator && evd_meta_kind_has_counts(script->info->kind) &&
-           script->result->settings.measure != EVD_META_PETO_OR;
+    return script->has_raw && script->info->strata == EVD_STRATA_MANTEL_HAENSZEL;
 }
 
 static void write_correction(const struct evd_meta_script *script) {
@@ -199,8 +197,8 @@ static void write_count_combination(const struct evd_meta_script *script) {
     }
     evd_buffer_print(
         script->out, "  m <- rma.mh(%s, data = corrected(x), drop00 = FALSE)\n  c(%s, vcov(m))\n", script->inputs,
-        script->result->settings.measure == EVD_META_RD ? "with(x, weighted.mean(yi, n1i * n2i / (n1i + n2i)))"
-                                                        : "coef(m)");
+        script->info->correction == EVD_CORRECTS_VARIANCE ? "with(x, weighted.mean(yi, n1i * n2i / (n1i + n2i)))"
+                                                          : "coef(m)");
 }
 
 static void write_combination(const struct evd_meta_script *script) {
@@ -208,8 +206,7 @@ static void write_combination(const struct evd_meta_script *script) {
     evd_meta_script_add(script, "\n# Independent experiments of one study become one row.\n"
                                 "combine <- function(x) {\n"
                                 "  if (nrow(x) == 1 || all(is.na(x$yi))) return(c(x$yi[1], x$vi[1]))\n");
-    if (script->has_raw && evd_meta_kind_has_counts(script->info->kind) &&
-        script->result->settings.measure != EVD_META_PETO_OR) {
+    if (script->has_raw && evd_meta_kind_has_counts(script->info->kind) && script->info->strata != EVD_STRATA_PETO) {
         if (script->has_reported) evd_buffer_print(script->out, "  if (any(!is.na(x$se))) return(%s)\n", average);
         write_count_combination(script);
     } else {

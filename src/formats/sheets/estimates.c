@@ -1,4 +1,5 @@
 /* An effect estimate: its type, and whether the sheet has it as a logarithm. */
+#include "evidenced/domain/results/effect_measure.h"
 #include "formats/sheets/sheets.h"
 
 #include <math.h>
@@ -7,11 +8,6 @@ struct scale {
     enum evd_effect_measure measure;
     bool is_log; /* for a correlation: Fisher's z */
 };
-
-static bool is_ratio(enum evd_effect_measure measure) {
-    return measure == EVD_EFFECT_RR || measure == EVD_EFFECT_OR || measure == EVD_EFFECT_HR ||
-           measure == EVD_EFFECT_IRR;
-}
 
 static struct scale scale_named(struct evd_text text, struct evd_arena *arena) {
     if (equals(text, "ZCOR")) return (struct scale){EVD_EFFECT_CORRELATION, true};
@@ -69,12 +65,12 @@ static struct scale find_scale(struct evd_sheet_reader *reader, const struct evd
     if (scale.measure == 0) scale.measure = heading->measure;
     if (scale.measure == 0)
         scale = scale_named(ask(reader, "measure", outcome, "what does", column, OPTIONS(measures)), reader->arena);
-    else if (is_ratio(scale.measure) && !scale.is_log && !heading->is_log && heading->measure == 0 &&
+    else if (evd_effect_measure_is_ratio(scale.measure) && !scale.is_log && !heading->is_log && heading->measure == 0 &&
              (heading->is_analysis_scale || !has_limits)) {
         const struct evd_text answer = ask(reader, "scale", outcome, "what does", column, OPTIONS(scales));
         return (struct scale){answer.size_bytes > 0 ? scale.measure : 0, equals(answer, "log")};
     }
-    scale.is_log |= heading->is_log && is_ratio(scale.measure);
+    scale.is_log |= heading->is_log && evd_effect_measure_is_ratio(scale.measure);
     return scale;
 }
 
@@ -137,7 +133,7 @@ bool evd_sheet_read_estimate(struct evd_sheet_reader *reader, const struct evd_s
     }
     result->outcome.format = EVD_REPORTED_AS_ESTIMATE;
     result->outcome.estimate_type = scale.measure;
-    if (!is_ratio(scale.measure)) return true;
+    if (!evd_effect_measure_is_ratio(scale.measure)) return true;
     if (scale.is_log) return take_logarithms(reader, place, column, taken);
     if (evd_sheet_double(taken[EVD_MEASURE_ESTIMATE]) <= 0 || begins(taken[EVD_MEASURE_CI_LOWER], "-")) {
         evd_sheet_reject(reader, place, column,

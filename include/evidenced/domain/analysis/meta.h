@@ -57,6 +57,12 @@ struct evd_meta_settings {
     size_t moderator_count;
 };
 
+/** RevMan 5 has no person-time, so a rate ratio is the same by either conventions. */
+static inline bool evd_meta_follows_revman(const struct evd_meta_settings *settings) {
+    return settings->conventions == EVD_META_REVMAN_5 &&
+           evd_meta_measure_info(settings->measure)->source != EVD_RESULT_RATE;
+}
+
 enum evd_meta_status {
     EVD_META_NOT_ESTIMABLE, /* no estimable row */
     EVD_META_FITTED,

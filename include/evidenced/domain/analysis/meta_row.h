@@ -9,52 +9,11 @@
 
 #include "evidenced/base/text.h"
 #include "evidenced/base/uuid.h"
+#include "evidenced/domain/results/effect_measure.h"
 #include "evidenced/domain/results/measure.h"
-
-enum evd_meta_measure {
-    EVD_META_RR,
-    EVD_META_OR,
-    EVD_META_RD,
-    EVD_META_MD,
-    EVD_META_SMD, /* Hedges' g */
-    EVD_META_HR,
-    EVD_META_IRR,
-    EVD_META_PROPORTION,
-    EVD_META_RATE,
-    EVD_META_CORRELATION,
-    EVD_META_PETO_OR,
-    EVD_META_ROM /* ratio of means, which must be above 0 */
-};
 
 /* Whose formulas apply where programs differ. docs/api/statistics.md lists the differences. */
 enum evd_meta_conventions { EVD_META_METAFOR, EVD_META_REVMAN_5 };
-
-/* Which numbers of `struct evd_meta_data` are read. A measure without a comparison reads only `intervention`. */
-enum evd_meta_kind {
-    EVD_META_EVENTS,      /* events, n: RR, OR, Peto OR, RD, proportion */
-    EVD_META_MEANS,       /* mean, sd, n: MD, SMD, ratio of means */
-    EVD_META_PERSON_TIME, /* events, time: IRR, rate */
-    EVD_META_R,           /* r, intervention.n: correlation */
-    EVD_META_ESTIMATE     /* estimate, se, and each arm's n if it is above 0: any measure */
-};
-
-static inline bool evd_meta_kind_has_counts(enum evd_meta_kind kind) {
-    return kind == EVD_META_EVENTS || kind == EVD_META_PERSON_TIME;
-}
-
-enum evd_meta_scale { EVD_META_LINEAR, EVD_META_LOG, EVD_META_LOGIT, EVD_META_FISHER_Z };
-
-struct evd_meta_measure_info {
-    const char *name;    /* "risk ratio" */
-    const char *heading; /* "Risk ratio", short enough for a column */
-    const char *metafor; /* the `measure` of escalc */
-    enum evd_meta_kind kind;
-    enum evd_meta_scale scale;
-    bool has_comparator;
-    bool has_null; /* 0 on the analysis scale means no effect. Not so for a proportion or a rate */
-};
-
-const struct evd_meta_measure_info *evd_meta_measure_info(enum evd_meta_measure measure);
 
 /** From the analysis scale to the one that people read, and back. The first always gives a finite number. */
 double evd_meta_to_natural(enum evd_meta_measure measure, double effect);

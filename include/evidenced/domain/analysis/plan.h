@@ -15,18 +15,6 @@ const struct evd_intervention *evd_intervention_find(const struct evd_arm_sortin
 /** Never NULL: a plan that has none gives an empty one. */
 const struct evd_outcome_sorting *evd_outcome_sorting_of(const struct evd_analysis_plan *plan);
 
-/** Does the measure compare two interventions? */
-static inline bool evd_effect_measure_compares(struct evd_name measure) {
-    return measure.value < EVD_EFFECT_PROPORTION;
-}
-
-/** Its pooling_model, or the default. */
-static inline int evd_analysis_model(const struct evd_analysis_definition *definition) {
-    if (definition->model.value != 0) return definition->model.value;
-    if (definition->mantel_haenszel_random) return EVD_POOLING_DERSIMONIAN_LAIRD;
-    return definition->peto ? EVD_POOLING_INVERSE_VARIANCE : EVD_POOLING_REML;
-}
-
 /* A name as it was entered, with a key that ignores case and outer spaces. The empty name has the nil key. */
 struct evd_term {
     struct evd_text name;

@@ -7,7 +7,7 @@
 #define EVIDENCED_DOMAIN_HINTS_H
 
 #include "evidenced/base/uuid.h"
-#include "evidenced/domain/results/result.h"
+#include "evidenced/domain/results/effect_measure.h"
 
 enum evd_hint {
     EVD_NO_HINT,
@@ -22,9 +22,6 @@ const char *evd_hint_sentence(enum evd_hint hint);
 /** What one usable result shows by itself: against its quotes, and against its own interval. */
 enum evd_hint evd_hint_of_result(const struct evd_result *result, struct evd_arena *scratch);
 
-/* The scale on which a row is compared with others. Ratios are logarithms. */
-enum evd_hint_scale { EVD_ON_SMD, EVD_ON_MD, EVD_ON_OR, EVD_ON_RR, EVD_ON_RD, EVD_ON_IRR, EVD_ON_HR, EVD_ON_FISHER_Z };
-
 struct evd_hint_arm {
     double value; /* the mean, or the events */
     double sd;
@@ -38,8 +35,8 @@ struct evd_hint_row {
     evd_uuid comparison;          /* a digest of the kinds of its two arms */
     bool is_one_of_several;       /* set by evd_hints_find: its study makes another comparison of this outcome */
     enum evd_result_type type;    /* dichotomous, continuous, rate or estimate */
-    enum evd_hint_scale scale;
-    struct evd_hint_arm arms[2]; /* the treatment and the control; 0 for an estimate */
+    enum evd_meta_measure scale;  /* by which it is compared with others, on the analysis scale */
+    struct evd_hint_arm arms[2];  /* the treatment and the control; 0 for an estimate */
     double estimate, variance;
     int direction;                   /* 1: higher is better; -1: lower; 0: unknown */
     enum evd_hint hint;              /* one that is already set stays */

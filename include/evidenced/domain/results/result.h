@@ -25,6 +25,7 @@ enum evd_result_type {
 
 struct evd_dataset_answer;
 struct evd_dataset_option;
+struct evd_meta_measure_info;
 
 /* The answers that apply to the results of one element. */
 struct evd_reported {
@@ -80,6 +81,9 @@ uint64_t evd_result_from_figures(const struct evd_result *result);
 
 /** A reported or derived number. NaN for the empty text. */
 double evd_result_number(struct evd_text text, struct evd_arena *scratch);
+
+/** The measure that it is an estimate of. NULL for other results, and if the reviewer named none. */
+const struct evd_meta_measure_info *evd_result_estimated_measure(const struct evd_result *result);
 
 /** Is it an estimate of a ratio? */
 bool evd_result_is_ratio(const struct evd_result *result);

@@ -31,10 +31,11 @@ static void add_pooled(struct evd_grade_cells *cells, const struct evd_grade_for
     struct evd_arena *arena = cells->arena;
     int better = evidence->pooling->better;
     struct evd_grade_phrase pooled = evd_grade_pooled(format, evidence->fit->shown);
-    if (evidence->measure == EVD_META_MD && evidence->unit.size_bytes > 0)
+    const struct evd_meta_measure_info *measure = evd_meta_measure_info(evidence->measure);
+    if (evd_meta_measure_is_unit_difference(measure) && evidence->unit.size_bytes > 0)
         pooled.estimate = EVD_META_PRINT(arena, "%s %s", pooled.estimate, evd_meta_name(evidence->unit, "", arena));
     add_phrase(cells, EVD_GRADE_COLUMN_RELATIVE, "", pooled);
-    if (evidence->measure == EVD_META_RATE && evidence->pooling->unit.size_bytes > 0)
+    if (measure->has_unit && !measure->has_comparator && evidence->pooling->unit.size_bytes > 0)
         evd_grade_line(cells, EVD_GRADE_COLUMN_RELATIVE, evd_meta_name(evidence->pooling->unit, "", arena));
     if (evidence->is_event_free)
         evd_grade_footnote(cells, EVD_GRADE_COLUMN_RELATIVE,
@@ -42,7 +43,7 @@ static void add_pooled(struct evd_grade_cells *cells, const struct evd_grade_for
                                           "The pooled effect is for the event (%s). The absolute numbers count the "
                                           "people without it.",
                                           evd_meta_name(evidence->pooling->outcome, "the analysed outcome", arena)));
-    if (evd_meta_measure_info(evidence->measure)->kind == EVD_META_MEANS && better != 0)
+    if (measure->kind == EVD_META_MEANS && better != 0)
         evd_grade_footnote(cells, EVD_GRADE_COLUMN_RELATIVE,
                            better == EVD_BENEFIT_LOWER ? "Lower is better." : "Higher is better.");
 }
@@ -101,7 +102,7 @@ static void note_difference(struct evd_grade_cells *cells, const struct evd_evid
         evd_grade_footnote(cells, EVD_GRADE_COLUMN_DIFFERENCE,
                            EVD_META_PRINT(cells->arena, "%s%s", evd_grade_label(effect, cells->arena),
                                           evd_grade_obstacle(effect->obstacle)));
-    else if (evidence->measure == EVD_META_SMD)
+    else if (evd_meta_measure_info(evidence->measure)->is_standardised)
         note_conversion(cells, evidence);
 }
 

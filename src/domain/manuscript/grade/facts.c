@@ -178,7 +178,7 @@ static void add_imprecision(struct facts *facts) {
     const struct evd_meta_measure_info *info = evd_meta_measure_info(evidence->measure);
     double events = 0;
     size_t counted = 0;
-    if (is_fitted(facts) && info->has_null) {
+    if (is_fitted(facts) && info->no_effect != NULL) {
         double null = evd_meta_to_natural(evidence->measure, 0);
         bool holds_null = evidence->fit->shown.lower <= null && null <= evidence->fit->shown.upper;
         ADD(facts, "The confidence interval %s the value of no effect.", holds_null ? "includes" : "excludes");

@@ -28,13 +28,13 @@ static const char *thresholds(const char *listed, size_t table_count, struct evd
 }
 
 static void add_row(struct survey *survey, const struct evd_grade_row *stored, const struct evd_grade_row_view *row) {
+    const struct evd_meta_measure_info *measure = evd_meta_measure_named(row->measure);
     survey->row_count++;
     for (size_t i = 0; i < row->effects.count; i++) {
         const struct evd_grade_effect *effect = &row->effects.items[i];
         bool is_stated = false;
         survey->has_converted_smd |=
-            effect->per == 0 && effect->comparator.size_bytes == 0 &&
-            evd_text_equal(row->measure, evd_text_from(evd_meta_measure_info(EVD_META_SMD)->name));
+            effect->per == 0 && effect->comparator.size_bytes == 0 && measure != NULL && measure->is_standardised;
         if (effect->per == 0 || effect->comparator.size_bytes == 0) continue;
         for (size_t at = 0; at < stored->risks.count; at++)
             is_stated |= stored->risks.items[at].per_1000.size_bytes > 0 &&

@@ -82,7 +82,8 @@ struct verb {
 
 static bool may_have_turned_values(const struct evd_evidence *evidence) {
     int defined = evidence->pooling->view.analysis->definition->better.value;
-    bool is_turned = evidence->measure == EVD_META_SMD || (defined != 0 && defined != evidence->pooling->better);
+    bool is_turned = evd_meta_measure_info(evidence->measure)->is_standardised ||
+                     (defined != 0 && defined != evidence->pooling->better);
     for (size_t i = 0; i < evidence->row_count; i++)
         is_turned |= evidence->rows[i].row->data.is_change || evidence->rows[i].row->data.is_reversed;
     return is_turned;
@@ -104,7 +105,7 @@ static struct verb verb_for_events(const struct evd_evidence *evidence, bool is_
         return (struct verb){"increase", "increases", NULL};
     }
     const char *detail = is_lower ? ", with fewer events" : ", with more events";
-    if (evidence->measure == EVD_META_HR)
+    if (evd_meta_measure_info(evidence->measure)->assumption == EVD_ASSUMES_RISK_AT_TIME)
         detail = is_lower ? ", with a lower hazard of the event" : ", with a higher hazard of the event";
     if (better == 0) return (struct verb){"affect", "affects", detail};
     if (is_lower == (better == EVD_BENEFIT_LOWER))

@@ -283,26 +283,24 @@ static struct evd_text heading_of(const struct run *run, struct evd_text id, con
                           evd_meta_name(name, fallback, run->arena), suffix);
 }
 
-static struct evd_text legend_of(const struct evd_grade_table_view *table, struct evd_arena *arena) {
-    static const struct {
-        enum evd_meta_measure measure;
-        const char *entry;
-    } entries[] = {{EVD_META_HR, "HR: hazard ratio"},
-                   {EVD_META_MD, "MD: mean difference"},
-                   {EVD_META_OR, "OR: odds ratio"},
-                   {EVD_META_PETO_OR, "Peto OR: Peto odds ratio"},
-                   {EVD_META_RD, "RD: risk difference"},
-                   {EVD_META_RR, "RR: risk ratio"},
-                   {EVD_META_SMD, "SMD: standardised mean difference"}};
-    const char *legend = "CI: confidence interval";
-    for (size_t i = 0; i < sizeof entries / sizeof *entries; i++) {
-        bool is_used = false;
-        for (size_t at = 0; at < table->rows.count; at++)
-            is_used |= table->rows.items[at].pooled != NULL &&
-                       evd_text_equal(table->rows.items[at].measure,
-                                      evd_text_from(evd_meta_measure_info(entries[i].measure)->name));
-        if (is_used) legend = EVD_META_PRINT(arena, "%s; %s", legend, entries[i].entry);
+/* Of the table's pooled measures, the one whose abbreviation follows `previous` in the alphabet, or NULL. */
+static const struct evd_meta_measure_info *next_abbreviated(const struct evd_grade_table_view *table,
+                                                            const char *previous) {
+    const struct evd_meta_measure_info *next = NULL;
+    for (size_t i = 0; i < table->rows.count; i++) {
+        const struct evd_meta_measure_info *each = evd_meta_measure_named(table->rows.items[i].measure);
+        if (table->rows.items[i].pooled == NULL || each == NULL || each->abbreviation == NULL) continue;
+        if (strcmp(each->abbreviation, previous) <= 0) continue;
+        if (next == NULL || strcmp(each->abbreviation, next->abbreviation) < 0) next = each;
     }
+    return next;
+}
+
+static struct evd_text legend_of(const struct evd_grade_table_view *table, struct evd_arena *arena) {
+    const char *legend = "CI: confidence interval";
+    for (const struct evd_meta_measure_info *each = next_abbreviated(table, ""); each != NULL;
+         each = next_abbreviated(table, each->abbreviation))
+        legend = evd_text_print(arena, "%s; %s: %s", legend, each->abbreviation, each->name).bytes;
     return evd_text_print(arena, "%s.", legend);
 }
 

@@ -16,15 +16,11 @@ static const char *range(const char *lower, const char *upper, struct evd_arena 
 }
 
 struct evd_grade_phrase evd_grade_pooled(const struct evd_grade_format *format, struct evd_meta_shown shown) {
-    static const char *const names[] = {[EVD_META_RR] = "RR",           [EVD_META_OR] = "OR",
-                                        [EVD_META_RD] = "RD",           [EVD_META_MD] = "MD",
-                                        [EVD_META_SMD] = "SMD",         [EVD_META_HR] = "HR",
-                                        [EVD_META_IRR] = "Rate ratio",  [EVD_META_PROPORTION] = "Proportion",
-                                        [EVD_META_RATE] = "Rate",       [EVD_META_CORRELATION] = "Correlation",
-                                        [EVD_META_PETO_OR] = "Peto OR", [EVD_META_ROM] = "Ratio of means"};
+    const struct evd_meta_measure_info *measure = evd_meta_measure_info(format->meta.measure);
+    const char *name = measure->abbreviation != NULL ? measure->abbreviation : measure->heading;
     const struct evd_meta_format *meta = &format->meta;
     return (struct evd_grade_phrase){
-        EVD_META_PRINT(format->arena, "%s %s", names[meta->measure], evd_meta_value_text(meta, shown.estimate)),
+        EVD_META_PRINT(format->arena, "%s %s", name, evd_meta_value_text(meta, shown.estimate)),
         range(evd_meta_value_text(meta, shown.lower), evd_meta_value_text(meta, shown.upper), format->arena)};
 }
 
@@ -32,7 +28,8 @@ struct evd_grade_phrase evd_grade_pooled(const struct evd_grade_format *format, 
 static int decimals_of_means(const struct evd_grade_format *format) {
     const struct evd_meta_shown *difference = &format->evidence->effects[0].absolute.difference;
     double width = difference->upper - difference->lower;
-    if (format->meta.measure == EVD_META_MD || !(width > 0)) return format->meta.decimals;
+    if (evd_meta_measure_is_unit_difference(evd_meta_measure_info(format->meta.measure)) || !(width > 0))
+        return format->meta.decimals;
     return (int)fmax(2, 1 - floor(log10(width)));
 }
 
@@ -47,8 +44,10 @@ static const char *unit_of(const struct evd_grade_format *format, int per) {
     const struct evd_evidence *evidence = format->evidence;
     if (per > 0)
         return EVD_META_PRINT(format->arena, " per %s%s", evd_count_rounded(per, format->arena),
-                              evidence->measure == EVD_META_IRR ? " person-years" : "");
-    if (evidence->unit.size_bytes == 0) return evidence->measure == EVD_META_SMD ? " standard deviations" : "";
+                              evd_meta_measure_info(evidence->measure)->assumption == EVD_ASSUMES_RATE ? " person-years"
+                                                                                                       : "");
+    if (evidence->unit.size_bytes == 0)
+        return evd_meta_measure_info(evidence->measure)->is_standardised ? " standard deviations" : "";
     return EVD_META_PRINT(format->arena, " %s", evd_meta_name(evidence->unit, "", format->arena));
 }
 

@@ -13,8 +13,9 @@ static void write_question(const struct evd_meta_report *report, struct evd_buff
     if (info->has_comparator)
         evd_buffer_print(out, " (%s versus %s)", evd_meta_name(report->intervention, "intervention", out->arena),
                          evd_meta_name(report->comparator, "comparator", out->arena));
-    evd_buffer_print(out, ", the effect measure was the %s%s.", info->name,
-                     measure == EVD_META_SMD ? " (Hedges' g)" : "");
+    evd_buffer_print(out, ", the effect measure was the %s", info->name);
+    if (info->estimator != NULL) evd_buffer_print(out, " (%s)", info->estimator);
+    evd_buffer_print(out, ".");
     evd_meta_add_if(evd_meta_times_differ(report, true), "The forest plot gives the time of each result.", out);
 }
 
@@ -71,7 +72,7 @@ static const char *experiments_sentence(enum evd_meta_measure measure) {
     const struct evd_meta_measure_info *info = evd_meta_measure_info(measure);
     if (!evd_meta_kind_has_counts(info->kind))
         return "Independent experiments or subgroups of one study were first combined by inverse variance.";
-    if (measure == EVD_META_PETO_OR)
+    if (info->strata == EVD_STRATA_PETO)
         return "Independent experiments or subgroups of one study were combined by Peto's method.";
     return info->has_comparator ? "Counts from independent experiments or subgroups of one study were combined as "
                                   "Mantel-Haenszel strata."
@@ -129,11 +130,13 @@ static void write_preparation(const struct evd_meta_report *report, struct evd_b
 }
 
 static const char *correction_sentence(enum evd_meta_measure measure) {
-    if (measure == EVD_META_RD)
+    enum evd_meta_correction correction = evd_meta_measure_info(measure)->correction;
+    if (correction == EVD_CORRECTS_VARIANCE)
         return "Where a study had a zero cell, 0.5 was added to each of its cells for its variance.";
-    if (measure == EVD_META_PROPORTION)
+    if (correction == EVD_CORRECTS_BOTH_COUNTS)
         return "Where nobody or everybody had the event, 0.5 was added to both counts for pooling.";
-    if (measure == EVD_META_RATE) return "Where a study had no events, 0.5 was added to their count for pooling.";
+    if (correction == EVD_CORRECTS_EVENTS)
+        return "Where a study had no events, 0.5 was added to their count for pooling.";
     return "Where a study had a zero cell, 0.5 was added to each of its cells.";
 }
 

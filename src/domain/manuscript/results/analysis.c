@@ -25,8 +25,7 @@ static const char *value_of(const struct writing *writing, double natural) {
 static const char *effect_of(const struct writing *writing, const struct evd_meta_fit *fit) {
     struct evd_arena *arena = writing->out->arena;
     enum evd_meta_measure measure = writing->format.measure;
-    const char *unit =
-        measure == EVD_META_MD || measure == EVD_META_RATE ? evd_meta_name(writing->report->unit, "", arena) : "";
+    const char *unit = evd_meta_measure_info(measure)->has_unit ? evd_meta_name(writing->report->unit, "", arena) : "";
     return evd_effect_text(&writing->format, fit->shown, unit, fit->has_p ? evd_meta_p(fit->p, arena) : "");
 }
 
@@ -106,7 +105,7 @@ static void add_left_out(const struct writing *writing) {
 }
 
 static const char *no_effect_of(const struct writing *writing) {
-    return evd_meta_to_natural(writing->format.measure, 0) == 0 ? "0" : "1";
+    return evd_meta_measure_info(writing->format.measure)->no_effect;
 }
 
 static bool includes_no_difference(const struct writing *writing, const struct evd_meta_fit *fit) {
@@ -345,9 +344,11 @@ static void keep_subject(struct keeping keeping, const struct evd_meta_report *r
     written->title = keep(keeping, evd_text_from(evd_meta_title(report, scratch)));
     written->outcome = keep(keeping, evd_text_print(scratch, "%s%s%s", evd_meta_name(report->outcome, "", scratch),
                                                     times[0] != '\0' ? " at " : "", times));
-    written->measure = keep(keeping, evd_text_print(scratch, "%s%s", evd_meta_measure_info(measure)->name,
-                                                    measure == EVD_META_SMD ? " as Hedges' g" : ""));
-    if (evd_meta_measure_info(measure)->has_comparator)
+    const struct evd_meta_measure_info *info = evd_meta_measure_info(measure);
+    written->measure =
+        keep(keeping, info->estimator == NULL ? evd_text_from(info->name)
+                                              : evd_text_print(scratch, "%s as %s", info->name, info->estimator));
+    if (info->has_comparator)
         written->comparison = keep(keeping, evd_text_print(scratch, "%s versus %s", side_of(report, false, scratch),
                                                            side_of(report, true, scratch)));
 }

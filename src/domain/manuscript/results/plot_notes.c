@@ -26,10 +26,12 @@ const char *evd_meta_mark_symbol(enum evd_meta_mark mark) {
 
 const char *evd_meta_mark_note(enum evd_meta_mark mark, enum evd_meta_measure measure) {
     if (mark != EVD_META_MARK_CORRECTED) return footnotes[mark].text;
-    if (measure == EVD_META_RD) return "A cell is zero, so 0.5 is added to each cell for this study's variance.";
-    if (measure == EVD_META_PROPORTION)
+    enum evd_meta_correction correction = evd_meta_measure_info(measure)->correction;
+    if (correction == EVD_CORRECTS_VARIANCE)
+        return "A cell is zero, so 0.5 is added to each cell for this study's variance.";
+    if (correction == EVD_CORRECTS_BOTH_COUNTS)
         return "Nobody or everybody had the event, so 0.5 is added to both counts for pooling.";
-    if (measure == EVD_META_RATE) return "There were no events, so 0.5 is added to their count for pooling.";
+    if (correction == EVD_CORRECTS_EVENTS) return "There were no events, so 0.5 is added to their count for pooling.";
     return footnotes[mark].text;
 }
 

@@ -59,7 +59,7 @@ END_TEST
 
 START_TEST(nothing_is_given_that_the_numbers_do_not_determine) {
     const double effect[] = {0.5, 0.4, 0.6};
-    for (enum evd_meta_measure measure = EVD_META_RR; measure <= EVD_META_ROM; measure++) {
+    for (enum evd_meta_measure measure = 0; measure < EVD_META_MEASURE_COUNT; measure++) {
         const struct evd_absolute_effect absolute = effect_of(measure, effect, NAN);
         ck_assert(!absolute.has_comparator);
         ck_assert_int_eq(absolute.has_intervention, measure == EVD_META_PROPORTION);

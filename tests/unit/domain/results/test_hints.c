@@ -16,12 +16,12 @@ static const struct evd_hint_arm deaths[OTHERS][2] = {
 
 /* The hint of one more study beside `count` usual ones, which must get none. */
 static enum evd_hint hint_beside(struct evd_hint_row row, size_t count) {
-    bool has_means = row.scale == EVD_ON_SMD || row.scale == EVD_ON_MD;
+    bool has_means = row.scale == EVD_META_SMD || row.scale == EVD_META_MD;
     struct evd_hint_row others[OTHERS], *rows[OTHERS + 1];
     for (size_t i = 0; i < count; i++) {
         others[i] = (struct evd_hint_row){.study = i + 1,
                                           .direction = -1,
-                                          .scale = has_means ? EVD_ON_SMD : EVD_ON_OR,
+                                          .scale = has_means ? EVD_META_SMD : EVD_META_OR,
                                           .type = has_means ? EVD_RESULT_CONTINUOUS : EVD_RESULT_DICHOTOMOUS};
         memcpy(others[i].arms, has_means ? changes[i] : deaths[i], sizeof others[i].arms);
         rows[i] = &others[i];
@@ -33,8 +33,8 @@ static enum evd_hint hint_beside(struct evd_hint_row row, size_t count) {
     return row.hint;
 }
 
-#define MEANS(...)  .type = EVD_RESULT_CONTINUOUS, .scale = EVD_ON_SMD, .arms = {__VA_ARGS__}
-#define EVENTS(...) .type = EVD_RESULT_DICHOTOMOUS, .scale = EVD_ON_OR, .arms = {__VA_ARGS__}
+#define MEANS(...)  .type = EVD_RESULT_CONTINUOUS, .scale = EVD_META_SMD, .arms = {__VA_ARGS__}
+#define EVENTS(...) .type = EVD_RESULT_DICHOTOMOUS, .scale = EVD_META_OR, .arms = {__VA_ARGS__}
 
 START_TEST(a_row_gets_the_hint_that_names_its_slip) {
     begin();
@@ -59,7 +59,7 @@ START_TEST(a_row_gets_the_hint_that_names_its_slip) {
         {{MEANS({-50, 10, 70}, {-30, 10, 70})}, EVD_HINT_OUTLIER},
         {{MEANS({-12, 10, 50}, {-5, 9, 50})}, EVD_HINT_SAME_NUMBERS},
         {{MEANS({-12, 10, 50}, {-5, 9, 50}), .study = 1}, EVD_NO_HINT},
-        {{.type = EVD_RESULT_ESTIMATE, .scale = EVD_ON_MD, .estimate = 6, .variance = 2}, EVD_HINT_SWAPPED},
+        {{.type = EVD_RESULT_ESTIMATE, .scale = EVD_META_MD, .estimate = 6, .variance = 2}, EVD_HINT_SWAPPED},
         {{EVENTS({10, 0, 200}, {20, 0, 200})}, EVD_HINT_SAME_NUMBERS},
         {{EVENTS({1, 0, 30}, {3, 0, 30})}, EVD_NO_HINT},
         {{EVENTS({0, 0, 30}, {0, 0, 30})}, EVD_NO_HINT},

@@ -463,8 +463,8 @@ static struct evd_meta_row any_row(enum evd_meta_kind kind, size_t rarity) {
 START_TEST(any_numbers_give_a_finite_result_and_valid_files) {
     for (int run = 0; run < 2000 / EVD_TEST_STRIDE; run++) {
         evd_arena_reset(&arena);
-        struct evd_meta_settings settings = {.measure = run % 12,
-                                             .model = run / 12 % 6,
+        struct evd_meta_settings settings = {.measure = run % EVD_META_MEASURE_COUNT,
+                                             .model = run / EVD_META_MEASURE_COUNT % 6,
                                              .is_hartung_knapp = run % 7 < 3,
                                              .has_subgroups = pick(3) == 0,
                                              .totals = pick(2) * pick(3),
