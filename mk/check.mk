@@ -1,11 +1,11 @@
 # The checks. A stage is `target` (test profile) or `target@profile`. Stages run concurrently, so each must declare its
 # prerequisites and write to files of its own.
 
-FAST_STAGES    = arch-check dictionary-check check-unit
+FAST_STAGES    = arch-check dictionary-check measures-check check-unit
 CORE_STAGES    = programs check-unit-core check-programs-core check-http-core check-example check-sim-short check-demo
 REST_STAGES    = check-console check-upgrade check-programs-rest check-mongodb-store check-tutorial \
                  check-sim check-sim-workflow check-sim-chain check-sim-store mutations-check \
-                 api lint-api console-types example-types manual options-check dictionary-check check-links \
+                 api lint-api console-types example-types manual options-check dictionary-check measures-check check-links \
                  arch-check format-check tools-check headers-check pure-check \
                  lint-eslint lint-prettier lint-shellcheck lint-tidy \
                  check-client@asan check-http-faults@asan check-unit@asan check-commands@asan

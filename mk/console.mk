@@ -17,6 +17,17 @@ PDFJS_LICENSES = $(addprefix pdfjs-dist/,cmaps/LICENSE standard_fonts/LICENSE_FO
 ## make console         build the web console into web/dist
 console: $(CONSOLE)/index.html $(CONSOLE)/guide/guide.css
 
+MEASURES       = web/src/rules/effect-measures.ts
+PRINT_MEASURES = tools/measures src/records/names.def include/evidenced/domain/results/effect_measures.def
+.PHONY: measures measures-check
+
+# measures: write the console's table of effect measures from the daemon's
+measures:
+	@$(PRINT_MEASURES) >$(MEASURES)
+
+measures-check:
+	@$(PRINT_MEASURES) | cmp -s - $(MEASURES) || { echo '$(MEASURES) is out of date: run make measures'; exit 1; }
+
 # A release archive has no .git and comes with the console built.
 CONSOLE_PREBUILT = $(if $(wildcard .git),,$(wildcard $(CONSOLE)/index.html))
 BUILDS_CONSOLE   = $(if $(CONSOLE_PREBUILT),,$(shell command -v $(NPM)))

@@ -7,10 +7,10 @@ import {
   groupingChange,
   measureChange,
   modelChange,
-  modelOf,
   unitChange,
   type Definition,
 } from '../../web/src/pages/analyses/definition.js';
+import { modelOf } from '../../web/src/rules/analysis.js';
 import {
   applyNameSteps,
   sortable,

@@ -1,28 +1,34 @@
-// What the analyses and the protocol share: measures, and the names of interventions. Pure.
+// What the analyses and the protocol share: measures, models, and the names of interventions. Pure.
 import type { Schemas } from '@evidenced/client';
+import { EFFECT_MEASURES, type EffectMeasure } from './effect-measures';
 
-type Measure = Schemas['EffectMeasure'];
 type Sorting = Schemas['ArmSorting'];
-export type MeasureChoice = Measure | 'peto' | 'ratioOfMeans';
+type Method = Pick<Schemas['AnalysisDefinition'], 'measure'> & Partial<Schemas['AnalysisDefinition']>;
 
-export const MEASURES: Record<MeasureChoice, string> = {
-  RR: 'Risk ratio',
-  OR: 'Odds ratio',
-  peto: 'Peto odds ratio',
-  RD: 'Risk difference',
-  MD: 'Mean difference',
-  SMD: 'Standardised mean difference',
-  ratioOfMeans: 'Ratio of means',
-  HR: 'Hazard ratio',
-  IRR: 'Rate ratio',
-  proportion: 'Proportion in one group',
-  rate: 'Rate in one group',
-  correlation: 'Correlation',
-};
+/** A model with its variants, as one choice. */
+export type ModelChoice = Schemas['PoolingModel'] | 'mantelHaenszelRandom' | 'threeLevel';
 
-export const comparesArms = ({ measure }: { measure: Measure }) =>
-  !['proportion', 'rate', 'correlation'].includes(measure);
-export const hasUnit = ({ measure }: { measure: Measure }) => ['MD', 'SMD', 'rate'].includes(measure);
+/** The row with this id, which can be the type of a reported estimate. */
+export const measureWithId = (id: unknown) => EFFECT_MEASURES.find((each) => each.id === id);
+
+// A definition selects newer measures and models by flags. These two functions translate them.
+
+export const measureOf = (definition: Method): EffectMeasure =>
+  EFFECT_MEASURES.find(({ flag }) => flag && definition[flag]) ?? measureWithId(definition.measure)!;
+
+export function modelOf(definition: Method): ModelChoice {
+  if (definition.threeLevel) return 'threeLevel';
+  if (definition.mantelHaenszelRandom) return 'mantelHaenszelRandom';
+  return definition.model ?? (measureOf(definition).strata === 'peto' ? 'inverseVariance' : 'reml');
+}
+
+export const comparesArms = (definition: Method) => measureOf(definition).hasComparator;
+
+/** Do its results have a unit or scale? The pooled effect may have none. */
+export function hasUnit(definition: Method): boolean {
+  const measure = measureOf(definition);
+  return measure.hasUnit || measure.kind === 'means';
+}
 
 export const nameKey = (name = '') => name.trim().normalize().toLowerCase();
 export const sameName = (a?: string, b?: string) => nameKey(a) === nameKey(b);

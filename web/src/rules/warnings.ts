@@ -1,6 +1,7 @@
 // Warnings about impossible or unusable numbers, and inconsistent judgements.
 import type { Place } from '@evidenced/client';
 import { groupBy, keyOf, type Answer, type Path, type Question } from './tree';
+import { measureWithId } from './analysis';
 import { biasWarning } from './bias-warning';
 import { impossibility, type Measure } from './impossible';
 
@@ -8,8 +9,6 @@ import { impossibility, type Measure } from './impossible';
 export type NumberWarning = { place: Place; message: string };
 
 type Measured = { question: Question; answer: Answer };
-
-const RATIOS: unknown[] = ['OR', 'RR', 'HR', 'IRR'];
 
 const ARM_RESULTS: unknown[] = ['events', 'mean', 'median', 'eventCount'];
 
@@ -68,10 +67,11 @@ export function numberWarnings(questions: Question[], answers: Answer[]): Number
     if (measure === 'biasOverall') return biasWarning({ question, answer }, byFrame.get(frameKey(path)) ?? []);
     if ([find(path, 'notReported')?.answer.value].flat().includes(measure))
       return 'This is also marked as not reported.';
+    const estimated = measureWithId(nearest(path, 'estimateType')?.answer.value);
     return impossibility(measure, Number(answer.value), {
       number: (other) => Number(other === 'participants' ? participants(path) : find(path, other)?.answer.value),
-      isRatio: RATIOS.includes(nearest(path, 'estimateType')?.answer.value),
-      isProportion: nearest(path, 'estimateType')?.answer.value === 'RD' && !/%|per ?cent/i.test(unitAt(path)),
+      isRatio: !!estimated?.isRatio,
+      isProportion: !!estimated?.mayBePercent && !/%|per ?cent/i.test(unitAt(path)),
     });
   }
 

@@ -1,18 +1,25 @@
 // Changes to an analysis's definition, and its settings in words. Pure.
 import type { Schemas } from '@evidenced/client';
-import { type MeasureChoice, comparesArms, nameKey, sameName } from '../../rules/analysis';
+import {
+  type ModelChoice,
+  comparesArms,
+  measureOf,
+  measureWithId,
+  modelOf,
+  nameKey,
+  sameName,
+} from '../../rules/analysis';
+import { EFFECT_MEASURES, type EffectMeasure } from '../../rules/effect-measures';
 import { readNumber } from '../../rules/numbers';
 
 export type Analysis = Schemas['Analysis'];
 export type Definition = Schemas['AnalysisDefinition'];
 export type Measure = Schemas['EffectMeasure'];
-export type Model = Schemas['PoolingModel'];
 export type Direction = Schemas['BenefitDirection'];
 export type ReportedName = Schemas['ReportedName'];
 type Scale = Schemas['AnalysisScale'];
 
-/** The editor offers a measure or a model with its variants as one choice. */
-export type ModelChoice = Model | 'mantelHaenszelRandom' | 'threeLevel';
+const MEASURE_FLAGS = EFFECT_MEASURES.flatMap(({ flag }) => flag ?? []);
 
 export const MODELS: Record<ModelChoice, string> = {
   reml: 'Random effects (REML)',
@@ -69,23 +76,19 @@ export const SETTINGS: Record<keyof Definition, string> = {
   axisTo: 'Right end of the axis',
 };
 
-export const convertsUnits = ({ measure, ratioOfMeans }: Definition) =>
-  (measure === 'MD' && !ratioOfMeans) || measure === 'rate';
-
-export const measureOf = ({ measure, peto, ratioOfMeans }: Definition): MeasureChoice =>
-  (peto && 'peto') || (ratioOfMeans && 'ratioOfMeans') || measure;
+export const convertsUnits = (definition: Definition) => measureOf(definition).hasUnit;
 
 /** The ends of the axis are in the old measure. Peto's odds ratio starts with its usual model. */
-export function measureChange(choice: MeasureChoice): Partial<Definition> {
-  const reset = { peto: undefined, ratioOfMeans: undefined, axisFrom: undefined, axisTo: undefined };
-  if (choice === 'peto') return { ...reset, measure: 'OR', peto: true, ...modelChange('inverseVariance') };
-  return choice === 'ratioOfMeans' ? { ...reset, measure: 'SMD', ratioOfMeans: true } : { ...reset, measure: choice };
+export function measureChange(id: EffectMeasure['id']): Partial<Definition> {
+  const { stored, flag, strata } = measureWithId(id)!;
+  return {
+    ...Object.fromEntries(MEASURE_FLAGS.map((each) => [each, each === flag || undefined])),
+    axisFrom: undefined,
+    axisTo: undefined,
+    measure: stored,
+    ...(strata === 'peto' && modelChange('inverseVariance')),
+  };
 }
-
-export const modelOf = ({ model, peto, mantelHaenszelRandom, threeLevel }: Definition): ModelChoice =>
-  (threeLevel && 'threeLevel') ||
-  (mantelHaenszelRandom && 'mantelHaenszelRandom') ||
-  (model ?? (peto ? 'inverseVariance' : 'reml'));
 
 export function modelChange(choice: ModelChoice): Partial<Definition> {
   const reset = { mantelHaenszelRandom: undefined, threeLevel: undefined };
@@ -95,17 +98,19 @@ export function modelChange(choice: ModelChoice): Partial<Definition> {
 }
 
 export const allowsModel = (definition: Definition, model: string) =>
-  !model.startsWith('mantelHaenszel') || ['RR', 'OR', 'RD', 'IRR'].includes(measureOf(definition));
+  !model.startsWith('mantelHaenszel') || measureOf(definition).strata === 'mantelHaenszel';
 export const allowsHartungKnapp = (definition: Definition) =>
   ['reml', 'derSimonianLaird', 'mantelHaenszelRandom'].includes(modelOf(definition));
 
+const SCALES: Record<EffectMeasure['scale'], string> = {
+  linear: '',
+  log: 'logarithm of the ',
+  logit: 'logit of the ',
+  fisherZ: 'Fisher’s z of the ',
+};
+
 /** What a model pools in place of the measure, as words that precede its name. */
-export function modelScale(definition: Definition): string {
-  const measure = measureOf(definition);
-  if (measure === 'proportion') return 'logit of the ';
-  if (measure === 'correlation') return 'Fisher’s z of the ';
-  return ['RD', 'MD', 'SMD'].includes(measure) ? '' : 'logarithm of the ';
-}
+export const modelScale = (definition: Definition) => SCALES[measureOf(definition).scale];
 
 // One choice sets the subgroups: a question's id, or one of these. No question's id has spaces.
 export const BY_BIAS = 'Overall risk of bias';
@@ -131,13 +136,14 @@ export function groupingChange({ totals }: Definition, grouping?: string): Parti
 
 /** Without the settings that its other settings rule out, which the editor hides. */
 export function applicable(input: Definition): Definition {
-  const isMantelHaenszelOut = !allowsModel(input, modelOf(input));
+  const model = modelOf(input);
   const definition: Definition = {
     ...input,
     ...(!comparesArms(input) && { interventionId: undefined, comparatorId: undefined, sharedControl: undefined }),
     ...(!comparesArms(input) && input.subgroupsWithin === 'arm' && groupingChange(input)),
-    ...(isMantelHaenszelOut && modelChange(input.mantelHaenszelRandom ? 'derSimonianLaird' : 'inverseVariance')),
-    ...(input.ratioOfMeans && { score: undefined }),
+    ...(!allowsModel(input, model) &&
+      modelChange(model === 'mantelHaenszelRandom' ? 'derSimonianLaird' : 'inverseVariance')),
+    ...(measureOf(input).changeScores === 'refused' && { score: undefined }),
     ...(input.threeLevel && { experimentsApart: true }),
     ...(!input.biasFormId && { subgroupsByBias: undefined, withoutHighRisk: undefined, biasResults: undefined }),
   };
@@ -159,8 +165,7 @@ export function axisProblem(definition: Definition, end: AxisEnd): string | unde
   if (!text) return undefined;
   const { number } = readNumber('decimal', text);
   if (!number) return 'Enter one number, such as 0.5 or −12.';
-  if (modelScale(definition).startsWith('log') && comparesArms(definition) && Number(number) <= 0)
-    return 'A ratio is above 0.';
+  if (measureOf(definition).isRatio && Number(number) <= 0) return 'A ratio is above 0.';
   const isBelow = end === 'axisTo' && Number(number) <= Number(axisNumber(definition.axisFrom) ?? NaN);
   return isBelow ? 'This must be above the left end.' : undefined;
 }
@@ -212,7 +217,7 @@ export const changedSettings = (from: Definition, to: Definition) =>
 
 /** Settings that one choice sets, and that two people's changes must not mix. */
 const BUNDLES: (keyof Definition)[][] = [
-  ['measure', 'peto', 'ratioOfMeans'],
+  ['measure', ...MEASURE_FLAGS],
   ['model', 'mantelHaenszelRandom', 'threeLevel'],
 ];
 const OF_UNIT: (keyof Definition)[] = ['unit', 'better', 'scales'];

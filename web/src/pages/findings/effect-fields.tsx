@@ -1,9 +1,10 @@
 import type { Schemas } from '@evidenced/client';
 import { useGet } from '../../api/query';
+import { measureOf } from '../../rules/analysis';
 import { Choice } from '../../ui/controls';
 import { Select } from '../../ui/select';
 import { RiskFields } from './risk-fields';
-import { effectKindOf, hasEvents, hasMeans, hasRisks, hasScale, type StoredRow } from './row-settings';
+import { hasEvents, hasMeans, hasRisks, hasScale, type StoredRow } from './row-settings';
 import { ScaleFields } from './scale-fields';
 import { TextField } from './text-field';
 
@@ -13,10 +14,10 @@ const IMPORTANT = 'A smaller effect is worded as “little or no difference”.'
 
 /** The settings of a row that has an analysis. */
 export function EffectFields({ analysis: { id, definition }, row, onChange }: Props) {
-  const kind = effectKindOf(definition);
+  const measure = measureOf(definition);
   const subgroups = useGet('/analyses/{analysis}/result', { analysis: id }).value?.subgroups ?? [];
-  const unit = hasScale(kind)
-    ? (row.scale?.unit ?? (kind === 'standardised' && 'standard deviations'))
+  const unit = hasScale(measure)
+    ? (row.scale?.unit ?? (measure.isStandardised && 'standard deviations'))
     : definition.unit;
   return (
     <>
@@ -29,16 +30,20 @@ export function EffectFields({ analysis: { id, definition }, row, onChange }: Pr
           onChange={(subgroup) => onChange({ subgroup })}
         />
       )}
-      {hasEvents(kind) && (
+      {hasEvents(measure) && (
         <Choice checked={!!row.eventFree} onChange={() => onChange({ eventFree: !row.eventFree })}>
           Count the people without the event, such as survivors. Name the outcome accordingly.
         </Choice>
       )}
-      {hasRisks(kind) && (
+      {hasRisks(measure) && (
         <>
-          <RiskFields kind={kind} risks={row.risks ?? []} onChange={(risks) => onChange({ risks })} />
+          <RiskFields
+            assumption={measure.assumption}
+            risks={row.risks ?? []}
+            onChange={(risks) => onChange({ risks })}
+          />
           <TextField
-            label={`Smallest important effect, per 1,000 ${kind === 'rate' ? 'person-years' : 'people'}`}
+            label={`Smallest important effect, per 1,000 ${measure.assumption === 'rate' ? 'person-years' : 'people'}`}
             hint={IMPORTANT}
             kind="decimal"
             value={row.importantPer1000}
@@ -46,14 +51,14 @@ export function EffectFields({ analysis: { id, definition }, row, onChange }: Pr
           />
         </>
       )}
-      {hasScale(kind) && (
+      {hasScale(measure) && (
         <ScaleFields
-          isStandardised={kind === 'standardised'}
+          isStandardised={measure.isStandardised}
           scale={row.scale}
           onChange={(scale) => onChange({ scale })}
         />
       )}
-      {hasMeans(kind) && (kind !== 'ratioOfMeans' || row.scale) && (
+      {hasMeans(measure) && (!measure.isRatio || row.scale) && (
         <TextField
           label={`Smallest important effect${unit ? `, in ${unit}` : ''}`}
           hint={IMPORTANT}

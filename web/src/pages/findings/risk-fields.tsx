@@ -1,25 +1,27 @@
 import type { Schemas } from '@evidenced/client';
+import type { EffectMeasure } from '../../rules/effect-measures';
 import { Button } from '../../ui/controls';
-import type { EffectKind } from './row-settings';
 import { TextField } from './text-field';
 
 type Risk = Schemas['AssumedRisk'];
-type Props = { kind: EffectKind; risks: Risk[]; onChange: (risks: Risk[]) => void };
+type Assumption = NonNullable<EffectMeasure['assumption']>;
+type Props = { assumption?: Assumption; risks: Risk[]; onChange: (risks: Risk[]) => void };
 
 const MOST_RISKS = 3;
-const DEFAULTS: Partial<Record<EffectKind, string>> = {
+const DEFAULTS: Partial<Record<Assumption, string>> = {
   risk: 'Without a stated risk, the table assumes the median of the control arms.',
-  hazard: 'For an absolute effect, state the risk of the event with the comparator, and the follow-up that it is for.',
+  riskAtTime:
+    'For an absolute effect, state the risk of the event with the comparator, and the follow-up that it is for.',
   rate: 'For an absolute effect, state the rate with the comparator.',
 };
 
-export function RiskFields({ kind, risks, onChange }: Props) {
-  const noun = kind === 'rate' ? 'rate' : 'risk';
+export function RiskFields({ assumption, risks, onChange }: Props) {
+  const noun = assumption === 'rate' ? 'rate' : 'risk';
   const change = (risk: Risk, next: Risk) =>
     onChange(risks.map((each) => (each === risk ? { ...risk, ...next } : each)));
   return (
     <>
-      <small>{DEFAULTS[kind]}</small>
+      <small>{assumption && DEFAULTS[assumption]}</small>
       {risks.map((risk, at) => (
         <fieldset key={at} class="stack">
           <legend>
@@ -35,10 +37,10 @@ export function RiskFields({ kind, risks, onChange }: Props) {
             />
           )}
           <TextField
-            label={kind === 'rate' ? 'Events per 1,000 person-years' : 'People with the event, per 1,000'}
-            hint={kind === 'risk' ? 'Leave it empty for the median of the control arms.' : undefined}
+            label={assumption === 'rate' ? 'Events per 1,000 person-years' : 'People with the event, per 1,000'}
+            hint={assumption === 'risk' ? 'Leave it empty for the median of the control arms.' : undefined}
             kind="decimal"
-            required={kind !== 'risk'}
+            required={assumption !== 'risk'}
             value={risk.per1000}
             onChange={(per1000) => change(risk, { per1000 })}
           />

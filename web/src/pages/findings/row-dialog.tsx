@@ -7,8 +7,9 @@ import { Button, Field, Form } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
 import { Loaded } from '../../ui/layout';
 import { Select } from '../../ui/select';
+import { measureOf } from '../../rules/analysis';
 import { EffectFields } from './effect-fields';
-import { effectKindOf, rowToSend, withRow, type StoredRow } from './row-settings';
+import { rowToSend, withRow, type StoredRow } from './row-settings';
 import { TextField } from './text-field';
 
 type Props = {
@@ -64,7 +65,7 @@ export function RowDialog({ table: latest, rowId, onClose }: Props) {
     change({ analysisId, subgroup: undefined, outcome: row.outcome || (name ?? '') });
   }
 
-  const save = () => store(withRow(rows, rowToSend(row, analysis && effectKindOf(analysis.definition)), index));
+  const save = () => store(withRow(rows, rowToSend(row, analysis && measureOf(analysis.definition)), index));
   return (
     <Dialog title={stored ? `Outcome: ${stored.outcome}` : 'Add an outcome'} onClose={onClose}>
       <Loaded from={list}>

@@ -1,42 +1,28 @@
 // Which settings a row's analysis uses, and the row as it is sent.
 import type { Schemas } from '@evidenced/client';
+import type { EffectMeasure } from '../../rules/effect-measures';
 
 export type StoredRow = Schemas['GradeRow'];
-export type EffectKind = 'risk' | 'hazard' | 'rate' | 'mean' | 'standardised' | 'ratioOfMeans' | 'proportion' | 'other';
 
-export function effectKindOf({ measure, ratioOfMeans }: Schemas['AnalysisDefinition']): EffectKind {
-  const kinds: Partial<Record<typeof measure, EffectKind>> = {
-    RR: 'risk',
-    OR: 'risk',
-    RD: 'risk',
-    HR: 'hazard',
-    IRR: 'rate',
-    MD: 'mean',
-    SMD: 'standardised',
-    proportion: 'proportion',
-  };
-  return ratioOfMeans ? 'ratioOfMeans' : (kinds[measure] ?? 'other');
-}
+export const hasMeans = ({ kind }: EffectMeasure) => kind === 'means';
+export const hasRisks = (measure: EffectMeasure) => measure.hasComparator && !hasMeans(measure);
+export const hasEvents = ({ kind, assumption }: EffectMeasure) => kind === 'events' || assumption === 'riskAtTime';
+export const hasScale = ({ assumption }: EffectMeasure) => assumption === 'scaleSd' || assumption === 'scaleMean';
 
-export const hasRisks = (kind: EffectKind): boolean => ['risk', 'hazard', 'rate'].includes(kind);
-export const hasEvents = (kind: EffectKind): boolean => ['risk', 'hazard', 'proportion'].includes(kind);
-export const hasScale = (kind: EffectKind): boolean => ['standardised', 'ratioOfMeans'].includes(kind);
-export const hasMeans = (kind: EffectKind): boolean => kind === 'mean' || hasScale(kind);
-
-/** Drops what the form no longer shows. Without a kind, the analysis is deleted or there is none. */
-export function rowToSend(row: StoredRow, kind?: EffectKind): StoredRow {
+/** Drops what the form no longer shows. Without a measure, the analysis is deleted or there is none. */
+export function rowToSend(row: StoredRow, measure?: EffectMeasure): StoredRow {
   const { id, outcome, followUp, analysisId, subgroup, risks, scale } = row;
   if (!analysisId) {
     const { narrative, studyCount, participants } = row;
     return { id, outcome, followUp, narrative, studyCount, participants };
   }
-  if (!kind) return { ...row, narrative: undefined, studyCount: undefined, participants: undefined };
+  if (!measure) return { ...row, narrative: undefined, studyCount: undefined, participants: undefined };
   return {
     ...{ id, outcome, followUp, analysisId, subgroup },
-    ...(hasRisks(kind) && { risks, importantPer1000: row.importantPer1000 }),
-    ...(hasEvents(kind) && { eventFree: row.eventFree }),
-    ...(hasMeans(kind) && { importantDifference: row.importantDifference }),
-    ...(hasScale(kind) && scale && { scale }),
+    ...(hasRisks(measure) && { risks, importantPer1000: row.importantPer1000 }),
+    ...(hasEvents(measure) && { eventFree: row.eventFree }),
+    ...(hasMeans(measure) && { importantDifference: row.importantDifference }),
+    ...(hasScale(measure) && scale && { scale }),
   };
 }
 

@@ -1,6 +1,7 @@
 import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
+import { measureOf, measureWithId, modelOf, type ModelChoice } from '../../rules/analysis';
 import { Button } from '../../ui/controls';
 import { Table } from '../../ui/layout';
 import { PlanDialog } from './plan-dialog';
@@ -8,16 +9,19 @@ import { plannableOutcomes } from './planned-analysis';
 import { Section } from './section';
 import type { FormOutcomes } from './use-definitions';
 
-const MODELS: Record<Schemas['PoolingModel'], string> = {
+const MODELS: Record<ModelChoice, string> = {
   reml: 'Random effects',
   derSimonianLaird: 'Random effects',
+  mantelHaenszelRandom: 'Random effects',
+  threeLevel: 'Random effects',
   inverseVariance: 'Common effect',
   mantelHaenszel: 'Common effect',
 };
 
-function methodText({ measure, model, peto, mantelHaenszelRandom, ratioOfMeans }: Schemas['AnalysisDefinition']) {
-  const effects = MODELS[model ?? (peto && !mantelHaenszelRandom ? 'inverseVariance' : 'reml')];
-  return `${effects}, ${ratioOfMeans ? 'ratio of means' : measure}`;
+function methodText(definition: Schemas['AnalysisDefinition']) {
+  const { name, scale, stored } = measureOf(definition);
+  // The stored name would misdescribe a variant on another scale.
+  return `${MODELS[modelOf(definition)]}, ${scale === measureWithId(stored)!.scale ? stored : name}`;
 }
 
 type Props = { plan: Schemas['AnalysisList']; forms: FormOutcomes[] };

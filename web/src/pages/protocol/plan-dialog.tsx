@@ -2,7 +2,7 @@ import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { explainStale } from '../../api/failure';
-import { comparesArms, MEASURES } from '../../rules/analysis';
+import { comparesArms, measureOf } from '../../rules/analysis';
 import { Button, Field, Form, textOf } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
 import { Select } from '../../ui/select';
@@ -44,7 +44,7 @@ export function PlanDialog({ outcomes, sorting, onClose }: Props) {
         </Field>
         <Select
           label="Effect measure"
-          options={measures.map((each) => [each, MEASURES[each]])}
+          options={measures.map((each) => [each, measureOf({ measure: each }).label])}
           value={measure}
           onChange={setChosen}
         />

@@ -1,6 +1,7 @@
 // An analysis of a listed outcome, defined before any study has results. Pure.
 import type { Schemas } from '@evidenced/client';
 import { biasFormFor, comparesArms, hasUnit, interventionNamed, withIntervention } from '../../rules/analysis';
+import { EFFECT_MEASURES, type EffectMeasure } from '../../rules/effect-measures';
 import type { FormOutcomes } from './use-definitions';
 
 type Measure = Schemas['EffectMeasure'];
@@ -8,20 +9,23 @@ type Sorting = Schemas['ArmSorting'];
 export type ListedOutcome = { form: string; biasForm?: string; label: string } & Schemas['ListedOutcome'];
 export type Plan = { outcome: ListedOutcome; time: string; measure: Measure; intervention: string; comparator: string };
 
-const OF_MEANS: Measure[] = ['MD', 'SMD'];
+const measuresFrom = (source: EffectMeasure['source']): Measure[] =>
+  EFFECT_MEASURES.filter((each) => each.source === source && !each.flag).map(({ stored }) => stored);
+
+const OF_MEANS = measuresFrom('continuous');
 
 /** The usual one comes first. */
 export const MEASURES_OF: Record<ListedOutcome['type'], Measure[]> = {
-  events: ['RR', 'OR', 'RD'],
+  events: measuresFrom('dichotomous'),
   meanSd: OF_MEANS,
   meanSe: OF_MEANS,
   meanCi: OF_MEANS,
   median: OF_MEANS,
-  rate: ['IRR'],
-  estimate: ['HR', 'RR', 'OR', 'RD', 'IRR', 'MD', 'SMD'],
-  proportion: ['proportion'],
-  incidence: ['rate'],
-  correlation: ['correlation'],
+  rate: measuresFrom('rate'),
+  estimate: (['estimate', 'dichotomous', 'rate', 'continuous'] as const).flatMap(measuresFrom),
+  proportion: measuresFrom('proportion'),
+  incidence: measuresFrom('incidence'),
+  correlation: measuresFrom('correlation'),
   diagnostic: [],
 };
 

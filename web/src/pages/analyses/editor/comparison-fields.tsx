@@ -1,6 +1,7 @@
-import { biasFormFor, comparesArms, MEASURES } from '../../../rules/analysis';
+import { biasFormFor, comparesArms, measureOf } from '../../../rules/analysis';
+import { EFFECT_MEASURES } from '../../../rules/effect-measures';
 import { armsText, type Sorting } from '../sorting/sorting';
-import { groupingChange, measureChange, measureOf, SETTINGS } from '../definition';
+import { groupingChange, measureChange, SETTINGS } from '../definition';
 import { Select } from '../../../ui/select';
 import { optionsOf, type FieldsProps } from './fields';
 
@@ -29,8 +30,8 @@ export function ComparisonFields({ definition, survey, sorting, onChange }: Fiel
       <div>
         <Select
           label={SETTINGS.measure}
-          options={Object.entries(MEASURES)}
-          value={measureOf(definition)}
+          options={EFFECT_MEASURES.map(({ id, label }) => [id, label])}
+          value={measureOf(definition).id}
           onChange={(measure) => measure && onChange(measureChange(measure))}
         />
         <small>

@@ -1,3 +1,4 @@
+import { measureOf, modelOf } from '../../../rules/analysis';
 import { Choice } from '../../../ui/controls';
 import {
   allowsHartungKnapp,
@@ -5,9 +6,7 @@ import {
   CHANGE_DIRECTIONS,
   changesChange,
   isGrouped,
-  measureOf,
   modelChange,
-  modelOf,
   MODELS,
   SETTINGS,
 } from '../definition';
@@ -21,7 +20,8 @@ import { SubgroupList } from './subgroup-list';
 export function MoreFields(props: FieldsProps & { sorting: Sorting }) {
   const { definition, survey, onChange } = props;
   const { biasFormId } = definition;
-  const measure = measureOf(definition);
+  const { changeScores } = measureOf(definition);
+  const mixesScores = changeScores === 'mixed';
   const biasForms = survey.forms.filter(({ judgesBias }) => judgesBias);
   const flag = (key: 'hartungKnapp' | 'experimentsApart' | 'withoutHighRisk') => (
     <Choice checked={definition[key] ?? false} onChange={() => onChange({ [key]: !definition[key] })}>
@@ -55,19 +55,19 @@ export function MoreFields(props: FieldsProps & { sorting: Sorting }) {
               onChange={(id) => onChange({ biasFormId: id, biasResults: undefined })}
             />
           )}
-          {(measure === 'MD' || measure === 'SMD') && (
+          {(mixesScores || changeScores === 'apart') && (
             <Select
               label={SETTINGS.score}
-              none={measure === 'MD' ? 'Ask where a study has both' : undefined}
+              none={mixesScores ? 'Ask where a study has both' : undefined}
               options={[
-                ['final', measure === 'MD' ? 'Prefer final scores' : 'Only final scores'],
-                ['change', measure === 'MD' ? 'Prefer changes from baseline' : 'Only changes from baseline'],
+                ['final', mixesScores ? 'Prefer final scores' : 'Only final scores'],
+                ['change', mixesScores ? 'Prefer changes from baseline' : 'Only changes from baseline'],
               ]}
-              value={definition.score ?? (measure === 'MD' ? undefined : 'final')}
+              value={definition.score ?? (mixesScores ? undefined : 'final')}
               onChange={(score) => onChange({ score })}
             />
           )}
-          {(measure === 'MD' || (measure === 'SMD' && definition.score === 'change')) && (
+          {(mixesScores || (changeScores === 'apart' && definition.score === 'change')) && (
             <Select
               label={SETTINGS.changes}
               none="Ask for each study"

@@ -1,5 +1,5 @@
 import type { Schemas } from '@evidenced/client';
-import { comparesArms, hasUnit, MEASURES } from '../../../rules/analysis';
+import { comparesArms, hasUnit, measureOf } from '../../../rules/analysis';
 import { useProject } from '../../../api/context';
 import { Button } from '../../../ui/controls';
 import type { Action } from '../../../ui/hooks';
@@ -34,7 +34,7 @@ export function ProposalRow({ proposal, sorting, arms, action, onCreate }: Props
         <dl class="analysis-facts">
           <dt>Effect</dt>
           <dd>
-            {MEASURES[definition.measure]}, from up to {studiesText(studyCount)}
+            {measureOf(definition).label}, from up to {studiesText(studyCount)}
           </dd>
           {comparesArms(definition) && (
             <>

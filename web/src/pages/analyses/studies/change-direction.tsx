@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { measureOf } from '../../../rules/analysis';
 import { Button, Choice } from '../../../ui/controls';
 import { CHANGE_DIRECTIONS, changesChange, type Direction } from '../definition';
 import { useUpdate, type StudyProps } from '../result/use-result';
@@ -14,7 +15,8 @@ export function ChangeDirection({ result, study }: StudyProps) {
   const stated = definition.changes?.find(({ studyId }) => studyId === study.id)?.better;
   const isAsked = asksDirection(study);
   const othersAsk = result.studies.some((other) => other !== study && asksDirection(other));
-  const hasChanges = definition.measure === 'MD' && result.rows.some((row) => row.studyId === study.id && row.change);
+  const hasChanges =
+    measureOf(definition).changeScores === 'mixed' && result.rows.some((row) => row.studyId === study.id && row.change);
   if (!isAsked && !stated && !hasChanges) return null;
   const state = (better?: Direction) =>
     update(changesChange(definition, better, better && isForAll ? undefined : study.id));
