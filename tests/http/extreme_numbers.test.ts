@@ -64,7 +64,7 @@ test('a limit that overflows is shown as a bound', async () => {
   assert.deepEqual(rows[0]!.interval, { lower: '0', upper: '1e+308' });
   assert.match(forestSvg, /\[&lt;10⁻¹⁰⁰, &gt;10¹⁰⁰\]/);
   assert.match(await read(review, `analyses/${analysis.id}/exports/rows.csv`), /,0,1e\+308,/);
-  assert.match(await read(review, 'exports/review.html'), /0\.00 to &gt;10¹⁰⁰/);
+  assert.match(await read(review, 'exports/review.html'), /&lt;10⁻¹⁰⁰ to &gt;10¹⁰⁰/);
 });
 
 test('a funnel that is too wide for an axis of ratios has one of their logarithms', async () => {
@@ -112,7 +112,7 @@ test('the changes show a total whose limit overflows', async () => {
   await post(review, `analyses/${analysis.id}`, { baseVersion: analysis.version, definition });
   assert.match(
     await read(review, `versions/${version.id}/changes`),
-    /80197267\.41 \(95% CI 0\.00 to >10¹⁰⁰; 1 study\)/,
+    /80197267\.41 \(95% CI <10⁻¹⁰⁰ to >10¹⁰⁰; 1 study\)/,
   );
   const arrows = /v-4l-7 4l7 4z.*v-4l7 4l-7 4z/;
   assert.match(await read(review, `versions/${version.id}/analyses/${analysis.id}/steps.svg`), arrows);
