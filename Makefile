@@ -103,6 +103,8 @@ SUPPORT_SRCS := $(filter-out tests/support/faultfs.c tests/support/mongodb.c tes
 SUPPORT_OBJS := $(SUPPORT_SRCS:%.c=$(O)/%.o)
 FAULTFS   := $(O)/tests/support/faultfs.so
 HEADERS   := $(sort $(wildcard include/evidenced/*/*.h include/evidenced/*/*/*.h include/evidenced/*/*/*/*.h))
+# Word lists that the daemon and the console share.
+VOCABULARY := src/domain/results/vocabulary.json
 
 .DELETE_ON_ERROR:
 .SUFFIXES:
@@ -138,6 +140,14 @@ $(O)/gen/analysis_script.inc $(O)/gen/form_templates.inc $(O)/gen/reader_page_st
 $(O)/src/export/results/script.o $(patsubst %,$(LINT)/%/src/export/results/script.ok,tidy clang-analyzer): $(O)/gen/analysis_script.inc
 $(O)/src/commands/project/templates.o $(patsubst %,$(LINT)/%/src/commands/project/templates.ok,tidy clang-analyzer): $(O)/gen/form_templates.inc
 $(O)/src/formats/reader/page.o $(patsubst %,$(LINT)/%/src/formats/reader/page.ok,tidy clang-analyzer): $(O)/gen/reader_page_style.inc
+
+# Every target that compiles or analyses the sources $1, which are given without .c.
+compiled-from = $(foreach source,$1,$(O)/$(source).o $(LINT)/analyzer/$(source).o $(LINT)/tidy/$(source).ok $(LINT)/clang-analyzer/$(source).ok)
+
+$(O)/gen/vocabulary.inc: $(VOCABULARY)
+	@mkdir -p $(@D)
+	@sed -n 's/,$$//; s/^ *"\([A-Z_]*\)":/#define EVD_\1/p' $< > $@
+$(call compiled-from,src/domain/analysis/follow_up src/domain/results/control_name): $(O)/gen/vocabulary.inc
 
 # Optimising a test case takes longer than running it. The two warnings give false alarms without optimisation.
 $(TESTS:=.o) $(PROGRAM_TESTS:=.o): private CFLAGS += -O0 -U_FORTIFY_SOURCE -Wno-clobbered -Wno-format-nonliteral

@@ -6,7 +6,8 @@ CONSOLE_SRCS  = $(wildcard web/public/* web/src/*/*.* web/src/*/*/*.* web/src/*/
 EXAMPLE_STORY = tests/console/example.test.ts
 CONSOLE_TESTS = $(filter-out $(EXAMPLE_STORY),$(wildcard tests/console/*.test.ts))
 MAIN_STORY    = tests/console/review.test.ts
-ESBUILD       = node_modules/.bin/esbuild --bundle --format=esm --log-level=warning --alias:@evidenced/client=./api/client/src/index.ts
+ESBUILD       = node_modules/.bin/esbuild --bundle --format=esm --log-level=warning --alias:@evidenced/client=./api/client/src/index.ts \
+                --alias:@evidenced/vocabulary=./$(VOCABULARY)
 # As named in docs/guide/README.md.
 BROWSERS      = chrome125,edge125,firefox128,safari18
 PDFJS         = node_modules/pdfjs-dist
@@ -48,7 +49,7 @@ $(CONSOLE)/guide/guide.css: $(GUIDE_FOLDERS) $(wildcard web/guide/* $(GUIDE_FOLD
 	@$(NODE) $(BUILD)/guide/build.mjs docs $(@D)
 	@cp web/guide/guide.css $@
 
-$(CONSOLE)/index.html: $(CONSOLE)/reference.js $(CONSOLE_SRCS) web/tsconfig.json $(NPM_PACKAGES)
+$(CONSOLE)/index.html: $(CONSOLE)/reference.js $(CONSOLE_SRCS) $(VOCABULARY) web/tsconfig.json $(NPM_PACKAGES)
 	@echo '  ESBUILD web'
 	@$(ESBUILD) --minify --target=$(BROWSERS) --outdir=$(@D) console=web/src/app/main.tsx console=web/src/app/style.css
 	@$(ESBUILD) --minify --target=$(BROWSERS) --outdir=$(@D) --loader:.bcmap=binary --loader:.pfb=binary \
@@ -63,8 +64,8 @@ $(CONSOLE)/index.html: $(CONSOLE)/reference.js $(CONSOLE_SRCS) web/tsconfig.json
 	@cp web/public/* $(@D)
 
 # Checks the sources in $1 against this build's client, with a configuration in $2.
-check-types = mkdir -p $2 && printf '{"extends":"%s","compilerOptions":{"paths":{"@evidenced/client":["../client/package"]}}}\n' \
-              $(abspath $1/tsconfig.json) >$2/tsconfig.json && node_modules/.bin/tsc -p $2
+check-types = mkdir -p $2 && printf '{"extends":"%s","compilerOptions":{"paths":{"@evidenced/client":["../client/package"],"@evidenced/vocabulary":["%s"]}}}\n' \
+              $(abspath $1/tsconfig.json $(VOCABULARY)) >$2/tsconfig.json && node_modules/.bin/tsc -p $2
 
 console-types: client $(NPM_PACKAGES)
 	@echo '  TSC web'

@@ -3,7 +3,9 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { judgementOf } from '../../web/src/rules/bias-warning.js';
+import { suggestsControl } from '../../web/src/rules/control-name.js';
 import { foldName } from '../../web/src/rules/folding.js';
+import { followUpOf } from '../../web/src/rules/follow-up.js';
 import { withoutMarkup } from '../../web/src/rules/markup.js';
 import { wordsOf } from '../../web/src/rules/terms.js';
 import { readNumber } from '../../web/src/rules/numbers.js';
@@ -28,6 +30,15 @@ test('conditions apply as in the daemon', () => {
     const answers = Object.entries<Value>(row.answers).map(([path, value]) => ({ ...placeOf(path), value }));
     assert.equal(new FormTree(questions, answers).asks(placeOf(row.path)), row.asked, JSON.stringify(row));
   }
+});
+
+test('time points are read as in the daemon', () => {
+  for (const [name, kind, length] of table('follow-up')) assert.deepEqual(followUpOf(name), { kind, length }, name);
+});
+
+test('every arm that the daemon takes for the control is proposed as one', () => {
+  for (const [name, context] of table('controls'))
+    assert.equal(suggestsControl(name), ['plotLabel', 'armName', 'proposal'].includes(context), name);
 });
 
 test('texts are read as in the daemon', () => {

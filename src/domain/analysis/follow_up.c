@@ -1,5 +1,8 @@
 #include "evidenced/domain/analysis/follow_up.h"
 
+#include "domain/results/vocabulary.h"
+#include "vocabulary.inc"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -20,29 +23,19 @@ static bool is_separator(char byte) {
     return byte != '\0' && strchr(" -,._:", byte) != NULL;
 }
 
-/* Its place in the list of words, from 1, or 0. */
-static size_t place_in(const char *words, struct evd_text word) {
-    for (size_t place = 1; *words != '\0'; place++) {
-        const struct evd_text each = {words, strcspn(words, " ")};
-        if (evd_text_equal_ignoring_case(word, each)) return place;
-        words += each.size_bytes + (words[each.size_bytes] == ' ');
-    }
-    return 0;
-}
-
 static void read_word(struct reading *reading, struct evd_text word) {
     static const struct {
         const char *words;
         double days;
-    } units[] = {{"min mins minute minutes", 1.0 / 1440},
-                 {"h hr hrs hour hours", 1.0 / 24},
-                 {"d day days", 1},
-                 {"w wk wks week weeks", 7},
-                 {"mo mos mth mths month months", 365.25 / 12},
-                 {"y yr yrs year years", 365.25}};
-    size_t number = place_in("one two three four five six seven eight nine ten eleven twelve", word);
+    } units[] = {{EVD_MINUTE_WORDS, 1.0 / 1440},
+                 {EVD_HOUR_WORDS, 1.0 / 24},
+                 {EVD_DAY_WORDS, 1},
+                 {EVD_WEEK_WORDS, 7},
+                 {EVD_MONTH_WORDS, EVD_DAYS_PER_YEAR / 12},
+                 {EVD_YEAR_WORDS, EVD_DAYS_PER_YEAR}};
+    size_t number = evd_vocabulary_find(EVD_NUMBER_WORDS, word);
     for (size_t i = 0; i < sizeof units / sizeof *units; i++) {
-        if (place_in(units[i].words, word) == 0) continue;
+        if (evd_vocabulary_find(units[i].words, word) == 0) continue;
         reading->unit_days = units[i].days;
         reading->unit_count++;
         return;
@@ -50,19 +43,15 @@ static void read_word(struct reading *reading, struct evd_text word) {
     if (number > 0) {
         reading->number = (double)number;
         reading->number_count++;
-    } else if (place_in("baseline basal bl pre before pretest pretreatment preintervention preoperative preop predose "
-                        "enrolment enrollment entry start base screening run runin initial admission",
-                        word) > 0) {
+    } else if (evd_vocabulary_find(EVD_BASELINE_WORDS, word) > 0) {
         reading->names_baseline = true;
-    } else if (place_in(
-                   "t study test treatment intervention operative op dose surgery score scores value values line in",
-                   word) > 0) {
+    } else if (evd_vocabulary_find(EVD_BASELINE_COMPANIONS, word) > 0) {
         reading->has_baseline_word = true;
-    } else if (place_in("randomisation randomization", word) > 0) {
+    } else if (evd_vocabulary_find(EVD_RANDOMISATION_WORDS, word) > 0) {
         reading->names_randomisation = true;
-    } else if (place_in("after post follow followup", word) > 0) {
+    } else if (evd_vocabulary_find(EVD_LATER_WORDS, word) > 0) {
         reading->names_later = true;
-    } else if (place_in("at of the up visit assessment st nd rd th", word) == 0) {
+    } else if (evd_vocabulary_find(EVD_TIME_FILLERS, word) == 0) {
         reading->has_other_word = true;
     }
 }
@@ -91,7 +80,8 @@ static struct reading read_name(struct evd_text name) {
         if (name.bytes[at] == '(') {
             while (end < name.size_bytes && name.bytes[end - 1] != ')')
                 end++;
-            reading.has_baseline_remark |= place_in("(baseline)", (struct evd_text){name.bytes + at, end - at}) > 0;
+            reading.has_baseline_remark |=
+                evd_vocabulary_find("(baseline)", (struct evd_text){name.bytes + at, end - at}) > 0;
         } else if (is_digit(name.bytes[at])) {
             end = read_number(&reading, name, at);
         } else if (!is_separator(name.bytes[at])) {

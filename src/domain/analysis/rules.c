@@ -1,6 +1,7 @@
 #include "domain/analysis/rules.h"
 
 #include "domain/analysis/candidate.h"
+#include "domain/results/vocabulary.h"
 #include "evidenced/domain/analysis/method.h"
 
 #include <assert.h>
@@ -10,9 +11,7 @@
 #include <string.h>
 
 bool evd_word_is_among(struct evd_text word, const char *list) {
-    for (; *list != '\0'; list += strcspn(list, "|") + 1)
-        if (evd_text_equal_ignoring_case(word, (struct evd_text){list, strcspn(list, "|")})) return true;
-    return false;
+    return evd_vocabulary_find(list, word) > 0;
 }
 
 /* Outcomes and scales. */

@@ -1,6 +1,8 @@
 /* Which direction is better, from labels such as "Favours antibiotics" under a forest plot. */
 #include "formats/revman/revman.h"
 
+#include "evidenced/domain/results/control_name.h"
+
 enum side { NEITHER, INTERVENTION, COMPARATOR };
 
 static bool holds(struct evd_text text, struct evd_text part) {
@@ -37,7 +39,7 @@ static enum side side_of(struct evd_text label, const struct evd_text groups[2])
     if (resembles(name, groups[0]) != resembles(name, groups[1]))
         return resembles(name, groups[0]) ? INTERVENTION : COMPARATOR;
     if (is_listed(name, "experimental|treatment|intervention")) return INTERVENTION;
-    return is_listed(name, "control|controls|comparator|placebo") ? COMPARATOR : NEITHER;
+    return evd_name_is_control(name, EVD_CONTEXT_PLOT_LABEL) ? COMPARATOR : NEITHER;
 }
 
 enum evd_benefit_direction evd_revman_direction(const struct evd_text groups[2],

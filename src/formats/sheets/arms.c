@@ -1,6 +1,8 @@
 /* Stores results with their outcomes and arms, and finds the controls. */
 #include "formats/sheets/sheets.h"
 
+#include "evidenced/domain/results/control_name.h"
+
 #include <assert.h>
 
 enum { MOST_ARMS = 100, MOST_REPEATS = 200 };
@@ -182,17 +184,15 @@ static bool lacks_control(const struct evd_imported_study *study) {
 
 /* The file names a control by a column, a heading, or an arm's name that can mean nothing else. */
 static void take_stated_controls(struct evd_imported_study *study, const struct evd_sheet_arm *arms) {
-    static const char *const names[] = {"control|controls|control group|control arm|ctrl|comparator", "placebo|sham"};
     for (size_t i = 0; i < study->arm_count; i++)
         study->arms[i].is_control = arms[i].side == EVD_SIDE_CONTROL;
     if (!lacks_control(study)) return;
     size_t found = 0, last = 0;
-    for (size_t kind = 0; kind < sizeof names / sizeof *names; kind++)
-        for (size_t i = 0; i < study->arm_count; i++) {
-            if (!is_listed(study->arms[i].name, names[kind]) || arms[i].side != EVD_SIDE_NONE) continue;
-            found++;
-            last = i;
-        }
+    for (size_t i = 0; i < study->arm_count; i++) {
+        if (!evd_name_is_control(study->arms[i].name, EVD_CONTEXT_ARM_NAME) || arms[i].side != EVD_SIDE_NONE) continue;
+        found++;
+        last = i;
+    }
     for (size_t i = 0; i < study->arm_count && found == 1; i++)
         study->arms[i].is_control = evd_text_equal_ignoring_case(arms[i].name, arms[last].name);
 }

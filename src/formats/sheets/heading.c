@@ -2,6 +2,7 @@
 
 #include "evidenced/base/ascii.h"
 #include "evidenced/base/buffer.h"
+#include "evidenced/domain/results/control_name.h"
 #include "formats/scan.h"
 
 enum { MOST_WORDS = 24, JOINED_WORDS = 5, JOINED_BYTES = 40 };
@@ -122,8 +123,6 @@ static const struct term terms[] = {
 
     {"treatment|treat|treated|trt|tx|t|intervention|interv|int|i|ig|experimental|exp|e|eg|active|exposed", T,
      .flags = ARM},
-    {"control|controls|ctrl|ctl|cont|con|c|cg|comparator|comparison|comp|unexposed|nonexposed", C, .flags = ARM},
-    {"placebo|plac|pbo|sham", C, .flags = ARM},
     {"arm|arms|armname|group|groupname|grp|drug|condition|regimen", .flags = ARM},
     {"percent|percentage|pct|perc|prop|proportion|rate|pvalue|pval|weight", .flags = PERCENT},
     {"age|sex|gender|male|males|female|females|men|women|mf|fm|baseline|pre|pretest|duration|dose|followup|sessions",
@@ -134,6 +133,7 @@ static const struct term terms[] = {
 };
 // NOLINTEND(bugprone-suspicious-missing-comma)
 
+static const struct term control_arm = {C, .flags = ARM};
 static const struct term control_events = {"ci", .role = EVD_HOLDS_EVENTS, C};
 
 struct words {
@@ -201,7 +201,7 @@ static const struct term *find_term(const struct words *words, size_t from, size
     }
     for (size_t i = 0; i < sizeof terms / sizeof *terms; i++)
         if ((count == words->count || !(terms[i].flags & ALONE)) && has_word(terms[i].words, joined)) return &terms[i];
-    return NULL;
+    return evd_name_is_control((struct evd_text){joined, size}, EVD_CONTEXT_HEADING) ? &control_arm : NULL;
 }
 
 /* Is the word an I that is set apart from the one before it, as in "SD I" or `nI`? */
@@ -320,7 +320,7 @@ struct evd_heading evd_heading_read(struct evd_text text, struct evd_heading_con
             (is_prose(&words, from) || is_in_arm_name(&words, from) || is_in_lettered_name(&words, from, context)))
             term = NULL;
         if (term != NULL && term->flags & ARM && term->side != EVD_SIDE_NONE && rest_end != NULL &&
-            word.bytes - rest_end <= 1 && !is_listed(word, "placebo|plac|pbo|sham"))
+            word.bytes - rest_end <= 1 && !evd_name_is_placebo(word))
             heading.side_after_rest = word;
         if (term != NULL) apply(&heading, term, word);
         if (term != NULL && !(rest_end != NULL && links_phrase(&words, from, term))) continue;

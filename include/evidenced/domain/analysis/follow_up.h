@@ -1,4 +1,7 @@
-/* Reading the name of a time point, such as "8 weeks" or "Baseline". Pure. */
+/*
+ * Reading the name of a time point, such as "8 weeks" or "Baseline". Pure.
+ * The console has the same rule in follow-up.ts, and tests/fixtures/follow-up.json tests both.
+ */
 #ifndef EVIDENCED_DOMAIN_ANALYSIS_FOLLOW_UP_H
 #define EVIDENCED_DOMAIN_ANALYSIS_FOLLOW_UP_H
 

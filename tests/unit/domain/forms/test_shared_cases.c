@@ -1,7 +1,9 @@
 /* Rules that the console has too. tests/console/shared_cases.test.ts runs the same tables. */
 #include "../forms.h"
 #include "domain/reconciliation/alignment.h"
+#include "evidenced/domain/analysis/follow_up.h"
 #include "evidenced/domain/forms/number.h"
+#include "evidenced/domain/results/control_name.h"
 #include "evidenced/domain/results/measure.h"
 #include "evidenced/domain/search/words.h"
 #include "evidenced/domain/studies/quoted_number.h"
@@ -129,6 +131,45 @@ START_TEST(texts_are_read_as_in_the_console) {
 }
 END_TEST
 
+START_TEST(time_points_are_read_as_in_the_console) {
+    static const char *const kinds[] = {[EVD_FOLLOW_UP_UNKNOWN] = "unknown",
+                                        [EVD_FOLLOW_UP_DAYS] = "days",
+                                        [EVD_FOLLOW_UP_NUMBER] = "number",
+                                        [EVD_FOLLOW_UP_BASELINE] = "baseline"};
+    json_t *rows = json_load_file("tests/fixtures/follow-up.json", 0, NULL);
+    ck_assert_uint_gt(json_array_size(rows), 0);
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const char *name, *kind;
+        double length;
+        ck_assert_int_eq(json_unpack(json_array_get(rows, i), "[ssF]", &name, &kind, &length), 0);
+        const struct evd_follow_up found = evd_follow_up_of(evd_text_from(name));
+        ck_assert_msg(strcmp(kinds[found.kind], kind) == 0, "%s: %s", name, kinds[found.kind]);
+        ck_assert_double_eq_tol(found.length, length, 1e-9);
+    }
+    json_decref(rows);
+}
+END_TEST
+
+START_TEST(a_name_is_the_control_only_where_it_can_mean_nothing_else) {
+    static const char *const contexts[] = {
+        [EVD_CONTEXT_PLOT_LABEL] = "plotLabel", [EVD_CONTEXT_ARM_NAME] = "armName", [EVD_CONTEXT_HEADING] = "heading"};
+    json_t *rows = json_load_file("tests/fixtures/controls.json", 0, NULL);
+    ck_assert_uint_gt(json_array_size(rows), 0);
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const char *name, *first_context;
+        bool expected = false;
+        ck_assert_int_eq(json_unpack(json_array_get(rows, i), "[ss]", &name, &first_context), 0);
+        for (enum evd_control_context context = EVD_CONTEXT_PLOT_LABEL; context <= EVD_CONTEXT_HEADING; context++) {
+            expected |= strcmp(first_context, contexts[context]) == 0;
+            ck_assert_msg(evd_name_is_control(evd_text_from(name), context) == expected, "%s as %s", name,
+                          contexts[context]);
+        }
+    }
+    json_decref(rows);
+}
+END_TEST
+
 EVD_TEST_MAIN("domain: cases shared with the console", texts_are_read_as_in_the_console,
               numbers_are_read_as_in_the_console, a_quote_holds_the_numbers_that_the_console_reads,
-              conditions_apply_as_in_the_console)
+              conditions_apply_as_in_the_console, time_points_are_read_as_in_the_console,
+              a_name_is_the_control_only_where_it_can_mean_nothing_else)

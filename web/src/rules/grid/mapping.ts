@@ -1,4 +1,5 @@
 // What each row and column of a grid means, and a proposal for it. Where the headings leave doubt, it is left empty. Pure.
+import { suggestsControl } from '../control-name';
 import { foldName } from '../folding';
 import type { Format } from '../outcome-table';
 import { matchTime, timeIn } from '../printed/times';
@@ -40,7 +41,6 @@ export type Known = { arms: string[]; outcomes: string[]; times: string[]; hasLi
 
 type Wordings = Record<Side, Wording[]>;
 
-export const CONTROL = /\b(?:placebo|controls?|sham|vehicle|usual care|standard care|wait\W?list)\b/i;
 const ARM_WORD = /\b(?:group|arm|intervention|experimental)\b/i;
 const TOTAL = /^(?:all|total|overall|whole|combined|both)\b/i;
 const MAX_ARM_WORDS = 4;
@@ -99,7 +99,7 @@ function wordingsOf(grid: Grid, side: Side, { arms, outcomes }: Known): Wording[
 const armScore = (name: string, { arms }: Known) =>
   sameName(name, arms)
     ? 3
-    : Number(name.split(' ').length <= MAX_ARM_WORDS && (CONTROL.test(name) || ARM_WORD.test(name)));
+    : Number(name.split(' ').length <= MAX_ARM_WORDS && (suggestsControl(name) || ARM_WORD.test(name)));
 
 function axesOf(grid: Grid, wordings: Wordings, known: Known): Mapping['axes'] {
   const used = (side: Side) => wordings[side].filter(({ statistic }) => statistic !== 'other');

@@ -1,6 +1,7 @@
 // What the headings of one row or column say: a name, a time point, a statistic and an n. Pure.
 import { foldName } from '../folding';
-import { timeIn, timesIn, withoutTimes } from '../printed/times';
+import { followUpOf, TIME_UNITS } from '../follow-up';
+import { timesIn, withoutTimes } from '../printed/times';
 import { SIZE, withoutMarks, withoutSize, type Cell, type Track } from './grid';
 
 /** A value at a time point, its change from baseline, or a comparison of two arms. */
@@ -73,7 +74,8 @@ const ESTIMATE =
 const CHANGE = /(?:\b(?:mean|absolute|ls) )*(?:\bchanges?\b|Δ)(?: scores?)?(?: from baseline)?(?: (?:in|to|at)\b)?/i;
 export const VERSUS = / (?:vs\.?|versus|v\.?) /i;
 
-const UNIT = String.raw`(?:min(?:ute)?s?|h(?:ours?|rs?)?|d(?:ays?)?|w(?:ee)?ks?|mo(?:nth)?s?|y(?:ea)?rs?)`;
+// In an outcome's name, “(100 W)” and “(Y1)” are no times.
+const UNIT = `(?:${TIME_UNITS.filter((unit) => unit !== 'w' && unit !== 'y').join('|')})`;
 const AMOUNT = String.raw`\d+(?:\.\d+)?(?: ?[-–] ?\d+)?`;
 const MOMENT = String.raw`baseline|before|after|(?:pre|post)(?:[- ]?(?:test|treatment|intervention|operative|op))?|(?:before|after|end of) (?:treatment|intervention|study|surgery)|follow[- ]?up|end ?point|final|discharge`;
 const TIME = String.raw`(?:(?:${UNIT}|visit) ?${AMOUNT}|${AMOUNT}[- ]?${UNIT}(?: follow[- ]?up)?|T\d|${MOMENT})`;
@@ -92,9 +94,9 @@ const isTime = (text: string) =>
 
 /** The same for “Week 36” and “36 weeks”, and for “Before” and “Baseline”. Day 0 may follow a baseline. */
 export function timeKey(time: string): string {
-  const found = isTime(time) && !/\d ?[-–] ?\d/.test(time) ? timeIn(time) : undefined;
-  if (found?.days === undefined) return foldName(time);
-  return found.days > 0 || /\d/.test(time) ? `${found.days} days` : 'baseline';
+  const { kind, length } = followUpOf(time);
+  if (kind === 'unknown' || !isTime(time)) return foldName(time);
+  return length > 0 || /\d/.test(time) ? `${length} days` : 'baseline';
 }
 
 /** The time point of a whole table, if its caption names just one. */

@@ -1,4 +1,5 @@
 // Which arm a printed result belongs to, by the paper's headings. Pure.
+import { suggestsControl } from '../control-name';
 import { foldName } from '../folding';
 import type { Headings } from './excerpt';
 
@@ -71,8 +72,7 @@ export function isOfAnotherArm(
  * them, and `headings` what tells them apart.
  */
 export function areInOrder(named: (string | undefined)[], headings: string[], arms: string[]): boolean {
-  const isControl = (name: string) => / (?:placebo|controls?|sham|vehicle|usual) /.test(wordsOf(name));
-  const controls = [arms, headings].map((names) => names.findIndex(isControl));
+  const controls = [arms, headings].map((names) => names.findIndex(suggestsControl));
   const unplaced = named.filter((arm, at) => !arm && !controls.every((control) => control === at));
   return (
     named.length <= arms.length &&

@@ -1,19 +1,11 @@
 // The time point that a heading names, and which of a form's time points that is. Pure.
+import { followUpOf, NUMBER_WORDS, TIME_UNITS } from '../follow-up';
 
 /** `words` are as printed. Only a duration has `days`, and a baseline has 0. */
 export type PrintedTime = { words: string; days?: number; kind: 'baseline' | 'later' | 'change' };
 
-const DAYS: [string, number][] = [
-  ['min(?:ute)?s?', 1 / 1440],
-  ['h(?:ours?|rs?)?', 1 / 24],
-  ['d(?:ays?)?', 1],
-  ['w(?:eeks?|ks?)?', 7],
-  ['mo(?:nths?|s)?', 30.4],
-  ['y(?:ears?|rs?)?', 365],
-];
-const SPELT = 'one two three four five six seven eight nine ten eleven twelve'.split(' ');
-const UNIT = DAYS.map(([pattern]) => pattern).join('|');
-const AMOUNT = String.raw`\d+(?:[.·]\d+)?|${SPELT.join('|')}`;
+const UNIT = TIME_UNITS.join('|');
+const AMOUNT = String.raw`\d+(?:[.·]\d+)?|${NUMBER_WORDS.join('|')}`;
 const EVENT = '(?:treatment|intervention|test|op(?:erative(?:ly)?)?|training|therapy|study|trial)';
 
 // A spelt amount needs its space, or “Weight” would be week eight and “tend” ten days.
@@ -30,12 +22,9 @@ const TIME = new RegExp(
   'giu',
 );
 
-function daysOf(words: string): number {
-  const text = words.toLowerCase().replace(/(?<=\d)(?:st|nd|rd|th)/, '');
-  const amount = new RegExp(AMOUNT).exec(text)![0];
-  const unit = text.replace(amount, '').replace(/[- ]/g, '');
-  const [, days] = DAYS.find(([pattern]) => new RegExp(`^(?:${pattern})$`).test(unit))!;
-  return days * (SPELT.indexOf(amount) + 1 || Number(amount.replace('·', '.')));
+function daysOf(words: string): number | undefined {
+  const { kind, length } = followUpOf(words.replace(/(?<=\d)(?:st|nd|rd|th)/i, '').replace('·', '.'));
+  return kind === 'unknown' ? undefined : length;
 }
 
 const flowed = (text: string) =>

@@ -1,7 +1,8 @@
 // An outcome as its table shows it, however the form nests its questions. Pure.
 import { foldName } from '../../../rules/folding';
+import { followUpOf } from '../../../rules/follow-up';
 import type { Row } from '../table/cells';
-import { timeIn } from '../../../rules/printed/times';
+import { timesIn } from '../../../rules/printed/times';
 import {
   compareNames,
   newInstanceId,
@@ -67,25 +68,18 @@ export const newInstance = (
   value,
 });
 
-const DAYS: [RegExp, number][] = [
-  [/^min/, 1 / 1440],
-  [/^h(ours?|rs?)?$/, 1 / 24],
-  [/^d(ays?)?$/, 1],
-  [/^w(eeks?|ks?)?$/, 7],
-  [/^mo(nths?|s)?$/, 30.4],
-  [/^y(ears?|rs?)?$/, 365],
-];
-
-function daysOf(name: string): number {
-  const words: string[] = folded(name).match(/\p{L}+/gu) ?? [];
-  const amount = /\d+(\.\d+)?/.exec(name);
-  const unit = DAYS.find(([pattern]) => words.some((word) => pattern.test(word)));
-  if (amount && unit) return Number(amount[0]) * unit[1];
-  return words.includes('baseline') || timeIn(name)?.kind === 'baseline' ? -1 : Number.MAX_VALUE;
+/** A name of unknown length, such as “2 weeks after surgery”, is shown beside the latest time that it mentions. */
+function rankOf(name: string): number {
+  const { kind, length } = followUpOf(name);
+  if (kind === 'days') return length;
+  // Day 0 may follow a baseline.
+  if (kind === 'baseline') return /\b0/.test(name) ? 0 : -1;
+  const mentioned = timesIn(name).flatMap(({ days }) => days ?? []);
+  return mentioned.length > 0 ? Math.max(...mentioned) : Number.MAX_VALUE;
 }
 
 const isFollowUp = (name: string) => /^follow/i.test(name);
 
 /** Chronological where the names say a duration. Only the display depends on it. */
 export const compareTimes = (a: string, b: string): number =>
-  daysOf(a) - daysOf(b) || Number(isFollowUp(a)) - Number(isFollowUp(b)) || compareNames(a, b);
+  rankOf(a) - rankOf(b) || Number(isFollowUp(a)) - Number(isFollowUp(b)) || compareNames(a, b);
