@@ -4,12 +4,13 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { judgementOf } from '../../web/src/rules/bias-warning.js';
 import { suggestsControl } from '../../web/src/rules/control-name.js';
+import { valuesAgree } from '../../web/src/rules/equality.js';
 import { foldName } from '../../web/src/rules/folding.js';
 import { followUpOf } from '../../web/src/rules/follow-up.js';
 import { withoutMarkup } from '../../web/src/rules/markup.js';
 import { wordsOf } from '../../web/src/rules/terms.js';
 import { readNumber } from '../../web/src/rules/numbers.js';
-import { FormTree, type Value } from '../../web/src/rules/tree.js';
+import { FormTree, type Question, type Value } from '../../web/src/rules/tree.js';
 import { placeOf } from '../http/support/corrections.js';
 
 const table = (name: string) => JSON.parse(readFileSync(`tests/fixtures/${name}.json`, 'utf8'));
@@ -39,6 +40,11 @@ test('time points are read as in the daemon', () => {
 test('every arm that the daemon takes for the control is proposed as one', () => {
   for (const [name, context] of table('controls'))
     assert.equal(suggestsControl(name), ['plotLabel', 'armName', 'proposal'].includes(context), name);
+});
+
+test('answers agree as in the daemon', () => {
+  for (const [kind, a, b, agree] of table('equality'))
+    assert.equal(valuesAgree({ kind } as Question, a, b ?? undefined), agree, JSON.stringify([a, b]));
 });
 
 test('texts are read as in the daemon', () => {

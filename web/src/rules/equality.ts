@@ -1,4 +1,4 @@
-// When two answers agree, as in the daemon's domain/reconciliation/equality.h.
+// When two answers agree, as in the daemon's domain/reconciliation/equality.h. tests/fixtures/equality.json tests both.
 import type { Question, Value } from './tree';
 
 /** On the text, because decimals can have more digits than a double. */

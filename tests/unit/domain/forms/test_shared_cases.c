@@ -3,6 +3,7 @@
 #include "domain/reconciliation/alignment.h"
 #include "evidenced/domain/analysis/follow_up.h"
 #include "evidenced/domain/forms/number.h"
+#include "evidenced/domain/reconciliation/equality.h"
 #include "evidenced/domain/results/control_name.h"
 #include "evidenced/domain/results/measure.h"
 #include "evidenced/domain/search/words.h"
@@ -169,7 +170,27 @@ START_TEST(a_name_is_the_control_only_where_it_can_mean_nothing_else) {
 }
 END_TEST
 
+START_TEST(answers_agree_as_in_the_console) {
+    json_t *rows = json_load_file("tests/fixtures/equality.json", 0, NULL);
+    ck_assert_uint_gt(json_array_size(rows), 0);
+    begin();
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        json_t *row = json_array_get(rows, i), *kind, *a, *b;
+        int agree;
+        ck_assert_int_eq(json_unpack(row, "[ooob]", &kind, &a, &b, &agree), 0);
+        json_t *json = json_pack("{s:s, s:s, s:O}", "id", "q", "label", "Q", "kind", kind);
+        struct evd_question question = {0};
+        struct evd_json_fault fault;
+        ck_assert(evd_json_read(&evd_type_question, json, &arena, &question, &fault));
+        ck_assert_msg(evd_values_agree(&question, value_of(a), value_of(b), &arena) == agree, "%s", dumped(row));
+        json_decref(json);
+    }
+    end();
+    json_decref(rows);
+}
+END_TEST
+
 EVD_TEST_MAIN("domain: cases shared with the console", texts_are_read_as_in_the_console,
               numbers_are_read_as_in_the_console, a_quote_holds_the_numbers_that_the_console_reads,
-              conditions_apply_as_in_the_console, time_points_are_read_as_in_the_console,
-              a_name_is_the_control_only_where_it_can_mean_nothing_else)
+              conditions_apply_as_in_the_console, answers_agree_as_in_the_console,
+              time_points_are_read_as_in_the_console, a_name_is_the_control_only_where_it_can_mean_nothing_else)
