@@ -58,7 +58,7 @@ $(CONSOLE)/index.html: $(CONSOLE)/reference.js $(CONSOLE_SRCS) $(VOCABULARY) web
 	    tiff=web/src/components/exports/tiff.ts
 	@cp $(PDFJS)/legacy/build/pdf.worker.min.mjs $(@D)/pdf-worker.js
 	@cp $(PDFJS)/wasm/*_nowasm_fallback.js $(@D)
-	@cd node_modules && tail -n +1 $$($(NPM) ls --omit=dev --omit=optional --all --parseable | sed -n '/esbuild/d; /@napi-rs/d; s|.*/node_modules/||p' | \
+	@cd node_modules && tail -n +1 $$($(NPM) ls --omit=dev --omit=optional --all --parseable | sed -n '/esbuild/d; /@napi-rs/d; s|/node_modules/|\n|; s|.*\n||p' | \
 	    xargs -I{} find {} -maxdepth 1 -iname 'licen[cs]e*') \
 	    $(PDFJS_LICENSES) rapidoc/dist/rapidoc-min.js.LICENSE.txt >$(abspath $(@D))/LICENSES
 	@cp web/public/* $(@D)
