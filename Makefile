@@ -5,6 +5,14 @@ DESTDIR ?=
 PROFILE ?= release
 BUILD   ?= build
 
+# The standard directories, as configure names them.
+exec_prefix = $(PREFIX)
+bindir      = $(exec_prefix)/bin
+datarootdir = $(PREFIX)/share
+datadir     = $(datarootdir)
+mandir      = $(datarootdir)/man
+docdir      = $(datarootdir)/doc/evidenced
+
 -include config.mk
 
 # mk/libraries names the pkg-config modules, for configure and for the fallback without it.
@@ -14,7 +22,7 @@ MODULES    := $(shell PKG_CONFIG=$(PKG_CONFIG) sh mk/libraries)
 PKG_CFLAGS := $(shell $(PKG_CONFIG) --cflags $(MODULES))
 PKG_LIBS   := $(shell $(PKG_CONFIG) --libs $(MODULES))
 ifeq ($(PKG_LIBS),)
-ifneq ($(filter-out help clean format format-check arch-check tools-check uninstall,$(or $(MAKECMDGOALS),all)),)
+ifneq ($(filter-out help clean distclean format format-check arch-check tools-check uninstall,$(or $(MAKECMDGOALS),all)),)
 $(error a library is missing; run: sh deploy/bootstrap)
 endif
 endif
@@ -108,7 +116,7 @@ VOCABULARY := src/domain/results/vocabulary.json
 
 .DELETE_ON_ERROR:
 .SUFFIXES:
-.PHONY: all programs tests clean help FORCE
+.PHONY: all programs tests clean distclean help FORCE
 
 ## make                 build evidenced and evidencectl (PROFILE=release; test, asan, tsan, coverage, fuzz)
 all: programs
@@ -149,6 +157,12 @@ $(O)/gen/vocabulary.inc: $(VOCABULARY)
 	@sed -n 's/,$$//; s/^ *"\([A-Z_]*\)":/#define EVD_\1/p' $< > $@
 $(call compiled-from,src/domain/analysis/follow_up src/domain/results/control_name): $(O)/gen/vocabulary.inc
 
+$(O)/gen/directories.inc: DEFINITION = \#define EVD_CONSOLE_DIRECTORY "$(if $(IS_RELOCATABLE),../share,$(abspath $(datadir)))/evidenced/console"
+$(O)/gen/directories.inc: FORCE
+	@mkdir -p $(@D)
+	@echo '$(DEFINITION)' | cmp -s - $@ || echo '$(DEFINITION)' > $@
+$(call compiled-from,src/api/edge_console): $(O)/gen/directories.inc
+
 # Optimising a test case takes longer than running it. The two warnings give false alarms without optimisation.
 $(TESTS:=.o) $(PROGRAM_TESTS:=.o): private CFLAGS += -O0 -U_FORTIFY_SOURCE -Wno-clobbered -Wno-format-nonliteral
 
@@ -186,5 +200,9 @@ help:
 ## make clean           remove build/
 clean:
 	rm -rf $(BUILD)
+
+## make distclean       also remove what configure and npm wrote; a release archive keeps its built console
+distclean: clean
+	rm -rf config.mk config.log config.status autom4te.cache node_modules $(if $(wildcard .git),$(CONSOLE) $(EXAMPLE))
 
 -include $(LIB_OBJS:.o=.d) $(CTL_OBJS:.o=.d) $(TESTS:%=%.d) $(PROGRAM_TESTS:%=%.d) $(PLANTED_RACE).d $(SUPPORT_OBJS:.o=.d) $(O)/src/main.d $(O)/src/ctl.d

@@ -1,7 +1,9 @@
-MANDIR        = $(DESTDIR)$(PREFIX)/share/man/man1
-COMPLETIONDIR = $(DESTDIR)$(PREFIX)/share/bash-completion/completions
-DOCDIR        = $(DESTDIR)$(PREFIX)/share/doc/evidenced
-SHAREDIR      = $(DESTDIR)$(PREFIX)/share/evidenced
+BINDIR        = $(DESTDIR)$(bindir)
+MANDIR        = $(DESTDIR)$(mandir)/man1
+COMPLETIONDIR = $(DESTDIR)$(datadir)/bash-completion/completions
+DOCDIR        = $(DESTDIR)$(docdir)
+SHAREDIR      = $(DESTDIR)$(datadir)/evidenced
+# Not libdir: systemd does not search lib64 or a multiarch directory.
 UNITDIR       = $(DESTDIR)$(PREFIX)/lib/systemd/system
 SYSUSERSDIR   = $(DESTDIR)$(PREFIX)/lib/sysusers.d
 UNITS         = evidenced.service evidenced.socket evidenced-backup.service evidenced-backup.timer
@@ -11,12 +13,17 @@ DOCUMENTS     = LICENSE README.md CHANGELOG.md CONTRIBUTING.md SECURITY.md deplo
                 deploy/Caddyfile deploy/compose.https.yaml $(wildcard api/openapi*) api/client/README.md tests/load/README.md \
                 $(wildcard docs/*/*.* api/problems/*.md examples/*.*)
 
+# In the usual layout, programs find their files relative to themselves. In any other, they are given absolute paths.
+IS_RELOCATABLE = $(filter $(abspath $(bindir)/../share),$(abspath $(datadir)))
+
 .PHONY: install install-docs uninstall
 
 ## make install         install below $(DESTDIR)$(PREFIX)
 install: programs manual console-if-possible install-docs
-	install -d $(DESTDIR)$(PREFIX)/bin $(MANDIR) $(COMPLETIONDIR) $(UNITDIR) $(SYSUSERSDIR)
-	install -m 755 $(PROGRAMS) $(BIN_SCRIPTS:%=bin/%) $(DESTDIR)$(PREFIX)/bin
+	install -d $(BINDIR) $(MANDIR) $(COMPLETIONDIR) $(UNITDIR) $(SYSUSERSDIR)
+	install -m 755 $(PROGRAMS) $(BIN_SCRIPTS:%=bin/%) $(BINDIR)
+	$(if $(IS_RELOCATABLE),,sed -i 's|^datadir=.*|datadir=$(abspath $(datadir))|' $(BIN_SCRIPTS:%=$(BINDIR)/%))
+	sed -i 's|^docdir=.*|docdir=$(abspath $(docdir))|' $(BINDIR)/evidenced-setup
 	install -D -m 755 -t $(SHAREDIR) deploy/lock-certificates
 	install -D -m 644 -t $(SHAREDIR) api/openapi.yaml deploy/Caddyfile
 	install -D -m 644 -t $(SHAREDIR)/examples $(filter-out %.md,$(wildcard examples/*.*))
@@ -26,7 +33,7 @@ install: programs manual console-if-possible install-docs
 	install -m 644 $(O)/man/evidenced.1 $(O)/man/evidencectl.1 $(MANDIR)
 	install -m 644 $(O)/man/evidencectl.bash $(COMPLETIONDIR)/evidencectl
 	install -m 644 $(UNITS:%=systemd/%) $(UNITDIR)
-	sed -i 's|/usr/local/bin|$(PREFIX)/bin|' $(UNITDIR)/evidenced.service $(UNITDIR)/evidenced-backup.service
+	sed -i 's|/usr/local/bin|$(bindir)|' $(UNITDIR)/evidenced.service $(UNITDIR)/evidenced-backup.service
 	install -m 644 systemd/evidenced.sysusers $(SYSUSERSDIR)/evidenced.conf
 
 install-docs:
@@ -35,10 +42,12 @@ install-docs:
 
 # uninstall: remove what install put there
 uninstall:
-	rm -f $(DESTDIR)$(PREFIX)/bin/evidenced $(DESTDIR)$(PREFIX)/bin/evidencectl $(BIN_SCRIPTS:%=$(DESTDIR)$(PREFIX)/bin/%)
+	rm -f $(BINDIR)/evidenced $(BINDIR)/evidencectl $(BIN_SCRIPTS:%=$(BINDIR)/%)
 	rm -f $(MANDIR)/evidenced.1 $(MANDIR)/evidencectl.1 $(COMPLETIONDIR)/evidencectl
 	rm -f $(UNITS:%=$(UNITDIR)/%) $(SYSUSERSDIR)/evidenced.conf
-	rm -rf $(DOCDIR) $(SHAREDIR)
+	rm -rf $(SHAREDIR)
+# Unless it has our name, docdir may hold other packages' files.
+	$(if $(filter evidenced%,$(notdir $(DOCDIR))),rm -rf $(DOCDIR),rm -f $(addprefix $(DOCDIR)/,evidenced.conf $(DOCUMENTS)))
 
 # Release files, in build/dist. They contain the last commit, not uncommitted changes.
 

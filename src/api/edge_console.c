@@ -1,5 +1,6 @@
 #include "edge_private.h"
 
+#include "directories.inc"
 #include "evidenced/api/console.h"
 #include "evidenced/base/config.h"
 
@@ -166,13 +167,14 @@ static int list_guide(struct contents *contents, const char *directory) {
     return is_listed ? 0 : ENOMEM;
 }
 
-/* The default is relative to the program, so it fits any prefix. */
+/* In the usual layout the default is relative to the program, so it fits any prefix. */
 static int open_files(struct evd_console *console, const char *directory, char *ret_error, size_t error_bytes) {
     char program[PATH_MAX] = "", path[2 * PATH_MAX];
-    if (directory[0] == '\0') {
+    const bool is_default = directory[0] == '\0';
+    if (is_default) directory = EVD_CONSOLE_DIRECTORY;
+    if (is_default && directory[0] != '/') {
         char *slash = readlink("/proc/self/exe", program, sizeof program - 1) > 0 ? strrchr(program, '/') : NULL;
-        if (slash != NULL) *slash = '\0';
-        directory = "/../share/evidenced/console";
+        if (slash != NULL) slash[1] = '\0';
     }
     for (int i = 0; i < SETTINGS; i++) {
         (void)snprintf(path, sizeof path, "%s%s/%s", program, directory, assets[i].file);
