@@ -32,6 +32,7 @@ const char *evd_reason_name(enum evd_reason reason) {
     case EVD_REASON_WRITER_FLOOR: return "writerFloor";
     case EVD_REASON_BLINDED: return "blinded";
     case EVD_REASON_NOT_YET_AVAILABLE: return "notYetAvailable";
+    case EVD_REASON_NOT_ACTIVATED: return "notActivated";
     }
     return NULL;
 }

@@ -197,7 +197,8 @@ static struct evd_outcome refuse(struct evd_call *call) {
     if (is_blocked_by_archive(call))
         return evd_refused(EVD_REASON_ENROLMENT,
                            EVD_TEXT("This project is archived and read-only. An administrator can unarchive it."));
-    outcome = refuse_upload(call);
+    outcome = evd_call_require_level(call, command->level);
+    if (outcome.code == EVD_OK) outcome = refuse_upload(call);
     if (outcome.code == EVD_OK) outcome = evd_locking_refuse(call);
     if (outcome.code != EVD_OK) return outcome;
     return command->refuse == NULL ? evd_ok() : command->refuse(call);
@@ -447,6 +448,7 @@ bool evd_attempt_run(struct evd_runtime *runtime, struct evd_call *call) {
     if (call->command->commit != EVD_COMMIT_OPERATION) call->made = evd_uuid_nil();
     call->now_ms = evd_clock_wall_ms(runtime->options.clock);
     call->place = fleet == NULL ? 0 : fleet->place(fleet->self);
+    call->level = evd_runtime_level(runtime);
     call->attempt_arena.escape = &escape;
     if (setjmp(escape) != 0) { /* opening allocates; nothing is held yet when that fails */
         call->attempt_arena.escape = NULL;

@@ -4,6 +4,7 @@
 
 #include "evidenced/base/pacer.h"
 #include "evidenced/runtime/activity.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/runtime/reader.h"
 #include "evidenced/runtime/result_cache.h"
 #include "evidenced/runtime/runtime.h"
@@ -34,6 +35,7 @@ struct evd_runtime {
     struct evd_share long_reads, read_steps;
     _Atomic bool is_gate_lifted, may_hold_access, stops_long_reads;
     _Atomic evd_stamp watermark;
+    _Atomic int level;
     struct evd_activity {
         _Atomic int64_t project_ms[EVD_ACTIVITY_BUCKETS]; /* by a hash of the project */
         _Atomic int64_t any_ms;

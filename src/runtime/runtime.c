@@ -483,6 +483,7 @@ struct evd_runtime *evd_runtime_open(const struct evd_runtime_options *options) 
     struct evd_runtime *runtime = calloc(1, sizeof *runtime);
     if (runtime == NULL) abort();
     runtime->options = *options;
+    runtime->level = options->level == 0 ? EVD_RECORDS_LEVEL : options->level;
     runtime->queue.most = options->queue;
     runtime->queue.few = options->workers / 2 + 1; /* the others are for what goes on */
     runtime->lanes = evd_lanes_new();

@@ -108,8 +108,9 @@ static enum evd_store_status write_watermark(struct swap *swap) {
     struct evd_service *service = &swap->service;
     if (!swap->was_sealed && !swap->may_write) return EVD_STORE_UNAVAILABLE;
     if (swap->service_image.size_bytes == 0)
-        *service = (struct evd_service){
-            .base = {.id = evd_service_id(), .stamp = swap->stamp}, .floor = EVD_RECORDS_FLOOR, .epoch = 1};
+        *service = (struct evd_service){.base = {.id = evd_service_id(), .stamp = swap->stamp},
+                                        .floor = evd_runtime_level(swap->runtime),
+                                        .epoch = 1};
     bool is_covered =
         swap->was_sealed || (service->watermark >= swap->stamp && is_plausible(service->watermark, swap->now_ms));
     if (!is_covered) service->watermark = swap->stamp;

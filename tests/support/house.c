@@ -34,6 +34,7 @@ static void start_runtime(struct house *house) {
     options.has_restore_gate = house->has_restore_gate;
     options.paces_background = house->paces_background;
     options.data_directory = house->data_directory;
+    options.level = house->level;
     options.budget = house->budget;
     house->runtime = evd_runtime_open(&options);
 }

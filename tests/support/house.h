@@ -29,6 +29,7 @@ struct house {
     void *meanwhile_self;
     unsigned workers;
     bool is_lock_node;                   /* from the next restart on */
+    int level;                           /* likewise; 0: the newest. To activate, use evd_runtime_raise_level */
     bool has_restore_gate;               /* likewise */
     bool paces_background;               /* likewise */
     const char *data_directory;          /* likewise */

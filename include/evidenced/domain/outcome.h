@@ -41,7 +41,8 @@ enum evd_reason {
     EVD_REASON_REVIEWED_THE_STUDY,
     EVD_REASON_WRITER_FLOOR,
     EVD_REASON_BLINDED,
-    EVD_REASON_NOT_YET_AVAILABLE
+    EVD_REASON_NOT_YET_AVAILABLE,
+    EVD_REASON_NOT_ACTIVATED
 };
 
 /* One thing wrong with a request's content. `code` is one of a closed set, in api/openapi.yaml. */
@@ -65,7 +66,7 @@ struct evd_outcome {
     struct evd_text detail;          /* instead of the outcome's own; bytes NULL: its own */
     struct evd_text members;         /* rendered JSON members the client needs to go on, or empty */
     const struct evd_errors *errors; /* ValidationFailed; NULL otherwise */
-    bool for_now;                    /* refused, but it passes by itself: an operation goes on then */
+    bool for_now;                    /* refused, but it passes by itself: clients and operations retry */
 };
 
 struct evd_outcome_entry {
@@ -77,6 +78,11 @@ struct evd_outcome_entry {
 
 /** The catalogue's entry. EVD_OK: name "OK", status 200. */
 const struct evd_outcome_entry *evd_outcome_entry_of(enum evd_outcome_code code);
+
+/** May the same request succeed later? */
+static inline bool evd_outcome_is_retryable(const struct evd_outcome *outcome) {
+    return outcome->for_now || evd_outcome_entry_of(outcome->code)->retryable;
+}
 
 /** `permission`, `writerFloor`, …; NULL for EVD_NO_REASON. */
 const char *evd_reason_name(enum evd_reason reason);

@@ -2,19 +2,22 @@
  * Levels: which stored records a version of the service writes and understands, as one number.
  *
  * Most changes need no new level: an older version keeps fields it does not know, and refuses to write where it meets a
- * name it does not know. When it would get a record wrong all the same, raise the level. When it must not even write
- * beside this version, raise the floor too: then this version writes nothing while an older one is there, and an older
- * one cannot come back to a store this one has written to.
+ * name it does not know. When it would get a record wrong all the same, add a level.
+ *
+ * A store has a level too, and a daemon writes at the store's (runtime/level.h). Versions below it cannot open the
+ * store. A daemon raises it to its own floor as soon as it can, and to its own level only by an activation.
  */
 #ifndef EVIDENCED_RECORDS_LEVEL_H
 #define EVIDENCED_RECORDS_LEVEL_H
 
 enum {
     EVD_RECORDS_LEVEL_FIRST = 1, /* a store that says nothing */
-    /* Of this version. 1 ignores claims and pools, 2 a study's position, 3 usageChange, 4 stored analyses,
-     * 5 strict blinding and the newer settings of an analysis. */
-    EVD_RECORDS_LEVEL = 6,
-    EVD_RECORDS_FLOOR = 6 /* the least level of any instance that writes to the same store */
+    /* 1 ignores claims and pools, 2 a study's position, 3 usageChange, 4 stored analyses, 5 strict blinding and the
+     * newer settings of an analysis. */
+    EVD_LEVEL_DUE_WORK = 7, /* every writer records the work that jobs must do */
+
+    EVD_RECORDS_LEVEL = 7, /* of this version */
+    EVD_RECORDS_FLOOR = 6  /* the lowest level at which this version writes; never above the last release's level */
 };
 
 _Static_assert(EVD_RECORDS_FLOOR <= EVD_RECORDS_LEVEL, "this version may write beside itself");

@@ -233,6 +233,7 @@ struct evd_call {
         size_t remaining;
     } barrier;
     int64_t place; /* the process's in the fleet, when the attempt began */
+    int level;     /* see evd_call_level */
     int64_t epoch; /* the fleet's, while the call awaits attempts of other processes */
 };
 

@@ -67,6 +67,7 @@ struct evd_command {
     enum evd_capability needs; /* of the caller in the project */
     enum evd_commit commit;
     enum evd_write_scope scope;
+    int level;                                /* refused until the store is at this level (runtime/level.h); 0: any */
     const struct evd_parameter *const *query; /* EVD_QUERY(…); NULL: none */
     bool references;                          /* the body is a file of references (EVD_MEDIA_CSV, …) and not JSON */
     bool stores_file;  /* with `references`: a file of any type, up to call->file_limits; see call->precheck_bytes */

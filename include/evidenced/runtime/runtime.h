@@ -49,6 +49,7 @@ struct evd_runtime_options {
     bool conformance; /* prove each command's reads and writes; a violation aborts. Test builds turn it on */
     struct evd_runtime_observer observer;
     const struct evd_runtime_fleet *fleet; /* borrowed; NULL: nobody else writes to the store */
+    int level;                             /* the store's at first (runtime/level.h); 0: the newest */
     bool is_lock_node;                     /* locks and lanes follow the home map */
     bool has_restore_gate;                 /* restored projects are read-only until checked */
     bool paces_background;                 /* see runtime/pacing.h */
